@@ -35,26 +35,28 @@ pub fn split_latest(files: &[StudentFile]) -> (Vec<StudentFile>, Vec<StudentFile
             *known = order.max(known);
         }
     }
-    let first_id = first_file_id(files);
+    let replaced = replaced_downloads(files);
     files.iter().cloned().partition(|file| match &file.attempt {
         AttemptMark::None => true,
         AttemptMark::Ordered { assignment, order } => latest[assignment] == order,
-        AttemptMark::FileId(id) => *id >= first_id,
+        AttemptMark::FileId(_) => !replaced.contains(file.download.as_str()),
     })
 }
 
-/// Canvas doesn't say where an attempt begins. But two files of one name belong to different attempts, and the widest
-/// gap between their IDs divides those.
-fn first_file_id(files: &[StudentFile]) -> u64 {
-    let uploads: BTreeSet<(u64, &str)> =
-        files.iter().filter_map(|file| Some((file.attempt.file_id()?, file.own_path.as_str()))).collect();
-    let uploads = Vec::from_iter(uploads);
-    let mut positions = BTreeMap::new();
-    for (earlier, (_, name)) in uploads.iter().enumerate().rev() {
-        if let Some(later) = positions.insert(name, earlier) {
-            let widest = uploads[earlier..=later].windows(2).max_by_key(|pair| pair[1].0 - pair[0].0);
-            return widest.expect("the range has at least two files")[1].0;
-        }
-    }
-    0
+/// One download from Canvas has only one attempt. A download with a later upload replaces it, unless the two share no
+/// file's name, because they can then be of different assignments.
+fn replaced_downloads(files: &[StudentFile]) -> BTreeSet<&str> {
+    let mut uploads: Vec<&StudentFile> =
+        files.iter().filter(|file| file.attempt.file_id().is_some()).collect();
+    uploads.sort_by_key(|file| file.attempt.file_id());
+    let Some(latest) = uploads.last() else { return BTreeSet::new() };
+    let (current, others): (Vec<&StudentFile>, Vec<_>) =
+        uploads.iter().partition(|file| file.download == latest.download);
+    let names: BTreeSet<&String> = current.iter().map(|file| &file.own_path).collect();
+    // A student who has handed in only once has the same attempt in every download.
+    let is_latest = |file: &&&StudentFile| file.attempt == latest.attempt;
+    let copies: BTreeSet<&String> = others.iter().filter(is_latest).map(|file| &file.download).collect();
+    let replaced =
+        others.iter().filter(|file| names.contains(&file.own_path) && !copies.contains(&file.download));
+    replaced.map(|file| file.download.as_str()).collect()
 }

@@ -16,7 +16,7 @@ impl Gradebook {
                 Some(format!("{}: {}", graded.label(), sentence(grade.failures().first()?)))
             };
             let failures = self.tasks.iter().zip(&row.grades).filter_map(first_failure);
-            let notes: Vec<String> = row.hand_in.notes.iter().cloned().chain(failures).collect();
+            let notes: Vec<String> = self.notes(row).into_iter().chain(failures).collect();
             let HandIn { student, id, files, skipped, .. } = &row.hand_in;
             let end = [
                 row.passed().to_string(),

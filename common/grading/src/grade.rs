@@ -2,6 +2,7 @@
 
 use protocol::failure::{FailingRun, HuntReport, RunPlan};
 use serde::{Deserialize, Serialize};
+use std::time::Duration;
 use trace::{Diagnostic, Origin, Outcome, ScenarioReport, Severity};
 
 /// A program chooses the text of its exceptions.
@@ -25,6 +26,8 @@ pub struct GradeFailure {
     pub reason: String,
     /// The program has hit a limit. Other runs would only take as long again, so they are left out.
     pub is_final: bool,
+    /// The program itself is at fault, and not the computer, the scenario or Netsplit.
+    pub has_verdict: bool,
 }
 
 impl Grade {
@@ -36,6 +39,10 @@ impl Grade {
     #[must_use]
     pub const fn has_passed(&self) -> bool {
         matches!(self, Self::Judged(failures) if failures.is_empty())
+    }
+
+    pub(crate) fn lacks_verdict(&self) -> bool {
+        !self.failures().is_empty() && !self.failures().iter().any(|failure| failure.has_verdict)
     }
 
     #[must_use]
@@ -64,6 +71,7 @@ impl GradeFailure {
             run: Some((report.scenario.clone(), report.seed)),
             checks: failed().map(|check| check.name.clone()).collect(),
             is_final: fatal.is_some(),
+            has_verdict: failed().next().is_some() || report.diagnostics.iter().any(is_program_error),
             ..Self::without_run(&fatal.or(error).map(describe).or(of_check).unwrap_or_default())
         })
     }
@@ -77,9 +85,20 @@ impl GradeFailure {
 
     #[must_use]
     pub fn of_load(diagnostics: &[Diagnostic]) -> Self {
-        Self::without_run(&diagnostics.first().map(describe).unwrap_or_default())
+        let reason = diagnostics.first().map(describe).unwrap_or_default();
+        Self { has_verdict: diagnostics.iter().any(is_program_error), ..Self::without_run(&reason) }
     }
 
+    /// A report doesn't say which limit has ended its run. After a long run it may be the clock, which proves nothing.
+    #[must_use]
+    pub fn after_wall_time(mut self, elapsed: Duration) -> Self {
+        if self.is_final && elapsed >= protocol::WALL_TIME_MAX {
+            self.has_verdict = false;
+        }
+        self
+    }
+
+    /// Stands for a run that was stopped from outside, and so has no verdict.
     #[must_use]
     pub fn without_run(reason: &str) -> Self {
         Self {
@@ -87,6 +106,7 @@ impl GradeFailure {
             checks: Vec::new(),
             reason: reason.chars().take(REASON_CHARS_MAX).collect(),
             is_final: true,
+            has_verdict: false,
         }
     }
 
@@ -112,6 +132,10 @@ impl GradeFailure {
             }
         }
     }
+}
+
+fn is_program_error(diagnostic: &Diagnostic) -> bool {
+    diagnostic.origin == Origin::Program && diagnostic.severity != Severity::Note
 }
 
 fn describe(error: &Diagnostic) -> String {

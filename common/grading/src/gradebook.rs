@@ -1,6 +1,7 @@
 //! The table of students by tasks.
 
 use crate::hand_in::read_hand_ins;
+use crate::matching::{self, RosterMatch};
 use crate::{Grade, HandIn, Roster, Upload};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -41,8 +42,8 @@ pub struct StudentRow {
     pub hand_in: HandIn,
     /// One grade per task.
     pub grades: Vec<Grade>,
-    /// The student to whom the grades go in the [`Roster`].
-    pub(crate) roster_position: Option<usize>,
+    /// This is `None` without a [`Roster`].
+    pub(crate) roster_match: Option<RosterMatch>,
 }
 
 impl StudentRow {
@@ -72,23 +73,32 @@ impl Gradebook {
     pub fn new(tasks: Vec<GradedTask>, upload: &Upload, roster: Option<&Roster>) -> Result<Self, String> {
         let ids = Vec::from_iter(tasks.iter().map(|graded| graded.task.id.as_str()).collect::<BTreeSet<_>>());
         let hand_ins = read_hand_ins(upload, &ids)?;
-        let hand_ins = match roster {
-            Some(roster) => roster.join(hand_ins),
+        let hand_ins: Vec<_> = match roster {
+            Some(roster) => {
+                let joined = matching::join(roster, hand_ins);
+                joined.into_iter().map(|(hand_in, found)| (hand_in, Some(found))).collect()
+            }
             None => hand_ins.into_iter().map(|hand_in| (hand_in, None)).collect(),
         };
-        let row = |(hand_in, roster_position): (HandIn, _)| {
+        let row = |(hand_in, roster_match): (HandIn, _)| {
             let has = |graded: &GradedTask| hand_in.programs.contains_key(&graded.task.id);
             let grades = tasks
                 .iter()
                 .map(|graded| if has(graded) { Grade::Waiting } else { Grade::Missing })
                 .collect();
-            StudentRow { hand_in, grades, roster_position }
+            StudentRow { hand_in, grades, roster_match }
         };
         let mut rows: Vec<StudentRow> = hand_ins.into_iter().map(row).collect();
         let student = |row: &StudentRow| (row.hand_in.student.to_lowercase(), row.hand_in.id.clone());
         rows.sort_by_cached_key(student);
         rows.chunk_by_mut(|a, b| student(a) == student(b)).for_each(note_duplicates);
         Ok(Self { tasks, rows })
+    }
+
+    /// Returns all sentences for the teacher about a row.
+    #[must_use]
+    pub fn notes(&self, row: &StudentRow) -> Vec<String> {
+        row.hand_in.notes.iter().cloned().chain(self.left_out_note(row)).collect()
     }
 
     /// Returns the row and the column of each program that has yet to run.

@@ -2,7 +2,9 @@
 
 use crate::attempts::split_latest;
 use crate::content::{AttemptFile, UploadedContent, read_attempt};
-use crate::names::{file_name, name_words};
+use crate::doubts::{FileDoubt, is_second_task, may_hold_program};
+use crate::names::{file_name, is_side_file, without_task};
+use crate::people::{name_letters, name_words};
 use crate::programs::{candidates, imports, named_task, without_tests};
 use crate::saved_work::NAME_CHARS_MAX;
 use crate::students::{NamedBy, Student, StudentFile, sort_by_student};
@@ -26,6 +28,11 @@ pub struct HandIn {
     pub programs: BTreeMap<String, String>,
     /// Sentences for the teacher, such as why a file couldn't be read.
     pub notes: Vec<String>,
+    /// The ID is then the number of a participant or of a group.
+    pub(crate) is_from_moodle: bool,
+    /// The names under which the graded files were saved.
+    pub(crate) typed_names: BTreeSet<String>,
+    pub(crate) doubts: Vec<FileDoubt>,
 }
 
 /// `tasks` has the ID of each task or project once.
@@ -86,7 +93,8 @@ pub fn named_tasks(upload: &Upload, course: &[&str]) -> Result<Vec<String>, Stri
 
 /// A folder with hand-ins of several names is a teacher's, unless it has one of them. Each name then gets a row.
 fn read_student(student: &Student, named_by: &NamedBy, files: &[StudentFile], tasks: &[&str]) -> Vec<HandIn> {
-    let mut hand_in = HandIn::of(&student.name, &student.id);
+    let mut hand_in =
+        HandIn { is_from_moodle: student.is_from_moodle, ..HandIn::of(&student.name, &student.id) };
     let (latest, earlier) = split_latest(files);
     hand_in.skipped = earlier.iter().filter(|own| !own.file.is_folder()).map(shown_path).collect();
     if !hand_in.skipped.is_empty() {
@@ -105,7 +113,9 @@ fn read_student(student: &Student, named_by: &NamedBy, files: &[StudentFile], ta
     let typed: BTreeSet<_> =
         files.iter().filter_map(|file| file.content.typed_name()).map(name_words).collect();
     if typed.len() < 2 || *named_by == NamedBy::Platform || typed.contains(&name_words(&student.name)) {
-        return vec![hand_in.with_programs(&files, tasks)];
+        let mut hand_in = hand_in.with_programs(&files, tasks);
+        hand_in.doubt_earlier_attempts(&earlier, tasks);
+        return vec![hand_in];
     }
     let mut by_name: BTreeMap<String, Vec<AttemptFile>> = BTreeMap::new();
     for file in files.into_iter().filter(|file| file.content.is_work()) {
@@ -137,8 +147,15 @@ impl HandIn {
         lists.map(|(label, paths)| format!("{label}: {}", paths.join(", "))).collect()
     }
 
+    pub(crate) fn may_have_program(&self) -> bool {
+        !self.programs.is_empty() || !self.doubts.is_empty()
+    }
+
     fn with_programs(mut self, files: &[AttemptFile], tasks: &[&str]) -> Self {
+        let unreadable = files.iter().find(|file| matches!(file.content, UploadedContent::Refused(_)));
+        self.doubts.extend(unreadable.map(|file| FileDoubt::Unreadable { file: shown_name(&file.place) }));
         tasks.iter().for_each(|task| self.choose_program(files, task, tasks));
+        tasks.iter().for_each(|task| self.doubt_other_files(files, task, tasks));
         let unnamed = without_tests(files, tasks);
         let is_complete = self.programs.len() == tasks.len();
         for file in files {
@@ -183,7 +200,15 @@ impl HandIn {
                 self.files.push(path);
             }
         }
+        if is_side_file(&without_task(&best.file.place.own_path, tasks)) {
+            self.doubts
+                .push(FileDoubt::SideFile { task: task.to_owned(), file: shown_name(&best.file.place) });
+        }
         let rivals = others.iter().filter(|other| other.program(task).as_ref() != Ok(&program));
+        let best_rank = best.rank_by_name(files, tasks);
+        if rivals.clone().any(|other| other.rank_by_name(files, tasks) == best_rank) {
+            self.doubts.push(FileDoubt::Tie { task: task.to_owned() });
+        }
         let rivals = rivals.filter(|other| !self.files.contains(&shown_path(&other.file.place)));
         let rivals = list(rivals.map(|other| shown_name(&other.file.place)));
         if !rivals.is_empty() {
@@ -195,13 +220,33 @@ impl HandIn {
         self.programs.insert(task.to_owned(), program);
     }
 
+    fn doubt_other_files(&mut self, files: &[AttemptFile], task: &str, tasks: &[&str]) {
+        let program = self.programs.get(task);
+        let is_doubtful = |file: &&AttemptFile| match file.content {
+            UploadedContent::Python { .. } if self.files.contains(&shown_path(&file.place)) => {
+                program.is_none() && is_second_task(file, task, tasks)
+            }
+            _ => may_hold_program(file, files, task, program, tasks),
+        };
+        if let Some(file) = files.iter().find(is_doubtful) {
+            self.doubts.push(FileDoubt::NotGraded { task: task.to_owned(), file: shown_name(&file.place) });
+        }
+    }
+
+    /// Some students upload one task per attempt.
+    fn doubt_earlier_attempts(&mut self, earlier: &[StudentFile], tasks: &[&str]) {
+        let missing = tasks.iter().find(|task| !self.programs.contains_key(**task));
+        if let Some(task) = missing.filter(|_| !earlier.is_empty()) {
+            self.doubts.push(FileDoubt::EarlierAttempt { task: (*task).to_owned() });
+        }
+    }
+
     /// Canvas joins the words of a name, so they needn't stand apart.
     fn compare_typed_name(&mut self, file: &AttemptFile) {
-        let known = self.student.to_lowercase();
-        if let Some(typed) = file.content.typed_name().map(one_line)
-            && !known.is_empty()
-            && !name_words(&typed).iter().all(|word| known.contains(word))
-        {
+        let Some(typed) = file.content.typed_name().map(one_line) else { return };
+        self.typed_names.insert(typed.clone());
+        let known = name_letters(&self.student);
+        if !known.is_empty() && !name_words(&typed).iter().all(|word| known.contains(&name_letters(word))) {
             self.note(file, &format!("this file was saved under the name {typed}"));
         }
     }
@@ -224,6 +269,8 @@ impl HandIn {
         self.skipped.extend(other.skipped);
         self.programs.extend(other.programs);
         self.notes.extend(other.notes);
+        self.typed_names.extend(other.typed_names);
+        self.doubts.extend(other.doubts);
     }
 }
 

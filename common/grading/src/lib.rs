@@ -1,5 +1,6 @@
 //! Grades a class. An [`Upload`] holds what a teacher has collected. [`Gradebook`] sorts it into `students`, keeps the latest
 //! of their `attempts`, reads its `content`, and chooses the `programs`. A [`Grade`] sums up the runs of one program.
+//! With a [`Roster`], `matching` finds the students, and the `import` gets each grade about which there are no `doubts`.
 //!
 //! Architecture Invariant: only programs and names are read from a hand-in, never its progress. This crate runs
 //! nothing and opens no file itself, so the page and the command line give the same table.
@@ -10,12 +11,18 @@
 
 mod archives;
 mod attempts;
+mod class_folder;
+mod columns;
 mod content;
+mod doubts;
 mod export;
 mod grade;
 mod gradebook;
 mod hand_in;
+mod import;
+mod matching;
 mod names;
+mod people;
 mod platforms;
 mod programs;
 mod roster;
@@ -23,6 +30,7 @@ mod saved_work;
 mod students;
 mod upload;
 
+pub use columns::{ColumnChoice, GradeColumn};
 pub use grade::{Grade, GradeFailure};
 pub use gradebook::{CommonFailure, Gradebook, GradedTask, SEEDS_MAX, StudentRow};
 pub use hand_in::{HandIn, named_tasks};

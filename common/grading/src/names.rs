@@ -62,6 +62,10 @@ pub fn is_test(name: &str) -> bool {
     has_word(name, &TEST_WORDS)
 }
 
+pub fn is_side_file(name: &str) -> bool {
+    is_test(name) || SIDE_FILES.iter().any(|side| side.eq_ignore_ascii_case(name))
+}
+
 pub fn is_set_aside(name: &str) -> bool {
     has_word(name, &SET_ASIDE_WORDS)
 }
@@ -85,14 +89,6 @@ pub fn is_part_of_work(name: &str) -> bool {
 /// Returns the stem without the name of a task.
 pub fn without_task(path: &str, tasks: &[&str]) -> String {
     find_task(stem(path), tasks).map_or_else(|| stem(path).to_owned(), |(_, rest)| rest)
-}
-
-/// Returns the words of a person's name in a fixed order, so that "Last, First" equals "First Last".
-pub fn name_words(name: &str) -> Vec<String> {
-    let words = name.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
-    let mut words: Vec<String> = words.map(str::to_lowercase).collect();
-    words.sort();
-    words
 }
 
 pub fn is_main(path: &str) -> bool {

@@ -23,7 +23,7 @@ pub struct PlatformName {
 
 impl PlatformName {
     fn new(name: &str, id: &str, attempt: AttemptMark, own_name: &str) -> Self {
-        let student = Student { name: name.to_owned(), id: id.to_owned() };
+        let student = Student { id: id.to_owned(), ..Student::named(name) };
         Self { students: vec![student], attempt, own_name: own_name.to_owned() }
     }
 }
@@ -77,7 +77,7 @@ impl PlatformNames {
             .or_else(|| self.blackboard(name))
             .or_else(|| brightspace(name))
             .or_else(|| sakai(name));
-        marked.or_else(|| by_address(name)).or_else(|| canvas(name))
+        marked.or_else(|| by_address(name)).or_else(|| canvas(name)).or_else(|| canvas_entry(name))
     }
 
     fn blackboard(&self, name: &str) -> Option<PlatformName> {
@@ -118,7 +118,10 @@ fn moodle(name: &str) -> Option<PlatformName> {
     let (owner, rest) = name.split_once("_assignsubmission_")?;
     let (student, id) = owner.rsplit_once('_').filter(|(_, id)| is_number(id)).unwrap_or((owner, ""));
     let student = if student == "Participant" { &format!("{student} {id}") } else { student };
-    Some(PlatformName::new(student, id, AttemptMark::None, rest.split_once('_').map_or("", |(_, file)| file)))
+    let own_name = rest.split_once('_').map_or("", |(_, file)| file);
+    let mut named = PlatformName::new(student, id, AttemptMark::None, own_name);
+    named.students[0].is_from_moodle = true;
+    Some(named)
 }
 
 /// `LAST, FIRST(USER)`
@@ -189,6 +192,14 @@ fn canvas(name: &str) -> Option<PlatformName> {
     let student = student.trim_end_matches("_LATE").trim_end_matches("_late");
     let attempt = AttemptMark::FileId(words[id + 1].parse().ok()?);
     Some(PlatformName::new(student, words[id], attempt, &without_count(&words[id + 2..].join("_"))))
+}
+
+/// `NAME_123_link.html` or `NAME_123_text.html`, for a student who has entered an address or a text. It has no file's ID.
+fn canvas_entry(name: &str) -> Option<PlatformName> {
+    let (owner, own_name) =
+        name.rsplit_once('_').filter(|(_, end)| ["link.html", "text.html"].contains(end))?;
+    let (student, id) = owner.rsplit_once('_').filter(|(_, id)| is_number(id))?;
+    Some(PlatformName::new(student.trim_end_matches("_LATE"), id, AttemptMark::FileId(0), own_name))
 }
 
 fn without_count(name: &str) -> String {

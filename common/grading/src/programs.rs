@@ -48,22 +48,40 @@ impl ProgramCandidate<'_> {
         uses(self, other) && !uses(other, self) && (self.fit <= NameFit::Main || other.fit > NameFit::Main)
     }
 
-    /// The smallest key wins. `docs/grading.md` lists the rules in this order.
-    fn rank(&self, files: &[AttemptFile], tasks: &[&str]) -> impl Ord + use<> {
-        let place = &self.file.place;
+    /// Ranks by what the student has said with the names of files and folders. The smallest key wins.
+    pub fn rank_by_name(&self, files: &[AttemptFile], tasks: &[&str]) -> impl Ord + use<> {
         let version = folder_version(self.file);
         (
             count_names(self.file, tasks, is_set_aside),
             version.is_some() && files.iter().any(|other| folder_version(other) > version),
             self.fit.max(NameFit::Main),
+            is_main_of_other_folder(self.file, files, tasks),
+        )
+    }
+
+    /// Breaks ties with guesses, on which no import relies. `docs/grading.md` lists the rules in this order.
+    fn rank(&self, files: &[AttemptFile], tasks: &[&str]) -> impl Ord + use<> {
+        let place = &self.file.place;
+        (
+            self.rank_by_name(files, tasks),
             Reverse(first_of_upload(self.file, files)),
-            version.map(Reverse),
+            folder_version(self.file).map(Reverse),
             self.fit,
             place.own_path.matches('/').count(),
             Reverse(numbers_in(&place.file.path)),
             place.file.path.len(),
         )
     }
+}
+
+/// `netsplit init` writes one `TASK/program.py` per task, also for those that aren't graded now.
+fn is_main_of_other_folder(file: &AttemptFile, files: &[AttemptFile], tasks: &[&str]) -> bool {
+    let is_in_task_folder = |file: &AttemptFile| {
+        let folder = file.place.own_path.rsplit('/').nth(1);
+        folder.is_some_and(|name| find_task(name, tasks).is_some())
+    };
+    let mut mains = files.iter().filter(|other| other.content.is_work() && is_main(&other.place.own_path));
+    is_main(&file.place.own_path) && !is_in_task_folder(file) && mains.any(is_in_task_folder)
 }
 
 fn folder_version(file: &AttemptFile) -> Option<u64> {
@@ -79,6 +97,13 @@ fn first_of_upload(file: &AttemptFile, files: &[AttemptFile]) -> Option<u64> {
 /// Counts the names in a path that have a property. A task can be called `primary-backup`, so its name is left out.
 fn count_names(file: &AttemptFile, tasks: &[&str], has_property: fn(&str) -> bool) -> usize {
     file.place.own_path.split('/').filter(|name| has_property(&without_task(name, tasks))).count()
+}
+
+/// A word such as `test` means nothing if the paths of all programs have it.
+pub fn is_test_or_set_aside(file: &AttemptFile, files: &[AttemptFile], tasks: &[&str]) -> bool {
+    let count = |file| count_names(file, tasks, |name| is_test(name) || is_set_aside(name));
+    let own = count(file);
+    own > 0 && files.iter().any(|other| other.content.is_work() && count(other) < own)
 }
 
 /// Returns the files that could be a program. If a folder above all of them is called `test`, that means nothing.
@@ -152,7 +177,9 @@ fn importable<'a>(main: &AttemptFile, files: &'a [AttemptFile]) -> Vec<(String, 
     };
     let mut modules: Vec<&AttemptFile> = files.iter().filter(is_module).collect();
     // As for a main file, `helper (1).py` is a later copy of `helper.py`.
-    modules.sort_by_cached_key(|file| (Reverse(numbers_in(&file.place.own_path)), file.place.own_path.len()));
+    modules.sort_by_cached_key(|AttemptFile { place, .. }| {
+        (Reverse(place.attempt.file_id()), Reverse(numbers_in(&place.own_path)), place.own_path.len())
+    });
     let mut found = BTreeMap::new();
     let mut folder = folder_of(&main.place.own_path);
     for level in 0..=IMPORT_LEVELS_MAX {

@@ -1,23 +1,19 @@
-//! A learning platform's own export of a class. It names every student, and the grades go back in its format.
-//!
-//! The columns are those that Canvas's `gradebook_importer.rb` and Moodle's `importgradeslib.php` require.
+//! Reads a learning platform's own export of a class, which names every student.
 
-use crate::export::{line, without_formula};
-use crate::names::{is_number, name_words};
-use crate::{Grade, Gradebook, HandIn, StudentRow};
+use crate::HandIn;
+use crate::names::is_number;
 use csv_core::{ReadFieldResult, ReaderBuilder};
 
-const POINTS_POSSIBLE: &str = "Points Possible";
+pub const POINTS_POSSIBLE: &str = "Points Possible";
+/// Moodle numbers the students of each assignment, and puts this before the number.
+pub const PARTICIPANT: &str = "Participant ";
+pub const EXPORT_AGAIN: &str = "Export the class again, and use that file unchanged.";
 const NAME_COLUMNS: [&str; 7] =
     ["Student", "Full name", "FirstName", "LastName", "First name", "Last name", "Surname"];
 const LOGIN_COLUMNS: [&str; 5] = ["SIS User ID", "SIS Login ID", "ID number", "Username", "Email address"];
-/// Canvas imports its columns only in this order and spelling.
-const CANVAS_COLUMNS: [&str; 7] =
-    ["Student", "LastName", "FirstName", "ID", "SIS User ID", "SIS Login ID", "Section"];
-const WORKSHEET_COLUMNS: [&str; 3] = ["Identifier", "Maximum grade", "Last modified (grade)"];
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum RosterFormat {
+pub enum RosterFormat {
     Canvas,
     /// The grading worksheet of one assignment.
     MoodleWorksheet,
@@ -25,12 +21,34 @@ enum RosterFormat {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
+pub struct RosterStudent {
+    pub name: String,
+    /// The platform recognises the student by this text. It is empty if the row lacks it.
+    pub id: String,
+    pub logins: Vec<String>,
+    /// Only Moodle's worksheet names the group that hands in together.
+    pub group: String,
+    pub lacks_submission: bool,
+    pub row: Vec<String>,
+}
+
+impl RosterStudent {
+    fn short_id(&self) -> &str {
+        self.id.trim_start_matches(PARTICIPANT)
+    }
+
+    pub fn empty_hand_in(&self) -> HandIn {
+        HandIn::of(&self.name, self.short_id())
+    }
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Roster {
-    format: RosterFormat,
-    header: Vec<String>,
+    pub(crate) format: RosterFormat,
+    pub(crate) header: Vec<String>,
     /// Canvas's row with the maximum of each assignment.
-    points: Vec<String>,
-    students: Vec<Vec<String>>,
+    pub(crate) points: Vec<String>,
+    pub(crate) students: Vec<RosterStudent>,
 }
 
 impl Roster {
@@ -43,38 +61,31 @@ impl Roster {
             let Some((format, header)) = rows.find_map(|row| Some((format_of(&row)?, row))) else { continue };
             let mut roster = Self { format, header, points: Vec::new(), students: Vec::new() };
             rows.for_each(|row| roster.add_row(row));
-            return roster.check_numbers().map(|()| roster);
+            roster.check_ids()?;
+            roster.check_points_row()?;
+            return Ok(roster);
         }
         Err("this isn't an export of a class. Use the gradebook of Canvas or Moodle, or Moodle's grading worksheet, with English headings.".to_owned())
     }
 
+    /// A row without an ID is kept, because its student may have the same name as another one.
     fn add_row(&mut self, row: Vec<String>) {
-        if row.iter().any(|cell| cell.eq_ignore_ascii_case(POINTS_POSSIBLE)) {
+        if self.points.is_empty() && row.iter().any(|cell| cell.eq_ignore_ascii_case(POINTS_POSSIBLE)) {
             self.points = row;
-        } else if !self.id(&row).is_empty() && row != self.header {
-            self.students.push(row);
+        } else if row != self.header {
+            self.students.push(self.student(row));
         }
     }
 
-    /// A number that a spreadsheet has mangled would lose a student, or scale every grade wrongly.
-    fn check_numbers(&self) -> Result<(), String> {
-        let refuse =
-            |problem: String| Err(format!("{problem}. Export the class again, and use that file unchanged."));
-        let mut maxima = Vec::new();
-        for row in &self.students {
-            if self.format != RosterFormat::MoodleGradebook && !is_number(self.id(row)) {
-                return refuse(format!("the ID {:?} isn't a whole number", self.id(row)));
-            }
-            maxima.push(self.cell(row, "Maximum grade"));
+    /// A number that a spreadsheet has mangled would lose a student.
+    fn check_ids(&self) -> Result<(), String> {
+        let mut ids =
+            self.students.iter().map(RosterStudent::short_id).filter(|id| !id.is_empty()).peekable();
+        if ids.peek().is_none() {
+            return Err(format!("this export has no student with an ID. {EXPORT_AGAIN}"));
         }
-        for heading in self.header.iter().filter(|heading| assignment_title(heading).is_some()) {
-            if self.format == RosterFormat::Canvas && self.points.is_empty() {
-                return refuse(format!("the row {POINTS_POSSIBLE:?} is missing"));
-            }
-            maxima.push(self.cell(&self.points, heading));
-        }
-        match maxima.iter().find(|text| !text.is_empty() && parse_points(text).is_none()) {
-            Some(text) => refuse(format!("the maximum {text:?} isn't a number of points")),
+        match ids.find(|id| self.format != RosterFormat::MoodleGradebook && !is_number(id)) {
+            Some(id) => Err(format!("the ID {id:?} isn't a whole number. {EXPORT_AGAIN}")),
             None => Ok(()),
         }
     }
@@ -88,136 +99,46 @@ impl Roster {
     }
 
     /// A column that the export lacks counts as empty.
-    fn cell<'a>(&self, row: &'a [String], heading: &str) -> &'a str {
-        let column = self.header.iter().position(|known| known.eq_ignore_ascii_case(heading));
+    pub(crate) fn cell<'a>(&self, row: &'a [String], heading: &str) -> &'a str {
+        let column = self.header.iter().position(|known| same_heading(known, heading));
         column.and_then(|column| row.get(column)).map_or("", String::as_str)
     }
 
-    fn name(&self, row: &[String]) -> String {
-        let parts =
-            NAME_COLUMNS.iter().map(|heading| self.cell(row, heading)).filter(|part| !part.is_empty());
-        let name = parts.collect::<Vec<_>>().join(" ");
-        if name.is_empty() { row[0].clone() } else { name }
+    pub(crate) fn has_column(&self, heading: &str) -> bool {
+        !self.cell(&self.header, heading).is_empty()
     }
 
-    fn id<'a>(&self, row: &'a [String]) -> &'a str {
-        match self.format {
-            RosterFormat::Canvas => self.cell(row, "ID").trim_end_matches(".0"),
-            RosterFormat::MoodleWorksheet => self.cell(row, "Identifier").trim_start_matches("Participant "),
-            RosterFormat::MoodleGradebook => self.cell(row, "Email address"),
-        }
-    }
-
-    /// Returns the only student who fits. Moodle's gradebook lacks the numbers that are in the names of its files.
-    fn find(&self, hand_in: &HandIn) -> Option<usize> {
-        let words = name_words(&hand_in.student);
-        let fits = |row: &[String]| {
-            if is_number(&hand_in.id) && self.format != RosterFormat::MoodleGradebook {
-                return self.id(row) == hand_in.id;
-            }
-            let mut logins = LOGIN_COLUMNS.iter().map(|heading| self.cell(row, heading));
-            logins.any(|login| login.eq_ignore_ascii_case(&hand_in.student))
-                || name_words(&self.name(row)) == words
+    fn student(&self, row: Vec<String>) -> RosterStudent {
+        let cell = |heading| self.cell(&row, heading);
+        let filled = |headings: &[&'static str]| -> Vec<String> {
+            let cells = headings.iter().copied().map(cell);
+            cells.filter(|text| !text.is_empty()).map(str::to_owned).collect()
         };
-        let found: Vec<usize> =
-            (0..self.students.len()).filter(|&index| fits(&self.students[index])).collect();
-        (found.len() == 1).then(|| found[0])
-    }
-
-    /// Gives each hand-in the name and ID of its student, and adds the students without one. Returns each with its
-    /// position in the export.
-    pub(crate) fn join(&self, hand_ins: Vec<HandIn>) -> Vec<(HandIn, Option<usize>)> {
-        let positions: Vec<Option<usize>> = hand_ins.iter().map(|hand_in| self.find(hand_in)).collect();
-        let empty = |position: usize| {
-            HandIn::of(&self.name(&self.students[position]), self.id(&self.students[position]))
+        let (id, group) = match self.format {
+            RosterFormat::Canvas => (cell("ID").trim_end_matches(".0"), ""),
+            RosterFormat::MoodleWorksheet => (cell("Identifier"), cell("Group")),
+            RosterFormat::MoodleGradebook => (cell("Email address"), ""),
         };
-        let mut joined = Vec::new();
-        for (mut hand_in, position) in hand_ins.into_iter().zip(&positions) {
-            let position =
-                position.filter(|_| positions.iter().filter(|other| *other == position).count() == 1);
-            match position.map(empty) {
-                Some(known) => (hand_in.student, hand_in.id) = (known.student, known.id),
-                None => hand_in.notes.push(format!(
-                    "This hand-in can't be matched with exactly one student in {}. Enter its grade by hand.",
-                    self.platform()
-                )),
-            }
-            joined.push((hand_in, position));
-        }
-        for position in (0..self.students.len()).filter(|position| !positions.contains(&Some(*position))) {
-            let notes = vec!["No hand-in was found for this student.".to_owned()];
-            joined.push((HandIn { notes, ..empty(position) }, None));
-        }
-        joined
-    }
-
-    /// Writes the file to import. It leaves out the students without a finished grade, so theirs stay as they are.
-    #[must_use]
-    pub fn to_csv(&self, book: &Gradebook, title: &str) -> String {
-        let headings = self.kept_headings();
-        let write = |row: &[String], grade: &str| {
-            let cell = |heading: &&str| if *heading == "ID" { self.id(row) } else { self.cell(row, heading) };
-            line(headings.iter().map(cell).chain([grade]), without_formula)
-        };
-        let column = self.grade_column(if title.is_empty() { "Netsplit" } else { title });
-        let tasks = book.tasks.len() as f64;
-        let maximum = |row: &[String]| {
-            let texts = [self.cell(row, "Maximum grade"), self.cell(&self.points, column)];
-            texts.into_iter().find_map(parse_points).unwrap_or(tasks)
-        };
-        let mut csv = line(headings.iter().copied().chain([column]), without_formula);
-        if self.format == RosterFormat::Canvas {
-            let gap = headings.iter().skip(1).map(|_| "");
-            let points = maximum(&[]).to_string();
-            csv += &line([POINTS_POSSIBLE].into_iter().chain(gap).chain([points.as_str()]), without_formula);
-        }
-        let is_finished = |row: &&StudentRow| !row.grades.contains(&Grade::Waiting);
-        for row in book.rows.iter().filter(is_finished) {
-            let Some(student) = row.roster_position.map(|position| &self.students[position]) else {
-                continue;
-            };
-            let hundredths = (100.0 * maximum(student) * row.passed() as f64 / tasks).round();
-            csv += &write(student, &(hundredths / 100.0).to_string());
-        }
-        csv
-    }
-
-    /// Returns the columns by which the platform recognises its students.
-    fn kept_headings(&self) -> Vec<&str> {
-        if self.format == RosterFormat::Canvas {
-            return CANVAS_COLUMNS
-                .into_iter()
-                .filter(|heading| !self.cell(&self.header, heading).is_empty())
-                .collect();
-        }
-        let kept = [&NAME_COLUMNS[..], &LOGIN_COLUMNS, &WORKSHEET_COLUMNS].concat();
-        let is_kept = |heading: &&str| kept.iter().any(|known| known.eq_ignore_ascii_case(heading));
-        self.header.iter().map(String::as_str).filter(is_kept).collect()
-    }
-
-    fn grade_column<'a>(&'a self, title: &'a str) -> &'a str {
-        let is_assignment = |heading: &&String| {
-            assignment_title(heading).is_some_and(|name| name.eq_ignore_ascii_case(title))
-        };
-        match self.format {
-            RosterFormat::Canvas => self.header.iter().find(is_assignment).map_or(title, String::as_str),
-            RosterFormat::MoodleWorksheet => "Grade",
-            RosterFormat::MoodleGradebook => title,
+        let name = filled(&NAME_COLUMNS).join(" ");
+        RosterStudent {
+            name: if name.is_empty() { id.to_owned() } else { name },
+            id: id.to_owned(),
+            logins: filled(&LOGIN_COLUMNS),
+            group: group.to_owned(),
+            lacks_submission: cell("Status").starts_with("No submission"),
+            row,
         }
     }
 }
 
-/// Canvas heads the column of an existing assignment with `TITLE (ID)`.
-fn assignment_title(heading: &str) -> Option<&str> {
-    let (title, id) = heading.strip_suffix(')')?.rsplit_once(" (")?;
-    is_number(id).then_some(title)
-}
-
-/// Reads `1,000.00` and `1.000,00`. Both platforms write at most two decimals.
-fn parse_points(text: &str) -> Option<f64> {
-    let decimal = text.rsplit_once(['.', ',']).filter(|(_, fraction)| fraction.len() != 3);
-    let (whole, fraction) = decimal.unwrap_or((text, ""));
-    format!("{}.{fraction}", whole.replace(['.', ',', ' '], "")).parse().ok()
+/// People change the case of a heading, and East Asian keyboards type brackets in full width.
+fn same_heading(a: &str, b: &str) -> bool {
+    let plain = |letter: char| match letter {
+        '（' => '(',
+        '）' => ')',
+        _ => letter.to_ascii_lowercase(),
+    };
+    a.chars().map(plain).eq(b.chars().map(plain))
 }
 
 fn read_rows(text: &str, delimiter: u8) -> Vec<Vec<String>> {
@@ -245,9 +166,9 @@ fn read_rows(text: &str, delimiter: u8) -> Vec<Vec<String>> {
 fn format_of(header: &[String]) -> Option<RosterFormat> {
     let formats = [
         (RosterFormat::Canvas, &["ID", "Section"][..]),
-        (RosterFormat::MoodleWorksheet, &WORKSHEET_COLUMNS),
+        (RosterFormat::MoodleWorksheet, &["Identifier", "Last modified (grade)"]),
         (RosterFormat::MoodleGradebook, &["First name", "Email address"]),
     ];
-    let has = |heading: &&str| header.iter().any(|known| known.eq_ignore_ascii_case(heading));
+    let has = |heading: &&str| header.iter().any(|known| same_heading(known, heading));
     formats.into_iter().find(|(_, headings)| headings.iter().all(has)).map(|(format, _)| format)
 }

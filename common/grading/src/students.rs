@@ -1,19 +1,15 @@
 //! Sorts an upload into students. A student's name comes only from the top-level files and folders of the upload. So no
 //! file inside one student's folder or archive can reach another's row.
 
-use crate::archives::{self, is_archive};
 use crate::attempts::AttemptMark;
-use crate::content::{STUDENT_BYTES_MAX, UploadedContent};
+use crate::class_folder::{ClassFolder, classes_of_named, is_surely_hand_in, platform_name};
+use crate::content::UploadedContent;
 use crate::names::{file_name, folder_of, is_main, is_part_of_work, is_set_aside, stem, without_task};
-use crate::platforms::{PlatformName, PlatformNames};
-use crate::upload::{MB, Upload, UploadedFile};
+use crate::platforms::PlatformNames;
+use crate::upload::{Upload, UploadedFile};
 use std::collections::{BTreeMap, BTreeSet};
 
 const STUDENTS_MAX: usize = 20_000;
-/// This applies only to an archive of a class that has to be unpacked as a whole.
-const CLASS_BYTES_MAX: u64 = 200 * MB;
-/// A class may lie this deep in folders and archives that hold nothing else.
-const WRAPPERS_MAX: usize = 32;
 /// Platforms and teachers keep such files beside the hand-ins.
 const LIST_EXTENSIONS: [&str; 7] = [".md", ".pyi", ".csv", ".xls", ".xlsx", ".yml", ".html"];
 
@@ -22,6 +18,13 @@ pub struct Student {
     pub name: String,
     /// The ID on the learning platform. It is empty if there is none.
     pub id: String,
+    pub is_from_moodle: bool,
+}
+
+impl Student {
+    pub fn named(name: &str) -> Self {
+        Self { name: name.to_owned(), ..Self::default() }
+    }
 }
 
 /// The source of a student's name. The paths keep students of one name apart.
@@ -63,14 +66,9 @@ pub fn sort_by_student(upload: &Upload, tasks: &[&str]) -> Result<FilesByStudent
         }
         return Ok(sorter.students);
     }
-    classes.extend(classes_of_named(named));
-    let is_alone = classes.len() == 1;
-    for class in classes {
-        let outer = class.path.clone();
-        let class = class.innermost();
-        let owner = sorter.sole_owner(&outer, &class.path, is_alone);
-        sorter.sort(class, &owner)?;
-    }
+    let (named_classes, unreadable) = classes_of_named(named);
+    classes.extend(named_classes);
+    sorter.sort_classes(classes, &unreadable)?;
     if sorter.students.len() > STUDENTS_MAX {
         return Err(format!(
             "There are {} hand-ins, but the limit is {STUDENTS_MAX}.",
@@ -84,122 +82,34 @@ pub fn sort_by_student(upload: &Upload, tasks: &[&str]) -> Result<FilesByStudent
     Ok(sorter.students)
 }
 
-/// Each archive counts as a class, unless a platform has named it. The name of a class can look like Canvas's, so that
-/// takes two such files.
-fn classes_of_named(files: Vec<UploadedFile>) -> Vec<ClassFolder> {
-    let is_hand_in =
-        |file: &UploadedFile| file.path.rsplit('/').take(2).any(|name| platform_name(name).is_some());
-    let has_hand_ins = files.iter().filter(|file| is_hand_in(file)).count() > 1;
-    let (mut classes, mut loose) = (Vec::new(), Vec::new());
-    for file in files {
-        let is_class =
-            is_archive(&file.path) && !is_surely_hand_in(&file.path) && !(has_hand_ins && is_hand_in(&file));
-        match is_class.then(|| archives::list(&file, &mut { CLASS_BYTES_MAX })) {
-            Some(Ok(inner)) => classes.push(ClassFolder::new(&file.path, inner)),
-            Some(Err(reason)) => loose.push(UploadedFile::refused(&file.path, &reason)),
-            None => loose.push(file),
-        }
-    }
-    classes.extend((!loose.is_empty()).then(|| ClassFolder::of_named(loose)));
-    classes
-}
-
-fn is_surely_hand_in(path: &str) -> bool {
-    path.split('/').filter_map(platform_name).any(|name| name.attempt.file_id().is_none())
-}
-
-fn platform_name(name: &str) -> Option<PlatformName> {
-    PlatformNames::default().parse(name)
-}
-
-/// A folder or an archive that may hold several students.
-struct ClassFolder {
-    /// It ends with a slash, unless it is empty.
-    path: String,
-    /// Each file or folder at the top, with all files below it.
-    entries: BTreeMap<String, Vec<UploadedFile>>,
-    /// Whether the teacher has chosen these files one by one.
-    is_chosen: bool,
-}
-
-impl ClassFolder {
-    fn new(path: &str, files: Vec<UploadedFile>) -> Self {
-        Self::at(format!("{}/", path.trim_end_matches('/')), files)
-    }
-
-    fn of_named(files: Vec<UploadedFile>) -> Self {
-        Self { is_chosen: true, ..Self::at(String::new(), files) }
-    }
-
-    fn at(path: String, files: Vec<UploadedFile>) -> Self {
-        let mut entries: BTreeMap<_, Vec<_>> = BTreeMap::new();
-        for file in files.into_iter().filter(|file| file.path.len() > path.len()) {
-            let name = file.path[path.len()..].split('/').next().unwrap_or_default();
-            entries.entry(name.to_owned()).or_default().push(file);
-        }
-        Self { path, entries, is_chosen: false }
-    }
-
-    fn is_folder(&self, name: &str) -> bool {
-        self.entries[name].iter().any(|file| file.path.len() > self.path.len() + name.len())
-    }
-
-    fn is_container(&self, name: &str) -> bool {
-        self.is_folder(name) || is_archive(name)
-    }
-
-    fn content(&self, name: &str) -> UploadedContent {
-        UploadedContent::of(&self.entries[name][0])
-    }
-
-    /// An archive that can't be opened stays a student's file, and its row gives the reason.
-    fn open(&self, name: &str) -> Option<Self> {
-        let files = match (self.is_folder(name), is_archive(name)) {
-            (true, _) => self.entries[name].clone(),
-            (_, true) => archives::list(&self.entries[name][0], &mut { STUDENT_BYTES_MAX }).ok()?,
-            _ => return None,
-        };
-        let is_chosen = self.is_chosen && self.is_folder(name);
-        Some(Self { is_chosen, ..Self::at(format!("{}{name}/", self.path), files) })
-    }
-
-    /// Goes down as long as one folder or archive holds all the work.
-    fn innermost(mut self) -> Self {
-        for _ in 0..WRAPPERS_MAX {
-            let Some(inner) = self.only_container() else { break };
-            self = inner;
-        }
-        self
-    }
-
-    fn only_container(&self) -> Option<Self> {
-        let matters = |name: &&String| {
-            self.is_container(name) || platform_name(name).is_some() || self.content(name).is_work()
-        };
-        let [only] = self.entries.keys().filter(matters).take(2).collect::<Vec<_>>()[..] else { return None };
-        let inner = self.open(only).filter(|inner| !inner.entries.is_empty())?;
-        // `StudentSorter::sort` reports a list that can't be read.
-        let is_student = PlatformNames::read(&self.entries).ok()?.parse(only).is_some_and(|named| {
-            named.attempt.file_id().is_none() || is_archive(only) && !inner.is_download()
-        });
-        (!is_student).then_some(inner)
-    }
-
-    /// One file that looks like Canvas's may have that name by chance.
-    fn is_download(&self) -> bool {
-        let names: Vec<_> = self.entries.keys().filter_map(|name| platform_name(name)).collect();
-        let students: BTreeSet<_> = names.iter().map(|name| &name.students).collect();
-        let is_certain = students.len() > 1 || names.iter().any(|name| name.attempt.file_id().is_none());
-        is_certain && 2 * names.len() > self.entries.len()
-    }
-}
-
 struct StudentSorter<'a> {
     tasks: &'a [&'a str],
     students: FilesByStudent,
 }
 
 impl StudentSorter<'_> {
+    /// An archive that can't be read counts as one student's only beside other single students. Otherwise it may hold a
+    /// class, so it is an error.
+    fn sort_classes(&mut self, classes: Vec<ClassFolder>, unreadable: &[String]) -> Result<(), String> {
+        let is_alone = classes.len() == 1;
+        let mut has_whole_class = false;
+        for class in classes {
+            let outer = class.path.clone();
+            let class = class.innermost();
+            if is_alone {
+                class.check_only_archive()?;
+            }
+            let owner = self.sole_owner(&outer, &class.path, is_alone);
+            let (is_chosen, known) = (class.is_chosen, self.students.len());
+            self.sort(class, &owner)?;
+            has_whole_class |= !is_chosen && self.students.len() > known + 1;
+        }
+        if !unreadable.is_empty() && (has_whole_class || self.students.len() <= unreadable.len()) {
+            return Err(unreadable.join("\n"));
+        }
+        Ok(())
+    }
+
     fn is_nameless(&self, name: &str) -> bool {
         is_part_of_work(&without_task(name, self.tasks))
     }
@@ -214,7 +124,7 @@ impl StudentSorter<'_> {
         let inside = inner[outer.len()..].split('/').filter(|name| stem(name) != stem(given));
         let inside = inside.filter(|_| is_alone && !outer.is_empty());
         let name = inside.chain([given]).chain(inner.rsplit('/')).find(|name| !self.is_nameless(name));
-        Student { name: stem(name.unwrap_or(given)).to_owned(), id: String::new() }
+        Student::named(stem(name.unwrap_or(given)))
     }
 
     fn sort(&mut self, mut class: ClassFolder, owner: &Student) -> Result<(), String> {
@@ -222,7 +132,7 @@ impl StudentSorter<'_> {
         for name in Vec::from_iter(class.entries.keys().cloned()) {
             if let Some(mut download) = class.open(&name).filter(ClassFolder::is_download) {
                 self.take_platform_files(&mut download)?;
-                self.sort_by_names(&download, &Student { name: stem(&name).to_owned(), id: String::new() });
+                self.sort_by_names(&download, &Student::named(stem(&name)));
                 class.entries.remove(&name);
             }
         }
@@ -334,7 +244,7 @@ impl StudentSorter<'_> {
     }
 
     fn add(&mut self, name: &str, named_by: NamedBy, class: &ClassFolder, files: &[UploadedFile]) {
-        self.add_for(Student { name: name.to_owned(), id: String::new() }, named_by, class, files);
+        self.add_for(Student::named(name), named_by, class, files);
     }
 
     /// The own path begins with the class's name, which can be a task's.

@@ -1,6 +1,7 @@
 //! Grades one program in a process of its own, as the page does in a worker. The interpreter can't interrupt every
 //! operation, such as the power of a huge number, and one hand-in must not hold up the class.
 
+use crate::stopwatch::Stopwatch;
 use crate::{judging, terminal};
 use grading::{Grade, GradeFailure};
 use judge::Hunter;
@@ -50,8 +51,10 @@ impl ProgramJob {
             output.into_iter().map_while(Result::ok).for_each(|result| _ = sender.send(result))
         })?;
         let reason = loop {
+            let stopwatch = Stopwatch::start();
             match results.recv_timeout(timeout) {
-                Ok(failure) => failures.extend(failure),
+                Ok(Some(failure)) => failures.push(failure.after_wall_time(stopwatch.elapsed())),
+                Ok(None) => {}
                 Err(RecvTimeoutError::Disconnected) => {
                     break "The program made the simulator crash.".to_owned();
                 }

@@ -1,6 +1,7 @@
 //! `netsplit grade`: runs the programs of a class again, and writes the table of results.
 
 pub mod child;
+mod import;
 mod outputs;
 mod uploads;
 
@@ -9,6 +10,7 @@ use crate::hunt::HuntOptions;
 use crate::verify::Shard;
 use crate::{files, judging, report, table, terminal};
 use grading::{Gradebook, GradedTask, Roster, SEEDS_MAX, Upload};
+use import::ImportOptions;
 use links::Assignment;
 use outputs::GradeOutput;
 use protocol::{FIRST_SEED, SEEDS_PER_RUN};
@@ -21,7 +23,7 @@ pub const EXAMPLES: &str = "\
 Examples:
   netsplit grade submissions.zip --assignment link.txt --csv grades.csv
   netsplit grade hand-ins --task echo --task projects/broadcast:2 --seed 4711
-  netsplit grade submissions.zip --task echo --roster export.csv --roster-csv import.csv
+  netsplit grade submissions.zip --task echo --roster export.csv --roster-csv import.csv --column Echo
   netsplit grade submission --task echo --gradescope results.json
 
 The exit code is 1 unless every hand-in passes every task.";
@@ -52,12 +54,8 @@ pub struct GradeOptions {
     /// Write Gradescope's results.json; all files then count as one student's
     #[arg(long, value_name = "FILE", conflicts_with = "shard")]
     gradescope: Option<PathBuf>,
-    /// The export of the class from Canvas or Moodle; each of its students gets a row
-    #[arg(long, value_name = "FILE", conflicts_with = "gradescope")]
-    roster: Option<PathBuf>,
-    /// Write the grades as that platform imports them; - prints them
-    #[arg(long, value_name = "FILE", requires = "roster")]
-    roster_csv: Option<PathBuf>,
+    #[command(flatten)]
+    import: ImportOptions,
     /// Grade one part of n, for several machines
     #[arg(long, value_name = "i/n", value_parser = Shard::parse, default_value = "1/1")]
     shard: Shard,
@@ -69,24 +67,43 @@ pub struct GradeOptions {
 
 pub fn command(options: &GradeOptions) -> Result<bool, String> {
     let assignment = read_assignment(options)?;
-    let roster = options.roster.as_deref().map(read_roster).transpose()?;
-    let for_platform = |book: &Gradebook| {
-        roster.as_ref().expect("--roster-csv requires --roster").to_csv(book, &assignment.title)
-    };
+    let roster = options.import.read_roster()?;
+    let import = options.import.plan(roster.as_ref(), &assignment)?;
+    let for_platform =
+        |book: &Gradebook| import.as_ref().expect("--roster-csv requires --roster").to_csv(book);
     let outputs = [
         options.csv.as_deref().map(|path| GradeOutput { path, format: &Gradebook::to_csv }),
         options.gradescope.as_deref().map(|path| GradeOutput { path, format: &Gradebook::to_gradescope }),
-        options.roster_csv.as_deref().map(|path| GradeOutput { path, format: &for_platform }),
+        options.import.roster_csv.as_deref().map(|path| GradeOutput { path, format: &for_platform }),
     ];
     let outputs: Vec<_> = outputs.into_iter().flatten().collect();
     outputs.iter().try_for_each(GradeOutput::refuse_hand_in)?;
+    let inputs = [options.import.roster.as_deref(), options.assignment.as_deref().map(Path::new)];
+    outputs::refuse_shared_files(inputs.into_iter().flatten(), &outputs)?;
+    let book = grade_class(options, &assignment, roster.as_ref(), &outputs)?;
+    let has_free_stdout = outputs.iter().all(|output| output.path != terminal::STDOUT);
+    if has_free_stdout {
+        terminal::print(&summary(&book, import.is_some()));
+    }
+    if let Some(import) = &import {
+        let print = if has_free_stdout { terminal::print } else { terminal::note };
+        print(&import.report(&book));
+    }
+    Ok(book.rows.iter().all(|row| row.passed() == book.tasks.len()))
+}
+
+fn grade_class(
+    options: &GradeOptions,
+    assignment: &Assignment,
+    roster: Option<&Roster>,
+    outputs: &[GradeOutput<'_>],
+) -> Result<Gradebook, String> {
     let tasks: Vec<_> =
         assignment.tasks.iter().map(|name| find_task(name, options)).collect::<Result<_, _>>()?;
-    // The interpreter's memory limit counts the whole process, so the scenarios load before the hand-ins.
     let scenarios: Vec<_> =
         judging::in_parallel(&tasks, scenario_names).into_iter().collect::<Result<_, _>>()?;
     let upload = Upload { is_one_student: options.gradescope.is_some(), ..list_upload(&options.files)? };
-    let mut book = Gradebook::new(tasks, &upload, roster.as_ref())?;
+    let mut book = Gradebook::new(tasks, &upload, roster)?;
     if book.rows.is_empty() && options.gradescope.is_none() {
         return Err("There are no hand-ins in these files.".to_owned());
     }
@@ -94,12 +111,9 @@ pub fn command(options: &GradeOptions) -> Result<bool, String> {
     book.rows = rows.map(|(_, row)| row).collect();
     let mut hunting = options.hunting.clone();
     hunting.hunt |= assignment.demands_hunt;
-    grade_all(&mut book, &scenarios, &hunting, options, &outputs)?;
+    grade_all(&mut book, &scenarios, &hunting, options, outputs)?;
     outputs.iter().try_for_each(|output| output.finish(&book))?;
-    if outputs.iter().all(|output| output.path != terminal::STDOUT) {
-        terminal::print(&summary(&book));
-    }
-    Ok(book.rows.iter().all(|row| row.passed() == book.tasks.len()))
+    Ok(book)
 }
 
 fn read_assignment(options: &GradeOptions) -> Result<Assignment, String> {
@@ -108,11 +122,6 @@ fn read_assignment(options: &GradeOptions) -> Result<Assignment, String> {
     };
     let link = if text.contains('#') { text.clone() } else { files::read(Path::new(text))? };
     Assignment::decode(&link).map_err(|error| format!("--assignment: {error}"))
-}
-
-fn read_roster(path: &Path) -> Result<Roster, String> {
-    let bytes = std::fs::read(path).map_err(|error| files::read_error(path, &error))?;
-    Roster::parse(&bytes).map_err(|reason| format!("{}: {reason}", path.display()))
 }
 
 fn find_task(name: &str, options: &GradeOptions) -> Result<GradedTask, String> {
@@ -156,7 +165,8 @@ fn grade_all(
     results.into_iter().collect()
 }
 
-fn summary(book: &Gradebook) -> String {
+/// An import has its own report, which names the students who are left out.
+fn summary(book: &Gradebook, has_import: bool) -> String {
     let labels = book.tasks.iter().map(GradedTask::label);
     let mut rows = vec![["student".to_owned()].into_iter().chain(labels).collect()];
     let mut notes = String::new();
@@ -164,7 +174,8 @@ fn summary(book: &Gradebook) -> String {
         let student = row.hand_in.label();
         let grades = row.grades.iter().map(|grade| grade.word().to_owned());
         rows.push([student.clone()].into_iter().chain(grades).collect());
-        notes.extend(row.hand_in.notes.iter().map(|note| format!("note: {student}: {note}\n")));
+        let own_notes = if has_import { row.hand_in.notes.clone() } else { book.notes(row) };
+        notes.extend(own_notes.iter().map(|note| format!("note: {student}: {note}\n")));
     }
     let total = book.rows.len();
     for failure in book.common_failures() {

@@ -2,11 +2,36 @@
 
 use crate::{files, terminal};
 use grading::Gradebook;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 pub struct GradeOutput<'a> {
     pub path: &'a Path,
     pub format: &'a (dyn Fn(&Gradebook) -> String + Sync),
+}
+
+/// Fails if an output would replace one of the inputs, or another output.
+pub fn refuse_shared_files<'a>(
+    inputs: impl Iterator<Item = &'a Path>,
+    outputs: &[GradeOutput<'_>],
+) -> Result<(), String> {
+    let mut used: Vec<PathBuf> =
+        inputs.filter(|path| path.is_file()).map(real_path).collect::<Result<_, _>>()?;
+    for output in outputs.iter().filter(|output| output.can_be_replaced() || output.path.is_file()) {
+        let path = real_path(output.path)?;
+        if used.contains(&path) {
+            let name = output.path.display();
+            return Err(format!(
+                "Two flags name {name}, so it wasn't overwritten. Name another file for the grades."
+            ));
+        }
+        used.push(path);
+    }
+    Ok(())
+}
+
+fn real_path(path: &Path) -> Result<PathBuf, String> {
+    let real = if path.exists() { path.canonicalize() } else { std::path::absolute(path) };
+    real.map_err(|error| files::read_error(path, &error))
 }
 
 impl GradeOutput<'_> {

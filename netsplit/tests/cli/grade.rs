@@ -4,7 +4,7 @@ use crate::{UserFolder, checkout_file, code_blocks, echo_solution, utf16};
 use serde_json::json;
 
 /// An assignment of `echo` and `init`. Links must keep opening, so this text never changes.
-const LINK: &str =
+pub const LINK: &str =
     "https://example.org/#/assignment?assignment=1eNpj9UlMUjBkYGASMDDUzU0tLk5MTy3WT03OyEcRyMzLLGFkAAARQg0G";
 
 /// The file claims that the task is solved, whatever the program is.
@@ -140,7 +140,8 @@ fn an_export_of_the_class_gets_its_grades_back() {
     let folder = UserFolder::empty("grade-roster");
     folder.write("export.csv", "Student,ID,Section\nStudent A,101,S\nStudent B,102,S\n");
     folder.write("class/studenta_101_501_echo.py", echo_solution());
-    let table = folder.run("grade class --task echo --roster export.csv --roster-csv import.csv --csv -", 1);
+    folder.run("grade class --task echo --roster export.csv --roster-csv import.csv --csv out.csv", 1);
+    let table = folder.read("out.csv");
     assert_rows(&table, &[("Student A,pass", ",101,"), ("Student B,missing", "No hand-in")]);
     assert!(folder.read("import.csv").ends_with("Student A,101,S,1\r\n"));
 }

@@ -12,6 +12,7 @@ mod debugged_course;
 mod earlier_code;
 mod first_release;
 mod grade;
+mod grade_import;
 mod hunt;
 mod init;
 mod maelstrom;

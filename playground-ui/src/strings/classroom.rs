@@ -146,10 +146,6 @@ pub mod grade {
         format!("the page takes {megabytes_max} MB in all; grade larger files with netsplit grade")
     }
 
-    pub fn save_for(platform: &str) -> String {
-        format!("Save for {platform}")
-    }
-
     pub fn status(rows: usize, is_done: bool) -> String {
         let hand_ins = pluralize(rows, "hand-in");
         if is_done { format!("Graded {hand_ins}") } else { format!("Grading {hand_ins}…") }
@@ -161,5 +157,29 @@ pub mod grade {
 
     pub fn origin(files: &[String]) -> String {
         format!("The student's program, from {}:", files.join(", "))
+    }
+}
+
+pub mod import {
+    pub const CHOOSE: &str = "Choose a column";
+
+    pub fn title(platform: &str) -> String {
+        format!("Import into {platform}")
+    }
+
+    pub fn column(file: &str) -> String {
+        format!("Column of {file}")
+    }
+
+    pub fn new_column(title: &str) -> String {
+        format!("New column: {title}")
+    }
+
+    pub fn save(platform: &str) -> String {
+        format!("Save for {platform}")
+    }
+
+    pub fn left_out(names: &[String]) -> String {
+        format!("Left out: {}. The table says why, and what to do.", names.join("; "))
     }
 }

@@ -130,9 +130,35 @@ test("a download and an export of the class give the file that Canvas imports", 
   await graded(page, 3);
   await expect(page.locator("[data-grade]")).toHaveText(["fail", "pass", "missing"]);
   await expect(rowOf(page, "B (2)")).toContainText("Skipped: class.zip/b_2_103_test_echo.py");
-  expect(readFileSync(await download(page, "Save for Canvas"), "utf8")).toMatch(/A,1,S,0\r\nB,2,S,1\r\n$/);
+  expect(readFileSync(await download(page, "Save for Canvas"), "utf8")).toMatch(/Possible,,,1\r\nB,2,S,1\r\n$/);
+  await expect(rowOf(page, "A (1)")).toContainText("Left out of the import. Several files fit");
   await assertAccessible(page);
 }, { ...LAPTOP, needs: "python" });
+
+test("the teacher chooses the column, and sees its points and who is left out", async ({ page, open }) => {
+  const zip = zipOf({ "a_1_101_echo.py": program(ECHO, "solution"), "b_2_102_echo.py": "pass", "c_3_103_work.7z": "7z" });
+  const gradebook = "Student,ID,Section,Quiz (4),<b>Lab</b> (5)\nPoints Possible,,,0,10\nA,1,S\nB,2,S\nC,3,S\n";
+  const [card, column] = [part(page, "import"), page.getByLabel("Column of export.csv")];
+  await open("#/grade");
+  await choose(page, "Choose files", zip);
+  await page.evaluate(dropFiles, [{ name: "export.csv", base64: btoa(gradebook) }]);
+  await expect(card).toContainText('2 grades in a new column "Netsplit", out of 1 point.');
+  await expect(column).toHaveValue("New column: Netsplit");
+  await expect(card).toContainText("Left out: C (3).");
+  await column.selectOption("Quiz (4)");
+  await expect(card).toContainText("has 0 points");
+  await expect(button(page, "Save for Canvas")).toBeDisabled();
+  await column.selectOption("<b>Lab</b> (5)");
+  await expect(card).toContainText('2 grades in the column "<b>Lab</b> (5)", out of 10 points.');
+  expect(readFileSync(await download(page, "Save for Canvas"), "utf8")).toMatch(/,10\r\nA,1,S,10\r\nB,2,S,0\r\n$/);
+  await assertAccessible(page);
+}, { ...LAPTOP, needs: "python" });
+
+test("the damaged archive of a class is named before a task is ticked", async ({ page, open }) => {
+  await open("#/grade");
+  await choose(page, "Choose files", { name: "class.zip", mimeType: "application/zip", buffer: Buffer.from("PK") });
+  await expect(page.getByText("class.zip: this archive is damaged")).toBeVisible();
+});
 
 test("a simulator that doesn't load fails no student", async ({ page, open, expectProblem }) => {
   expectProblem(/ERR_FAILED/);

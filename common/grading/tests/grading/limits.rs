@@ -1,25 +1,16 @@
 //! A hand-in that is large, deep or packed costs only its own row.
 
+use crate::archives::{gzip, tar};
 use crate::{ECHO, book, hand_ins, rows, zip, zipped};
 use grading::{Upload, UploadedFile};
-use std::io::{Cursor, Write as _};
-
-fn tar(name: &str, content: &[u8]) -> Vec<u8> {
-    let mut header = tar::Header::new_gnu();
-    header.set_size(content.len() as u64);
-    let mut builder = tar::Builder::new(Vec::new());
-    builder.append_data(&mut header, name, content).unwrap();
-    builder.into_inner().unwrap()
-}
+use std::io::Cursor;
 
 #[test]
 fn the_usual_archives_are_read_and_the_others_are_named() {
-    let mut gzip = flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::fast());
-    gzip.write_all(&tar("./lab/echo.py", b"2")).unwrap();
     let deep = (0..3).fold(zip(&[("echo.py", "4")]), |inner, _| zip(&[("inner.zip", inner)]));
     let files = [
-        ("a.tar", tar("echo.py", b"1")),
-        ("b.tar.gz", gzip.finish().unwrap()),
+        ("a.tar", tar(&[("echo.py", "1")])),
+        ("b.tar.gz", gzip(&tar(&[("./lab/echo.py", "2")]))),
         ("c.7z", b"7z".to_vec()),
         ("d.zip", deep),
     ];

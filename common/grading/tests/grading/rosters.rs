@@ -12,7 +12,8 @@ fn import(export: &str, paths: &[&str]) -> (Vec<String>, Vec<String>) {
         book.rows[row].grades[column] = Grade::Judged(Vec::new());
     }
     let students = book.rows.iter().map(|row| row.hand_in.label()).collect();
-    (students, roster.to_csv(&book, "Lab 1").lines().map(str::to_owned).collect())
+    let column = roster.column(&roster.default_column("Lab 1"), 2).unwrap();
+    (students, roster.to_csv(&book, &column).lines().map(str::to_owned).collect())
 }
 
 #[test]
@@ -35,7 +36,7 @@ fn canvas_gets_the_points_of_its_assignment_by_id() {
 fn moodles_worksheet_works_with_blind_marking() {
     let export = "Identifier,Status,Grade,\"Maximum Grade\",\"Last modified (grade)\"\n\"Participant 13\",Submitted,,100.00,-\n";
     let (_, lines) = import(export, &["Participant_13_assignsubmission_file/echo.py"]);
-    assert_eq!(lines, ["Identifier,Maximum Grade,Last modified (grade),Grade", "Participant 13,100.00,-,50"]);
+    assert_eq!(lines, ["Identifier,Maximum grade,Last modified (grade),Grade", "Participant 13,100.00,-,50"]);
 }
 
 #[test]
@@ -55,11 +56,21 @@ fn an_export_from_a_spreadsheet_gives_the_same_import_or_names_its_damage() {
     let (_, lines) = import(export, &["a_101_501_echo.py"]);
     assert_eq!(lines, ["Student,ID,Section,LAB 1 (77)", "Points Possible,,,10", "A,101,S,5"]);
     for (right, wrong, cause) in
-        [("10,", "n/a,", "the maximum"), ("101.0", "1.01E+14", "the ID"), ("Points", "", "is missing")]
+        [("101.0", "", "no student"), ("101.0", "1.01E+14", "the ID"), ("Points", "", "is missing")]
     {
         assert!(
             Roster::parse(export.replace(right, wrong).as_bytes()).unwrap_err().contains(cause),
             "{cause}"
         );
     }
+}
+
+#[test]
+fn moodle_gets_its_own_spelling_of_the_headings() {
+    let export = "IDENTIFIER,FULL NAME,GRADE,MAXIMUM GRADE,LAST MODIFIED （GRADE）\nParticipant 13,A,,10,-\n";
+    let (_, lines) = import(export, &["A_13_assignsubmission_file/echo.py"]);
+    assert_eq!(
+        lines,
+        ["Identifier,Full name,Maximum grade,Last modified (grade),Grade", "Participant 13,A,10,-,5"]
+    );
 }

@@ -15,7 +15,8 @@ const DROPPED_MB_MAX: u32 = 500;
 #[derive(Clone, Default)]
 pub struct DroppedFiles {
     pub upload: Upload,
-    pub roster: Option<Roster>,
+    /// The export that was dropped last, with the name of its file.
+    pub roster: Option<(String, Roster)>,
     /// These say why files of the last drop were left out.
     problems: Vec<String>,
     bytes: f64,
@@ -58,7 +59,7 @@ impl DroppedFiles {
             dropped.bytes += file.size();
             match read_file(&file).await {
                 Some(bytes) if name.to_ascii_lowercase().ends_with(".csv") => match Roster::parse(&bytes) {
-                    Ok(roster) => dropped.roster = Some(roster),
+                    Ok(roster) => dropped.roster = Some((name, roster)),
                     Err(reason) => dropped.problems.push(format!("{name}: {reason}")),
                 },
                 Some(bytes) => dropped.upload.files.push(UploadedFile::of_bytes(&name, bytes)),

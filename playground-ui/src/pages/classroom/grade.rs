@@ -3,6 +3,7 @@
 use super::dropped_files::{DroppedFiles, use_drop_zone};
 use super::grade_table::{common_failures, details, table};
 use super::grader::{Grader, GradingRules};
+use super::import::import_card;
 use super::picker::TaskPicker;
 use super::{AssignmentFormProps, bad_link, unknown_tasks, use_addressed_assignment};
 use crate::components::form::{FormValues, checkbox, number_field};
@@ -41,7 +42,7 @@ fn GradeForm(AssignmentFormProps { progress, start }: &AssignmentFormProps) -> H
         use_state_eq(|| GradingRules { seed: FIRST_SEED, seeds: SEEDS_PER_RUN, hunts: start.demands_hunt });
     let form = use_node_ref();
     let (tasks, drop_zone) = (use_graded_tasks(assignment.tasks.clone()), use_drop_zone(&files));
-    use_named_tasks(&files, &assignment, progress);
+    let upload_error = use_named_tasks(&files, &assignment, progress);
     let onchange = use_callback((rules.setter(), form.clone()), |_: Event, (rules, form)| {
         let Some(values) = FormValues::read(form) else { return };
         if let (Some(seed), Some(seeds)) = (values.number(texts::SEED), values.number(texts::SEEDS)) {
@@ -50,7 +51,7 @@ fn GradeForm(AssignmentFormProps { progress, start }: &AssignmentFormProps) -> H
     });
     let results = when_loaded(&tasks, |tasks| match (files.is_empty(), tasks.is_empty()) {
         (true, _) => Html::default(),
-        (_, true) => html! { <p role="status">{ texts::NO_TASKS }</p> },
+        (_, true) => no_tasks(upload_error.as_deref()),
         _ => {
             html! { <GradeResults {tasks} files={files.clone()} rules={*rules} title={start.title.clone()} /> }
         }
@@ -73,13 +74,22 @@ fn GradeForm(AssignmentFormProps { progress, start }: &AssignmentFormProps) -> H
     }
 }
 
-/// Ticks the tasks that the files name, unless the teacher has chosen others.
+fn no_tasks(upload_error: Option<&str>) -> Html {
+    match upload_error {
+        Some(reason) => html! { <Notice level={NoticeLevel::Error} title={reason.to_owned()} /> },
+        None => html! { <p role="status">{ texts::NO_TASKS }</p> },
+    }
+}
+
+/// Ticks the tasks that the files name, unless the teacher has chosen others. Returns why the files can't be read.
 #[hook]
 fn use_named_tasks(
     files: &UseReducerHandle<DroppedFiles>,
     assignment: &UseStateHandle<Assignment>,
     progress: &Rc<CourseProgress>,
-) {
+) -> Option<String> {
+    let error = use_state_eq(|| None);
+    let set_error = error.setter();
     let last_named = use_mut_ref(Vec::new);
     let (assignment, progress) = (assignment.clone(), Rc::clone(progress));
     use_effect_with(files.clone(), move |files| {
@@ -88,15 +98,17 @@ fn use_named_tasks(
         }
         let course = progress.tasks.iter().chain(&progress.cases).chain(&progress.projects);
         let ids: Vec<&str> = course.map(|task| task.id.as_str()).collect();
-        // The results show the same error as soon as a task is ticked.
-        let Ok(mut tasks) = grading::named_tasks(&files.upload, &ids) else { return };
+        let named = grading::named_tasks(&files.upload, &ids);
+        set_error.set(named.clone().err());
+        let Ok(mut tasks) = named else { return };
         tasks.retain(|id| progress.find(id).is_some());
         last_named.replace(tasks.clone());
         assignment.set(Assignment { tasks, ..(*assignment).clone() });
     });
+    (*error).clone()
 }
 
-#[derive(Properties, PartialEq, Clone)]
+#[derive(Properties, PartialEq)]
 struct GradeResultsProps {
     tasks: Rc<Vec<GradedTask>>,
     files: UseReducerHandle<DroppedFiles>,
@@ -108,8 +120,11 @@ struct GradeResultsProps {
 fn GradeResults(props: &GradeResultsProps) -> Html {
     let (services, update) = (use_services(), use_force_update());
     let (attempt, open_cell) = (use_state(|| 0), use_state(|| None));
-    let grader = use_memo((props.clone(), *attempt), |(props, _)| {
-        let book = Gradebook::new(props.tasks.to_vec(), &props.files.upload, props.files.roster.as_ref());
+    let column = use_state(|| None);
+    let roster = props.files.roster.as_ref();
+    let grader = use_memo((Rc::clone(&props.tasks), props.files.clone(), props.rules, *attempt), |_| {
+        let book =
+            Gradebook::new(props.tasks.to_vec(), &props.files.upload, roster.map(|(_, roster)| roster));
         let redraw = Callback::from(move |()| update.force_update());
         book.map(|book| Grader::start(book, props.rules, &services.supervisor, redraw))
     });
@@ -132,23 +147,16 @@ fn GradeResults(props: &GradeResultsProps) -> Html {
             <div class="grades-head">
                 <h2 aria-live="polite">{ texts::status(book.rows.len(), done == total) }</h2>
                 <progress hidden={done == total} aria-label={texts::PROGRESS} max={total.to_string()} value={done.to_string()} />
-                { save_buttons(grader, props, done < total) }
+                { save_button(grader, props, done < total) }
             </div>
-            { outage }{ common_failures(&book) }{ table(&book, &on_open) }{ details(&book, *open_cell, &on_open) }
+            { outage }{ roster.map(|roster| import_card(roster, &book, &props.title, &column)) }
+            { common_failures(&book) }{ table(&book, &on_open) }{ details(&book, *open_cell, &on_open) }
         </section>
     }
 }
 
-fn save_buttons(grader: &Rc<Grader>, props: &GradeResultsProps, disabled: bool) -> Html {
-    let for_platform = props.files.roster.clone().map(|roster| {
-        let (grader, title, label) =
-            (Rc::clone(grader), props.title.clone(), texts::save_for(roster.platform()));
-        let name = file_stem(&format!("{} {title}", roster.platform())) + ".csv";
-        let onclick =
-            move |_| _ = save_or_alert(&name, roster.to_csv(&grader.book.borrow(), &title).as_bytes());
-        html! { <button type="button" class="button" {disabled} {onclick}>{ label }</button> }
-    });
+fn save_button(grader: &Rc<Grader>, props: &GradeResultsProps, disabled: bool) -> Html {
     let (grader, name) = (Rc::clone(grader), file_stem(&format!("grades {}", props.title)) + ".csv");
     let onclick = move |_| _ = save_or_alert(&name, grader.book.borrow().to_csv().as_bytes());
-    html! { <>{ for_platform }<button type="button" class="button is-primary" {disabled} {onclick}>{ texts::SAVE }</button></> }
+    html! { <button type="button" class="button is-primary" {disabled} {onclick}>{ texts::SAVE }</button> }
 }

@@ -29,7 +29,7 @@ pub fn table(book: &Gradebook, on_open: &Callback<OpenCell>) -> Html {
                 <th scope="row">
                     <bdi>{ row.hand_in.label() }</bdi>
                     { for row.hand_in.file_lines().into_iter().map(|line| html! { <small>{ line }</small> }) }
-                    { for row.hand_in.notes.iter().map(|note| html! { <small><b>{ note }</b></small> }) }
+                    { for book.notes(row).into_iter().map(|note| html! { <small><b>{ note }</b></small> }) }
                 </th>
                 { for cells }<td class="numeric">{ texts::share(row.passed(), book.tasks.len()) }</td>
             </tr>

@@ -9,6 +9,7 @@ use protocol::{FailureRequest, Request, Response};
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
 use std::rc::Rc;
+use std::time::Duration;
 use yew::Callback;
 
 /// Each worker can take some hundred megabytes.
@@ -78,6 +79,7 @@ impl Grader {
         let failures = RefCell::new(Vec::new());
         let id = Rc::new(Cell::new(None));
         let submitted = Rc::clone(&id);
+        let started_ms = js_sys::Date::now();
         let on_update = Callback::from(move |update| match (grader.upgrade(), update) {
             (Some(grader), JobUpdate::Finished(outcome)) => {
                 grader.finish(worker, job, failures.take(), outcome)
@@ -93,7 +95,8 @@ impl Grader {
                 };
                 let hit_limit =
                     failure.as_ref().is_some_and(|failure| failure.is_final && failure.run.is_some());
-                failures.borrow_mut().extend(failure);
+                let elapsed = Duration::from_millis((js_sys::Date::now() - started_ms) as u64);
+                failures.borrow_mut().extend(failure.map(|failure| failure.after_wall_time(elapsed)));
                 if hit_limit && let Some(id) = id.get() {
                     grader.workers[worker].0.cancel(id);
                 }
