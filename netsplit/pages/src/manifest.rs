@@ -25,6 +25,11 @@ pub struct SiteManifest {
 }
 
 impl SiteManifest {
+    #[must_use]
+    pub const fn without_pages(build: String, files: BTreeMap<String, String>) -> Self {
+        Self { build, files, pages: Vec::new(), with_embeds: Vec::new(), embeds: BTreeMap::new() }
+    }
+
     /// `name` stands for the file in the error.
     pub fn parse(name: &str, bytes: &[u8]) -> Result<Self, String> {
         serde_json::from_slice(bytes).map_err(|error| crate::damaged(name, error))

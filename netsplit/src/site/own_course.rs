@@ -56,7 +56,7 @@ fn stamp(site: &mut SiteFiles, manifest: SiteManifest) -> Result<(), String> {
         files.entry(path.to_owned()).and_modify(|hash| *hash = file_hash(&content));
         site.set(path, Some(content));
     }
-    let manifest = SiteManifest { build, files, pages: Vec::new(), embeds: BTreeMap::new() };
+    let manifest = SiteManifest::without_pages(build, files);
     site.set(MANIFEST, Some(manifest.to_bytes()));
     Ok(())
 }
