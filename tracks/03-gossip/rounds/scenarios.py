@@ -55,6 +55,14 @@ def same_peer(node):
     return f" {node} sent all its {len(peers)} offers to {peers[0]}. Choose a random peer in every round."
 
 
+def without_reply(op) -> str:
+    """Says so, with a space before it, if a server sent `rest` after this offer, but not as a response."""
+    for rest in trace.messages(src=op.node, dest=op.client, type="rest"):
+        if op.body is None and rest["sent_at"] >= op.sent_at and "in_reply_to" not in rest["body"]:
+            return f" {op.node} sent `rest` at {rest['sent_at']:,.0f} ms, but without `in_reply_to`. Use `reply(msg, body)`."
+    return ""
+
+
 def judge_choices(nodes: list[str]) -> None:
     """250 random choices among 11 peers leave a server or a position out in less than 1 of 100 million runs."""
     offers = [offer for offer in trace.messages(type="offer") if offer["dest"] in nodes and offer["dest"] != offer["src"]]
@@ -138,7 +146,7 @@ async def foreign_server():
         await user.call(node, {"type": "broadcast", "message": price})
     op = await peer.call(node, {"type": "offer", "messages": [3, 8]})
     reason = f"{node} had the prices 3 and 5. {describe(op)} got {text(op.body)} (expected: rest with 5 only)."
-    check("exchange", op.ok and op.body.get("messages") == [5], reason, op)
+    check("exchange", op.ok and op.body.get("messages") == [5], reason + without_reply(op), op)
     read = await user.call(node, {"type": "read"})
     before = prices(read, "exchange")
     reason = f"{describe(op)} offered price 8, but {node} didn't have it at {read.sent_at:,.0f} ms."
@@ -162,6 +170,7 @@ async def many_prices():
     check("exchange", len(offers) >= 105, f"n1 sent {len(offers)} offers in 110 rounds (expected: one per round).", offers[-2:])
     await peer.call("n1", {"type": "offer", "messages": values})
     op = await peer.call("n1", {"type": "offer", "messages": []})
+    check("exchange", op.ok, f"{describe(op)} got {text(op.body)} (expected: rest).{without_reply(op)}", op)
     reason = f"n1 was offered {len(values)} prices. Its response to an empty offer then had {len(prices(op, 'exchange'))} (expected: all)."
     check("exchange", len(prices(op, "exchange")) == len(values), reason, op)
     await sleep(3 * ROUND_MS)
