@@ -2,7 +2,7 @@
 from lib.evidence import happened
 from lib.faults import crash, crash_when
 from lib.requests import open_loop
-from lib.sagas import check_order, orders, place, start_shop
+from lib.sagas import STEPS, check_order, effects, orders, place, start_shop
 from lib.step_sweep import crash_at_each_step
 from sim import check, disks, heal, random, scenario, sleep, start, uniform
 
@@ -71,7 +71,11 @@ async def long_log():
     await open_loop(random.randint(26, 30), 1, lambda _: place(caller, timeout=SAGA_MS))
     await crash("n1", 50)
     stuck.clear()
+    syncs = disks.counters("n1")["syncs"]
     await heal(2 * SAGA_MS)
+    if any(effects(order) not in ([], STEPS) for order in orders):
+        # The sagas share one disk, and the lesson doesn't limit their syncs, which take 2 ms each.
+        await heal(2 * (disks.counters("n1")["syncs"] - syncs))
     for order in orders:
         if not check_order(order, "n1 restarted while its oldest orders waited for a service.", must_respond=False):
             break
