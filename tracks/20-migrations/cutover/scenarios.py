@@ -29,6 +29,13 @@ def check_barriers():
     check("barrier", True)
 
 
+def is_past_hold():
+    """Whether every proxy's last confirmation is for `hold` or a later phase. Then there is no way back."""
+    phases = {m["body"]["msg_id"]: m["body"]["phase"] for m in trace.messages(src="n1", type="phase")}
+    last = {m["src"]: phases[m["body"]["in_reply_to"]] for m in trace.messages(type="phase_ok") if m["delivered"]}
+    return all(last.get(proxy, "dual") != "dual" for proxy in PROXIES)
+
+
 class Cutover:
     def __init__(self):
         cluster(nodes=3, latency=uniform(5, 10), programs={name: "store-migration" for name in PROXIES})
@@ -158,6 +165,8 @@ async def many_attempts():
     for number, ms in enumerate([900, 900, 3300, 900, 900, 900]):
         silent = PROXIES[number % 2]
         await cut_for(ms, net.cut_one_way(silent, "n1"))
+        if is_past_hold():  # A hold can succeed between two cuts.
+            continue
         phases = [view(name)["phase"] for name in PROXIES]
         reason = f"At {now():,.0f} ms, {silent} had confirmed nothing for {ms:,} ms. The proxies were in the phases {phases}"
         check("short-pause", phases == ["dual", "dual"], f"{reason} (expected: back in `dual`).")
