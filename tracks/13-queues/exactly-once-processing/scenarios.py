@@ -200,3 +200,17 @@ async def many_processors():
         visible.append([13 * turn + 12, value])
         await observe(reader, "12 transactions had been open for over 1,100 ms.", {"orders": offset}, "timeout", audit=visible)
     happened(operations=200)
+
+
+# The hunt tolerates an abort between two timers only because this scenario accepts one.
+@scenario("A reader polls just after a transaction has expired", checks=["zombies-fenced", "timeout"], seeds=1)
+async def just_expired():
+    reader, stalled = start_broker(), await init("billing", 0)
+    await stalled.write("invoices", "half")
+    await request(reader, "send", key="invoices", msg="whole")
+    await sleep(1030)
+    # The broker may abort at this poll, or at its next call of `abort_expired`.
+    await request(reader, "poll", key="invoices", offset=0)
+    await sleep(100)
+    await expect("timeout", reader, "poll", {"msgs": [[1, "whole"]]}, "", key="invoices", offset=0)
+    happened(operations=5)
