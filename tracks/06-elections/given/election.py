@@ -19,9 +19,9 @@ async def run_timer() -> None:
     reset_timer()
     while True:
         # A reset can move the deadline closer, so never sleep for longer
-        # than the shortest timeout.
-        left = deadline - now()
-        await sleep(left if 0 < left < TIMEOUT_MIN_MS else TIMEOUT_MIN_MS)
+        # than the shortest timeout. A sleep under 0.001 ms would take no time.
+        left = min(deadline - now(), TIMEOUT_MIN_MS)
+        await sleep(max(left, 0.001) if left > 0 else TIMEOUT_MIN_MS)
         await in_turn(check_timer)
 
 
