@@ -75,11 +75,17 @@ async def chosen_responses():
     sent = trace.messages(src="n1", dest="n2", type="append_entries")
     reason = f"n1 sent the entries {ranges(sent)} to n2 while it was still probing (expected: none)."
     check_stage("probes", not ranges(sent), reason, sent[-1:])
+    resumed = False
     for name, response, entries, probe, match, following in STEPS if heartbeat else []:
         before, began = len(sent), now()
         actor_reply(heartbeat, {"type": "append_entries_response", "term": 1, **response})
         await sleep(8)
         sent = trace.messages(src="n1", dest="n2", type="append_entries")
+        if resumed:
+            entries, resumed = [], False
+        elif response == success(29) and ranges(sent[before:]):
+            # n2 has already confirmed the probed entry 30, so n1 may stop probing one response earlier.
+            entries, following, resumed = [(31, 40), (41, 50), (51, 60), (61, 70)], 71, True
         what = f"confirmed index {response['match']}" if response["success"] else f"refused index {response['refused']}"
         context = f"n2 {what} at {began:,.0f} ms. Then n1"
         reason = f"{context} sent the entries {ranges(sent[before:])} (expected: {entries})."
@@ -123,3 +129,16 @@ async def repeated_losses():
     story = "n2 had four requests in flight for a second, up to index 5, and n1 still probed n3. Then a deposit arrived."
     script.expect("window", story, next_index={"n2": 6, "n3": 1})
     happened(operations=5)
+
+
+@scenario("A repeated success ends just before the probed entry", checks=["probes"], seeds=1)
+async def repeated_success():
+    script = Script(3)
+    await script.elect()
+    await script.tell("n2", "append_entries_response", term=1, **success(0))
+    await Customer().deposit("n1")
+    for response in [refusal(2, 2), success(0)]:
+        await script.tell("n2", "append_entries_response", term=1, **response)
+    story = "n2 refused index 2 and confirmed only index 0, so n1 had to keep probing entry 1."
+    script.expect("probes", story, next_index={"n2": 2, "n3": 1})
+    happened(operations=1)
