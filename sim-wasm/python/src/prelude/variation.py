@@ -283,6 +283,9 @@ def _sim_actor_send(src, dest, body):
 def _sim_actor_reply(msg, body):
     if body.get("type") in _sim_rules["once"]:
         body = _sim_variation.admit(msg["dest"], msg["src"], body, None) or _sim_variation.changed(body)
+        # A program may rely on the code of an error.
+        if body["type"] == "error" and "code" not in body:
+            body = {**body, "code": 11}
     _sim_actor_reply_unvaried(msg, body)
 
 
