@@ -7,6 +7,7 @@ use serde::{Serialize, de::DeserializeOwned};
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::Storage;
 
 /// Increase the version when a record format changes, so that old records keep their keys. The prefix is
@@ -47,17 +48,21 @@ pub fn write_text(key: &str, text: &str) -> bool {
 
 #[wasm_bindgen]
 extern "C" {
-    /// This is missing on plain HTTP.
+    /// This is missing on plain HTTP, and in some browsers.
     #[wasm_bindgen(js_namespace = ["navigator", "storage"], catch)]
-    async fn persist() -> Result<JsValue, JsValue>;
+    fn persist() -> Result<js_sys::Promise, JsValue>;
 }
 
 /// Asks the browser to keep the storage when the disk gets full. Firefox passes the question on, so this asks only once.
 pub fn ask_to_persist() {
     const ASKED_KEY: &str = "asked-to-persist";
-    if !crate::view::has_tab_storage() && read_text(ASKED_KEY).is_none() && write_text(ASKED_KEY, "true") {
+    if crate::view::has_tab_storage() || read_text(ASKED_KEY).is_some() {
+        return;
+    }
+    write_text(ASKED_KEY, "true");
+    if let Ok(answer) = persist() {
         // After a refusal, the work is as safe as before.
-        wasm_bindgen_futures::spawn_local(async { _ = persist().await });
+        spawn_local(async { _ = JsFuture::from(answer).await });
     }
 }
 
