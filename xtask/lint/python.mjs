@@ -79,7 +79,8 @@ const { values, positionals } = parseArgs({ options: { since: { type: "string" }
 const all = programs(positionals).filter(({ paths }) => !UNTYPED.test(paths.at(-1)));
 const chosen = values.since ? changedSince(values.since, all) : all;
 const sources = new Map(chosen.filter(({ kind }) => TYPE_CHECKED.has(kind)).map((program) => [program.text, program]));
-const findings = [...lint(chosen), ...checkTypes([...sources.values()])];
+// A test's program can build on files without annotations.
+const findings = [...lint(chosen).filter(({ path }) => !UNTYPED.test(path)), ...checkTypes([...sources.values()])];
 const lines = new Set(findings.map(({ path, line, message }) => `${path}:${line}: ${message}`));
 for (const line of lines) console.log(line);
 console.log(`${chosen.length} of ${all.length} Python programs checked, ${lines.size} problems`);
