@@ -73,9 +73,11 @@ data = [2, 4, 4, 4, 5, 5, 7, 9]
 print(s.mean(data), s.fmean(data), s.mean([0.5, 2]), s.median(data), s.median([3, 1, 2]), s.mode(data))
 print(s.pvariance(data), s.pstdev(data), s.variance(data), round(s.stdev(data), 9))
 print(s.quantiles(data, n=10), s.quantiles(data, method="inclusive"))
+print(s.pstdev(data, 5.0), s.pvariance(data, mu=4), s.variance(data, xbar=5))
 #> 5 5.0 1.25 4.5 2 4
 #> 4 2.0 4.571428571428571 2.138089935
 #> [1.8, 3.6, 4.0, 4.0, 4.5, 5.0, 5.6, 7.4, 9.2] [4.0, 4.5, 5.5]
+#> 2.0 5 4.571428571428571
 
 ## string and uuid
 import string, uuid

@@ -45,28 +45,30 @@ def mode(data: Iterable) -> object:
     return Counter(_points(data)).most_common(1)[0][0]
 
 
-def _variance(data: Iterable, correction: int) -> float:
+def _variance(data: Iterable, correction: int, centre: float | None) -> float:
     points = _points(data, 1 + correction)
     count, total = len(points), sum(points)
+    if centre is not None:
+        return _divide(sum([(point - centre) ** 2 for point in points]), count - correction)
     # Scaling the deviations by `count` keeps integers exact.
     deviations = [count * point - total for point in points]
     return _divide(sum([each * each for each in deviations]), count * count * (count - correction))
 
 
-def variance(data: Iterable) -> float:
-    return _variance(data, 1)
+def variance(data: Iterable, xbar: float | None = None) -> float:
+    return _variance(data, 1, xbar)
 
 
-def pvariance(data: Iterable) -> float:
-    return _variance(data, 0)
+def pvariance(data: Iterable, mu: float | None = None) -> float:
+    return _variance(data, 0, mu)
 
 
-def stdev(data: Iterable) -> float:
-    return sqrt(variance(data))
+def stdev(data: Iterable, xbar: float | None = None) -> float:
+    return sqrt(variance(data, xbar))
 
 
-def pstdev(data: Iterable) -> float:
-    return sqrt(pvariance(data))
+def pstdev(data: Iterable, mu: float | None = None) -> float:
+    return sqrt(pvariance(data, mu))
 
 
 def quantiles(data: Iterable, *, n: int = 4, method: str = "exclusive") -> list[float]:
