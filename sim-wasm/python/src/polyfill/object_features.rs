@@ -37,6 +37,8 @@ pub struct ObjectFeatures {
     managed: BTreeSet<String>,
     /// Members of classes that aren't plain methods or constants.
     possible_descriptors: BTreeSet<String>,
+    /// The fields that classes declare with a type.
+    fields: BTreeSet<String>,
     /// The plain methods of all classes, also those of `stdlib/`.
     methods: BTreeSet<String>,
     class_names: BTreeSet<String>,
@@ -75,7 +77,12 @@ impl ObjectFeatures {
 
     /// Returns whether reading or writing this attribute may run code.
     pub fn manages(&self, attribute: &str) -> bool {
-        self.has(ObjectFeature::AttributeHooks)
+        self.has(ObjectFeature::AttributeHooks) || self.is_computed(attribute)
+    }
+
+    /// Returns whether the value of this attribute may come from code. `__getattr__` supplies only missing ones.
+    pub fn is_computed(&self, attribute: &str) -> bool {
+        (self.has(ObjectFeature::AttributeHooks) && !self.fields.contains(attribute))
             || self.managed.contains(attribute)
             || (self.has(ObjectFeature::Descriptors) && self.possible_descriptors.contains(attribute))
             || (self.has(ObjectFeature::Exceptions) && attribute == "__name__")
@@ -166,7 +173,10 @@ impl ObjectFeatures {
                 Stmt::Assign(assignment) => {
                     self.search_member(&assignment.targets[0], Some(&assignment.value))
                 }
-                Stmt::AnnAssign(field) => self.search_member(&field.target, field.value.as_deref()),
+                Stmt::AnnAssign(field) => {
+                    self.fields.extend(last_name(&field.target).map(str::to_owned));
+                    self.search_member(&field.target, field.value.as_deref());
+                }
                 _ => {}
             }
         }

@@ -88,7 +88,7 @@ fn patterns(block: &StmtMatch, objects: &ObjectFeatures) -> Vec<Found> {
         if !is_outermost && objects.is_base(name) && !name.starts_with(char::is_lowercase) {
             found.push((pattern.cls.range(), INNER_PATTERN));
         }
-        let properties = pattern.arguments.keywords.iter().filter(|field| objects.manages(&field.attr));
+        let properties = pattern.arguments.keywords.iter().filter(|field| objects.is_computed(&field.attr));
         found.extend(properties.map(|field| (field.attr.range, PROPERTY_PATTERN)));
     }
     found
