@@ -23,7 +23,7 @@ export function routeOf(fragment) {
 
 // Chat programs and trackers encode the separators of a fragment. In a parameter's value, such an escape is meant.
 function hashOf(url) {
-  var isEncoded = /^[^=]*%(2F|3F|3D)/i.test(url.hash);
+  var isEncoded = /^#[\w/-]*(%2F|%3F|\?\w+%3D)/i.test(url.hash);
   var hash = isEncoded ? url.hash.replace(/%(2F|3F|3D|3A|26|25)/gi, decodeURIComponent) : url.hash;
   return hash.replace(/&amp;/g, "&");
 }
