@@ -2,11 +2,10 @@
 
 import { run } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
-import { ARTICLE, demoFrame, element, frameOf, iframe } from "../support/host.mjs";
+import { ARTICLE, demoFrame, element, frameOf, iframe, withStyles } from "../support/host.mjs";
 import { RAFT, button, node, part, phase, says, settled } from "../support/session.mjs";
 import { ECHO } from "../support/work.mjs";
 
-const withStyles = (site) => ({ policy: `frame-src ${site.origin}; style-src 'unsafe-inline'` });
 const countKeys = (page) => page.evaluate(() => addEventListener("keydown", () => (document.title = "The host got a key")));
 
 async function pressUntilHostHasKeys(page, key) {

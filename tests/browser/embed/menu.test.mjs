@@ -6,7 +6,7 @@ import { assertAccessible } from "../support/accessibility.mjs";
 import { fromMenu, openTask, run, showOptions } from "../support/course.mjs";
 import { painted, rendered } from "../support/frames.mjs";
 import { expect, test } from "../support/harness.mjs";
-import { ARTICLE, demoFrame } from "../support/host.mjs";
+import { ARTICLE, demoFrame, withStyles } from "../support/host.mjs";
 import { CLIPBOARD, RAFT, button, digest, keys, openSession, part, phase, says } from "../support/session.mjs";
 import { ECHO } from "../support/work.mjs";
 
@@ -24,7 +24,7 @@ async function savePicture(page, format) {
   return readFile(await download.path());
 }
 
-test("the snippets open a step, or the author's own session", async ({ page, open, openArticle }) => {
+test("the snippets open a step, or the author's own session", async ({ page, site, open, openArticle }) => {
   await openSession({ page, open }, `${RAFT}?step=2`);
   await keys(page, "1", "p");
   const expected = await digest(page);
@@ -34,7 +34,8 @@ test("the snippets open a step, or the author's own session", async ({ page, ope
   await page.getByLabel("Accent colour").fill("#aa0044");
   const scripted = await copySnippet(page, { "Opens at": "This moment, with my actions and code", Format: "Script, with automatic height" });
   assert.match(scripted, /theme="dark" accent="aa0044"/);
-  await openArticle(plain + scripted);
+  await openArticle(`<style>iframe { height: auto }</style>${plain}${scripted}`, withStyles(site));
+  await expect(page.locator("body > iframe")).toHaveCSS("height", "600px");
   await phase(await demoFrame(page, 0), 4, "ready");
   assert.equal(await digest(await demoFrame(page, 1)), expected);
 }, { ...CLIPBOARD, ...ARTICLE });

@@ -20,16 +20,22 @@ function copyOfSite() {
   return root;
 }
 
+function listPages(root, pages) {
+  const manifest = join(root, "files.json");
+  writeFileSync(manifest, JSON.stringify({ ...JSON.parse(readFileSync(manifest)), pages }));
+}
+
 // Changes a file of the site in `root`, and stamps the site again.
 function release(root) {
   const rewrite = (name, change) => writeFileSync(join(root, name), change(readFileSync(join(root, name), "utf8")));
-  const { build } = JSON.parse(readFileSync(join(root, "files.json")));
+  const { build, pages } = JSON.parse(readFileSync(join(root, "files.json")));
   rewrite("index.html", (html) => html.replaceAll(build, "{build}"));
   for (const name of ["netsplit-worker.js", "netsplit-live-worker.js", "netsplit-home-worker.js"]) rewrite(name, (glue) => glue.replace(/^.*\n/, ""));
   rewrite("generated/editor.js", (script) => `${script}\nglobalThis.isNewRelease = true;`);
   for (const name of ["single.template", "page.template"]) rmSync(join(root, name), { force: true });
   const stamp = fileURLToPath(new URL("../../../www/stamp.mjs", import.meta.url));
   execFileSync(process.execPath, [stamp], { env: { TRUNK_STAGING_DIR: root } });
+  listPages(root, pages);
 }
 
 test("after one visit and one download of the simulator, tasks run without a server", async ({ context, serveSite }) => {
@@ -108,14 +114,12 @@ test("a visit to the home page renews the saved simulator", async ({ context, se
 
 test("a page that a release has added opens without a network", async ({ page, serveSite }) => {
   const root = copyOfSite();
-  const manifest = join(root, "files.json");
-  const listPages = (pages) => writeFileSync(manifest, JSON.stringify({ ...JSON.parse(readFileSync(manifest)), pages }));
   const site = await serveSite({ root });
-  listPages([]);
+  listPages(root, []);
   await page.goto(site.url);
   await waitUntilSaved(page);
   release(root);
-  listPages(["demo/gossip"]);
+  listPages(root, ["demo/gossip"]);
   await page.reload();
   await waitUntilSaved(page);
   await site.close();

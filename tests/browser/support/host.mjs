@@ -19,6 +19,9 @@ export async function openArticle({ page, site, serveSite, policy = `frame-src $
   await page.goto(host.origin);
 }
 
+// The options of an article that may have inline styles.
+export const withStyles = (site) => ({ policy: `frame-src ${site.origin}; style-src 'unsafe-inline'` });
+
 export const frameOf = async (locator) => (await locator.elementHandle()).contentFrame();
 
 // Returns the frame of a demo once it is ready. Plain frames count before those of elements.
