@@ -213,6 +213,7 @@ impl SitePages {
         format!("<noscript><article class=\"prose demo-text\">{content}</article></noscript>")
     }
 
+    /// The title names the build, because `www/boot/still.js` ignores a page from another one.
     fn embeds_page(&self, route: &str, card: &PageCard) -> String {
         let still = |number| {
             let page = self.render(route, Some(number));
