@@ -4,5 +4,6 @@ addEventListener("click", (event) => {
   const button = event.target.closest?.("button");
   if (button?.type !== "submit" || !button.form || event.defaultPrevented) return;
   event.preventDefault();
-  if (button.form.reportValidity()) button.form.dispatchEvent(new SubmitEvent("submit", { bubbles: true, cancelable: true }));
+  const isValid = button.form.noValidate || button.form.reportValidity();
+  if (isValid) button.form.dispatchEvent(new SubmitEvent("submit", { bubbles: true, cancelable: true }));
 });

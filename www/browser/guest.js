@@ -27,7 +27,9 @@ function returnKeys() {
 
 function returnUnusedKey(event) {
   const isPlain = !(event.defaultPrevented || event.repeat || event.shiftKey || event.ctrlKey || event.metaKey || event.altKey);
-  if (!isPlain || !(event.key in ROOM) || event.target.closest(OWN_KEYS)) return;
+  // The editor is in a shadow root, which hides the real target.
+  const hasOwnKeys = event.composedPath().some((node) => node.matches?.(OWN_KEYS));
+  if (!isPlain || !(event.key in ROOM) || hasOwnKeys) return;
   if (!canScroll(event.target === document.body ? clicked : event.target, event.key)) returnKeys();
 }
 

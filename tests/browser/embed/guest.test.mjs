@@ -45,6 +45,15 @@ test("keys that a frame has no use for go back to the host", async ({ page, site
   }
 }, ARTICLE);
 
+test("the editor keeps its keys, also at the end of the program", async ({ page, site, openArticle }) => {
+  await openArticle(iframe(site, `#/${ECHO}?view=embed&controls=none`));
+  const editor = page.frameLocator("iframe").locator("[data-test=editor] .cm-content");
+  await editor.click();
+  for (const key of ["Control+Home", "PageUp", "PageUp", "Control+End", "PageDown", "PageDown"]) await page.keyboard.press(key, { delay: 50 });
+  await page.keyboard.type("# still here");
+  await expect(editor).toContainText("# still here");
+}, ARTICLE);
+
 test("in the element, the wheel passes the table of events, and the debugger's form works", async ({ page, site, openArticle }) => {
   await openArticle(element(site, `task=${ECHO} controls=none`) + "<br>".repeat(200));
   const frame = await frameOf(page.locator("iframe:not([inert])"));

@@ -99,7 +99,7 @@ fn FileForm(props: &FileFormProps) -> Html {
             autocapitalize="off" autocomplete="off" ~defaultValue={props.path.to_string()} />
     };
     html! {
-        <form ref={form} class="form" onsubmit={on_submit}>
+        <form ref={form} class="form" novalidate=true onsubmit={on_submit}>
             { labelled(texts::NAME, input) }
             <small class="quiet">{ render_code_spans(texts::NOTE) }</small>
             <p class="form-error" role="alert">{ *error }</p>

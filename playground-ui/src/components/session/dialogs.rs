@@ -60,7 +60,7 @@ pub fn ActionDialog(ActionDialogProps { controls, kind }: &ActionDialogProps) ->
     html! {
         <Dialog title={title.trim_end_matches('…')} open=true test_id="action-dialog"
             on_close={controls.callback(|controls, ()| controls.follow(ViewerIntent::Close))}>
-            <form ref={form} class="form" onsubmit={on_submit}>
+            <form ref={form} class="form" novalidate=true onsubmit={on_submit}>
                 { kind.content(&controls.session) }
                 if let Some(label) = submit {
                     <div class="dialog-buttons">
