@@ -14,7 +14,8 @@ const STREAMING = "WebAssembly.instantiateStreaming(src, imports)";
 const BUFFERED = "WebAssembly.instantiate(await (await src).arrayBuffer(), imports)";
 
 const [glue, site] = process.argv.slice(2);
-const folder = join(site, "parts");
+// Other steps recognise all files of the player by the start of their paths.
+const folder = basename(glue) === "netsplit-player.js" ? "netsplit-player-parts" : "parts";
 
 /** Returns where a section ends. Its size follows its type, with seven bits per byte. */
 function sectionEnd(module, start) {
@@ -34,19 +35,27 @@ function withoutNames(module) {
   return Buffer.concat(kept);
 }
 
-/** Returns the code for the part's address. */
-function writePart(name) {
-  const module = withoutNames(readFileSync(join(dirname(glue), `${name}.wasm`)));
-  const file = `${name}-${createHash("sha256").update(module).digest("hex").slice(0, 12)}.wasm`;
-  writeFileSync(join(folder, file), module);
-  return `netsplitAddress.fileUrl("parts/${file}")`;
+/** Code that several parts share is in a numbered chunk. The loader has their names in a comment above it. */
+function usersOf(name, loader) {
+  if (name.startsWith("split_")) return [name.slice("split_".length)];
+  const comment = loader.match(new RegExp(`/\\* (.+) \\*/\nconst __${name} =`));
+  if (!comment) throw new Error(`the splitter's loader doesn't say which parts need ${name}`);
+  return comment[1].split(", ");
 }
 
-mkdirSync(folder, { recursive: true });
+/** Returns the code for the part's address. The crate `publish` selects files by the parts in their names. */
+function writePart(name, loader) {
+  const module = withoutNames(readFileSync(join(dirname(glue), `${name}.wasm`)));
+  const file = `${folder}/${usersOf(name, loader).join("-")}-${createHash("sha256").update(module).digest("hex").slice(0, 12)}.wasm`;
+  writeFileSync(join(site, file), module);
+  return `netsplitAddress.fileUrl("${file}")`;
+}
+
+mkdirSync(join(site, folder), { recursive: true });
 const loaderFile = join(dirname(glue), "__wasm_split.js");
 const loader = readFileSync(loaderFile, "utf8");
 if (!loader.includes(STREAMING) || loader.search(PART_URL) < 0) throw new Error("the splitter's loader has changed");
-writeFileSync(loaderFile, loader.replace(PART_URL, (_, name) => writePart(name)).replaceAll(STREAMING, BUFFERED));
+writeFileSync(loaderFile, loader.replace(PART_URL, (_, name) => writePart(name, loader)).replaceAll(STREAMING, BUFFERED));
 // The glue names the loader once per part.
 const logOverride = { "duplicate-object-key": "silent" };
 buildSync({ entryPoints: [glue], outdir: site, bundle: true, format: "esm", minifyWhitespace: true, logOverride });

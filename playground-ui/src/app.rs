@@ -4,7 +4,7 @@ use crate::content::CourseLoader;
 use crate::hooks::{Theme, use_theme_root, use_unload_warning};
 use crate::pages::{
     AppPart, AssignmentPage, CasesPage, CoursePage, DemoList, DemoPage, FinishedRunPage, GlossaryPage, Home,
-    Lazy, NotFound, ProjectsPage, SharedDemoPage, TaskPage, TrackPage, lazy,
+    Lazy, NotFound, ProjectsPage, TaskPage, TrackPage, lazy,
 };
 use crate::route::{CurrentFragment, Route};
 use crate::services::AppServices;
@@ -18,7 +18,8 @@ pub fn start_site(loader: lazy::PartLoader) {
     start(site_page.into());
 }
 
-pub fn start_player() {
+pub fn start_player(loader: lazy::PartLoader) {
+    lazy::LOADER.set(Some(loader));
     start(player_page.into());
 }
 
@@ -83,7 +84,7 @@ fn App(AppProps { page }: &AppProps) -> Html {
 fn player_page(route: Route) -> Html {
     match route {
         Route::Demo { slug } => html! { <DemoPage key={slug.clone()} slug={slug.clone()} /> },
-        Route::SharedDemo => html! { <SharedDemoPage key="shared-demo" /> },
+        Route::SharedDemo => html! { <Lazy key="shared-demo" part={AppPart::SharedDemo} /> },
         _ if view::is_player() => {
             html! { <NotFound key="not-found" message={strings::not_found::IN_PLAYER} /> }
         }

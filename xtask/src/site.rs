@@ -12,12 +12,13 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 const APP: &str = "netsplit-playground-ui";
+const PLAYER: &str = "netsplit-player";
 const SIMULATOR: &str = "netsplit-worker";
 /// Each WebAssembly module, with the kind of its glue script.
 const MODULES: [(&str, &str); 6] = [
     (APP, "web"),
     (SIMULATOR, "no-modules"),
-    ("netsplit-player", "web"),
+    (PLAYER, "web"),
     ("netsplit-live-worker", "no-modules"),
     ("netsplit-home-worker", "no-modules"),
     ("netsplit-runtime", "web"),
@@ -86,7 +87,7 @@ pub fn compile() -> DevResult {
             (true, _) => "page",
         };
         let module = target_folder().join(WASM_TARGET).join(profile).join(format!("{name}.wasm"));
-        let bound = bind(&module, if name == APP && is_split { "split" } else { glue })?;
+        let bound = bind(&module, if [APP, PLAYER].contains(&name) && is_split { "split" } else { glue })?;
         command("cp -R").arg(bound.join(".")).arg(&staging).run()
     })
 }
@@ -130,8 +131,9 @@ fn bind(module: &Path, glue: &str) -> DevResult<PathBuf> {
     if glue == "split" {
         let parts = empty_folder(module.with_extension("parts"))?;
         cargo::program("netsplit-splitter")?.arg(module).arg(&parts).run()?;
-        executable(bindgen).arg(glue).arg(parts.join(format!("{APP}.wasm"))).arg(&parts).run()?;
-        command("node www/parts.mjs").arg(parts.join(format!("{APP}.js"))).arg(&unfinished).run()?;
+        let main = parts.join(module.file_name().expect("a module is a file"));
+        executable(bindgen).arg(glue).arg(&main).arg(&parts).run()?;
+        command("node www/parts.mjs").arg(main.with_extension("js")).arg(&unfinished).run()?;
     } else {
         executable(bindgen).arg(glue).arg(module).arg(&unfinished).run()?;
     }

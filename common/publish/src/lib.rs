@@ -26,6 +26,11 @@ pub const PAGE_TEMPLATE: &str = "page.template";
 /// The root element has this attribute if the page can only play demos.
 pub const PLAYER_MARK: &str = "data-player";
 
+/// The lazy parts of the app with all pages. A single file runs that app, and a folder runs the player.
+const APP_PARTS: &str = "parts/";
+/// The name of a part's file contains this if a live session can need it.
+const SESSION_PART: &str = "session_";
+
 const ROUTE_SLOT: &str = "data-route=\"{route}\"";
 /// The template has an empty element for each file. The file's path follows this text.
 const FILE_SLOT: &str = "<script type=\"text/plain\" data-file=\"";
@@ -44,7 +49,7 @@ pub fn is_needed_by(demo: &Demo, path: &str) -> bool {
         ("netsplit-home-worker", is_home),
         ("netsplit-runtime", false),
         ("generated/ruff.", false),
-        ("parts/", false),
+        (APP_PARTS, path.contains(SESSION_PART)),
         (tracks::PACKS_FOLDER, false),
     ];
     optional.iter().all(|(prefix, is_needed)| *is_needed || !path.starts_with(prefix))
@@ -56,7 +61,8 @@ pub fn player_paths(manifest: &str, demo: &Demo) -> Result<Vec<String>, String> 
     let manifest: serde_json::Value =
         serde_json::from_str(manifest).map_err(|error| damaged(&error.to_string()))?;
     let files = manifest["files"].as_object().ok_or_else(|| damaged("it lists no files"))?;
-    let is_needed = |path: &&String| is_needed_by(demo, path) && !path.starts_with("netsplit-playground-ui");
+    let is_of_app = |path: &str| path.starts_with("netsplit-playground-ui") || path.starts_with(APP_PARTS);
+    let is_needed = |path: &&String| is_needed_by(demo, path) && !is_of_app(path);
     Ok(files.keys().filter(is_needed).cloned().collect())
 }
 

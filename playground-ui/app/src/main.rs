@@ -1,25 +1,9 @@
 //! The app with all pages.
-//!
-//! With the feature `split`, `xtask/splitter` moves the code that only a lazy part needs into a file of its own. The split
-//! points are here, so that the app and the player can share one build of the library.
+
+#[macro_use]
+mod parts;
 
 use playground_ui::lazy::{self, AppPart, LoadedPart};
-
-/// Defines an async function that loads a file of the app, and returns a view from it.
-macro_rules! part {
-    ($name:ident in $file:ident) => {
-        #[cfg(feature = "split")]
-        #[wasm_split_helpers::wasm_split($file, fallible)]
-        fn $name() -> LoadedPart {
-            Ok(lazy::$name())
-        }
-
-        #[cfg(not(feature = "split"))]
-        async fn $name() -> LoadedPart {
-            Ok(lazy::$name())
-        }
-    };
-}
 
 part!(assign in grading);
 part!(grading in grading);
@@ -28,18 +12,19 @@ part!(demo_editor in demo_editor);
 part!(linearizable in linearizable);
 part!(manual in manual);
 part!(sandbox in sandbox);
-part!(debugger in debugger);
 
 async fn load(part: AppPart) -> LoadedPart {
     match part {
         AppPart::Assign => assign().await,
-        AppPart::Debugger => debugger().await,
         AppPart::DemoEditor => demo_editor().await,
+        // Lessons need the same code, so a file of its own would save nothing.
+        AppPart::DemoText => Ok(lazy::demo_text()),
         AppPart::Grading => grading().await,
         AppPart::Linearizable => linearizable().await,
         AppPart::Manual => manual().await,
         AppPart::Sandbox => sandbox().await,
         AppPart::Teach => teach().await,
+        _ => parts::load(part).await,
     }
 }
 

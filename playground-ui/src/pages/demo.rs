@@ -4,9 +4,9 @@
 //! an address, and `www/embed.js` builds one from the file that it fetches. So the page needs no permission to reach
 //! another site. The demo's slug is a digest of its text.
 
-use super::DemoList;
 use super::frame::SlugProps;
 use super::glossary::with_glossary;
+use super::{AppPart, DemoList, Lazy};
 use crate::components::{
     GuidePanel, Header, Notice, NoticeLevel, SessionProps, SessionView, TextWithTerms, load_failure,
     third_party_tag,
@@ -75,7 +75,7 @@ fn demo_view(session: &Rc<LiveSession>, route: Route, view: PageView, footer: Ht
             <SessionView key={Rc::as_ptr(session).addr()} {session} {route} {view} {heading} {footer}
                 panel={html! { <GuidePanel {session} /> }} />
             <StepInAddress {session} />
-            if !view.is_embed() && !session.demo.text.is_empty() { { explanation(&session.demo) } }
+            if !view.is_embed() && !session.demo.text.is_empty() { <Lazy part={AppPart::DemoText} demo={Rc::clone(&session.demo)} /> }
         </>
     }
 }
@@ -96,7 +96,7 @@ fn StepInAddress(SessionProps { session }: &SessionProps) -> Html {
     Html::default()
 }
 
-fn explanation(demo: &Demo) -> Html {
+pub fn explanation(demo: &Demo) -> Html {
     let text = html! { <article class="prose demo-text" data-test="demo-text"><TextWithTerms markdown={demo.text.clone()} /></article> };
     // A copy of the site for one demo has no glossary.
     if is_player() { text } else { with_glossary(&format!("demo/{}", demo.card.slug), text) }

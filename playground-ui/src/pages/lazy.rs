@@ -1,47 +1,13 @@
-//! The parts of the app that load when they are first used.
+//! The views of the parts that load when they are first used.
 //!
-//! In a browser, only the loader of the crate `app` names a part's view. So its code can be in a file of its own.
+//! In a browser, only the loaders of the crate `app` name a part's view. So its code can be in a file of its own.
 
-use super::frame::{status_page, when_loaded};
+pub use crate::components::lazy::{AppPart, LOADER, LazyProps, LoadedPart, PartLoader, PartView};
+
+use super::demo::{SharedDemoPage, explanation};
 use super::{AssignPage, GradePage, LinearizablePage, MakeDemoPage, ManualPage, SandboxPage, TeachPage};
-use crate::components::{Debugger, DebuggerProps};
-use crate::content::ContentError;
-use crate::hooks::use_load;
-use crate::strings::common;
-use std::cell::Cell;
-use std::pin::Pin;
-use std::rc::Rc;
+use crate::components::Debugger;
 use yew::prelude::*;
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum AppPart {
-    Assign,
-    Debugger,
-    DemoEditor,
-    Grading,
-    Linearizable,
-    Manual,
-    Sandbox,
-    Teach,
-}
-
-#[derive(Properties, PartialEq, Clone)]
-pub struct LazyProps {
-    pub part: AppPart,
-    /// The chapter of the manual.
-    #[prop_or_default]
-    pub slug: String,
-    #[prop_or_default]
-    pub debugger: Option<DebuggerProps>,
-}
-
-pub type PartView = Callback<LazyProps, Html>;
-pub type LoadedPart = Result<PartView, Box<dyn std::error::Error>>;
-pub type PartLoader = fn(AppPart) -> Pin<Box<dyn Future<Output = LoadedPart>>>;
-
-thread_local! {
-    pub static LOADER: Cell<Option<PartLoader>> = const { Cell::new(None) };
-}
 
 pub fn assign() -> PartView {
     PartView::from(|_| html! { <AssignPage /> })
@@ -55,6 +21,10 @@ pub fn debugger() -> PartView {
 
 pub fn demo_editor() -> PartView {
     PartView::from(|_| html! { <MakeDemoPage /> })
+}
+
+pub fn demo_text() -> PartView {
+    PartView::from(|LazyProps { demo, .. }| demo.iter().map(|demo| explanation(demo)).collect())
 }
 
 pub fn grading() -> PartView {
@@ -73,6 +43,10 @@ pub fn sandbox() -> PartView {
     PartView::from(|_| html! { <SandboxPage /> })
 }
 
+pub fn shared_demo() -> PartView {
+    PartView::from(|_| html! { <SharedDemoPage /> })
+}
+
 pub fn teach() -> PartView {
     PartView::from(|_| html! { <TeachPage /> })
 }
@@ -84,25 +58,12 @@ pub async fn linked(part: AppPart) -> LoadedPart {
         AppPart::Assign => assign(),
         AppPart::Debugger => debugger(),
         AppPart::DemoEditor => demo_editor(),
+        AppPart::DemoText => demo_text(),
         AppPart::Grading => grading(),
         AppPart::Linearizable => linearizable(),
         AppPart::Manual => manual(),
         AppPart::Sandbox => sandbox(),
+        AppPart::SharedDemo => shared_demo(),
         AppPart::Teach => teach(),
     })
-}
-
-async fn load(part: AppPart) -> Result<Rc<PartView>, ContentError> {
-    let loader = LOADER.get().expect("only the site has lazy parts, and it starts with a loader");
-    let view = loader(part).await;
-    // The loader writes the cause into the console, and its error has none.
-    view.map(Rc::new).map_err(|_| ContentError::FetchFailed(common::PART_MISSING.to_owned()))
-}
-
-#[component]
-pub fn Lazy(props: &LazyProps) -> Html {
-    let part = props.part;
-    let view = use_load((part as u8).to_string(), move |_| load(part));
-    let content = when_loaded(&view, |view| view.emit(props.clone()));
-    if view.0.ready().is_some() || part == AppPart::Debugger { content } else { status_page(content) }
 }

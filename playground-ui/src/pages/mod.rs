@@ -18,16 +18,16 @@ mod sandbox;
 pub mod task;
 mod track;
 
+pub use crate::components::lazy::{AppPart, Lazy};
 pub use classroom::{AssignPage, AssignmentPage, GradePage, TeachPage};
 pub use course::CoursePage;
 pub use course::cases::CasesPage;
 pub use course::projects::ProjectsPage;
-pub use demo::{DemoPage, SharedDemoPage};
+pub use demo::DemoPage;
 pub use demo_list::DemoList;
 pub use finished_run::FinishedRunPage;
 pub use glossary::GlossaryPage;
 pub use home::Home;
-pub use lazy::{AppPart, Lazy};
 pub use linearizable::LinearizablePage;
 pub use make_demo::MakeDemoPage;
 pub use manual::ManualPage;

@@ -1,0 +1,34 @@
+//! The lazy parts that both the site and the player have.
+//!
+//! With the feature `split`, `xtask/splitter` moves the code that only a lazy part needs into a file of its own. The split
+//! points are in this crate, so that the site and the player can share one build of the library.
+
+use playground_ui::lazy::{self, AppPart, LoadedPart};
+
+/// Defines an async function that loads a file of the app, and returns a view from it.
+macro_rules! part {
+    ($name:ident in $file:ident) => {
+        #[cfg(feature = "split")]
+        #[wasm_split_helpers::wasm_split($file, fallible)]
+        fn $name() -> LoadedPart {
+            Ok(lazy::$name())
+        }
+
+        #[cfg(not(feature = "split"))]
+        async fn $name() -> LoadedPart {
+            Ok(lazy::$name())
+        }
+    };
+}
+
+// The crate `publish` copies the files whose names begin with `session_` into a demo's folder or file.
+part!(debugger in session_debugger);
+part!(shared_demo in session_file);
+
+pub async fn load(part: AppPart) -> LoadedPart {
+    match part {
+        AppPart::Debugger => debugger().await,
+        AppPart::SharedDemo => shared_demo().await,
+        _ => unreachable!("the site loads its own pages, and the player shows none of them"),
+    }
+}

@@ -1,0 +1,69 @@
+//! Shows a part of the app that loads when it is first used. `pages::lazy` has the views of the parts.
+
+use super::DebuggerProps;
+use super::loading::{status_page, when_loaded};
+use crate::content::ContentError;
+use crate::hooks::use_load;
+use crate::strings::common;
+use std::cell::Cell;
+use std::pin::Pin;
+use std::rc::Rc;
+use tracks::demo::Demo;
+use yew::prelude::*;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum AppPart {
+    Assign,
+    Debugger,
+    DemoEditor,
+    /// The text under a demo needs the parser of Markdown, and no embed shows it.
+    DemoText,
+    Grading,
+    Linearizable,
+    Manual,
+    Sandbox,
+    /// An author's demo needs the parser of TOML.
+    SharedDemo,
+    Teach,
+}
+
+impl AppPart {
+    const fn is_page(self) -> bool {
+        !matches!(self, Self::Debugger | Self::DemoText)
+    }
+}
+
+#[derive(Properties, PartialEq, Clone)]
+pub struct LazyProps {
+    pub part: AppPart,
+    /// The chapter of the manual.
+    #[prop_or_default]
+    pub slug: String,
+    #[prop_or_default]
+    pub debugger: Option<DebuggerProps>,
+    #[prop_or_default]
+    pub demo: Option<Rc<Demo>>,
+}
+
+pub type PartView = Callback<LazyProps, Html>;
+pub type LoadedPart = Result<PartView, Box<dyn std::error::Error>>;
+pub type PartLoader = fn(AppPart) -> Pin<Box<dyn Future<Output = LoadedPart>>>;
+
+thread_local! {
+    pub static LOADER: Cell<Option<PartLoader>> = const { Cell::new(None) };
+}
+
+async fn load(part: AppPart) -> Result<Rc<PartView>, ContentError> {
+    let loader = LOADER.get().expect("the site and the player start with a loader");
+    let view = loader(part).await;
+    // The loader writes the cause into the console, and its error has none.
+    view.map(Rc::new).map_err(|_| ContentError::FetchFailed(common::PART_MISSING.to_owned()))
+}
+
+#[component]
+pub fn Lazy(props: &LazyProps) -> Html {
+    let part = props.part;
+    let view = use_load((part as u8).to_string(), move |_| load(part));
+    let content = when_loaded(&view, |view| view.emit(props.clone()));
+    if view.0.ready().is_none() && part.is_page() { status_page(content) } else { content }
+}
