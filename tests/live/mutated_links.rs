@@ -98,7 +98,7 @@ fn open(demo: &Rc<Demo>, link: SessionLink) -> bool {
     index.extend(&run.trace, usize::MAX);
     run.views.iter().for_each(|view| index.add_view(view.clone()));
     let state = index.state(&run.trace, place.event_count(&run.trace));
-    _ = ClusterLayout::new(&run.trace, &index, &state.groups, StageSize::from_pixels(700.0, 300.0));
+    _ = ClusterLayout::new(&index, &state, StageSize::from_pixels(700.0, 300.0), &[]);
     !run.trace.events.is_empty()
 }
 

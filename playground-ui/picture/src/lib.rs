@@ -34,7 +34,9 @@ pub use bytes::{printable_text, to_hex};
 pub use cluster::*;
 pub use connections::ConnectionInfo;
 pub use cut::{CutShape, classify_cut};
-pub use data::{Drawing, DrawingOptions, DrawnShape, PictureHistory, ShapeGroup, draw_picture, ring_order};
+pub use data::{
+    Drawing, DrawingOptions, DrawnShape, PictureHistory, ShapeGroup, draw_picture, ring_order, text_width,
+};
 pub use faults::{FaultExtent, FaultSpan};
 pub use index::{
     Downtime, DowntimeReason, Lane, OperationSpan, PhaseSpan, TraceIndex, Transmission, TransmissionKind,

@@ -4,6 +4,7 @@
 //! A [`Player`] holds the clock and a `picture::ClusterIndex`. That index follows a trace that grows and is cut back,
 //! so recorded runs and live sessions share one view.
 
+mod cast;
 mod live;
 mod moments;
 mod pictures;

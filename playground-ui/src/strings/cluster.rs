@@ -43,6 +43,9 @@ pub const TIMER: &str = "time until its timeout";
 pub const VOTE: &str = "vote received";
 pub const COMMITTED: &str = "committed log entry, with its term";
 pub const UNCOMMITTED: &str = "not yet committed";
+pub const QUEUE: &str = "queue, with its front on the left";
+pub const OPEN_REQUEST: &str = "request without a response yet";
+pub const NAMED: &str = "named in the text";
 pub const LINK: &str = "link";
 pub const CUT: &str = "cut link";
 pub const CONNECTION: &str = "open connection";
@@ -87,6 +90,23 @@ pub fn log_entry(index: usize, term: Option<i64>, is_committed: bool) -> String 
 
 pub const fn highlight(reason: &str) -> &str {
     if reason.is_empty() { "highlighted" } else { reason }
+}
+
+pub fn runs(program: &str) -> String {
+    format!("runs {program}")
+}
+
+/// Names the nodes that run a program. Without names, all nodes run it.
+pub fn program_on(program: &str, names: &[&str]) -> String {
+    match names {
+        [] => format!("all nodes: {program}"),
+        [first, second, _, _, ..] => format!("{first}, {second}, …: {program}"),
+        _ => format!("{}: {program}", names.join(", ")),
+    }
+}
+
+pub fn calls(node: &str) -> String {
+    format!("sent to {node}")
 }
 
 pub fn timeout_at(ms: u64) -> String {

@@ -51,7 +51,8 @@ pub fn message_dots(
         // The arrow of a message that will be cut off must not promise that it arrives.
         let to =
             if is_still && is_cut && !is_lost { from.towards(to, reach(flight, layout, hop)) } else { to };
-        let detour = layout.detour(from, to).filter(|_| !is_cut);
+        let detour =
+            layout.detour(layout.seat(flight.from).centre, layout.seat(flight.to).centre).filter(|_| !is_cut);
         let (at, is_response) =
             (along([from, detour.unwrap_or(from), to], fraction), is_response(trace, flight));
         Some(MessageDot { flight: *flight, from, to, at, detour, is_response, is_lost, is_current })
@@ -153,15 +154,20 @@ pub fn readable_labels(
         let covers_label = labels
             .iter()
             .any(|(other, text)| is_near(other.x, half_width(text)) && (other.y - at.y).abs() < ROW_HEIGHT);
-        let covers_process = layout.seats.iter().any(|seat| {
-            let below = seat.radius + (seat.rows + 1) as f64 * ROW_HEIGHT;
-            let is_in_rows = seat.rows > 0 && at.y > seat.centre.y + seat.radius;
-            is_near(seat.centre.x, if is_in_rows { 40.0 } else { seat.half_width })
-                && (-seat.radius..below).contains(&(at.y - seat.centre.y))
+        let covers_process = layout.seats.iter().filter(|seat| seat.is_taken()).any(|seat| {
+            let covers_rows = seat.has_rows_in((at.y - 10.0, at.y + 3.0)) && is_near(seat.centre.x, 44.0);
+            covers_rows
+                || (is_near(seat.centre.x, seat.half_width)
+                    && (at.y - 4.0 - seat.centre.y).abs() < seat.radius + 6.0)
         });
+        let covers_wall_name = layout
+            .walls
+            .iter()
+            .any(|(top, _)| is_near(top.x, 26.0) && (at.y - top.y - 10.0).abs() < ROW_HEIGHT);
+        let is_inside = at.y > ROW_HEIGHT && !is_near(0.0, 0.0) && !is_near(layout.width, 0.0);
         let covers_dot =
             dots.iter().any(|other| is_near(other.at.x, 4.0) && (other.at.y - at.y + 4.0).abs() < 10.0);
-        if !covers_label && !covers_process && !covers_dot {
+        if is_inside && !covers_wall_name && !covers_label && !covers_process && !covers_dot {
             labels.push((at, text));
         }
     }

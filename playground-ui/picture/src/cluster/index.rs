@@ -1,10 +1,11 @@
 //! An index of a run for the cluster view. Adding events and cutting them back costs time in proportion to
 //! the change, so a live session can do both between two frames.
 
+use super::calls::CallTable;
 use super::flights::{Flight, FlightEnd, FlightKey, FlightTable};
 use super::series::EventSeries;
 use super::views::LookTable;
-use super::{MomentKind, RunCursor};
+use super::{ClusterCast, MomentKind, RunCursor};
 use crate::{DowntimeReason, PictureHistory, network_shape};
 use std::collections::BTreeMap;
 use trace::{
@@ -26,7 +27,7 @@ pub struct ClusterIndex {
     events: usize,
     hop: Option<Time>,
     sends: EventSeries<(ProcessId, ProcessId)>,
-    invocations: EventSeries<ProcessId>,
+    cast: ClusterCast,
     first_error: Option<EventId>,
     moments: EventSeries<MomentKind>,
     pub(super) flights: FlightTable,
@@ -34,17 +35,10 @@ pub struct ClusterIndex {
     /// The events that change the picture, with their times.
     pub(super) steps: EventSeries<Time>,
     pub(super) downtimes: BTreeMap<ProcessId, EventSeries<Option<DowntimeReason>>>,
-    pub(super) calls: BTreeMap<ProcessId, EventSeries<ClientCall>>,
+    pub(super) calls: CallTable,
     /// The active faults with the events that started them.
     pub(super) faults: EventSeries<Vec<(FaultId, EventId)>>,
     pub(super) connections: BTreeMap<ConnectionId, ConnectionHistory>,
-}
-
-/// The request that a client last sent or got a response to.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct ClientCall {
-    pub invoked: EventId,
-    pub returned: Option<EventId>,
 }
 
 #[derive(Debug, Clone)]
@@ -73,6 +67,22 @@ impl ClusterIndex {
 
     pub fn in_flight(&self, cursor: RunCursor) -> impl Iterator<Item = &Flight> {
         self.flights.recent(cursor, cursor.at).filter(move |flight| !flight.has_ended(cursor))
+    }
+
+    #[must_use]
+    pub const fn cast(&self) -> &ClusterCast {
+        &self.cast
+    }
+
+    /// Hiding other processes than before indexes the traffic again.
+    pub fn set_cast(&mut self, trace: &Trace, cast: ClusterCast) {
+        if cast.hidden != self.cast.hidden {
+            let mut fresh = Self { is_live: self.is_live, cast: cast.clone(), ..Self::default() };
+            fresh.extend(trace, self.events);
+            (self.flights, self.connections) = (fresh.flights, fresh.connections);
+            (self.steps, self.hop) = (fresh.steps, fresh.hop);
+        }
+        self.cast = cast;
     }
 
     /// Chooses the fields that the views added from now on show as badges.
@@ -114,12 +124,11 @@ impl ClusterIndex {
         self.looks.truncate(events);
         self.pictures.truncate(events);
         self.sends.truncate(events);
-        self.invocations.truncate(events);
         self.moments.truncate(events);
         self.steps.truncate(events);
         self.faults.truncate(events);
         self.downtimes.values_mut().for_each(|series| series.truncate(events));
-        self.calls.values_mut().for_each(|series| series.truncate(events));
+        self.calls.truncate(events);
         self.connections.values_mut().for_each(|history| history.open_directions.truncate(events));
     }
 
@@ -129,19 +138,17 @@ impl ClusterIndex {
         if let Some(moment) = MomentKind::of(event) {
             self.add_moment(id, moment);
         }
+        let mut is_response = false;
         match &event.kind {
-            EventKind::Invoke { client, .. } => {
-                self.invocations.insert(id, *client);
-                self.calls.entry(*client).or_default().insert(id, ClientCall { invoked: id, returned: None });
+            EventKind::Invoke { client, node, .. } => {
+                let calm_since = self.faults.entries().last().map_or(0, |(change, _)| change.index());
+                self.calls.invoke(id, *client, *node, calm_since);
             }
             EventKind::Return { op, .. } => {
-                if let Some(&(invoked, client)) = self.invocations.entries().get(op.index()) {
-                    self.calls
-                        .entry(client)
-                        .or_default()
-                        .insert(id, ClientCall { invoked, returned: Some(id) });
-                }
+                is_response =
+                    self.calls.complete(id, *op).is_some_and(|client| !self.cast.hides(trace, client));
             }
+            EventKind::Send { from, to, .. } => self.sends.insert(id, (*from, *to)),
             EventKind::FaultStart { kind: FaultKind::Down { .. } | FaultKind::Paused { .. }, .. } => {}
             EventKind::FaultStart { fault, .. } => self.start_fault(trace, id, *fault),
             EventKind::FaultEnd { fault } => self.end_fault(trace, id, *fault),
@@ -151,8 +158,8 @@ impl ClusterIndex {
             }
             _ => {}
         }
-        let is_traffic = self.add_traffic(trace, id);
-        if is_traffic || self.moments().len() > moments || matches!(event.kind, EventKind::Return { .. }) {
+        let is_traffic = !self.is_hidden(trace, &event.kind) && self.add_traffic(trace, id);
+        if is_traffic || self.moments().len() > moments || is_response {
             self.steps.insert(id, event.at);
         }
     }
@@ -205,15 +212,29 @@ impl ClusterIndex {
         }
     }
 
+    /// Returns whether the event is traffic from or to a hidden process.
+    fn is_hidden(&self, trace: &Trace, event: &EventKind) -> bool {
+        let hides = |(from, to)| self.cast.hides(trace, from) || self.cast.hides(trace, to);
+        match event {
+            _ if self.cast.hidden.is_empty() => false,
+            EventKind::Send { message, .. }
+            | EventKind::Copy { message, .. }
+            | EventKind::Deliver { message, .. }
+            | EventKind::Drop { message, .. } => {
+                self.sends.entries().get(message.index()).is_some_and(|(_, ends)| hides(*ends))
+            }
+            EventKind::Stream { detail: StreamEvent::Connect { from, to }, .. } => hides((*from, *to)),
+            EventKind::Stream { connection, .. } => !self.connections.contains_key(connection),
+            _ => false,
+        }
+    }
+
     /// Returns whether the event starts or ends a flight.
     fn add_traffic(&mut self, trace: &Trace, id: EventId) -> bool {
         let event = &trace.events[id.index()];
         let end = |dropped| FlightEnd { event: id, at: event.at, dropped };
         match &event.kind {
-            EventKind::Send { message, from, to, .. } => {
-                self.sends.insert(id, (*from, *to));
-                self.start_copy(id, event.at, *message, 0);
-            }
+            EventKind::Send { message, .. } => self.start_copy(id, event.at, *message, 0),
             EventKind::Copy { message, copy } => self.start_copy(id, event.at, *message, *copy),
             EventKind::Deliver { message, copy, .. } => {
                 self.flights.end(FlightKey::Message(*message, *copy), end(None))

@@ -1,5 +1,7 @@
 //! Reads how a node should look from the fields of its view.
 
+use super::views::TextNeeds;
+use crate::data::text_width;
 use trace::{Time, Value};
 
 /// These fields have a shape of their own, so they never become badges.
@@ -7,7 +9,7 @@ const DRAWN_FIELDS: [&str; 8] =
     ["role", "deadline", "timeout", "votes", "log", "highlight", "neighbours", "picture"];
 const BADGES_MAX: usize = 3;
 /// A badge of this length fits inside a node.
-const INNER_CHARS_MAX: usize = 8;
+const INNER_CHARS_MAX: usize = 6;
 const LOG_CELLS_MAX: usize = 8;
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -18,6 +20,8 @@ pub struct NodeLook {
     pub votes: usize,
     /// The last entries of the log, or `None` if the node has no log.
     pub log: Option<Vec<LogCell>>,
+    /// The length of the queue, or `None` if the node has no queue.
+    pub queue: Option<usize>,
     /// The reason why the node stands out, which may be empty.
     pub highlight: Option<String>,
     pub neighbours: Vec<String>,
@@ -80,6 +84,7 @@ impl NodeLook {
             timer: TimerRing::read(view, at, previous.and_then(|look| look.timer)),
             votes: votes.and_then(|votes| usize::try_from(votes).ok()).unwrap_or(0),
             log: read_log(view),
+            queue: view.get("queue").and_then(Value::badge_number).and_then(|length| length.try_into().ok()),
             highlight: match view.get("highlight") {
                 Some(Value::Bool(true)) => Some(String::new()),
                 Some(Value::Text(text)) if !text.is_empty() => Some(text.clone()),
@@ -102,32 +107,48 @@ impl NodeLook {
     #[must_use]
     pub fn split_badges(&self) -> (Option<&Badge>, &[Badge]) {
         match self.badges.split_first() {
-            Some((first, rest)) if first.name.len() + first.value.len() < INNER_CHARS_MAX => {
+            Some((first, rest))
+                if first.name != "queue" && first.name.len() + first.value.len() <= INNER_CHARS_MAX =>
+            {
                 (Some(first), rest)
             }
             _ => (None, &self.badges),
         }
     }
 
-    /// Returns the number of rows under the node.
-    pub(super) fn rows(&self) -> usize {
-        usize::from(self.role.is_some()) + usize::from(self.log.is_some()) + self.split_badges().1.len()
+    pub(super) fn needs(&self) -> TextNeeds {
+        let (inner, outer) = self.split_badges();
+        let shapes = usize::from(self.log.is_some()) + usize::from(self.queue.is_some());
+        let widths =
+            outer.iter().map(|badge| text_width(&badge.name, 1.0) + 0.25 + text_width(&badge.value, 1.0));
+        let role_width = self.role.as_ref().map_or(0.0, |role| text_width(role, 1.0));
+        TextNeeds {
+            rows: usize::from(self.role.is_some()) + shapes + outer.len(),
+            // Whole steps keep the nodes from creeping while a number grows.
+            width_em: widths.fold(role_width, f64::max).ceil(),
+            has_inner_badge: inner.is_some(),
+        }
     }
 }
 
 fn read_badges(view: &Value, chosen: &[String]) -> Vec<Badge> {
     let Value::Map(fields) = view else { return Vec::new() };
     let all = fields.iter().map(|(name, _)| name).filter(|_| chosen.is_empty());
-    let names = chosen.iter().chain(all).filter(|name| !DRAWN_FIELDS.contains(&name.as_str()));
+    // The terms of a log's entries mean little without the node's own term, and a queue without its length.
+    let is_implied = |name: &&String| match name.as_str() {
+        "term" => view.get("log").is_some(),
+        "queue" => view.get("queue").and_then(Value::badge_number).is_some(),
+        _ => false,
+    };
+    let implied = fields.iter().map(|(name, _)| name).filter(is_implied);
+    let others =
+        chosen.iter().chain(all).filter(|name| !DRAWN_FIELDS.contains(&name.as_str()) && !is_implied(name));
     let badge = |name: &String| {
         let value = view.get(name).filter(|value| **value != Value::Null)?;
         Some(Badge { name: name.clone(), value: value.badge_text(), number: value.badge_number() })
     };
-    names
-        .filter_map(badge)
-        .filter(|badge| !badge.value.is_empty())
-        .take(BADGES_MAX.max(chosen.len()))
-        .collect()
+    let count_max = if chosen.is_empty() { BADGES_MAX } else { usize::MAX };
+    implied.chain(others).filter_map(badge).filter(|badge| !badge.value.is_empty()).take(count_max).collect()
 }
 
 fn read_log(view: &Value) -> Option<Vec<LogCell>> {

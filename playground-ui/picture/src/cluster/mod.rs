@@ -4,6 +4,9 @@
 //! A [`Playhead`] moves a cursor through it. For a cursor, [`ClusterState`] says what to show,
 //! [`ClusterLayout`] where, and [`MessageDot`]s what moves.
 
+mod area;
+mod calls;
+mod cast;
 mod dots;
 mod flights;
 mod index;
@@ -14,17 +17,24 @@ mod patterns;
 mod pick;
 mod playhead;
 mod point;
+mod seat;
+mod seating;
 mod series;
 mod state;
+mod strips;
 mod views;
 
+pub use area::StageSize;
+pub use calls::ClientCall;
+pub use cast::ClusterCast;
 pub use dots::{DotPaths, MessageDot, message_dots, readable_labels};
 pub use flights::{Flight, FlightEnd};
-pub use index::{ClientCall, ClusterIndex};
-pub use layout::{ClusterLayout, ROW_HEIGHT, Seat, StageSize};
+pub use index::ClusterIndex;
+pub use layout::ClusterLayout;
 pub use look::{Badge, LogCell, NodeLook, TimerRing};
 pub use moments::MomentKind;
 pub use pick::ClusterTarget;
 pub use playhead::{Playhead, RunCursor, SLOWDOWNS};
 pub use point::StagePoint;
+pub use seat::{FONT_MIN, NAMED_BADGE_RADIUS_MIN, ROW_HEIGHT, Seat};
 pub use state::{ClusterState, CutLink, ProcessPicture};

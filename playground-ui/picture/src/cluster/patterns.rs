@@ -1,4 +1,4 @@
-//! The arrangements of nodes, before they are scaled to the stage: a circle, a line, a grid or a tree.
+//! The arrangements of nodes, before they are scaled to the stage: a circle, a line, ranks, a grid or a tree.
 
 use super::StagePoint;
 use std::collections::BTreeSet;
@@ -24,6 +24,18 @@ pub(super) fn line(count: usize, is_column: bool) -> Vec<StagePoint> {
     places
         .map(|along| if is_column { StagePoint::new(0.0, along) } else { StagePoint::new(along, 0.0) })
         .collect()
+}
+
+/// Returns lines of nodes on top of each other. Two of them read clockwise, like a circle.
+pub(super) fn ranks(count: usize, rank_count: usize) -> Vec<StagePoint> {
+    let per_rank = count.div_ceil(rank_count);
+    let place = |position: usize| {
+        let rank = position / per_rank;
+        let length = per_rank.min(count - rank * per_rank);
+        let x = (position % per_rank) as f64 - (length - 1) as f64 / 2.0;
+        StagePoint::new(if rank % 2 == 1 { -x } else { x }, rank as f64)
+    };
+    (0..count).map(place).collect()
 }
 
 /// Returns an arrangement in which no links cross, if they form a grid or a tree.

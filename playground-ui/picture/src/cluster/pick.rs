@@ -10,8 +10,6 @@ pub enum ClusterTarget {
     Message(Flight),
 }
 
-const DOT_RADIUS: f64 = 4.0;
-
 impl ClusterTarget {
     #[must_use]
     pub const fn process(self) -> Option<ProcessId> {
@@ -41,7 +39,7 @@ impl ClusterLayout {
         point: StagePoint,
         reach: f64,
     ) -> Option<ClusterTarget> {
-        let processes = (0..).zip(&self.seats).map(|(id, seat)| {
+        let processes = (0..).zip(&self.seats).filter(|(_, seat)| seat.is_taken()).map(|(id, seat)| {
             (seat.centre.distance(point) - seat.extent_towards(point), ClusterTarget::Process(ProcessId(id)))
         });
         let messages = dots.iter().filter(|dot| !dot.is_lost);
@@ -53,9 +51,7 @@ impl ClusterLayout {
                 ClusterTarget::Link(from, to),
             )
         });
-        // A message is drawn on top of the nodes that it passes.
-        nearest(messages.clone(), DOT_RADIUS)
-            .or_else(|| nearest(processes.clone(), 0.0))
+        nearest(processes.clone(), 0.0)
             .or_else(|| nearest(messages, reach))
             .or_else(|| nearest(processes, reach / 2.0))
             .or_else(|| nearest(links, reach / 2.0))

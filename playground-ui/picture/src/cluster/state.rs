@@ -1,5 +1,6 @@
 //! The state of a cluster after an event: everything in the picture that doesn't move between events.
 
+use super::cast::entry_of;
 use super::{ClientCall, ClusterIndex, NodeLook};
 use crate::DowntimeReason;
 use crate::shape::{connected_groups, pairs, processes_of};
@@ -25,6 +26,8 @@ pub struct ClusterState {
     pub faults: Vec<EventId>,
     /// The nodes talk to their services, and never to each other.
     pub is_tier: bool,
+    /// The length of the longest queue of the run, so that all queues are drawn to one scale.
+    pub queue_max: usize,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -36,6 +39,12 @@ pub struct ProcessPicture {
     pub status: Option<DowntimeReason>,
     pub look: Rc<NodeLook>,
     pub call: Option<ClientCall>,
+    /// The node beside which a client stands.
+    pub home: Option<ProcessId>,
+    /// The role that the page has given it. The role that it has given itself is part of its look.
+    pub role: Option<String>,
+    pub program: Option<String>,
+    pub is_hidden: bool,
     /// The node's first badge is the highest, and that of another node is lower. This shows news spreading.
     pub is_ahead: bool,
 }
@@ -52,33 +61,39 @@ impl ClusterIndex {
     #[must_use]
     pub fn state(&self, trace: &Trace, events: usize) -> ClusterState {
         let mut state = ClusterState { processes: self.processes(trace, events), ..ClusterState::default() };
+        let is_shown = |(from, to): &(ProcessId, ProcessId)| {
+            !self.cast().hides(trace, *from) && !self.cast().hides(trace, *to)
+        };
         let mut cut = BTreeSet::new();
         for (_, start) in self.faults.after(events).into_iter().flatten() {
             match &trace.events[start.index()].kind {
                 EventKind::FaultStart { kind: FaultKind::Cut { links }, .. } => {
-                    cut.extend(links.iter().copied())
+                    cut.extend(links.iter().copied().filter(is_shown))
                 }
                 _ => state.faults.push(*start),
             }
         }
         let is_linked = |one, other| !cut.contains(&(one, other)) || !cut.contains(&(other, one));
-        state.groups = connected_groups(&processes_of(trace, ProcessKind::Node), is_linked);
+        let nodes: Vec<_> = state.nodes().map(|node| node.id).collect();
+        state.groups = connected_groups(&nodes, is_linked);
         let cuts = cut.iter().map(|&(from, to)| CutLink { from, to, is_one_way: is_linked(from, to) });
         state.cuts = cuts.filter(|link| link.is_one_way || link.from < link.to).collect();
         let open =
             self.connections.values().filter(|history| history.open_directions.after(events) > Some(&0));
         state.connections = open.map(|history| ordered(history.ends)).collect();
-        state.links = self.links.iter().copied().chain(state.neighbour_links()).map(ordered).collect();
+        state.links =
+            self.links.iter().copied().filter(is_shown).chain(state.neighbour_links()).map(ordered).collect();
         if self.flights.routes.len() <= ROUTES_MAX {
             state.routes.extend(self.flights.routes.keys());
         }
         state.is_tier = self.is_tier(trace);
+        state.queue_max = self.looks.queue_max;
         state.mark_nodes_ahead();
         state
     }
 
     /// Returns whether a few nodes stand in front of services, and never talk to each other.
-    pub(super) fn is_tier(&self, trace: &Trace) -> bool {
+    fn is_tier(&self, trace: &Trace) -> bool {
         let [nodes, services] =
             [ProcessKind::Node, ProcessKind::Service].map(|kind| processes_of(trace, kind));
         !services.is_empty()
@@ -92,14 +107,17 @@ impl ClusterIndex {
             let status = self.downtimes.get(&id).and_then(|series| *series.after(events)?);
             let has_memory = matches!(status, None | Some(DowntimeReason::Paused));
             let look = Rc::clone(self.looks.after(id, events).filter(|_| has_memory).unwrap_or(&blank));
-            let call = self.calls.get(&id).and_then(|series| series.after(events)).copied();
             ProcessPicture {
                 id,
                 name: info.name.clone(),
                 kind: info.kind,
                 status,
                 look,
-                call,
+                call: self.calls.after(id, events),
+                home: self.calls.home(id, events),
+                role: entry_of(&self.cast().roles, &info.name),
+                program: entry_of(&self.cast().programs, &info.name),
+                is_hidden: self.cast().hides(trace, id),
                 is_ahead: false,
             }
         });
@@ -107,9 +125,27 @@ impl ClusterIndex {
     }
 }
 
+impl ProcessPicture {
+    /// Returns whether a text has the name of the process as a whole word.
+    #[must_use]
+    pub fn is_named_in(&self, text: &str) -> bool {
+        text.split(|letter: char| !letter.is_alphanumeric() && letter != '-').any(|word| word == self.name)
+    }
+}
+
 impl ClusterState {
+    pub fn shown(&self) -> impl Iterator<Item = &ProcessPicture> {
+        self.processes.iter().filter(|process| !process.is_hidden)
+    }
+
     pub fn nodes(&self) -> impl Iterator<Item = &ProcessPicture> {
-        self.processes.iter().filter(|process| process.kind == ProcessKind::Node)
+        self.shown().filter(|process| process.kind == ProcessKind::Node)
+    }
+
+    /// Returns whether the top edge of the stage may have to name faults or programs.
+    #[must_use]
+    pub fn has_heading(&self) -> bool {
+        !self.faults.is_empty() || self.shown().any(|process| process.program.is_some())
     }
 
     /// Returns whether the nodes are on different sides of a partition.

@@ -12,15 +12,36 @@ const CHECKPOINT_INTERVAL: usize = 1_024;
 #[derive(Debug, Clone, Default)]
 pub(super) struct LookTable {
     pub badges: Vec<String>,
-    /// The most rows that a node has needed. It never shrinks, so that the nodes stay in place.
-    pub rows: usize,
+    pub queue_max: usize,
+    /// The most that each process has needed. It never shrinks, so that the nodes stay in place.
+    needs: Vec<TextNeeds>,
     looks: BTreeMap<ProcessId, EventSeries<Rc<NodeLook>>>,
     changes: Vec<ViewSnapshot>,
     checkpoints: Vec<CurrentViews>,
     current: CurrentViews,
 }
 
+/// The room that the text of a process takes.
+#[derive(Debug, Clone, Copy, Default)]
+pub(super) struct TextNeeds {
+    pub rows: usize,
+    pub width_em: f64,
+    pub has_inner_badge: bool,
+}
+
+impl TextNeeds {
+    pub fn include(&mut self, other: Self) {
+        self.rows = self.rows.max(other.rows);
+        self.width_em = self.width_em.max(other.width_em);
+        self.has_inner_badge |= other.has_inner_badge;
+    }
+}
+
 impl LookTable {
+    pub fn needs(&self, process: ProcessId) -> TextNeeds {
+        self.needs.get(process.index()).copied().unwrap_or_default()
+    }
+
     /// Returns whether the change made the node a leader.
     pub fn add(&mut self, change: ViewSnapshot) -> bool {
         // A removal is dated before its crash, so it would outlast an undone crash. The state hides the look anyway.
@@ -33,8 +54,10 @@ impl LookTable {
         let read = |view| NodeLook::read(view, &self.badges, change.at, previous);
         let look = self.current.get(change.process).map(read).unwrap_or_default();
         let is_elected = look.is_elected() && previous.is_some_and(|look| !look.is_elected());
-        self.rows = self.rows.max(look.rows());
         if previous != Some(&look) {
+            self.needs.resize(self.needs.len().max(change.process.index() + 1), TextNeeds::default());
+            self.needs[change.process.index()].include(look.needs());
+            self.queue_max = self.queue_max.max(look.queue.unwrap_or(0));
             series.insert(change.event, Rc::new(look));
         }
         self.changes.push(change);

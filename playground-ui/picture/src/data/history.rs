@@ -177,7 +177,8 @@ impl PictureHistory {
         let latest = lasts().map(|change| change.event).max()?;
         let (is_own, _) = sources[0];
         let mut pictures = Self::joined(&sources, true);
-        let before = Self::joined(&self.changes_until(latest.index()), true);
+        let earlier = if is_setup(trace, latest) { Vec::new() } else { self.changes_until(latest.index()) };
+        let before = Self::joined(&earlier, true);
         let running = lasts().any(|change| change.part.is_none()).then(|| Self::joined(&sources, false));
         let known_colors = self.colors.iter().filter(|(event, _)| event.index() < events);
         let colors: Vec<Value> = known_colors.map(|(_, color)| color.clone()).collect();
@@ -216,6 +217,13 @@ impl ValueTrack {
     fn until(&self, events: usize) -> &[(EventId, Time, Value)] {
         &self.points[..self.points.partition_point(|point| point.0.index() < events)]
     }
+}
+
+/// Returns whether nothing but the start of the nodes has happened up to this event. They start one after the other, which
+/// is no change that a viewer should look at.
+fn is_setup(trace: &Trace, event: EventId) -> bool {
+    let is_quiet = |event: &Event| event.at == Time::ZERO && !matches!(event.kind, EventKind::Invoke { .. });
+    trace.events.get(..=event.index()).is_some_and(|events| events.iter().rev().all(is_quiet))
 }
 
 fn milliseconds(time: Time) -> Value {

@@ -32,8 +32,10 @@ mod tree;
 
 use canvas::{MARGIN, PaintLayer, PictureCanvas};
 pub use drawing::{Drawing, DrawnShape, ShapeGroup};
+pub(crate) use fold::{order_by, spread};
 pub use history::PictureHistory;
 use item::{PictureItem, PictureReader, field, list};
+pub use text::text_width;
 use text::{Font, text_of};
 use trace::Value;
 
@@ -109,7 +111,7 @@ fn share_height(parts: &mut [Drawing], height: f64, redraw: &mut dyn FnMut(usize
     let squeeze = ((total - room) / f64::max(spare, 1.0)).clamp(0.0, 1.0);
     let wishes: Vec<f64> = parts.iter().map(|part| part.height - part.spare * squeeze).collect();
     // Pictures first give up what they can spare. If that isn't enough, the highest ones are folded.
-    let order = fold::order_by(parts.len(), &|index| wishes[index]);
+    let order = order_by(parts.len(), &|index| wishes[index]);
     for (done, &index) in order.iter().enumerate() {
         let later: f64 = order[done + 1..].iter().map(|index| wishes[*index]).sum();
         let share = (room - later).max(wishes[index].min(room / (order.len() - done) as f64)).floor();

@@ -9,6 +9,12 @@ const WIDTHS: &[u8; 95] =
     b"fhlroxrgiinohkhkoooooooooohhooomwqqqroorrknqnurrqrqporpxqpoikiooonomoninoggohwoooojmjonunnmjjjo";
 const CHARACTERS_MAX: usize = 400;
 
+/// Returns the likely width of a text in the page's font. This takes back some of the rounding in [`WIDTHS`].
+#[must_use]
+pub fn text_width(text: &str, font_size: f64) -> f64 {
+    Font::SMALL.width(text) / Font::SMALL.size() * font_size * 0.97
+}
+
 /// The classes of a text in picture.css, which decide its size and the end at which it is anchored.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Font(pub &'static str);

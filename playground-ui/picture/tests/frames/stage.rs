@@ -25,7 +25,7 @@ fn paused_at(trace: &Trace, ms: u64) -> Playhead {
 fn staged(trace: &Trace, width: f64) -> (ClusterState, ClusterLayout) {
     let index = indexed(trace);
     let state = index.state(trace, trace.events.len());
-    let layout = ClusterLayout::new(trace, &index, &state.groups, StageSize::from_pixels(width, 360.0));
+    let layout = ClusterLayout::new(&index, &state, StageSize::from_pixels(width, 360.0), &[]);
     (state, layout)
 }
 

@@ -1,7 +1,8 @@
 //! Explains the symbols of the stage. It leaves out those that the nodes of this run don't use.
 
 use super::PlayerProps;
-use super::process::{BARS, CROSS, STAR, log_cell, round_sign};
+use super::process::{BARS, CROSS, STAR, round_sign};
+use super::rows::{log_cell, queue_tray};
 use crate::hooks::use_player;
 use crate::strings::cluster as texts;
 use picture::{ClusterState, DowntimeReason, NodeLook};
@@ -39,14 +40,19 @@ fn common_symbols<'a>() -> [(Html, &'a str); 10] {
 }
 
 fn state_symbols(state: &ClusterState) -> impl Iterator<Item = (Html, &str)> {
-    let any = |has: fn(&NodeLook) -> bool| state.processes.iter().any(|process| has(&process.look));
+    let any = |has: fn(&NodeLook) -> bool| state.shown().any(|process| has(&process.look));
     let (has_roles, has_logs) = (any(|look| look.role.is_some()), any(|look| look.log.is_some()));
-    let highlight = state.processes.iter().find_map(|process| process.look.highlight.as_deref());
+    let highlight = state.shown().find_map(|process| process.look.highlight.as_deref());
     let symbols = [
         has_roles.then(|| (body("glyph-leader", 8, "8"), texts::LEADER)),
         any(|look| look.timer.is_some()).then(|| (stroke("stage-timer", "M0-7a7 7 0 1 1-7 7"), texts::TIMER)),
         has_logs.then(|| (log_cell(Some(1), true), texts::COMMITTED)),
         has_logs.then(|| (log_cell(Some(1), false), texts::UNCOMMITTED)),
+        any(|look| look.queue.is_some()).then(|| (queue_tray(2, 3, 22.0), texts::QUEUE)),
+        state
+            .shown()
+            .any(|process| process.call.is_some())
+            .then(|| (stroke("stage-request", "M-12 0h24"), texts::OPEN_REQUEST)),
         any(|look| look.votes > 0).then(|| (dot("glyph-vote is-given"), texts::VOTE)),
         highlight.map(|reason| (sign("glyph-highlight", STAR), texts::highlight(reason))),
         state.nodes().any(|node| node.is_ahead).then(|| (body("glyph-tinted", 8, "8"), texts::AHEAD)),

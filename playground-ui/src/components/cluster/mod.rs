@@ -7,6 +7,7 @@ mod legend;
 mod motion;
 mod network;
 mod process;
+mod rows;
 mod scene;
 mod stage;
 mod still;

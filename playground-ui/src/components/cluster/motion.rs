@@ -45,15 +45,16 @@ pub fn MotionLayer(props: &StageLayerProps) -> Html {
 }
 
 fn timer_arcs(content: &StageContent, now: Time) -> String {
-    let arcs = content.state.processes.iter().filter_map(|process| {
+    let arcs = content.state.shown().filter_map(|process| {
         // An arc that ends where it starts is not drawn.
         let remaining = process.look.timer?.remaining(now).min(0.995);
         let seat = content.layout.seat(process.id);
-        let radius = seat.radius + 4.0;
-        let end = StagePoint::on_circle(remaining, radius);
-        let [x, y, r, dx, dy] =
-            [seat.centre.x, seat.centre.y - radius, radius, end.x, end.y + radius].map(px);
-        (remaining > 0.0).then(|| format!("M{x} {y}a{r} {r} 0 {} 1 {dx} {dy}", u8::from(remaining > 0.5)))
+        // The ring of a wide process is an ellipse.
+        let (across, down) = (seat.half_width + 4.0, seat.radius + 4.0);
+        let end = StagePoint::on_circle(remaining, 1.0);
+        let [x, y, rx, ry, dx, dy] =
+            [seat.centre.x, seat.centre.y - down, across, down, end.x * across, (end.y + 1.0) * down].map(px);
+        (remaining > 0.0).then(|| format!("M{x} {y}a{rx} {ry} 0 {} 1 {dx} {dy}", u8::from(remaining > 0.5)))
     });
     arcs.collect()
 }

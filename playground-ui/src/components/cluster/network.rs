@@ -1,4 +1,4 @@
-//! Draws the network behind the nodes: links, open connections, cut links and the walls of a partition.
+//! Draws the network behind the nodes: links, open connections, the requests of clients, cut links and the walls of a partition.
 
 use super::stage::StageContent;
 use crate::components::diagram::scene::px;
@@ -22,11 +22,18 @@ pub fn network(content: &StageContent) -> Html {
     });
     let routes =
         state.routes.iter().filter(|(one, other)| state.links.is_empty() && !state.separates(*one, *other));
+    let calls = |is_open: bool| {
+        let all = state.shown().filter_map(|client| Some((client.id, client.call?)));
+        let chosen = all
+            .filter(move |(_, call)| call.returned.is_none() == is_open && layout.seat(call.node).is_taken());
+        chosen.map(|(client, call)| (client, call.node))
+    };
     let has_signs = cuts.len() <= SIGNED_CUTS_MAX;
     html! {
         <g>
             <path class="stage-marked-link" d={path(layout, marked)} />
-            <path class="stage-route" d={path(layout, routes.copied())} />
+            <path class="stage-route" d={path(layout, routes.copied().chain(calls(false)))} />
+            <path class="stage-request" d={path(layout, calls(true))} />
             <path class="stage-link" d={path(layout, intact.copied())} />
             <path class="stage-connection" d={path(layout, state.connections.iter().copied())} />
             <path class={classes!("stage-cut", (!has_signs).then_some("is-faint"))}

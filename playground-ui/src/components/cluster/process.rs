@@ -1,10 +1,13 @@
 //! Draws one process: a disc for a node, a pill for a client, a box for a service. Each state has a shape or
 //! a word, so none depends on colour.
 
+use super::rows::{fitted, rows};
 use crate::components::diagram::scene::px;
-use crate::describe::cluster::{CallSummary, shorten, wrap};
+use crate::describe::cluster::CallSummary;
 use crate::strings::cluster as texts;
-use picture::{Badge, DowntimeReason, LogCell, ProcessPicture, ROW_HEIGHT, Seat, StagePoint};
+use picture::{
+    DowntimeReason, FONT_MIN, NAMED_BADGE_RADIUS_MIN, ProcessPicture, Seat, StagePoint, text_width,
+};
 use trace::ProcessKind;
 use yew::prelude::*;
 
@@ -12,8 +15,6 @@ pub const CROSS: &str = "M-3-3l6 6M-3 3l6-6";
 pub const BARS: &str = "M-2-3v6M2-3v6";
 pub const STAR: &str =
     "M0-3.500l1 2.400 2.500.200-1.900 1.600.600 2.500L0 1.800l-2.200 1.400.600-2.500-1.900-1.600 2.500-.200z";
-const ROW_CHARS_MAX: usize = 18;
-const CELL_WIDTH: f64 = 12.0;
 /// A smaller node has room only for its name.
 const INNER_BADGE_RADIUS_MIN: f64 = 13.0;
 
@@ -24,21 +25,13 @@ pub struct ProcessGlyphProps {
     pub call: Option<CallSummary>,
     /// The number of nodes that could vote.
     pub voters: usize,
+    pub queue_max: usize,
     pub is_marked: bool,
 }
 
 #[component]
 pub fn ProcessGlyph(props: &ProcessGlyphProps) -> Html {
     let ProcessGlyphProps { process, seat, .. } = props;
-    // A node leaves room for the ring of its timer.
-    let gap = if process.kind == ProcessKind::Node { 3.0 } else { -2.0 };
-    let rows = rows(props);
-    let height = rows.len().min(seat.rows) as f64 * ROW_HEIGHT;
-    let top = if seat.has_rows_above { -seat.radius - 5.0 - height } else { seat.radius + gap };
-    let row = |(number, content): (usize, Html)| {
-        let y = top + (number + 1) as f64 * ROW_HEIGHT;
-        html! { <g class="glyph-row" transform={format!("translate(0 {})", px(y))}>{ content }</g> }
-    };
     html! {
         <g class={classes!("glyph", look_class(process))} data-process={process.name.clone()}
             data-status={process.status.map_or(texts::RUNNING, texts::status)} data-role={process.look.role.clone()}
@@ -46,7 +39,7 @@ pub fn ProcessGlyph(props: &ProcessGlyphProps) -> Html {
             if props.is_marked { { outline(props, "stage-mark", 7.0) } }
             { outline(props, "glyph-body", 0.0) }
             { inscription(props) }
-            <g>{ for rows.into_iter().take(seat.rows).enumerate().map(row) }</g>
+            { rows(props) }
             if process.look.votes > 0 { { votes(props) } }
             { sign(props) }
         </g>
@@ -72,84 +65,43 @@ fn outline(props: &ProcessGlyphProps, class: &'static str, margin: f64) -> Html 
     html! { <rect {class} x={px(-x)} y={px(-y)} width={px(2.0 * x)} height={px(2.0 * y)} rx={px(corner)} /> }
 }
 
+/// Returns the badge inside a node. A node without rows shows at least the value of its first badge.
+fn inner_badge(ProcessGlyphProps { process, seat, .. }: &ProcessGlyphProps) -> Option<String> {
+    if process.kind != ProcessKind::Node || seat.radius < INNER_BADGE_RADIUS_MIN {
+        return None;
+    }
+    if let Some(badge) = process.look.split_badges().0.filter(|_| seat.radius >= NAMED_BADGE_RADIUS_MIN) {
+        return Some(format!("{} {}", badge.name, badge.value));
+    }
+    let first = process.look.badges.first().filter(|_| seat.rows == 0)?;
+    let value = first.number.map_or(first.value.clone(), |number| number.to_string());
+    Some(fitted(&value, &|text| text_width(text, FONT_MIN) <= seat.half_width * 1.8))
+}
+
 /// Returns the name, and the first badge if it fits.
 fn inscription(props: &ProcessGlyphProps) -> Html {
     let ProcessGlyphProps { process, seat, .. } = props;
-    let badge = if process.kind != ProcessKind::Node || seat.radius < INNER_BADGE_RADIUS_MIN {
-        None
-    } else if seat.rows == 0 {
-        let first = process.look.badges.first();
-        first.map(|badge| shorten(&badge.number.map_or(badge.value.clone(), |number| number.to_string()), 5))
-    } else {
-        process.look.split_badges().0.map(|badge| format!("{} {}", badge.name, badge.value))
-    };
-    let name = shorten(&process.name, 12);
-    let size = (seat.radius * 0.3 + 6.5).min(seat.half_width * 3.0 / name.chars().count() as f64);
-    let badge_size =
-        (seat.radius * 0.1 + 8.0).min(seat.radius * 3.0 / badge.as_ref().map_or(1, String::len) as f64);
+    let (badge, room) = (inner_badge(props), seat.half_width * 2.0);
+    let name = fitted(&process.name, &|text| text_width(text, FONT_MIN) <= room);
+    let size = (seat.radius * 0.3 + 6.5).min((room - 10.0) / text_width(&name, 1.0)).max(FONT_MIN);
+    let (name_y, badge_y) = (-seat.radius * 0.1, seat.radius * 0.1 + 8.0);
     html! {
         <>
-            <text class="glyph-name" font-size={px(size)} y={px(if badge.is_some() { -1.0 } else { size * 0.33 })}>
+            <text class="glyph-name" font-size={px(size)} y={px(if badge.is_some() { name_y } else { size * 0.33 })}>
                 { name }
             </text>
-            <text class="glyph-inner" font-size={px(badge_size)} y={px(seat.radius * 0.2 + 6.5)}>{ badge }</text>
+            <text class="glyph-inner" font-size={px(FONT_MIN)} y={px(badge_y)}>{ badge }</text>
         </>
-    }
-}
-
-/// Returns the rows under the process, the most important one first.
-fn rows(props: &ProcessGlyphProps) -> Vec<Html> {
-    let ProcessPicture { look, status, kind, .. } = &props.process;
-    let text = |class: &'static str, text: &str| html! { <text {class}>{ shorten(text, props.seat.row_chars) }</text> };
-    let status = status.map(|reason| text("glyph-status", texts::status(reason)));
-    let mut rows = Vec::from_iter(status.or_else(|| Some(text("glyph-role", look.role.as_ref()?))));
-    if let Some(call) = &props.call {
-        let class = call.succeeded.map_or("glyph-waiting", |ok| if ok { "glyph-ok" } else { "glyph-status" });
-        let lines = |words: &str| wrap(words, props.seat.row_chars, props.seat.rows / 2);
-        // A single row shows the request until the response arrives.
-        if props.seat.rows > 1 || call.succeeded.is_none() {
-            rows.extend(lines(&call.request).iter().map(|line| text("glyph-request", line)));
-        }
-        rows.extend(lines(&call.response).iter().map(|line| text(class, line)));
-    } else if *kind == ProcessKind::Client && rows.is_empty() {
-        rows.push(text("glyph-role", texts::CLIENT));
-    }
-    rows.extend(look.log.as_deref().map(log_strip));
-    let badges = if *kind == ProcessKind::Node { look.split_badges().1 } else { &look.badges };
-    rows.extend(badges.iter().map(badge_row));
-    rows
-}
-
-fn badge_row(badge: &Badge) -> Html {
-    let value = shorten(&badge.value, ROW_CHARS_MAX);
-    // A long text says more than the first letters of its name.
-    let room = ROW_CHARS_MAX - value.chars().count();
-    let name = (room >= badge.name.len().min(6)).then(|| shorten(&badge.name, room));
-    html! { <text>{ name }{ " " }<tspan class="glyph-value">{ value }</tspan></text> }
-}
-
-fn log_strip(cells: &[LogCell]) -> Html {
-    let cell = |(position, cell): (usize, &LogCell)| {
-        let x = (position as f64 - (cells.len() - 1) as f64 / 2.0) * CELL_WIDTH;
-        html! { <g transform={format!("translate({} -3.500)", px(x))}>{ log_cell(cell.term, cell.is_committed) }</g> }
-    };
-    html! { <>{ for cells.iter().enumerate().map(cell) }</> }
-}
-
-pub fn log_cell(term: Option<i64>, is_committed: bool) -> Html {
-    let colour = format!("term-{}", term.unwrap_or(1).rem_euclid(4));
-    html! {
-        <g class={classes!("log-cell", colour, is_committed.then_some("is-committed"))}>
-            <rect x="-5" y="-5.500" width="10" height="11" rx="2" />
-            <text y="3">{ term.map(|term| term.to_string()) }</text>
-        </g>
     }
 }
 
 fn votes(props: &ProcessGlyphProps) -> Html {
     let dot = |voter: usize| {
         let turns = (voter as f64 - (props.voters - 1) as f64 / 2.0) / (props.voters as f64).max(26.0);
-        let at = StagePoint::on_circle(turns, props.seat.radius + 11.0);
+        let at = StagePoint::on_circle(
+            if props.seat.has_rows_above { 0.5 - turns } else { turns },
+            props.seat.radius + 11.0,
+        );
         let class = classes!("glyph-vote", (voter < props.process.look.votes).then_some("is-given"));
         html! { <circle {class} cx={px(at.x)} cy={px(at.y)} r="3" /> }
     };

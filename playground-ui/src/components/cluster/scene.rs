@@ -17,22 +17,23 @@ use yew::prelude::*;
 const PICTURE_SIZE: (f64, f64) = (520.0, 320.0);
 /// A projector magnifies as far as one of these sizes allows: that beside the cluster, or that of a picture alone.
 const PROJECTED_SIZES: [(f64, f64); 2] = [(375.0, 315.0), (640.0, 250.0)];
-const UPRIGHT_SIZE: (f64, f64) = (342.0, 295.0);
-/// A smaller box shrinks the picture a little, because folding would leave too little of it.
+const UPRIGHT_SIZE: (f64, f64) = (342.0, 260.0);
+/// A smaller box shrinks the picture a little, because folding would leave too little of it. An embed never shrinks it.
 const PICTURE_SIZE_MIN: (f64, f64) = (340.0, 220.0);
-/// An embed can't grow, so it shrinks the picture sooner, and folds less of it.
-const EMBEDDED_SIZE_MIN: (f64, f64) = (380.0, 330.0);
 const SCALE_MIN: f64 = 0.75;
+/// A narrower scene always has the picture below the stage, as in `scene.css`.
+const BESIDE_WIDTH_MIN: f64 = 500.0;
 
 #[component]
 pub fn ClusterScene(props: &ClusterViewProps) -> Html {
     let share = use_player(&props.player, |player| {
         player.has_picture_box().then(|| if is_one_node(player) { "most" } else { "half" })
     });
+    let is_alone = use_player(&props.player, Player::is_picture_alone);
     let scene = |class: Option<&'static str>, size| {
-        let [stage, picture] = shared_out(size, share);
+        let [stage, picture] = if is_alone { [size; 2] } else { shared_out(size, share) };
         html! {
-            <div class={classes!("cluster-scene", class)} data-picture={share}>
+            <div class={classes!("cluster-scene", class)} data-picture={share} data-alone={is_alone.then_some("")}>
                 { with_assumed_size(stage, html! { <ClusterStage ..props.clone() /> }) }
                 if share.is_some() {
                     { with_assumed_size(picture, html! { <RunPicture player={props.player.clone()} is_projected={props.is_projected} /> }) }
@@ -52,7 +53,7 @@ pub fn ClusterScene(props: &ClusterViewProps) -> Html {
 /// Returns the sizes of a prerendered scene on a laptop and on a phone.
 fn likely_sizes() -> [(f64, f64); 2] {
     match Route::parse(&fragment()) {
-        _ if PageView::current().is_embed() => [(700.0, 296.0), (360.0, 490.0)],
+        _ if PageView::current().is_embed() => [(700.0, 296.0), (358.0, 400.0)],
         Route::Home => [(785.0, 368.0), (356.0, 340.0)],
         Route::Track { .. } => [(618.0, 560.0), (356.0, 560.0)],
         _ => [(910.0, 444.0), (364.0, 500.0)],
@@ -62,13 +63,18 @@ fn likely_sizes() -> [(f64, f64); 2] {
 /// Returns the sizes that `scene.css` gives to the stage and to the picture.
 fn shared_out((width, height): (f64, f64), picture_share: Option<&str>) -> [(f64, f64); 2] {
     let stage = picture_share.map_or(1.0, |share| if share == "most" { 0.3 } else { 0.5 });
-    [stage, 1.0 - stage]
-        .map(|share| if width >= 1.5 * height { (width * share, height) } else { (width, height * share) })
+    [stage, 1.0 - stage].map(|share| {
+        if width >= BESIDE_WIDTH_MIN.max(1.5 * height) {
+            (width * share, height)
+        } else {
+            (width, height * share)
+        }
+    })
 }
 
 /// Returns whether a box has the shape of half a 4:3 projector.
 pub fn is_upright(width: f64, height: f64) -> bool {
-    width < 1.1 * height
+    width < 1.3 * height
 }
 
 /// Gives all the room to the cluster, then to the picture, and then to both again. `scene.css` follows its attribute.
@@ -76,9 +82,12 @@ pub fn is_upright(width: f64, height: f64) -> bool {
 pub fn SceneSwitch(props: &PlayerProps) -> Html {
     const VIEWS: [(&str, &str); 3] =
         [("both", texts::CLUSTER_ONLY), ("cluster", texts::DATA_ONLY), ("data", texts::SHOW_BOTH)];
-    let (view, has_picture) = (use_state(|| 0_usize), use_player(&props.player, Player::has_picture_box));
-    let (shown, label) = VIEWS[*view];
-    let onclick = move |_: MouseEvent| view.set((*view + 1) % VIEWS.len());
+    let (has_picture, is_alone) =
+        use_player(&props.player, |player| (player.has_picture_box(), player.is_picture_alone()));
+    let chosen = use_state(|| None);
+    let view = chosen.unwrap_or(if is_alone { 2 } else { 0 });
+    let (shown, label) = VIEWS[view];
+    let onclick = move |_: MouseEvent| chosen.set(Some((view + 1) % VIEWS.len()));
     html! {
         if has_picture {
             <button type="button" class="button is-quiet is-small scene-switch" data-shows={shown} {onclick}>{ label }</button>
@@ -112,8 +121,8 @@ fn RunPicture(RunPictureProps { player, is_projected }: &RunPictureProps) -> Htm
     } else {
         fit(PICTURE_SIZE)
     };
-    let size_min = if PageView::current().is_embed() { EMBEDDED_SIZE_MIN } else { PICTURE_SIZE_MIN };
-    let scale = scale.max(fit(size_min).clamp(SCALE_MIN, 1.0));
+    let scale_min = if PageView::current().is_embed() { 1.0 } else { SCALE_MIN };
+    let scale = scale.max(fit(PICTURE_SIZE_MIN).clamp(scale_min, 1.0));
     html! {
         <div ref={node} class="cluster-picture" data-test="run-picture">
             if let Some(data) = data.filter(|_| width > 0.0) {

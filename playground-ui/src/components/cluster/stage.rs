@@ -1,11 +1,12 @@
-//! The stage has two layers. The network and the processes render when an event changes them, and only the
-//! layer with the messages and timers renders in every frame.
+//! The stage has three layers. The network and the processes render when an event changes them. Only the layer between
+//! them, with the messages and timers, renders in every frame. So a message never hides a label.
 
 use super::ClusterViewProps;
 use super::gestures::use_gestures;
 use super::motion::MotionLayer;
 use super::network::{line, network};
 use super::process::ProcessGlyph;
+use super::rows::shows_program;
 use super::scene::{is_one_node, is_upright};
 use crate::describe::cluster::{call_summary, fault_name};
 use crate::hooks::{prefers_reduced_motion, use_frames, use_player, use_size};
@@ -16,11 +17,12 @@ use picture::{
     ring_order,
 };
 use std::rc::Rc;
+use trace::{ProcessId, ProcessKind};
 use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-/// Nodes take this long to move to the sides of a partition and back.
+/// Processes take this long to move to another seat.
 const GLIDE_MS: f64 = 450.0;
 
 /// Everything that the layers and the gestures need.
@@ -69,13 +71,12 @@ pub fn ClusterStage(props: &ClusterViewProps) -> Html {
         state.show_all_links();
     }
     let ring = use_player(player, Player::picture).map(|data| ring_order(&data)).unwrap_or_default();
-    let layout = use_memo(
-        (player.clone(), revision, state.groups.clone(), size, ring),
-        |(player, _, groups, size, ring)| {
-            player.read(|trace, index| ClusterLayout::around_ring(trace, index, groups, *size, ring))
-        },
-    );
-    let layout = use_glide(layout, is_still);
+    let homes = state.shown().map(|process| process.home).collect();
+    let order = SeatOrder { groups: state.groups.clone(), ring, homes, has_heading: state.has_heading() };
+    let layout = use_memo((player.clone(), revision, size, order.clone()), |(player, _, size, order)| {
+        ClusterLayout::new(&player.playback().index, &state, *size, &order.ring)
+    });
+    let layout = use_glide(layout, order, is_still);
     let (state, marked) = (Rc::new(state), props.marked.clone());
     let content = StageContent { player: player.clone(), state, layout, size, marked, is_still };
     use_effect_with((node.clone(), content.centre()), |(node, centre)| _ = publish_centre(node, *centre));
@@ -89,8 +90,9 @@ pub fn ClusterStage(props: &ClusterViewProps) -> Html {
         <div ref={node} {class} tabindex="0" role="application" aria-label={texts::STAGE} data-test="stage"
             onpointerdown={&gestures.on_event} onpointermove={&gestures.on_event} onpointerup={&gestures.on_event}
             onpointercancel={&gestures.on_event}>
-            if revision > 0 { <StateLayer content={content.clone()} /> }
+            <svg viewBox={content.view_box()} aria-hidden="true">if revision > 0 { { network(&content) } }</svg>
             if player.playback().is_indexed() { <MotionLayer content={content.clone()} /> }
+            if revision > 0 { <ProcessLayer content={content.clone()} /> }
             if let Some((from, to)) = gestures.line {
                 <svg viewBox={content.view_box()} aria-hidden="true">{ line("stage-wall", from, to) }</svg>
             }
@@ -98,16 +100,18 @@ pub fn ClusterStage(props: &ClusterViewProps) -> Html {
     }
 }
 
+/// A projector trades the space between the nodes for larger text. One node needs little height in a wide stage, and little
+/// width in a high one.
 fn stage_size(props: &ClusterViewProps, width: f64, height: f64) -> StageSize {
-    if props.is_projected && props.player.has_picture_box() && is_upright(width, height) {
-        return StageSize::upright(width, height, is_one_node(&props.player));
-    }
-    let (size, scale_max) = if props.is_projected {
-        (StageSize::projected(width, height), f64::MAX)
-    } else {
-        (StageSize::from_pixels(width, height), 1.0)
+    let needed = match (is_upright(width, height), is_one_node(&props.player)) {
+        _ if !props.is_projected => return StageSize::from_pixels(width, height),
+        (true, true) => (210.0, 290.0),
+        (true, false) => (304.0, 260.0),
+        (false, _) if !props.player.has_picture_box() => (570.0, 300.0),
+        (false, true) => (420.0, 150.0),
+        (false, false) => (420.0, 300.0),
     };
-    if props.player.has_picture_box() { size.magnified(is_one_node(&props.player), scale_max) } else { size }
+    StageSize::projected(width, height, needed)
 }
 
 /// Lets the styles of an overlay find the middle of the nodes.
@@ -118,15 +122,19 @@ fn publish_centre(stage: &NodeRef, (x, y): (f64, f64)) -> Option<()> {
 }
 
 #[component]
-fn StateLayer(props: &StageLayerProps) -> Html {
+fn ProcessLayer(props: &StageLayerProps) -> Html {
     let StageContent { player, state, layout, marked, .. } = &props.content;
-    let failure = use_player(player, Player::failure).unwrap_or_default();
+    let (failure, _) = use_player(player, |player| (player.failure(), player.playback().revision));
     let (playback, voters) = (player.playback(), state.nodes().count());
     let glyph = |process: &ProcessPicture| {
+        // Nearly every failure message names a client, so those don't count.
+        let has_failed = process.kind == ProcessKind::Node
+            && failure.as_ref().is_some_and(|text| process.is_named_in(text));
+        let is_named = has_failed || process.is_named_in(&playback.index.cast().named);
         html! {
             <ProcessGlyph key={process.id.0} process={process.clone()} seat={layout.seat(process.id)} {voters}
-                call={process.call.and_then(|call| call_summary(playback.trace(), call))}
-                is_marked={marked.contains(&ClusterTarget::Process(process.id)) || is_named(process, &failure)} />
+                queue_max={state.queue_max} call={process.call.and_then(|call| call_summary(playback.trace(), call))}
+                is_marked={is_named || marked.contains(&ClusterTarget::Process(process.id))} />
         }
     };
     let mut faults: Vec<String> =
@@ -137,43 +145,65 @@ fn StateLayer(props: &StageLayerProps) -> Html {
         state.nodes().filter(|node| layout.seat(node.id).rows == 0).find_map(|node| node.look.badges.first());
     html! {
         <>
-            <svg viewBox={props.content.view_box()} aria-hidden="true">
-                { network(&props.content) }
-                <g>{ for state.processes.iter().map(glyph) }</g>
-            </svg>
-            <p class="stage-faults">{ for faults.into_iter().map(|name| html! { <span>{ name }</span> }) }</p>
+            <svg viewBox={props.content.view_box()} aria-hidden="true"><g>{ for state.shown().map(glyph) }</g></svg>
+            <p class="stage-faults">
+                { for faults.into_iter().map(|name| html! { <span>{ name }</span> }) }{ program_notes(state, layout) }
+            </p>
             <p class="stage-note">{ unnamed_badge.map(texts::numbers_show) }</p>
         </>
     }
 }
 
-/// Returns whether a failure message names this node. Nearly every message names a client, so those don't count.
-fn is_named(process: &ProcessPicture, failure: &str) -> bool {
-    let mut words = failure.split(|letter: char| !letter.is_alphanumeric() && letter != '-');
-    process.kind == trace::ProcessKind::Node && words.any(|word| word == &*process.name)
+/// Names the programs for which some process has no room.
+fn program_notes(state: &ClusterState, layout: &ClusterLayout) -> Html {
+    let mut programs = Vec::new();
+    for process in state.shown().filter(|process| !shows_program(process, &layout.seat(process.id))) {
+        programs.extend(process.program.as_ref().filter(|program| !programs.contains(program)));
+    }
+    let note = |program: &String| {
+        let runs_it = |process: &ProcessPicture| process.program.as_ref() == Some(program);
+        let is_everywhere = state.nodes().all(runs_it);
+        let named = state.shown().filter(|process| runs_it(process) && !is_everywhere);
+        let names: Vec<_> = named.map(|process| process.name.as_str()).collect();
+        html! { <span class="stage-program">{ texts::program_on(program, &names) }</span> }
+    };
+    programs.into_iter().map(note).collect()
+}
+
+/// The things that change the seats while a run plays.
+#[derive(Clone, PartialEq)]
+struct SeatOrder {
+    groups: Vec<Vec<ProcessId>>,
+    ring: Vec<String>,
+    homes: Vec<Option<ProcessId>>,
+    has_heading: bool,
 }
 
 #[derive(Clone)]
 struct LayoutGlide {
     from: Rc<ClusterLayout>,
     to: Rc<ClusterLayout>,
+    order: SeatOrder,
     /// This runs from 0 to 1.
     progress: f64,
 }
 
-/// Returns a layout that glides to `target` when a partition begins or ends, or the order on a ring changes.
+/// Returns a layout that glides to `target` when the order changes. A new size takes effect at once.
 #[hook]
-fn use_glide(target: Rc<ClusterLayout>, is_still: bool) -> Rc<ClusterLayout> {
+fn use_glide(target: Rc<ClusterLayout>, order: SeatOrder, is_still: bool) -> Rc<ClusterLayout> {
     let update = use_force_update();
-    let glide =
-        use_mut_ref(|| LayoutGlide { from: Rc::clone(&target), to: Rc::clone(&target), progress: 1.0 });
-    let LayoutGlide { mut from, to: previous, mut progress } = glide.borrow().clone();
-    let is_split = !previous.walls.is_empty() || !target.walls.is_empty();
-    if previous != target && !is_still && (is_split || previous.ring != target.ring) {
+    let glide = use_mut_ref(|| LayoutGlide {
+        from: Rc::clone(&target),
+        to: Rc::clone(&target),
+        order: order.clone(),
+        progress: 1.0,
+    });
+    let LayoutGlide { mut from, to: previous, order: previous_order, mut progress } = glide.borrow().clone();
+    if order != previous_order && previous != target && !is_still {
         from = Rc::new(previous.blended(&from, progress));
         progress = 0.0;
     }
-    glide.replace(LayoutGlide { from: Rc::clone(&from), to: Rc::clone(&target), progress });
+    glide.replace(LayoutGlide { from: Rc::clone(&from), to: Rc::clone(&target), order, progress });
     let on_frame = Callback::from(move |ms: f64| {
         glide.borrow_mut().progress = (progress + ms / GLIDE_MS).min(1.0);
         update.force_update();

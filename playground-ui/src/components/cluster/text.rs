@@ -19,10 +19,12 @@ pub fn ClusterText(props: &ClusterViewProps) -> Html {
     let (state, flights, playback) = (player.state(), player.in_flight(), player.playback());
     let trace = playback.trace();
     let row = |process: &ProcessPicture| {
+        let mut facts = process_facts(trace, &state, process);
+        facts.extend(process.is_named_in(&playback.index.cast().named).then(|| texts::NAMED.to_owned()));
         html! {
             <tr key={process.id.0}>
                 <th scope="row">{ pickable(props, ClusterTarget::Process(process.id), process.name.clone()) }</th>
-                <td>{ process_facts(trace, &state, process).join(", ") }</td>
+                <td>{ facts.join(", ") }</td>
             </tr>
         }
     };
@@ -35,7 +37,7 @@ pub fn ClusterText(props: &ClusterViewProps) -> Html {
         <div class="cluster-text" data-test="cluster-text">
             <table>
                 <thead><tr><th scope="col">{ texts::PROCESS }</th><th scope="col">{ texts::STATE }</th></tr></thead>
-                <tbody>{ for state.processes.iter().map(row) }</tbody>
+                <tbody>{ for state.shown().map(row) }</tbody>
             </table>
             <PictureText player={player.clone()} />
             <p>{ texts::under_way(flights.len()) }</p>
@@ -53,7 +55,9 @@ fn pickable(props: &ClusterViewProps, target: ClusterTarget, label: String) -> H
 pub fn process_facts(trace: &Trace, state: &ClusterState, process: &ProcessPicture) -> Vec<String> {
     let look = &process.look;
     let mut facts = vec![process.status.map_or(texts::RUNNING, texts::status).to_owned()];
+    facts.extend(process.role.clone().filter(|_| process.role != look.role));
     facts.extend(look.role.clone());
+    facts.extend(process.program.as_deref().map(texts::runs));
     facts.extend(look.highlight.as_deref().map(|reason| texts::highlight(reason).to_owned()));
     facts.extend(look.badges.iter().map(|badge| format!("{} {}", badge.name, badge.value)));
     facts.extend((look.votes > 0).then(|| texts::votes(look.votes)));
@@ -63,6 +67,7 @@ pub fn process_facts(trace: &Trace, state: &ClusterState, process: &ProcessPictu
     );
     let call = process.call.and_then(|call| call_summary(trace, call));
     facts.extend(call.map(|call| format!("{}: {}", call.request, call.response)));
+    facts.extend(process.call.map(|call| texts::calls(trace.process_name(call.node))));
     let peer = |from, to, is_one_way: bool| match process.id {
         id if id == from => Some(trace.process_name(to)),
         id if id == to && !is_one_way => Some(trace.process_name(from)),

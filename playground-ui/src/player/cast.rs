@@ -1,0 +1,50 @@
+//! The part of the player that says how the processes are shown. Each setter replaces its earlier value, and may be called
+//! at any time. An unchanged value costs no render.
+
+use super::Player;
+use picture::ClusterCast;
+
+impl Player {
+    /// Hides the processes of these names, such as a client that only controls a demo.
+    pub fn set_hidden(&self, names: Vec<String>) {
+        self.set_cast(ClusterCast { hidden: names, ..self.cast() });
+    }
+
+    /// Takes pairs of a process's name and its role, such as "server".
+    pub fn set_roles(&self, roles: Vec<(String, String)>) {
+        self.set_cast(ClusterCast { roles, ..self.cast() });
+    }
+
+    /// Takes pairs of a process's name and its program, such as "your code" or "module raft".
+    pub fn set_programs(&self, programs: Vec<(String, String)>) {
+        self.set_cast(ClusterCast { programs, ..self.cast() });
+    }
+
+    /// Highlights the processes that a text names.
+    pub fn set_named(&self, text: String) {
+        self.set_cast(ClusterCast { named: text, ..self.cast() });
+    }
+
+    /// Gives all the room to the picture of the data, until the viewer asks for the stage.
+    pub fn set_picture_alone(&self, is_picture_alone: bool) {
+        self.set_cast(ClusterCast { is_picture_alone, ..self.cast() });
+    }
+
+    pub fn is_picture_alone(&self) -> bool {
+        self.has_picture_box() && self.playback().index.cast().is_picture_alone
+    }
+
+    fn cast(&self) -> ClusterCast {
+        self.playback().index.cast().clone()
+    }
+
+    fn set_cast(&self, cast: ClusterCast) {
+        if cast != *self.playback().index.cast() {
+            self.change_run(|playback| {
+                let mut index = std::mem::take(&mut playback.index);
+                index.set_cast(playback.trace(), cast);
+                playback.index = index;
+            });
+        }
+    }
+}
