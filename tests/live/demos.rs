@@ -62,6 +62,12 @@ fn mistakes_in_a_demo_are_reported() {
         ("for_ms = 1\nquestion = 'Q'\nchoices = ['a', 'b']\nanswer = 'c'", "one of them as `answer`"),
         ("for_ms = 1\nresult = '{n1.term}'", "a placeholder names nothing"),
         ("for_ms = 1\ndo = [{ restart = 'n1' }]", "the actions of step 1 do nothing"),
+        ("for_ms = 1\nscene = [{ restart = 'n1' }]", "the actions of step 1 do nothing"),
+        ("for_ms = 1\nscene = [{ crash = 'n9' }]", "the name n9 is not defined"),
+        ("for_ms = 1\nscene = [{ wait_ms = 2 }]", "the scene of step 1 doesn't end before"),
+        ("for_ms = 1\nscene_until = [{ nodes = 'crashed' }]", "the scene of step 1 doesn't end before"),
+        ("for_ms = 1\nscene_until = [{ nodes = 'all' }]\ndo = ['heal']", "can't have `do`"),
+        ("for_ms = 1\n[roles]\nn9 = 'bank'", "the name n9 is not defined"),
         ("for_ms = 1\ndo = [{ crash = 'c1' }]", "is impossible"),
         ("for_ms = 1\n[[buttons]]\nlabel = 'B'\ndo = ['heal']", "the button \"B\" is never enabled"),
         ("for_ms = 1\n[[captions]]\ntitle = 'C'\nwhen = 'rumor = 7'", "the caption \"C\" never appears"),
@@ -72,6 +78,24 @@ fn mistakes_in_a_demo_are_reported() {
     ] {
         let problems = problems(&step(fields), STARTER);
         assert!(problems.contains(expected), "{fields}: {problems}");
+    }
+}
+
+#[test]
+fn verify_plays_every_value_of_a_slider() {
+    let problems = |values: &str| {
+        let slider = format!(
+            "[slider]\nlabel = 'L'\nshows = '{{value}} ms'\nvalues = {values}\n[slider.step]\ntext = 'T'\nresult = 'R'\n\
+             do = [{{ latency_ms = ['{{value}}', '{{value}}'] }}, {SPREAD}]\nuntil = [{{ responses = 'type = spread_ok' }}]"
+        );
+        problems(&(step("for_ms = 1") + &slider), STARTER)
+    };
+    // The client gives up after 100 ms, which is a round trip with a latency of 50 ms.
+    assert_eq!(problems("[1, 49]"), "");
+    assert!(problems("[1, 51, 49]").starts_with("With the module and the slider at 51 ms: step 1 hasn't"));
+    assert!(problems("[1, 51]").contains("With the starter on all nodes and the slider at 51 ms"));
+    for values in ["[1]", "[1, 'a']", "3"] {
+        assert!(problems(values).contains("test.toml:11: the table [slider] needs `values`"), "{values}");
     }
 }
 

@@ -117,6 +117,33 @@ fn a_step_follows_the_viewers_actions_undo_and_links() {
 }
 
 #[test]
+fn the_actions_after_a_scene_wait_until_the_viewer_goes_on() {
+    let body = step(&format!(
+        "scene = [{{ crash = 'n3' }}, {{ wait_ms = 5 }}]\ndo = [{SPREAD}]\nuntil = [{{ nodes = 'rumor = 1' }}]"
+    ));
+    for (released_ms, expected) in [(2, "15 ms: R"), (5, "15 ms: R"), (70, "80 ms: R")] {
+        let (mut viewer, mut guide) = (TestViewer::new(gossip()), Guide::new(demo(&body)));
+        let place = viewer.watch(0);
+        guide.set_scene(&mut viewer.run, place).unwrap();
+        assert_eq!(outcome(&mut viewer, &mut guide, 0), "missed at 5000 ms");
+        let (scene, now) = (guide.scene(&viewer.run, 0).unwrap(), viewer.watch(released_ms));
+        scene.release(&mut viewer.run, now).unwrap();
+        assert_eq!(outcome(&mut viewer, &mut guide, 0), expected);
+        assert_eq!(guide.scene(&viewer.run, 0).unwrap().held_actions, []);
+        assert_eq!(viewer.run.record() == start(&body).0.run.record(), released_ms <= 5);
+    }
+}
+
+#[test]
+fn a_scene_lasts_until_its_conditions_hold() {
+    let body = step(&format!("scene = [{SPREAD}]\nscene_until = [{{ nodes = 'rumor = 1' }}]\nfor_ms = 50"));
+    let (mut viewer, mut guide) = start(&body);
+    assert_eq!(guide.scene(&viewer.run, 0), None);
+    viewer.watch(100);
+    assert_eq!(guide.scene(&viewer.run, 0).unwrap().place.at.as_ms(), 10);
+}
+
+#[test]
 fn a_caption_appears_when_a_view_begins_to_match_or_a_field_changes() {
     let captions = r#"captions = [
         { when = 'items = ["a", "b"], items.0 = a', title = '{node} has {items}.' },

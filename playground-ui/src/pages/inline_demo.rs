@@ -7,7 +7,7 @@ use crate::components::{ClusterStill, SessionView, load_failure, render_code_spa
 use crate::hooks::{FetchState, use_demo, use_new_session, use_session};
 use crate::player::PictureBox;
 use crate::route::{Link, Route};
-use crate::session::{LiveSession, SessionOptions};
+use crate::session::{LiveSession, SessionOptions, StepMode};
 use crate::strings::session::demos;
 use crate::strings::track;
 use std::rc::Rc;
@@ -26,7 +26,10 @@ pub struct InlineDemoProps {
 pub fn InlineDemo(InlineDemoProps { slug, is_cluster_only }: &InlineDemoProps) -> Html {
     let (demo, retry) = use_demo(slug);
     let title = demo.ready().map(|demo| format!("{}. ", demo.card.title));
-    let session = use_new_session(demo.ready(), SessionOptions::default());
+    let session = use_new_session(
+        demo.ready(),
+        SessionOptions { step_mode: StepMode::Off, ..SessionOptions::default() },
+    );
     use_memo(session.clone().filter(|_| *is_cluster_only), |session| {
         session.iter().for_each(|session| session.player.set_picture_box(PictureBox::Hidden));
     });
@@ -74,7 +77,7 @@ struct PictureFrameProps {
 
 #[component]
 fn PictureFrame(PictureFrameProps { demo, index }: &PictureFrameProps) -> Html {
-    let options = SessionOptions { step: index + 1, ..SessionOptions::default() };
+    let options = SessionOptions { step: index + 1, step_mode: StepMode::Off, ..SessionOptions::default() };
     let session = use_new_session(Some(Rc::clone(demo)), options);
     html! { if let Some(session) = session { <FrameFigure {session} heading={demo.steps[*index].text.clone()} /> } }
 }

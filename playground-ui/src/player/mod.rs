@@ -145,7 +145,17 @@ impl Player {
     }
 
     pub fn toggle(&self) {
-        if self.is_playing() { self.pause() } else { self.play() }
+        let on_play = self.playback().on_play.clone();
+        match on_play {
+            _ if self.is_playing() => self.pause(),
+            Some(on_play) => on_play.emit(()),
+            None => self.play(),
+        }
+    }
+
+    /// Lets a demo's steps decide what the Play button and its keys do while the clock stands.
+    pub fn set_on_play(&self, on_play: Callback<()>) {
+        self.change(|playback| playback.on_play = Some(on_play));
     }
 
     /// Goes to the place after the events of this time. Time zero means the start, before any event.

@@ -29,6 +29,7 @@ pub struct Playback {
     pub(super) live_trace: Trace,
     pub(super) added_moments: Vec<KeyMoment>,
     pub(super) stop_at: Option<RunCursor>,
+    pub(super) on_play: Option<yew::Callback<()>>,
     pub(super) span: Time,
     pub(super) stepped_to: Option<RunCursor>,
     pub(super) picture_box: PictureBox,

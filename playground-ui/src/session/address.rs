@@ -1,6 +1,7 @@
 //! The parameters in the address of a demo or of the sandbox. A task uses the seed and the speed.
 
-use crate::view::{fragment, parameter};
+use super::StepMode;
+use crate::view::{PageView, fragment, parameter};
 use picture::SLOWDOWNS;
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -11,6 +12,7 @@ pub struct SessionOptions {
     pub step: usize,
     /// An encoded [`links::SessionLink`]. It overrides the seed and the step.
     pub link: Option<String>,
+    pub step_mode: StepMode,
 }
 
 impl SessionOptions {
@@ -24,6 +26,12 @@ impl SessionOptions {
             slowdown: number("speed").map(|factor| factor.clamp(1, slowest.into()) as u32),
             step: number("step").map_or(0, |step| step.saturating_sub(1).try_into().unwrap_or(usize::MAX)),
             link: value("session").map(str::to_owned),
+            step_mode: match (PageView::parse(query).is_bare(), value("session")) {
+                (false, _) => StepMode::Guided,
+                (true, None) => StepMode::Silent,
+                // A link brings its own actions.
+                (true, Some(_)) => StepMode::Off,
+            },
         }
     }
 
@@ -42,7 +50,8 @@ mod tests {
 
     #[test]
     fn parameters_are_read_in_any_order() {
-        let expected = SessionOptions { seed: Some(7), slowdown: Some(20), step: 2, link: None };
+        let expected =
+            SessionOptions { seed: Some(7), slowdown: Some(20), step: 2, ..SessionOptions::default() };
         assert_eq!(SessionOptions::parse("?step=3&utm_source=x&seed=7&speed=20"), expected);
     }
 

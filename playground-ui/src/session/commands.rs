@@ -16,8 +16,14 @@ pub enum SessionCommand {
     Append(PlacedAction),
     /// Presses the demo's button with this index.
     Press(usize),
-    /// Starts the open step, skips to its result, or opens the next step.
+    /// Runs the open step, skips to its result, or opens the next step.
     Proceed,
+    /// Does what the Play button means at this point of the steps.
+    Play,
+    /// Sets the scene of the open step, if it has one.
+    SetScene,
+    /// Shows the end of the run for this position of the demo's slider.
+    Slide(usize),
     /// Performs the actions of the first step without the guide, because many clusters are idle until then.
     Start,
     /// Picks the choice with this index for the open step's question.
@@ -40,8 +46,8 @@ pub enum SessionCommand {
 
 impl SessionState {
     pub(super) fn accept(&mut self, command: SessionCommand) {
-        use SessionCommand::{Act, Press, Proceed, Start};
-        if self.is_settled() || !matches!(command, Act(_) | Press(_) | Proceed | Start) {
+        use SessionCommand::{Act, Play, Press, Proceed, Start};
+        if self.is_settled() || !matches!(command, Act(_) | Press(_) | Proceed | Play | Start) {
             self.perform(command);
         } else if !self.deferred.contains(&command) {
             self.deferred.push(command);
@@ -63,6 +69,9 @@ impl SessionState {
             SessionCommand::Press(index) => self.press(index)?,
             SessionCommand::Start => self.start()?,
             SessionCommand::Proceed => self.proceed()?,
+            SessionCommand::Play => self.play()?,
+            SessionCommand::SetScene => self.set_scene()?,
+            SessionCommand::Slide(position) => self.slide(position)?,
             SessionCommand::Predict(choice) => self.predict(choice),
             SessionCommand::GoToStep(index) => self.restart(self.setup().clone(), index)?,
             SessionCommand::ReturnToScript(index) => {
@@ -123,8 +132,17 @@ impl SessionState {
 
     fn restart(&mut self, setup: LiveSetup, step: usize) -> Result<(), TooManyActions> {
         self.replace(SessionRecord::new(setup))?;
-        self.steps.reopen();
+        self.steps.reopen(true);
         self.jump(SeekGoal::AfterSteps(step));
+        self.deferred.push(SessionCommand::SetScene);
+        Ok(())
+    }
+
+    fn slide(&mut self, position: usize) -> Result<(), TooManyActions> {
+        let record = self.demo.slider_record(self.setup().clone(), position);
+        let Some(record) = record.filter(|record| record != self.run.record()) else { return Ok(()) };
+        self.replace(record)?;
+        self.jump(SeekGoal::AfterSteps(self.run.record().steps.len()));
         Ok(())
     }
 
@@ -132,7 +150,7 @@ impl SessionState {
         let started = self.run.record().steps.len();
         let Some(place) = self.run.undo() else { return };
         if self.run.record().steps.len() != started {
-            self.steps.reopen();
+            self.steps.reopen(!self.needs_scene());
         }
         self.jump(SeekGoal::Place(place));
         self.feedback = Some(texts::UNDONE.to_owned());

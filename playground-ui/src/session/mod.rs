@@ -7,15 +7,17 @@
 //! `components::SessionView` shows a session. The home page, the demos and the sandbox all use it.
 
 mod address;
+mod card;
 mod commands;
 mod state;
 mod steps;
 mod worker;
 
 pub use address::SessionOptions;
+pub use card::{StepCard, StepPhase};
 pub use commands::SessionCommand;
 pub use state::SessionState;
-pub use steps::{StepCard, StepPhase};
+pub use steps::StepMode;
 
 use crate::player::{PictureBox, Player, PlayerSubscription};
 use crate::services::AppServices;
@@ -44,6 +46,9 @@ impl LiveSession {
     pub fn open(demo: Rc<Demo>, options: &SessionOptions, services: AppServices) -> Rc<Self> {
         let player = Player::live();
         player.set_badges(demo.badges.clone());
+        player.set_roles(demo.cast.roles.clone());
+        player.set_hidden(demo.cast.hidden.clone());
+        player.set_picture_alone(demo.cast.is_picture_alone);
         if demo.thumbnail_step.is_some() {
             player.set_picture_box(PictureBox::Reserved);
         }
@@ -55,6 +60,11 @@ impl LiveSession {
             let _subscription = player.subscribe(follow);
             Self { player, demo, services, state, revision: Cell::new(0), _subscription }
         });
+        if options.step_mode != StepMode::Off && !session.demo.steps.is_empty() {
+            let weak = Rc::downgrade(&session);
+            let play = move |()| weak.upgrade().iter().for_each(|session| session.send(SessionCommand::Play));
+            session.player.set_on_play(play.into());
+        }
         session.follow_player();
         session
     }

@@ -48,6 +48,8 @@ pub(super) enum SeekGoal {
     AfterLastAction,
     /// The place at which this many steps have ended. Missing steps are played on the way.
     AfterSteps(usize),
+    /// The scene of the last started step.
+    Scene,
 }
 
 impl SessionState {
@@ -62,7 +64,7 @@ impl SessionState {
         };
         player.extend(record.setup.processes(), Vec::new());
         Self {
-            steps: StepProgress::new(&demo, record.steps.is_empty()),
+            steps: StepProgress::new(&demo, options.step_mode, record.steps.is_empty()),
             run: LiveRun::new(record),
             feedback: None,
             warning,
@@ -72,7 +74,9 @@ impl SessionState {
             demo,
             player,
             destination: Some(destination),
-            deferred: Vec::new(),
+            deferred: Vec::from_iter(
+                matches!(destination, SeekGoal::AfterSteps(_)).then_some(SessionCommand::SetScene),
+            ),
             seen_until: Time::ZERO,
         }
     }
@@ -112,7 +116,7 @@ impl SessionState {
     pub(super) fn horizon(&self) -> Time {
         let position = match self.destination {
             Some(SeekGoal::Place(place) | SeekGoal::Link(place, _)) => place.at,
-            Some(SeekGoal::AfterSteps(_)) => self.run.known_until(),
+            Some(SeekGoal::AfterSteps(_) | SeekGoal::Scene) => self.run.known_until(),
             Some(SeekGoal::Start) => Time::ZERO,
             Some(SeekGoal::AfterLastAction) | None => self.player.cursor().at,
         };
@@ -177,6 +181,7 @@ impl SessionState {
                 last.map(|place| Place::after(&self.run.trace, place.at))
             }
             SeekGoal::AfterSteps(count) => self.play_steps(count),
+            SeekGoal::Scene => self.locate_scene(),
         };
         let known = Place::after(&self.run.trace, self.run.known_until());
         place.filter(|place| place.at <= known.at).or(self.run.end.is_some().then_some(known))

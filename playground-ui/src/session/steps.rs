@@ -4,119 +4,60 @@
 //! `tracks::demo::Guide` evaluates the steps as pure functions of the run, for both the page and `verify`.
 
 use super::state::{SeekGoal, SessionState};
-use crate::strings::session::status;
+use super::{SessionCommand, StepPhase};
+use crate::strings::session::{guide, status};
 use picture::RunCursor;
 use protocol::live::{Place, PlacedAction, StepStart, TooManyActions};
 use std::cell::RefCell;
 use std::rc::Rc;
 use trace::Time;
-use tracks::demo::{Demo, Guide, StepOutcome};
+use tracks::demo::{Demo, DemoStep, Guide, StepOutcome, StepScene};
 
-#[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub enum StepPhase {
+/// How a page uses the steps of its demo.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum StepMode {
+    /// Each step stops at its scene and at its result, so that the viewer can read.
     #[default]
-    Ready,
-    /// The step speaks of something that doesn't exist now, such as a leader that the viewer has crashed.
-    OffScript,
-    Running,
-    /// Holds the text that explains the result.
-    Reached(String),
-    Missed,
-    /// All steps are over.
-    Finished,
-}
-
-/// The open step, with all placeholders filled in.
-#[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct StepCard {
-    pub index: usize,
-    pub phase: StepPhase,
-    pub text: String,
-    pub question: String,
-    pub choices: Vec<String>,
-    pub answer: Option<usize>,
-    pub prediction: Option<usize>,
-    pub button: String,
-}
-
-impl StepCard {
-    /// Returns whether no step of `total` is left to play in this direction.
-    pub fn is_at_edge(&self, forward: bool, total: usize) -> bool {
-        match self.phase {
-            StepPhase::Ready => !forward && self.index == 0,
-            StepPhase::Reached(_) | StepPhase::Missed => forward && self.index + 1 == total,
-            StepPhase::Finished => forward,
-            StepPhase::Running | StepPhase::OffScript => false,
-        }
-    }
-
-    /// Going back leads to the start of this step, and from there to the step before it.
-    pub fn previous_index(&self) -> usize {
-        self.index.saturating_sub(matches!(self.phase, StepPhase::Ready | StepPhase::Finished).into())
-    }
+    Guided,
+    /// The page shows no texts, so each press of Play runs a whole step.
+    Silent,
+    /// Play only runs the clock.
+    Off,
 }
 
 pub struct StepProgress {
+    mode: StepMode,
     /// A guide is fast only while it moves forward. This one stays at the start of the open step.
-    guide: RefCell<Guide>,
+    pub(super) guide: RefCell<Guide>,
     /// The outcome of the last step before the cursor, with the number of steps up to it.
     outcome: Option<(usize, StepOutcome)>,
+    /// The scene of the same step.
+    scene: Option<StepScene>,
     /// The viewer has moved on from the result of the last started step.
     is_result_read: bool,
     /// The indices of a step and of the choice that the viewer picked.
-    prediction: Option<(usize, usize)>,
-    open: (usize, StepPhase),
+    pub(super) prediction: Option<(usize, usize)>,
+    pub(super) open: (usize, StepPhase),
     stop: Option<RunCursor>,
 }
 
 impl StepProgress {
-    pub fn new(demo: &Rc<Demo>, is_result_read: bool) -> Self {
+    pub fn new(demo: &Rc<Demo>, mode: StepMode, is_result_read: bool) -> Self {
         let (guide, open) = (RefCell::new(Guide::new(Rc::clone(demo))), (0, StepPhase::Ready));
-        Self { guide, outcome: None, is_result_read, prediction: None, open, stop: None }
+        Self { mode, guide, outcome: None, scene: None, is_result_read, prediction: None, open, stop: None }
     }
 
     pub fn forget_outcome(&mut self) {
         self.outcome = None;
     }
 
-    /// Opens the first step that hasn't started.
-    pub const fn reopen(&mut self) {
-        (self.is_result_read, self.prediction) = (true, None);
-    }
-}
-
-const fn end_of(outcome: &StepOutcome) -> Option<Place> {
-    match outcome {
-        StepOutcome::Pending => None,
-        StepOutcome::Reached { place, .. } | StepOutcome::Missed { place } => Some(*place),
+    /// Opens the first step that hasn't started, or else the result of the step before it.
+    pub const fn reopen(&mut self, is_result_read: bool) {
+        (self.is_result_read, self.prediction) = (is_result_read, None);
     }
 }
 
 impl SessionState {
-    pub fn step_card(&self) -> StepCard {
-        let (index, phase) = self.steps.open.clone();
-        let Some(step) = self.demo.steps.get(index) else {
-            return StepCard { index, phase: StepPhase::Finished, ..StepCard::default() };
-        };
-        let start = self.run.record().steps.get(index).filter(|_| phase != StepPhase::Ready);
-        let place = start.map_or(self.place(), |start| start.place);
-        let fill = |template: &String| self.steps.guide.borrow_mut().text(&self.run, place, template);
-        let (text, button) = (fill(&step.text), fill(&step.button));
-        let question = step.question.as_ref().map(fill).unwrap_or_default();
-        let mut templates = step.question.iter().chain([&step.text, &step.button]);
-        let has_gap = !templates.all(|text| self.steps.guide.borrow_mut().applies(&self.run, place, text));
-        StepCard {
-            index,
-            phase: if has_gap && phase == StepPhase::Ready { StepPhase::OffScript } else { phase },
-            text,
-            question,
-            choices: step.choices.iter().map(fill).collect(),
-            answer: step.choices.iter().position(|choice| Some(choice) == step.answer.as_ref()),
-            prediction: self.steps.prediction.filter(|(step, _)| *step == index).map(|(_, choice)| choice),
-            button,
-        }
-    }
-
     /// Returns the index of the open step, unless the session is still on its way there.
     pub fn open_step(&self) -> Option<usize> {
         self.is_settled().then_some(self.steps.open.0)
@@ -130,13 +71,25 @@ impl SessionState {
         }
     }
 
-    /// Returns the time at which the last started step ended, and the actions from that step up to the cursor.
+    /// Returns the time at which the steps last stopped, and the actions from that step up to the cursor.
     pub fn actions_by_hand(&self) -> (Time, &[PlacedAction]) {
         let record = self.run.record();
-        let end = self.steps.outcome.as_ref().and_then(|(_, outcome)| end_of(outcome));
         let first = record.steps.last().map_or(0, |step| step.actions.end);
         let last = record.actions.partition_point(|action| action.place <= self.place());
-        (end.unwrap_or(self.place()).at, record.actions.get(first..last).unwrap_or_default())
+        (self.halt_time(), record.actions.get(first..last).unwrap_or_default())
+    }
+
+    /// Returns the scene at which the open step waits.
+    fn open_scene(&self) -> Option<&StepScene> {
+        let (index, phase) = &self.steps.open;
+        let has_started = self.steps.outcome.as_ref().is_some_and(|(count, _)| index < count);
+        self.steps.scene.as_ref().filter(|_| has_started && *phase == StepPhase::Ready)
+    }
+
+    /// Returns the time of the open scene, or else of the last started step's end.
+    fn halt_time(&self) -> Time {
+        let end = self.steps.outcome.as_ref().and_then(|(_, outcome)| outcome.end());
+        self.open_scene().map(|scene| scene.place).or(end).unwrap_or(self.place()).at
     }
 
     /// Returns whether a question is open, and the viewer hasn't begun to explore on their own.
@@ -153,23 +106,91 @@ impl SessionState {
         }
     }
 
+    /// Goes on with the steps, unless the viewer wants to watch their own actions or the past.
+    pub(super) fn play(&mut self) -> Result<(), TooManyActions> {
+        self.follow_steps();
+        let record = self.run.record();
+        let by_hand = record.actions.iter().skip(record.steps.last().map_or(0, |step| step.actions.end));
+        let has_acted = by_hand.last().is_some_and(|action| action.place.at >= self.halt_time());
+        let has_later_step = record.steps.last().is_some_and(|step| step.place > self.place());
+        match self.step_card().phase {
+            _ if has_acted || has_later_step => self.player.play(),
+            StepPhase::Ready => self.proceed()?,
+            StepPhase::Reached(_) | StepPhase::Missed => {
+                self.proceed()?;
+                self.deferred.extend((self.steps.mode == StepMode::Silent).then_some(SessionCommand::Play));
+            }
+            StepPhase::Finished | StepPhase::OffScript if self.steps.mode == StepMode::Silent => {
+                self.perform(SessionCommand::GoToStep(0));
+                self.deferred.push(SessionCommand::Proceed);
+            }
+            StepPhase::Slider(result) if !result.is_empty() => {
+                self.branch(None);
+                self.player.seek(Time::ZERO);
+                self.player.play();
+            }
+            StepPhase::Running | StepPhase::Finished | StepPhase::OffScript | StepPhase::Slider(_) => {
+                self.player.play();
+            }
+        }
+        Ok(())
+    }
+
     pub(super) fn proceed(&mut self) -> Result<(), TooManyActions> {
         self.follow_steps();
         match self.steps.open {
-            (index, StepPhase::Ready) if index < self.demo.steps.len() => {
-                let (place, replaces) = (self.place(), self.has_future());
-                self.replace_future(|guide, run| guide.start_step(run, place))?;
-                self.steps.is_result_read = false;
-                self.branch(replaces.then(|| status::REPLACED.to_owned()));
-                self.resume();
-            }
+            (index, StepPhase::Ready) if index < self.demo.steps.len() => self.run_step()?,
             (index, StepPhase::Running) => {
                 self.destination = Some(SeekGoal::AfterSteps(index + 1));
                 self.player.pause();
             }
-            _ => self.steps.is_result_read = true,
+            _ => {
+                self.steps.is_result_read = true;
+                self.set_scene()?;
+            }
         }
         Ok(())
+    }
+
+    fn run_step(&mut self) -> Result<(), TooManyActions> {
+        let (place, replaces) = (self.place(), self.has_future());
+        match self.open_scene().cloned() {
+            Some(scene) => scene.release(&mut self.run, place)?,
+            None => self.replace_future(|guide, run| guide.start_step(run, place))?,
+        }
+        self.steps.is_result_read = false;
+        self.branch(replaces.then(|| status::REPLACED.to_owned()));
+        self.resume();
+        Ok(())
+    }
+
+    /// Returns whether the first step that hasn't started must set a scene before the page can show it.
+    pub(super) fn needs_scene(&self) -> bool {
+        let next = self.demo.steps.get(self.run.record().steps.len());
+        self.steps.mode == StepMode::Guided && next.is_some_and(DemoStep::has_scene)
+    }
+
+    /// The scene is no change of its own for undo, because the viewer hasn't asked for it.
+    pub(super) fn set_scene(&mut self) -> Result<(), TooManyActions> {
+        self.follow_steps();
+        if !self.needs_scene() || self.step_card().phase != StepPhase::Ready {
+            return Ok(());
+        }
+        let place = self.place();
+        self.replace_future(|guide, run| guide.set_scene(run, place))?;
+        self.run.merge_last_change();
+        let warning = self.warning.take();
+        self.branch(None);
+        (self.warning, self.steps.is_result_read) = (warning, false);
+        self.destination = Some(SeekGoal::Scene);
+        self.player.pause();
+        Ok(())
+    }
+
+    /// Returns the place of the last started step's scene, or `None` if that needs another slice.
+    pub(super) fn locate_scene(&mut self) -> Option<Place> {
+        self.outcome_after(self.run.record().steps.len());
+        self.steps.scene.as_ref().map(|scene| scene.place)
     }
 
     /// If the viewer has just done by hand what the next step does, that step has started.
@@ -193,7 +214,7 @@ impl SessionState {
     pub(super) fn play_steps(&mut self, count: usize) -> Option<Place> {
         while self.run.is_current() {
             let started = self.run.record().steps.len().min(count);
-            let place = end_of(&self.outcome_after(started))?;
+            let place = self.outcome_after(started).end()?;
             if started == count || self.guide.get_mut().start_step(&mut self.run, place).is_err() {
                 return Some(place);
             }
@@ -206,7 +227,10 @@ impl SessionState {
     fn outcome_after(&mut self, count: usize) -> StepOutcome {
         let outcome = match (self.steps.outcome.take(), count.checked_sub(1)) {
             (Some((cached, outcome)), _) if cached == count => outcome,
-            (_, Some(index)) => self.guide.get_mut().outcome(&self.run, index),
+            (_, Some(index)) => {
+                self.steps.scene = self.guide.get_mut().scene(&self.run, index);
+                self.guide.get_mut().outcome(&self.run, index)
+            }
             (_, None) => StepOutcome::Reached {
                 place: Place::after(&self.run.trace, Time::ZERO),
                 result: String::new(),
@@ -222,24 +246,48 @@ impl SessionState {
             self.stop_player_at(None);
             return false;
         }
+        let (open, stop) =
+            if self.slider_position().is_some() { self.find_slider() } else { self.find_step() };
+        self.steps.is_result_read &= stop.is_none();
+        self.stop_player_at(stop.map(|stop| self.cursor_at(stop)));
+        let has_changed = open != self.steps.open;
+        self.steps.open = open;
+        has_changed
+    }
+
+    /// Returns the open step with its phase, and the next place at which the player stops.
+    fn find_step(&mut self) -> ((usize, StepPhase), Option<Place>) {
         let (place, starts) = (self.place(), &self.run.record().steps);
         let started = starts.partition_point(|start| start.place <= place).min(self.demo.steps.len());
         let is_last = started == starts.len();
         let outcome = self.outcome_after(started);
-        let end = end_of(&outcome);
-        let open = match outcome {
-            _ if started == 0 => (0, StepPhase::Ready),
-            _ if end.is_none_or(|end| place < end) => (started - 1, StepPhase::Running),
-            _ if self.steps.is_result_read || !is_last => (started, StepPhase::Ready),
-            StepOutcome::Reached { result, .. } => (started - 1, StepPhase::Reached(result)),
-            _ => (started - 1, StepPhase::Missed),
+        let Some(index) = started.checked_sub(1) else { return ((0, StepPhase::Ready), None) };
+        if let Some(scene) = self.steps.scene.as_ref().filter(|_| is_last) {
+            let is_paused_there = place.at == scene.place.at && !self.player.is_playing();
+            let is_over = outcome.end().is_some_and(|end| end <= place);
+            if !scene.held_actions.is_empty() || (is_paused_there && !is_over) {
+                return ((index, StepPhase::Ready), (place < scene.place).then_some(scene.place));
+            }
+        }
+        let end = outcome.end();
+        match outcome {
+            _ if end.is_none_or(|end| place < end) => ((index, StepPhase::Running), end.filter(|_| is_last)),
+            _ if self.steps.is_result_read || !is_last => ((started, StepPhase::Ready), None),
+            StepOutcome::Reached { result, .. } => ((index, StepPhase::Reached(result)), None),
+            _ => ((index, StepPhase::Missed), None),
+        }
+    }
+
+    /// Like [`Self::find_step`]. The step that the viewer has left for the slider stays the open one.
+    fn find_slider(&mut self) -> ((usize, StepPhase), Option<Place>) {
+        let outcome = self.outcome_after(self.run.record().steps.len());
+        let stop = outcome.end().filter(|end| self.place() < *end);
+        let result = match outcome {
+            StepOutcome::Reached { result, .. } if stop.is_none() => result,
+            StepOutcome::Missed { .. } if stop.is_none() => guide::MISSED.to_owned(),
+            _ => String::new(),
         };
-        let is_running = is_last && open.1 == StepPhase::Running;
-        self.steps.is_result_read &= !is_running;
-        self.stop_player_at(end.filter(|_| is_running).map(|end| self.cursor_at(end)));
-        let has_changed = open != self.steps.open;
-        self.steps.open = open;
-        has_changed
+        ((self.steps.open.0, StepPhase::Slider(result)), stop)
     }
 
     fn stop_player_at(&mut self, stop: Option<RunCursor>) {

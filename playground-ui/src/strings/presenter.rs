@@ -4,7 +4,6 @@ pub const PRESENT: &str = "Present";
 pub const BACK: &str = "Back (Page Up)";
 pub const NEXT: &str = "Next";
 pub const NEXT_KEY: &str = "Page Down";
-pub const ASK: &str = "Ask the room";
 pub const HELP: &str = "Keys (?)";
 pub const FULL_SCREEN: &str = "Full screen (F)";
 pub const EXIT: &str = "Leave presenter mode (Escape)";
@@ -23,6 +22,10 @@ pub const KEYS: [(&str, &str); 10] = [
     ("F", "Full screen"),
     ("Escape", "Leave presenter mode"),
 ];
-pub const SESSION_KEYS: [(&str, &str); 3] =
-    [("1 to 9", "Crash or restart a node"), ("Q", "Questions on or off"), ("A, U", "All actions, undo")];
+pub const SESSION_KEYS: [(&str, &str); 4] = [
+    ("1 to 9", "Crash or restart a node"),
+    ("Shift ↑ ↓", "Move a demo's slider"),
+    ("Q", "Questions on or off"),
+    ("A, U", "All actions, undo"),
+];
 pub const RUN_KEYS: [(&str, &str); 1] = [("1 to 9", "Point at a node and show its state")];

@@ -90,6 +90,9 @@ pub mod guide {
     pub const OFF_SCRIPT: &str = "This step doesn't fit the cluster as it is now. Let the cluster run and explore \
         as long as you like, or return to the prepared run.";
     pub const RETURN: &str = "Return to this step";
+    pub const TRY_SLIDER: &str = "try it";
+    pub const SLIDER_RUN: &str = "Experiment";
+    pub const LEAVE_SLIDER: &str = "Back to the steps";
     pub const DONE: &str = "All steps done";
     pub const YOUR_TURN: &str = "Now break it in your own way: crash a node, cut a link or drop a message. You can \
         always go back in time and try something else.";

@@ -105,7 +105,11 @@ test("a demo loads when it comes near, and its clock stands while it is out of s
 
 test("without controls, each press of Play runs one step, and then the first one again", async ({ page, open }) => {
   const ends = [];
-  for (const step of [4, 5, 2]) ends.push(await openSession({ page, open }, `#/demo/gossip?step=${step}`).then(() => digest(page)));
+  for (const step of [3, 4, 1]) {
+    await openSession({ page, open }, `#/demo/gossip?step=${step}`);
+    await playStep(page);
+    ends.push(await digest(page));
+  }
   await openSession({ page, open }, "#/demo/gossip?view=embed&controls=none&step=3&speed=2");
   for (const end of ends) {
     await button(page, "Play").click();

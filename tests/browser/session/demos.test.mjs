@@ -66,10 +66,13 @@ test("a step plays to its result, stops there, and reveals the answer", async ({
   await phase(page, 5, "ready");
   await button(page, "Undo").click();
   assert.equal(await digest(page), played);
+  await part(page, "proceed").click();
+  await phase(page, 3, "ready");
+  const scene = await digest(page);
   await openSession({ page, open }, `${RAFT}?step=3`);
-  assert.equal(await digest(page), played);
+  assert.equal(await digest(page), scene);
   await openSession({ page, open }, `${RAFT}?step=3&seed=2`);
-  assert.notEqual(await digest(page), played);
+  assert.notEqual(await digest(page), scene);
 }, MOVING);
 
 test("neither the summary nor an earlier caption shows while a question is open", async ({ page, open }) => {

@@ -70,15 +70,16 @@ test("a 4:3 screen shows the cluster beside its data, and a button or V gives on
 test("the room predicts before the answer appears, unless questions are off", async ({ page, open }) => {
   await openSession({ page, open }, `${RAFT}${SLOWLY}&step=2`);
   const [start, answer] = [await digest(page), page.locator(".slide-choice.is-right")];
-  await press(page, "PageDown").then(() => says(page, "caption", /What happens\?\s*A They wait .*B They elect/));
-  assert.equal(await digest(page), start);
+  await says(page, "caption", /keeps sending heartbeats.*What happens\?\s*They wait .*They elect/);
   await press(page, "PageDown").then(() => playing(page, true));
   await expect(answer).toHaveCount(0);
-  await press(page, "PageDown").then(() => answer.getByText("B", { exact: true }).waitFor());
+  await press(page, "PageDown").then(() => expect(answer).toHaveText("They elect a new leader"));
+  await says(page, "caption", /What happens\?.*The heartbeats stopped/);
   await assertReadable(page).then(() => assertAccessible(page));
   await press(page, "PageUp");
   assert.equal(await digest(page), start);
-  await press(page, "q", "ArrowRight").then(() => playing(page, true));
+  await press(page, "q").then(() => expect(page.locator(".slide-choice")).toHaveCount(0));
+  await press(page, "ArrowRight").then(() => playing(page, true));
   await press(page, "Home").then(() => says(page, "progress", "Step 1 of 6, no questions"));
 }, FULL_HD);
 

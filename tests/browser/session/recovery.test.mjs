@@ -35,7 +35,8 @@ function injectTraps() {
 
 test("a dead worker is replaced unnoticed, but not for ever", async ({ page, open }) => {
   await page.addInitScript(injectTraps);
-  await openSession({ page, open }, `${RAFT}?step=3`);
+  await openSession({ page, open }, `${RAFT}?step=2`);
+  await playStep(page);
   const expected = await digest(page);
   await openSession({ page, open }, `${RAFT}?step=2`);
   await page.evaluate(() => (globalThis.traps = 2));

@@ -54,7 +54,7 @@ test("a demo gives the same run as on the site, without any request", async ({ p
 test("a file opens in presenter mode, and follows the clicker", async ({ page, allowOrigin }) => {
   const requests = await openFile({ page, allowOrigin }, "raft-election?view=present&step=2&speed=2000");
   await says(page, "progress", "Step 2 of");
-  for (let count = 0; count < 3; count += 1) await settled(page).then(() => type(page, "PageDown"));
+  for (let count = 0; count < 2; count += 1) await settled(page).then(() => type(page, "PageDown"));
   await page.locator(".slide-choice.is-right").waitFor();
   assert.deepEqual(requests, []);
 }, OFFLINE);

@@ -13,10 +13,8 @@ import { openSession, part, playStep, settled, type } from "../support/session.m
 const shoot = (page) => painted(page).then(() => page.screenshot({ type: "jpeg", quality: 85 }));
 
 async function* presented(page) {
-  const offers = async (label) => (await page.locator(".presenter-next").textContent()) === label;
   const proceed = () => type(page, "PageDown").then(() => settled(page));
   while (await part(page, "progress").textContent()) {
-    if (await offers("Ask the room")) await proceed();
     yield shoot(page);
     await proceed();
     // One script checks and clicks, because the step may end in between.

@@ -60,16 +60,11 @@ def read(msg: dict) -> None:
 
 
 def picture() -> dict:
-    graph = {"kind": "graph", "title": "Who first told whom the rumor"}
-    if source is None:
-        return {**graph, "nodes": [{"label": node.id, "tone": "dashed"}]}
-    item = {"label": node.id, "note": f"{copies}×", "color": rumor}
     return {
-        **graph,
-        "nodes": [{**item, "tone": "solid" if is_spreading else None}],
-        "edges": [[source, node.id]] if source in node.ids else [],
-        "note": f"Solid nodes still spread it, with fan-out {fanout}. "
-        "2× means heard twice.",
+        "kind": "chart",
+        "title": "How often each node has heard the rumor",
+        "bars": {node.id: copies},
+        "changes": False,
     }
 
 

@@ -75,9 +75,9 @@ def on_response(msg: dict) -> None:
 
 @node.on("run")
 def run(msg: dict) -> None:
-    global server, has_backoff, has_budget, line, changed_at
+    global server, last_server, has_backoff, has_budget, line, changed_at
     body, before = msg["body"], policy()
-    server = body["server"]
+    server = last_server = body["server"]
     has_backoff = body.get("backoff", False)
     has_budget = body.get("budget", False)
     if line is None:
@@ -100,6 +100,7 @@ def stop(msg: dict) -> None:
 
 outcomes: list[bool] = []  # of the last attempts
 line: str | None = None  # the first policy names the line
+last_server = ""
 heard_at = 0
 changed_at: int | None = None  # the policy, until the queue is short
 bands: dict[int, dict] = {}  # by their start
@@ -135,15 +136,29 @@ def sample() -> None:
             changed_at = None
 
 
-def picture(name: str) -> dict:
+def draw_queue(name: str) -> dict:
+    """Draws ten requests per cell. The last cell takes the rest."""
+    counts = [min(10, shown["queue"] - 10 * index) for index in range(6)]
+    counts.append(shown["queue"] - 60)
+    look = {"color": COLORS.get(name, "blue"), "tone": "solid"}
+    cells = [{"label": count, **look} for count in counts if count > 0]
+    return {
+        "kind": "cells",
+        "title": "Requests in each server's queue",
+        "rows": {last_server: cells},
+        "slots": len(counts),
+        "changes": False,
+    }
+
+
+def draw_chart(name: str) -> dict:
     point = {"value": shown["queue"], "color": COLORS.get(name, "blue")}
     point["id"] = sent["count"]  # so an unchanged value gets a point too
     chart = {
         "kind": "chart",
-        "title": "Requests in the queue of each client's server",
+        "title": "The queues over time",
         "values": {f"{node.id}: {name}": point},
         "lines": {"timeout": QUEUE_IN_TIME},
-        "unit": "requests",
         "steps": False,
     }
     if node.id != node.ids[0]:
@@ -157,4 +172,5 @@ def picture(name: str) -> dict:
 def view() -> dict:
     if line is None:
         return shown
-    return {**shown, "policy": policy(), "picture": picture(line)}
+    pictures = [draw_queue(line), draw_chart(line)]
+    return {**shown, "policy": policy(), "picture": pictures}

@@ -62,21 +62,19 @@ async def change_phase(msg: dict) -> None:
 
 
 def picture() -> dict:
-    label = "reads" if phase.startswith("hold") else "reads, writes"
-    edges = [{"label": label, "from": node.id, "to": current_store()}]
-    if phase == "dual":
-        copies = {"label": "copies", "to": "new-store", "tone": "dashed"}
-        edges.append({**copies, "from": node.id})
-    tone = "marked" if writes["held"] else None
+    store = current_store()
+    color = "purple" if store == "old-store" else "green"
+    current = {"label": store, "color": color}
+    target = {"label": "both stores"} if phase == "dual" else current
+    if phase.startswith("hold"):
+        target = {"label": "on hold", "tone": "dashed"}
+        if writes["held"]:
+            target.update(note=f"{writes['held']} waiting", tone="marked")
     return {
-        "kind": "graph",
-        "title": "The phase of each proxy, and the store that it uses",
-        "nodes": [
-            {"label": node.id, "note": phase, "tone": tone},
-            {"label": "old-store", "color": "purple", "layer": 1, "tone": "solid"},
-            {"label": "new-store", "color": "green", "layer": 1, "tone": "solid"},
-        ],
-        "edges": edges,
+        "kind": "table",
+        "title": "The store that each proxy uses",
+        "rows": {node.id: {"reads": current, "writes": target}},
+        "notes": {node.id: phase},
         **news,
     }
 

@@ -3,7 +3,7 @@
 
 use super::facts::ProcessActivity::{self, Crashed, Paused, Running};
 use super::scope::DemoScope;
-use super::{Selector, tables};
+use super::{DemoStep, Selector, tables};
 use protocol::live::{LiveAction, Place, PlacedAction};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -73,9 +73,25 @@ impl DemoAction {
 }
 
 pub fn resolve(actions: &[DemoAction], scope: &DemoScope<'_>, place: Place) -> Vec<PlacedAction> {
-    let mut resolver = ActionResolver { scope, place, activities: BTreeMap::new(), resolved: Vec::new() };
+    let mut resolver = ActionResolver::new(scope, place);
     actions.iter().for_each(|action| resolver.resolve(action));
     resolver.resolved
+}
+
+pub struct ResolvedStep {
+    /// The actions of `scene`, followed by those of `do`.
+    pub actions: Vec<PlacedAction>,
+    pub scene_count: usize,
+    /// The time after all waits of the scene.
+    pub scene_end: Time,
+}
+
+pub fn resolve_step(step: &DemoStep, scope: &DemoScope<'_>, place: Place) -> ResolvedStep {
+    let mut resolver = ActionResolver::new(scope, place);
+    step.scene.iter().for_each(|action| resolver.resolve(action));
+    let (scene_count, scene_end) = (resolver.resolved.len(), resolver.place.at);
+    step.actions.iter().for_each(|action| resolver.resolve(action));
+    ResolvedStep { actions: resolver.resolved, scene_count, scene_end }
 }
 
 struct ActionResolver<'a> {
@@ -86,7 +102,11 @@ struct ActionResolver<'a> {
     resolved: Vec<PlacedAction>,
 }
 
-impl ActionResolver<'_> {
+impl<'a> ActionResolver<'a> {
+    const fn new(scope: &'a DemoScope<'a>, place: Place) -> Self {
+        Self { scope, place, activities: BTreeMap::new(), resolved: Vec::new() }
+    }
+
     fn resolve(&mut self, action: &DemoAction) {
         match action {
             DemoAction::Crash(nodes) => self.change(nodes, &[Running, Paused], Crashed, LiveAction::Crash),

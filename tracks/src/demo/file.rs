@@ -1,8 +1,8 @@
 //! The fields of a demo's TOML file, and the rules that their types don't express.
 
 use crate::demo::{
-    Demo, DemoAction, DemoButton, DemoCaption, DemoCard, DemoPicture, DemoStep, Selector, StepCondition,
-    tables,
+    Demo, DemoAction, DemoButton, DemoCaption, DemoCard, DemoCast, DemoPicture, DemoStep, Selector,
+    SliderPosition, StepCondition, slider, tables,
 };
 use crate::source::line_of;
 use indexmap::IndexMap;
@@ -10,6 +10,7 @@ use protocol::live::{LiveSetup, LoadSetup, ProcessSetup};
 use serde::Deserialize;
 use std::fmt;
 use toml::Spanned;
+use toml::de::{DeTable, Deserializer};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DemoError {
@@ -68,11 +69,15 @@ pub struct DemoFile {
     seed: Option<u64>,
     slowdown: Option<u32>,
     badges: Vec<String>,
+    roles: IndexMap<String, String>,
+    hidden: Vec<String>,
+    picture_alone: bool,
     #[serde(deserialize_with = "tables::selectors")]
     names: Vec<(String, Selector)>,
     buttons: Vec<Spanned<DemoButton>>,
     captions: Vec<Spanned<DemoCaption>>,
     steps: Vec<Spanned<DemoStep>>,
+    slider: Vec<SliderPosition>,
     pictures: Vec<DemoPicture>,
     thumbnail: Option<usize>,
 }
@@ -96,7 +101,7 @@ struct DemoLoad {
 
 impl DemoFile {
     pub fn parse(text: &str) -> Result<Self, DemoError> {
-        toml::from_str(text).map_err(|error| {
+        let explain = |error: toml::de::Error| {
             let line = line_of(text, error.span().map_or(0, |span| span.start));
             let content = text.lines().nth(line as usize - 1).unwrap_or_default();
             let cause = match content.chars().find(|letter| "\"“”„‘\u{a0}".contains(*letter)) {
@@ -106,7 +111,14 @@ impl DemoFile {
                 Some(_) => "this line has curly quotes; type straight ones (\") instead",
             };
             DemoError { line: Some(line), message: cause.replace('\n', " ") }
-        })
+        };
+        let mut table = DeTable::parse(text).map_err(explain)?;
+        if let Some(slider) = table.get_mut().get_mut("slider") {
+            let line = Some(line_of(text, slider.span().start));
+            slider::expand(slider)
+                .ok_or_else(|| DemoError { line, message: slider::VALUES_RULE.to_owned() })?;
+        }
+        Self::deserialize(Deserializer::from(table)).map_err(explain)
     }
 
     /// Returns the demo, or the first problem in its `text`. `card` has the fields that don't come from this file.
@@ -129,6 +141,11 @@ impl DemoFile {
             setup,
             slowdown: self.slowdown.unwrap_or(100),
             badges: self.badges,
+            cast: DemoCast {
+                roles: self.roles.into_iter().collect(),
+                hidden: self.hidden,
+                is_picture_alone: self.picture_alone,
+            },
             starter,
             starter_offset: self.program.map_or(0, |program| line_of(text, program.code.span().start)),
             settings: String::new(),
@@ -137,6 +154,7 @@ impl DemoFile {
             buttons: self.buttons.into_iter().map(Spanned::into_inner).collect(),
             captions: self.captions.into_iter().map(Spanned::into_inner).collect(),
             steps: self.steps.into_iter().map(Spanned::into_inner).collect(),
+            slider: self.slider,
             pictures: self.pictures,
             thumbnail_step: self.thumbnail,
         })
@@ -189,6 +207,11 @@ impl DemoFile {
                 "\nslowdown",
                 "`slowdown` must be from 1 to 2000",
             ),
+            (
+                self.slider.is_empty() || !self.steps.is_empty(),
+                "\n[slider",
+                "a demo with a slider needs a step",
+            ),
             (longest <= 50, "", "a demo can have at most 50 each of buttons, captions, steps and names"),
         ] {
             holds.then_some(()).ok_or_else(|| broken(near, message))?;
@@ -204,6 +227,7 @@ impl DemoFile {
         let processes = setup.processes();
         let mut known: Vec<&str> = processes.iter().map(|process| process.name.as_str()).collect();
         check_names(self.modules.keys().chain(self.clock_skew_ms.keys()).map(String::as_str), &known)?;
+        check_names(self.roles.keys().chain(&self.hidden).map(String::as_str), &known)?;
         check_each("caption", &self.captions, |caption| {
             check_names(caption.when.names().into_iter().filter(|name| *name != "node"), &known)
         })?;
@@ -213,6 +237,13 @@ impl DemoFile {
             let mut known = known.clone();
             let checked = frames.iter().try_for_each(|frame| check_step(frame, &mut known));
             checked.map_err(|rule| broken(title, &format!("picture {title:?}: {}", rule.message)))?;
+        }
+        for SliderPosition { step, .. } in &self.slider {
+            if step.question.is_some() || step.has_scene() {
+                return Err(broken("\n[slider", "the step of a slider can't have a question or a scene"));
+            }
+            let checked = check_step(step, &mut known.clone());
+            checked.map_err(|rule| broken("\n[slider", &format!("slider: {}", rule.message)))?;
         }
         check_each("step", &self.steps, |step| check_step(step, &mut known))?;
         check_each("button", &self.buttons, |button| {
@@ -253,15 +284,22 @@ fn check_step<'a>(step: &'a DemoStep, known: &mut Vec<&'a str>) -> Result<(), Br
         Some(_) => condition.selectors().count() == 1,
         None => condition.responses.is_some() != condition.messages.is_some(),
     };
-    if !step.until.iter().all(is_valid) {
+    let conditions = step.scene_until.iter().chain(&step.until);
+    if !conditions.clone().all(is_valid) {
         return Err(broken(
             "",
             "a condition has either `nodes` without `from` and `to`, or `responses`, or `messages`",
         ));
     }
+    if !step.scene_until.is_empty() && !step.actions.is_empty() {
+        return Err(broken(
+            "scene_until",
+            "a step with `scene_until` can't have `do`; end its scene with `wait_ms`",
+        ));
+    }
     define(&step.remember, known)?;
-    let selectors = step.actions.iter().flat_map(DemoAction::selectors);
-    let selectors = selectors.chain(step.until.iter().flat_map(StepCondition::selectors));
+    let selectors = step.all_actions().flat_map(DemoAction::selectors);
+    let selectors = selectors.chain(conditions.flat_map(StepCondition::selectors));
     check_names(selectors.flat_map(Selector::names), known)
 }
 

@@ -3,10 +3,10 @@
 //! The progress through the steps is part of the session's record. A guide only caches what it has read from
 //! the run, so links, undo and edited code need no care here.
 
-use super::action::resolve;
+use super::action::{ResolvedStep, resolve, resolve_step};
 use super::facts::{DemoFacts, end_of_handler};
 use super::scope::{DemoScope, SelectedItem};
-use super::{Demo, DemoButton, DemoStep, UNKNOWN_VALUE};
+use super::{Demo, DemoButton, DemoStep, StepCondition, StepScene, UNKNOWN_VALUE};
 use protocol::live::{LiveRun, Place, PlacedAction, StepStart, TooManyActions};
 use std::rc::Rc;
 use trace::{ProcessId, Time, Value};
@@ -45,6 +45,16 @@ pub enum StepOutcome {
     Missed {
         place: Place,
     },
+}
+
+impl StepOutcome {
+    #[must_use]
+    pub const fn end(&self) -> Option<Place> {
+        match self {
+            Self::Pending => None,
+            Self::Reached { place, .. } | Self::Missed { place } => Some(*place),
+        }
+    }
 }
 
 impl Guide {
@@ -87,29 +97,51 @@ impl Guide {
 
     /// Returns the actions of the first step that hasn't started by `place`, unless all have.
     pub fn step_actions(&mut self, run: &LiveRun, place: Place) -> Option<Vec<PlacedAction>> {
+        self.next_step(run, place).map(|step| step.actions)
+    }
+
+    fn next_step(&mut self, run: &LiveRun, place: Place) -> Option<ResolvedStep> {
         let demo = Rc::clone(&self.demo);
         let step = demo.steps.get(run.record().steps.partition_point(|step| step.place <= place))?;
         let mut scope = self.scope_at(run, place);
         scope.define(&step.remember);
-        Some(resolve(&step.actions, &scope, place))
+        Some(resolve_step(step, &scope, place))
     }
 
     /// Starts the first step that hasn't started by `place`, and forgets everything after `place`.
     pub fn start_step(&mut self, run: &mut LiveRun, place: Place) -> Result<(), TooManyActions> {
-        let Some(actions) = self.step_actions(run, place) else { return Ok(()) };
-        run.edit(place, |record| {
-            record.truncate(place);
-            let first = record.actions.len();
-            record.actions.extend(actions);
-            record.steps.push(StepStart { place, actions: first..record.actions.len() });
-        })
+        let Some(step) = self.next_step(run, place) else { return Ok(()) };
+        record_start(run, place, &step.actions)
+    }
+
+    /// Like [`Self::start_step`], but holds back the actions that follow the scene.
+    pub fn set_scene(&mut self, run: &mut LiveRun, place: Place) -> Result<(), TooManyActions> {
+        let Some(step) = self.next_step(run, place) else { return Ok(()) };
+        record_start(run, place, &step.actions[..step.scene_count])
+    }
+
+    /// Returns the scene of a started step, if it has one and the run is known that far.
+    pub fn scene(&mut self, run: &LiveRun, index: usize) -> Option<StepScene> {
+        self.refresh(run);
+        let step = self.demo.steps.get(index).filter(|step| step.has_scene() && run.is_current())?;
+        let started = self.started.get(index)?;
+        let mut resolved = resolve_step(step, &self.scope(run, &started.facts, index + 1), started.place);
+        let mut place = Place::after(&run.trace, resolved.scene_end);
+        if !step.scene_until.is_empty() {
+            place = place.max(self.search_goal(run, index, &step.scene_until, 0)?.end()?);
+        }
+        let is_held = run.record().steps[index].actions.len() == resolved.scene_count;
+        let held_actions =
+            if is_held { resolved.actions.split_off(resolved.scene_count) } else { Vec::new() };
+        (place.at <= run.known_until()).then_some(StepScene { place, held_actions })
     }
 
     /// Reads the run from the start of a step to its end.
     pub fn outcome(&mut self, run: &LiveRun, index: usize) -> StepOutcome {
         self.refresh(run);
         let has_ended = run.end.is_some() && index < run.record().steps.len();
-        match self.search_goal(run, index) {
+        let step = self.demo.all_steps().nth(index);
+        match step.and_then(|step| self.search_goal(run, index, &step.until, step.for_ms)) {
             Some(outcome) => outcome,
             None if has_ended => StepOutcome::Missed { place: Place::after(&run.trace, run.known_until()) },
             None => StepOutcome::Pending,
@@ -117,8 +149,14 @@ impl Guide {
     }
 
     /// Tests the conditions after each handler. Returns `None` if the known part of the run doesn't decide.
-    fn search_goal(&self, run: &LiveRun, index: usize) -> Option<StepOutcome> {
-        let (started, step) = (self.started.get(index)?, self.demo.steps.get(index)?);
+    fn search_goal(
+        &self,
+        run: &LiveRun,
+        index: usize,
+        goal: &[StepCondition],
+        for_ms: u32,
+    ) -> Option<StepOutcome> {
+        let (started, step) = (self.started.get(index)?, self.demo.all_steps().nth(index)?);
         let last_action = run.record().steps.get(index)?.actions.clone().next_back();
         let first = last_action.map_or(Some(started.place), |last| run.place_after_action(last))?;
         let deadline = first.at + Time::from_ms(step.within_ms.into());
@@ -127,8 +165,8 @@ impl Guide {
         let (mut now, mut goal_at) = (first.at, None);
         loop {
             let scope = self.scope(run, &facts, index + 1);
-            let holds = step.until.iter().all(|condition| condition.holds(&scope));
-            goal_at = holds.then(|| goal_at.unwrap_or(now + Time::from_ms(step.for_ms.into())));
+            let holds = goal.iter().all(|condition| condition.holds(&scope));
+            goal_at = holds.then(|| goal_at.unwrap_or(now + Time::from_ms(for_ms.into())));
             let next = run.trace.events.get(facts.event_count).map(|event| event.at);
             let next = next.filter(|at| *at <= run.known_until());
             let end = goal_at.unwrap_or(deadline.max(now));
@@ -169,7 +207,7 @@ impl Guide {
     fn scope<'a>(&'a self, run: &'a LiveRun, facts: &'a DemoFacts, steps: usize) -> DemoScope<'a> {
         let mut scope = DemoScope { processes: &run.trace.processes, facts, names: Vec::new() };
         scope.define(&self.demo.names);
-        for (step, started) in self.demo.steps.iter().zip(&self.started).take(steps) {
+        for (step, started) in self.demo.all_steps().zip(&self.started).take(steps) {
             for ((name, _), nodes) in step.remember.iter().zip(&started.remembered) {
                 let items =
                     nodes.iter().map(|(process, view)| SelectedItem::with_view(*process, view.as_ref()));
@@ -189,7 +227,7 @@ impl Guide {
         let valid =
             self.started.iter().zip(starts).take_while(|(cached, start)| cached.place == start.place).count();
         self.started.truncate(valid);
-        let missing = starts.iter().zip(&self.demo.steps).skip(valid);
+        let missing = starts.iter().zip(self.demo.all_steps()).skip(valid);
         for (start, step) in missing.take_while(|(start, _)| start.place.at <= run.known_until()) {
             let mut facts = self.started.last().map(|previous| previous.facts.clone()).unwrap_or_default();
             facts.seek(run, start.place.event_count(&run.trace));
@@ -204,6 +242,15 @@ impl Guide {
             self.started.push(StartedStep { place: start.place, facts, remembered });
         }
     }
+}
+
+fn record_start(run: &mut LiveRun, place: Place, actions: &[PlacedAction]) -> Result<(), TooManyActions> {
+    run.edit(place, |record| {
+        record.truncate(place);
+        let first = record.actions.len();
+        record.actions.extend_from_slice(actions);
+        record.steps.push(StepStart { place, actions: first..record.actions.len() });
+    })
 }
 
 fn result_text(step: &DemoStep, mut scope: DemoScope<'_>, elapsed: Time) -> String {

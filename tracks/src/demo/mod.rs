@@ -10,8 +10,10 @@ mod facts;
 pub(crate) mod file;
 mod guide;
 mod recording;
+mod scene;
 mod scope;
 mod selector;
+mod slider;
 mod tables;
 mod template;
 mod text;
@@ -22,7 +24,9 @@ pub use condition::StepCondition;
 pub use file::DemoError;
 pub use guide::{Guide, StepOutcome};
 pub use recording::{record_button, record_steps};
+pub use scene::StepScene;
 pub use selector::Selector;
+pub use slider::SliderPosition;
 pub use template::UNKNOWN_VALUE;
 pub use text::{DemoText, FILE_BYTES_MAX, NEW_DEMO};
 
@@ -66,6 +70,7 @@ pub struct Demo {
     /// The demo plays this many times slower than real time.
     pub slowdown: u32,
     pub badges: Vec<String>,
+    pub cast: DemoCast,
     /// The Python program that behaves like the demo's module. Without a module, the nodes run it from the start.
     pub starter: String,
     /// If the starter is inside the demo's file, this many lines come before it.
@@ -78,9 +83,21 @@ pub struct Demo {
     pub buttons: Vec<DemoButton>,
     pub captions: Vec<DemoCaption>,
     pub steps: Vec<DemoStep>,
+    /// This is empty if the demo has no slider.
+    pub slider: Vec<SliderPosition>,
     pub pictures: Vec<DemoPicture>,
     /// The step that ends at the demo's key moment, counted from 1.
     pub thumbnail_step: Option<usize>,
+}
+
+/// How the processes appear on the stage.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DemoCast {
+    /// The name and the role of a process.
+    pub roles: Vec<(String, String)>,
+    pub hidden: Vec<String>,
+    /// The picture of the data draws the nodes itself, so it replaces the stage.
+    pub is_picture_alone: bool,
 }
 
 /// A row of still frames from one run of a demo's cluster.
@@ -103,13 +120,14 @@ impl Demo {
     /// a frame sends a request.
     #[must_use]
     pub fn for_picture(&self, picture: &DemoPicture) -> Self {
-        let mut actions = picture.frames.iter().flat_map(|frame| &frame.actions);
+        let mut actions = picture.frames.iter().flat_map(DemoStep::all_actions);
         let has_requests = actions.any(|action| matches!(action, DemoAction::Request { .. }));
         let setup =
             LiveSetup { clients: if has_requests { self.setup.clients } else { 0 }, ..self.setup.clone() };
         Self {
             setup,
             steps: picture.frames.clone(),
+            slider: Vec::new(),
             buttons: Vec::new(),
             captions: Vec::new(),
             ..self.clone()
@@ -136,16 +154,20 @@ impl DemoButton {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct DemoStep {
-    /// The page shows this before the step starts.
+    /// The page shows this before the step runs.
     pub text: String,
     pub question: Option<String>,
     pub choices: Vec<String>,
     /// The right one of `choices`.
     pub answer: Option<String>,
-    /// The label of the button that starts the step.
+    /// The label of the button that runs the step.
     pub button: String,
     #[serde(deserialize_with = "tables::selectors")]
     pub remember: Vec<(String, Selector)>,
+    /// These actions happen before the page shows the text and the question.
+    pub scene: Vec<DemoAction>,
+    /// The scene lasts until these conditions hold.
+    pub scene_until: Vec<StepCondition>,
     #[serde(rename = "do")]
     pub actions: Vec<DemoAction>,
     pub until: Vec<StepCondition>,
@@ -153,6 +175,17 @@ pub struct DemoStep {
     pub within_ms: u32,
     /// The page shows this when the goal is reached.
     pub result: String,
+}
+
+impl DemoStep {
+    #[must_use]
+    pub const fn has_scene(&self) -> bool {
+        !self.scene.is_empty() || !self.scene_until.is_empty()
+    }
+
+    pub fn all_actions(&self) -> impl Iterator<Item = &DemoAction> {
+        self.scene.iter().chain(&self.actions)
+    }
 }
 
 impl Default for DemoStep {
@@ -164,6 +197,8 @@ impl Default for DemoStep {
             answer: None,
             button: "Continue".to_owned(),
             remember: Vec::new(),
+            scene: Vec::new(),
+            scene_until: Vec::new(),
             actions: Vec::new(),
             until: Vec::new(),
             for_ms: 0,

@@ -125,6 +125,17 @@ fn picture_problem(demo: &Demo, setup: &LiveSetup, pictures: &[Option<Value>]) -
     }
 }
 
+/// Plays every position of the slider with the demo's own setup, and only its ends with another one.
+fn slide(demo: &Rc<Demo>, label: &str, setup: &LiveSetup) -> Vec<(String, Playthrough)> {
+    let count = demo.slider.len();
+    let is_played = |position: &usize| *setup == demo.setup || [0, count - 1].contains(position);
+    let play = |position: usize| {
+        let label = format!("{label} and the slider at {}", demo.slider[position].shows);
+        (label, Playthrough::slide(demo, setup.clone(), position))
+    };
+    (0..count).filter(is_played).map(play).collect()
+}
+
 /// Returns the problems and the transcript.
 fn play(demo: &Rc<Demo>, seeds: u32) -> (Vec<String>, String) {
     let code = if demo.own_program().is_some() { "the program" } else { "the module" };
@@ -137,6 +148,7 @@ fn play(demo: &Rc<Demo>, seeds: u32) -> (Vec<String>, String) {
     variants
         .extend(other_seeds.map(|seed| (format!("seed {seed}"), LiveSetup { seed, ..demo.setup.clone() })));
     let (mut problems, mut transcript) = (Vec::new(), String::new());
+    let slides: Vec<_> = variants.iter().flat_map(|(label, setup)| slide(demo, label, setup)).collect();
     let runs = variants.into_iter().map(|(label, setup)| {
         let mut played = Playthrough::play(demo, setup.clone());
         played.problems.extend(picture_problem(demo, &setup, &played.pictures).map(str::to_owned));
@@ -147,7 +159,7 @@ fn play(demo: &Rc<Demo>, seeds: u32) -> (Vec<String>, String) {
         let played = Playthrough::play(&demo, demo.setup.clone());
         (format!("the picture {:?}", picture.title), played)
     });
-    for (label, played) in runs.chain(pictures) {
+    for (label, played) in runs.chain(slides).chain(pictures) {
         problems.extend(played.problems.iter().map(|problem| format!("With {label}: {problem}")));
         transcript += &format!("With {label}:\n{}\n\n", played.lines.join("\n"));
     }

@@ -8,7 +8,7 @@ use protocol::PICTURE_FIELD;
 use protocol::live::{LiveRun, LiveSetup, Place, SessionRecord};
 use std::rc::Rc;
 use trace::{CurrentViews, ProcessId, Severity, Time, Value};
-use tracks::demo::{Demo, DemoButton, DemoCaption, DemoStep, Guide, StepOutcome, UNKNOWN_VALUE};
+use tracks::demo::{Demo, DemoAction, DemoButton, DemoCaption, DemoStep, Guide, StepOutcome, UNKNOWN_VALUE};
 
 const SLICE: Time = Time::from_ms(100);
 /// The cluster gets this time to react to a button.
@@ -30,19 +30,23 @@ pub struct Playthrough {
 }
 
 impl Playthrough {
-    pub fn play(demo: &Rc<Demo>, setup: LiveSetup) -> Self {
-        let mut this = Self {
+    fn new(demo: &Rc<Demo>, record: SessionRecord) -> Self {
+        Self {
             lines: Vec::new(),
             problems: Vec::new(),
             pictures: Vec::new(),
             simulator: judge::live_simulator(),
-            is_original: setup == demo.setup,
-            run: LiveRun::new(SessionRecord::new(setup)),
+            is_original: record.setup == demo.setup && record.steps.is_empty(),
+            run: LiveRun::new(record),
             guide: Guide::new(Rc::clone(demo)),
             place: Place::default(),
             unseen_captions: demo.captions.clone(),
             unusable_buttons: demo.buttons.clone(),
-        };
+        }
+    }
+
+    pub fn play(demo: &Rc<Demo>, setup: LiveSetup) -> Self {
+        let mut this = Self::new(demo, SessionRecord::new(setup));
         this.wait(Time::ZERO);
         if this.run.end.is_none()
             && demo.steps.iter().enumerate().all(|(index, step)| this.play_step(index, step))
@@ -50,12 +54,27 @@ impl Playthrough {
             demo.buttons.iter().for_each(|button| this.press(button));
             this.report_unused();
         }
-        let frames = this.run.diagnostics.iter_mut().flat_map(|diagnostic| &mut diagnostic.frames);
-        frames.for_each(|frame| frame.line += demo.starter_offset);
-        let errors = this.run.diagnostics.iter().filter(|diagnostic| diagnostic.severity != Severity::Note);
-        this.problems.extend(errors.map(diagnostic_line).chain(this.run.end.clone()));
-        this.problems.extend(this.run.skipped().map(|skipped| format!("{:?} is impossible", skipped.action)));
+        this.report_errors(demo);
         this
+    }
+
+    /// Plays the run of one position of the slider.
+    pub fn slide(demo: &Rc<Demo>, setup: LiveSetup, position: usize) -> Self {
+        let record = demo.slider_record(setup, position).expect("the caller counts the positions");
+        let mut this = Self::new(demo, record);
+        this.wait(Time::ZERO);
+        this.read_texts(&demo.slider[position].step);
+        this.finish_step(demo.steps.len() + position, 1);
+        this.report_errors(demo);
+        this
+    }
+
+    fn report_errors(&mut self, demo: &Demo) {
+        let frames = self.run.diagnostics.iter_mut().flat_map(|diagnostic| &mut diagnostic.frames);
+        frames.for_each(|frame| frame.line += demo.starter_offset);
+        let errors = self.run.diagnostics.iter().filter(|diagnostic| diagnostic.severity != Severity::Note);
+        self.problems.extend(errors.map(diagnostic_line).chain(self.run.end.clone()));
+        self.problems.extend(self.run.skipped().map(|skipped| format!("{:?} is impossible", skipped.action)));
     }
 
     /// Returns whether the step reached its goal.
@@ -67,10 +86,21 @@ impl Playthrough {
             return false;
         }
         let start = self.run.record().steps.get(index);
-        if start.is_none_or(|start| start.actions.is_empty() && !step.actions.is_empty()) {
+        let acts = step.all_actions().any(|action| !matches!(action, DemoAction::WaitMs(_)));
+        if start.is_none_or(|start| start.actions.is_empty() && acts) {
             self.problems.push(format!("the actions of step {number} do nothing at {}", self.place.at));
             return false;
         }
+        let is_reached = self.finish_step(index, number);
+        let scene = self.guide.scene(&self.run, index);
+        if is_reached && step.has_scene() && scene.is_none_or(|scene| scene.place.at >= self.place.at) {
+            self.problems.push(format!("the scene of step {number} doesn't end before the step does"));
+        }
+        is_reached
+    }
+
+    /// Returns whether a started step reaches its goal. Messages call it by its `number`.
+    fn finish_step(&mut self, index: usize, number: usize) -> bool {
         let (place, result) = loop {
             match self.guide.outcome(&self.run, index) {
                 StepOutcome::Pending => self.advance(self.run.known_until() + SLICE),

@@ -31,6 +31,8 @@ pub enum PresenterMove {
     Start,
     Node(ProcessId),
     ToggleQuestions,
+    /// Moves a demo's slider by this many positions.
+    Slide(isize),
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -144,7 +146,9 @@ impl PresenterControls {
 
     fn handle_key(&self, event: &KeyboardEvent) {
         let key = shortcut(event);
-        let is_taken = targets(event, ".menu, .dialog") || (key == " " && targets(event, "button"));
+        let is_taken = targets(event, ".menu, .dialog")
+            || (key == " " && targets(event, "button"))
+            || (key.starts_with("Arrow") && targets(event, ".demo-slider"));
         if has_modifier(event) || key == "Shift" || (is_taken && self.cover.get().is_none()) {
             return;
         }
@@ -160,6 +164,8 @@ impl PresenterControls {
         match key {
             _ if self.cover.get().is_some() => self.set_cover(None),
             "ArrowLeft" | "ArrowRight" if has_shift => self.player.step(key == "ArrowRight"),
+            "ArrowUp" if has_shift => self.on_move.emit(PresenterMove::Slide(1)),
+            "ArrowDown" if has_shift => self.on_move.emit(PresenterMove::Slide(-1)),
             "PageDown" | "ArrowRight" | "ArrowDown" => self.on_move.emit(PresenterMove::Next),
             "PageUp" | "ArrowLeft" | "ArrowUp" => self.on_move.emit(PresenterMove::Back),
             "Home" => self.on_move.emit(PresenterMove::Start),

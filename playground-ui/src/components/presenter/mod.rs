@@ -20,6 +20,8 @@ pub struct PresenterProps {
     pub title: AttrValue,
     #[prop_or_default]
     pub progress: AttrValue,
+    #[prop_or_default]
+    pub slider: Option<Html>,
     /// Says what the next press does.
     pub next: AttrValue,
     /// The keys that only this kind of run has.
@@ -60,6 +62,7 @@ fn footer(props: &PresenterProps, controls: &PresenterControls) -> Html {
     let button = |key, icon: IconKind, label: &'static str| icon_button(icon, label, controls.on_click(key));
     html! {
         <>
+            { props.slider.clone() }
             <p class="numeric" data-test="progress">{ &props.progress }</p>
             { button("PageUp", IconKind::Left, texts::BACK) }
             <button type="button" class="button is-primary presenter-next" title={texts::NEXT_KEY}

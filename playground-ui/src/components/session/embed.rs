@@ -1,35 +1,14 @@
-//! Embeds of a session: the places at which one can open, and how it plays without a guide.
+//! Embeds of a session: the places at which one can open.
 
 use crate::components::embed::{EmbedMenu, EmbedStart};
 use crate::route::Route;
-use crate::session::{LiveSession, SessionCommand, SessionOptions, StepPhase};
+use crate::session::LiveSession;
 use crate::strings::embed as texts;
 use crate::strings::session::guide;
 use crate::view::kept_parameters;
 use links::SessionLink;
 use std::rc::Rc;
 use yew::prelude::*;
-
-/// Most clusters do nothing by themselves, so Play starts the next step. A link brings its own actions.
-#[hook]
-pub fn use_steps_on_play(session: &Rc<LiveSession>, is_enabled: bool) {
-    let is_due = is_enabled && session.player.is_playing() && session.state().is_settled();
-    use_effect_with((Rc::clone(session), is_due), |(session, is_due)| {
-        let phase = || session.state().step_card().phase;
-        if !is_due || session.demo.steps.is_empty() || SessionOptions::current().link.is_some() {
-            return;
-        }
-        match phase() {
-            StepPhase::Running => return,
-            StepPhase::Reached(_) | StepPhase::Missed => session.send(SessionCommand::Proceed),
-            _ => {}
-        }
-        if phase() != StepPhase::Ready {
-            session.send(SessionCommand::GoToStep(0));
-        }
-        session.send(SessionCommand::Proceed);
-    });
-}
 
 pub fn embed_menu(session: &Rc<LiveSession>, route: &Route) -> Html {
     let (title, session) = (session.demo.card.title.clone(), Rc::clone(session));

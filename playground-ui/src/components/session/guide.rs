@@ -1,7 +1,8 @@
 //! The guided steps beside a demo. One button leads through all of them, and it never moves.
 
 use super::SessionProps;
-use crate::components::controls::dom::{focus, has_modifier};
+use super::slider::slider;
+use crate::components::controls::dom::{focus, has_modifier, targets};
 use crate::components::controls::icon::{Icon, IconKind};
 use crate::components::controls::keys::shortcut;
 use crate::components::controls::markdown::render_code_spans;
@@ -16,13 +17,6 @@ use yew::prelude::*;
 #[component]
 pub fn GuidePanel(SessionProps { session }: &SessionProps) -> Html {
     use_session(session, true);
-    // If the first step only lets the cluster run, the Play button starts it too.
-    use_effect_with((Rc::clone(session), session.player.is_playing()), |(session, is_playing)| {
-        let only_watches = session.demo.steps.first().is_some_and(|step| step.actions.is_empty());
-        if *is_playing && only_watches && session.state().is_untouched() {
-            session.send(SessionCommand::Proceed);
-        }
-    });
     // The last card stays while the session catches up, so that the text doesn't flicker.
     let shown = use_mut_ref(|| None);
     if session.state().is_settled()
@@ -30,17 +24,20 @@ pub fn GuidePanel(SessionProps { session }: &SessionProps) -> Html {
     {
         shown.replace(Some(session.state().step_card()));
     }
+    let subject = shown.borrow().as_ref().map(StepCard::subject).unwrap_or_default();
+    use_effect_with((session.player.clone(), subject), |(player, subject)| player.set_named(subject.clone()));
     if session.demo.steps.is_empty() {
         return html! { <section class="guide"><div class="guide-body">{ ending(session) }</div></section> };
     }
     let Some(card) = &*shown.borrow() else { return html! { <section class="guide" /> } };
     let (phase, label, command) = main_button(card, session.demo.steps.len());
-    let is_primary = !matches!(card.phase, StepPhase::Running | StepPhase::Finished);
+    let is_primary = !matches!(card.phase, StepPhase::Running | StepPhase::Finished | StepPhase::Slider(_));
     html! {
         <section class="guide" aria-label={texts::TITLE} data-test="guide" data-phase={phase}
             data-step={(card.index + 1).to_string()} onkeydown={on_key(session)}>
-            { progress(session, card.index) }
+            { progress(session, card) }
             <div class="guide-body" aria-live="polite" tabindex="0">{ body(session, card) }</div>
+            { slider(session) }
             <button type="button" class={classes!("button", "is-big", is_primary.then_some("is-primary"))}
                 data-test="proceed" onclick={on_click(session, command)}>{ label }</button>
         </section>
@@ -57,6 +54,7 @@ pub fn main_button(card: &StepCard, total: usize) -> (&'static str, &str, Sessio
         StepPhase::Reached(_) => ("reached", next, SessionCommand::Proceed),
         StepPhase::Missed => ("missed", next, SessionCommand::Proceed),
         StepPhase::Finished => ("finished", texts::AGAIN, SessionCommand::GoToStep(0)),
+        StepPhase::Slider(_) => ("slider", texts::LEAVE_SLIDER, SessionCommand::GoToStep(card.index)),
     }
 }
 
@@ -76,9 +74,10 @@ fn on_key(session: &Rc<LiveSession>) -> Callback<KeyboardEvent> {
     })
 }
 
-/// Handles what a presenter's remote control sends. Returns whether the guide has used the key, and wants the next one.
+/// Handles what a presenter's remote control sends, and Space. Returns whether the guide has used the key, and wants the next one.
 pub fn follow_remote(session: &Rc<LiveSession>, event: &KeyboardEvent) -> bool {
-    let key = shortcut(event);
+    let is_free_space = event.key() == " " && !targets(event, "button, summary, [type=checkbox]");
+    let key = if is_free_space { ".".to_owned() } else { shortcut(event) };
     if !matches!(key.as_str(), "PageDown" | "PageUp" | ".") || event.default_prevented() {
         return false;
     }
@@ -97,8 +96,8 @@ pub fn follow_remote(session: &Rc<LiveSession>, event: &KeyboardEvent) -> bool {
     !leaves
 }
 
-fn progress(session: &Rc<LiveSession>, open: usize) -> Html {
-    let total = session.demo.steps.len();
+fn progress(session: &Rc<LiveSession>, card: &StepCard) -> Html {
+    let (open, total) = (card.index, session.demo.steps.len());
     let mark = |index: usize| {
         let label = AttrValue::from(texts::step(index, total));
         html! {
@@ -107,7 +106,11 @@ fn progress(session: &Rc<LiveSession>, open: usize) -> Html {
                 onclick={on_click(session, SessionCommand::GoToStep(index))} />
         }
     };
-    let title = if open < total { texts::step(open, total) } else { texts::DONE.to_owned() };
+    let title = match card.phase {
+        StepPhase::Slider(_) => texts::SLIDER_RUN.to_owned(),
+        StepPhase::Finished => texts::DONE.to_owned(),
+        _ => texts::step(open, total),
+    };
     html! { <div class="guide-progress"><h2 class="numeric">{ title }</h2>{ for (0..total).map(mark) }</div> }
 }
 
@@ -121,6 +124,7 @@ fn body(session: &Rc<LiveSession>, card: &StepCard) -> Html {
             return Html::from_iter([paragraph("", texts::MISSED), repeat]);
         }
         StepPhase::Reached(result) => Some(result),
+        StepPhase::Slider(result) => Some(result).filter(|result| !result.is_empty()),
         StepPhase::Ready | StepPhase::Running => None,
     };
     let verdict = card

@@ -8,6 +8,7 @@ mod embed;
 mod guide;
 mod items;
 mod menu;
+mod slider;
 mod slides;
 mod status;
 
@@ -73,7 +74,6 @@ pub fn SessionView(props: &SessionViewProps) -> Html {
     use_presenter_mode(&controls, props.view);
     use_stage_in_view(&controls);
     use_carried_program(ProgramSlot::of_demo(&session.demo));
-    embed::use_steps_on_play(session, props.view.is_bare());
     let rendered = Rc::clone(&controls);
     use_effect(move || rendered.restore_focus());
     let (state, editor) = (session.state(), controls.editor.borrow().clone());

@@ -1,7 +1,8 @@
-//! Presents a live session. Large type leaves room for a few lines only, so a step shows one thing at a time:
-//! its text, its question, and its result.
+//! Presents a live session. Large type leaves room for a few lines only, so a slide has one thing in full size:
+//! first the question under its text, and then the result under its question.
 
 use super::guide::{inline, main_button};
+use super::slider::{nudge, slider};
 use crate::components::cluster::ClusterViewProps;
 use crate::components::presenter::{Presenter, PresenterMove, move_by_moments};
 use crate::hooks::use_session;
@@ -25,19 +26,13 @@ pub struct SessionPresenterProps {
 
 struct SlideDeck {
     session: Rc<LiveSession>,
-    /// The index of the step whose question is on screen.
-    asked: Cell<Option<usize>>,
     skips_questions: Cell<bool>,
 }
 
 #[component]
 pub fn SessionPresenter(SessionPresenterProps { session, cluster, on_exit }: &SessionPresenterProps) -> Html {
     use_session(session, true);
-    let deck = use_memo((), |()| SlideDeck {
-        session: Rc::clone(session),
-        asked: Cell::default(),
-        skips_questions: Cell::default(),
-    });
+    let deck = use_memo((), |()| SlideDeck { session: Rc::clone(session), skips_questions: Cell::default() });
     let (moving, update, card) = (Rc::clone(&deck), use_force_update(), use_mut_ref(StepCard::default));
     let on_move = use_callback((), move |input, ()| {
         moving.follow(input);
@@ -48,35 +43,32 @@ pub fn SessionPresenter(SessionPresenterProps { session, cluster, on_exit }: &Se
         card.replace(session.state().step_card());
     }
     let (card, total) = (card.borrow(), session.demo.steps.len());
-    let mut progress = if card.index < total { guide::step(card.index, total) } else { String::new() };
+    let mut progress = match card.phase {
+        StepPhase::Slider(_) => guide::SLIDER_RUN.to_owned(),
+        _ if card.index < total => guide::step(card.index, total),
+        _ => String::new(),
+    };
     progress.extend(deck.skips_questions.get().then_some(texts::NO_QUESTIONS));
-    let caption = (total > 0 && !deck.is_exploring(&card)).then(|| deck.slide(&card));
+    let caption = match total {
+        0 => cluster.caption.clone(),
+        _ => (!deck.is_exploring(&card)).then(|| deck.slide(&card)),
+    };
     html! {
         <Presenter cluster={ClusterViewProps { caption, ..cluster.clone() }} title={session.demo.card.title.clone()}
-            {progress} next={deck.next_label(&card).to_owned()} keys={&texts::SESSION_KEYS[..]} {on_move} {on_exit} />
+            {progress} slider={slider(session)} next={deck.next_label(&card).to_owned()} keys={&texts::SESSION_KEYS[..]} {on_move} {on_exit} />
     }
 }
 
 impl SlideDeck {
     /// While the clock runs outside a step, the demo's captions take the place of the slide.
     fn is_exploring(&self, card: &StepCard) -> bool {
-        self.session.player.is_playing() && card.phase != StepPhase::Running
-    }
-
-    fn is_asking(&self, card: &StepCard) -> bool {
-        self.asked.get() == Some(card.index) && !self.skips_questions.get()
-    }
-
-    fn asks_next(&self, card: &StepCard) -> bool {
-        let has_question = !card.question.is_empty() && !self.skips_questions.get();
-        card.phase == StepPhase::Ready && has_question && !self.is_asking(card)
+        self.session.player.is_playing() && !matches!(card.phase, StepPhase::Running | StepPhase::Slider(_))
     }
 
     fn next_label<'a>(&self, card: &'a StepCard) -> &'a str {
         match self.session.demo.steps.len() {
             0 => texts::NEXT,
             _ if self.is_exploring(card) => PAUSE,
-            _ if self.asks_next(card) => texts::ASK,
             _ if card.phase == StepPhase::Finished && is_framed() => guide::DONE,
             total => main_button(card, total).1,
         }
@@ -89,16 +81,14 @@ impl SlideDeck {
         match input {
             PresenterMove::ToggleQuestions => self.skips_questions.set(!self.skips_questions.get()),
             PresenterMove::Node(node) => self.toggle_node(node),
+            PresenterMove::Slide(change) => nudge(session, change),
             PresenterMove::Start => self.go_to(0),
             _ if total == 0 => move_by_moments(&session.player, input),
             _ if !is_settled => {}
-            PresenterMove::Back if self.is_asking(&card) => self.go_to(card.index),
             PresenterMove::Back if is_framed() && card.is_at_edge(false, total) => return_keys(),
             PresenterMove::Back => self.go_to(card.previous_index()),
             PresenterMove::Next if self.is_exploring(&card) => session.player.pause(),
-            PresenterMove::Next if self.asks_next(&card) => self.asked.set(Some(card.index)),
             PresenterMove::Next if card.phase == StepPhase::Finished && is_framed() => return_keys(),
-            PresenterMove::Next if card.phase == StepPhase::Finished => self.go_to(0),
             PresenterMove::Next => {
                 session.send(main_button(&card, total).2);
                 if is_framed() && card.is_at_edge(true, total) {
@@ -109,7 +99,6 @@ impl SlideDeck {
     }
 
     fn go_to(&self, step: usize) {
-        self.asked.take();
         self.session.send(SessionCommand::GoToStep(step));
     }
 
@@ -124,34 +113,34 @@ impl SlideDeck {
     }
 
     fn slide(&self, card: &StepCard) -> Html {
-        let text = match &card.phase {
-            StepPhase::Ready | StepPhase::Running if self.is_asking(card) => return question(card),
-            StepPhase::Ready | StepPhase::Running => &card.text,
-            StepPhase::Reached(result) => result,
-            StepPhase::OffScript => guide::OFF_SCRIPT,
-            StepPhase::Missed => guide::MISSED,
-            StepPhase::Finished => &self.session.demo.card.summary,
+        let answer = card.answer.filter(|_| !self.skips_questions.get());
+        let (context, content) = match (&card.phase, answer) {
+            (StepPhase::Ready | StepPhase::Running, Some(_)) => (inline(&card.text), question(card)),
+            (StepPhase::Ready | StepPhase::Running, None) => (Html::default(), inline(&card.text)),
+            (StepPhase::Reached(result), Some(answer)) => {
+                let answer = choice(&card.choices[answer], "slide-choice is-right");
+                (Html::from_iter([inline(&card.question), " ".into(), answer]), inline(result))
+            }
+            (StepPhase::Reached(result), None) => (Html::default(), inline(result)),
+            (StepPhase::Slider(result), _) => (inline(&card.text), inline(result)),
+            (StepPhase::OffScript, _) => (Html::default(), inline(guide::OFF_SCRIPT)),
+            (StepPhase::Missed, _) => (Html::default(), inline(guide::MISSED)),
+            (StepPhase::Finished, _) => (Html::default(), inline(&self.session.demo.card.summary)),
         };
-        let answer =
-            card.answer.filter(|_| self.is_asking(card) && matches!(card.phase, StepPhase::Reached(_)));
-        html! { <p>{ answer.map(|index| choice(card, index, "slide-choice is-right")) }{ inline(text) }</p> }
+        html! { <p><small class="slide-context">{ context }{ " " }</small>{ content }</p> }
     }
 }
 
-/// A question of one line rarely makes sense alone, and it leaves room for the step's text in smaller type.
 fn question(card: &StepCard) -> Html {
-    let has_room = card.question.chars().count() <= 50 && card.text.chars().count() <= 220;
     html! {
-        <p>
-            if has_room { <small class="slide-context">{ inline(&card.text) }{ " " }</small> }
-            <strong>{ inline(&card.question) }</strong><br />
-            { for (0..card.choices.len()).map(|index| choice(card, index, "slide-choice")) }
-        </p>
+        <>
+            <strong>{ inline(&card.question) }{ " " }</strong>
+            <span class="slide-choices">{ for card.choices.iter().map(|text| choice(text, "slide-choice")) }</span>
+        </>
     }
 }
 
-/// The letter lets a room vote by a show of hands.
-fn choice(card: &StepCard, index: usize, class: &'static str) -> Html {
-    let letter = ('A'..).nth(index).map(String::from);
-    html! { <span {class}><b>{ letter }</b>{ " " }{ inline(&card.choices[index]) }{ " " }</span> }
+/// A choice has no letter or number, because those keys have other meanings. Remote controls even send B.
+fn choice(text: &str, class: &'static str) -> Html {
+    html! { <span {class}>{ inline(text) }{ " " }</span> }
 }

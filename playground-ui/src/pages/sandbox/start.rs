@@ -5,7 +5,7 @@ use crate::session::SessionOptions;
 use crate::strings::session::sandbox as texts;
 use crate::view::{PageView, parameter};
 use protocol::live::{LiveSetup, NODES_MAX};
-use tracks::demo::{Demo, DemoCard};
+use tracks::demo::{Demo, DemoCard, DemoCast};
 
 pub const DEFAULT_MODULE: &str = "raft";
 const MODULE_NODES: usize = 5;
@@ -71,6 +71,7 @@ pub fn with_module(module: &str) -> Demo {
         setup: LiveSetup::new(module, MODULE_NODES),
         slowdown: 50,
         badges: Vec::new(),
+        cast: DemoCast::default(),
         starter: include_str!("starter.py").to_owned(),
         starter_offset: 0,
         settings: String::new(),
@@ -79,6 +80,7 @@ pub fn with_module(module: &str) -> Demo {
         buttons: Vec::new(),
         captions: Vec::new(),
         steps: Vec::new(),
+        slider: Vec::new(),
         pictures: Vec::new(),
         thumbnail_step: None,
     }
@@ -91,7 +93,13 @@ pub fn with_own_code() -> Demo {
 /// The demo keeps its slug, so its code is saved apart from the viewer's own. It also keeps its buttons, because most
 /// clusters are idle without their requests.
 pub fn with_demo_code(demo: &Demo) -> Demo {
-    let mut demo = running_saved_code(Demo { steps: Vec::new(), pictures: Vec::new(), ..demo.clone() });
+    let mut demo = running_saved_code(Demo {
+        cast: DemoCast::default(),
+        steps: Vec::new(),
+        slider: Vec::new(),
+        pictures: Vec::new(),
+        ..demo.clone()
+    });
     let added: Vec<String> = numbered_nodes().filter(|name| !demo.editable.contains(name)).collect();
     demo.editable.extend(added);
     demo

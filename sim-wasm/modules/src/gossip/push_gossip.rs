@@ -9,7 +9,7 @@
 //! | client | `read {}` | `read_ok {value}`, with the newest rumor or 0 |
 
 use crate::kit::error_codes::{MALFORMED, NOT_SUPPORTED};
-use crate::kit::{Fields, Item, Message, NodeContext, Picture, PictureData, Protocol, ProtocolProcess, Tone};
+use crate::kit::{Fields, Message, NodeContext, Picture, PictureData, Protocol, ProtocolProcess};
 use crate::{Module, ModuleRole};
 use settings::count;
 use trace::Value;
@@ -104,17 +104,7 @@ impl Protocol for PushGossip {
     }
 
     fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
-        let me = context.my_name();
-        let graph = Picture::new("graph", "Who first told whom the rumor");
-        let Some(source) = self.source.as_text() else {
-            return Some(graph.with("nodes", [Item::new(me).tone(Tone::Dashed)]).into_value());
-        };
-        let tone = if self.rounds_left > 0 { Tone::Solid } else { Tone::Plain };
-        let node = Item::new(me).with("note", format!("{}×", self.copies)).with("color", self.rumor);
-        let graph = graph.with("nodes", [node.tone(tone)]);
-        let is_from_node = context.lookup(source).is_some_and(|source| context.nodes().contains(&source));
-        let note =
-            format!("Solid nodes still spread it, with fan-out {}. 2× means heard twice.", self.fanout);
-        Some(graph.with("edges", is_from_node.then_some([[source, me]])).with("note", note).into_value())
+        let chart = Picture::new("chart", "How often each node has heard the rumor");
+        Some(chart.entry("bars", context.my_name(), self.copies).with("changes", false).into_value())
     }
 }

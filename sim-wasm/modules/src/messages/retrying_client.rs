@@ -7,7 +7,9 @@
 use super::retry_budget::RetryBudget;
 use crate::kit::bodies::{int, reject_unknown};
 use crate::kit::error_codes::MALFORMED;
-use crate::kit::{Item, Message, NodeContext, Picture, PictureData, Protocol, ProtocolProcess, RpcTable};
+use crate::kit::{
+    Item, Message, NodeContext, Picture, PictureData, Protocol, ProtocolProcess, RpcTable, Tone,
+};
 use crate::{Module, ModuleRole};
 use rand::Rng;
 use std::collections::VecDeque;
@@ -34,6 +36,9 @@ const SAMPLE_MS: u64 = 100;
 const QUEUE_IN_TIME: i64 = 9;
 const OUTCOMES_MAX: usize = 20;
 const BANDS_MAX: usize = 4;
+/// The picture of a queue has this many cells, and the last one takes all further requests.
+const QUEUE_CELLS: i64 = 7;
+const REQUESTS_PER_CELL: i64 = 10;
 const REQUEST_TIMER: u64 = 0;
 const SAMPLE_TIMER: u64 = 1;
 
@@ -146,6 +151,18 @@ impl RetryingClient {
         self.bands.truncate(BANDS_MAX);
     }
 
+    fn draw_queue(&self, server: &str, color: &str) -> Picture {
+        let cell = |index: i64| {
+            let rest = self.sampled_queue - index * REQUESTS_PER_CELL;
+            let count = if index + 1 == QUEUE_CELLS { rest } else { rest.min(REQUESTS_PER_CELL) };
+            (count > 0).then(|| Item::new(count).with("color", color).tone(Tone::Solid))
+        };
+        Picture::new("cells", "Requests in each server's queue")
+            .row(server, (0..QUEUE_CELLS).map_while(cell))
+            .with("slots", QUEUE_CELLS)
+            .with("changes", false)
+    }
+
     fn sample(&mut self, context: &mut NodeContext<'_, '_>) {
         self.sampled_queue = self.last_sent - self.last_served;
         self.sampled_rate = (self.last_sent - self.sampled_sent) * (1000 / SAMPLE_MS).cast_signed();
@@ -215,23 +232,19 @@ impl Protocol for RetryingClient {
         let line = Item::new(Value::Null).with("value", self.sampled_queue).with("color", first.color());
         // With a new ID, an unchanged value gets a point too. Otherwise a flat line would become a slope.
         let line = line.with("id", self.sampled_sent);
-        let chart = Picture::new("chart", "Requests in the queue of each client's server")
+        let queue = self.draw_queue(context.name(self.server?), first.color());
+        let chart = Picture::new("chart", "The queues over time")
             .entry("values", &format!("{me}: {}", first.name()), line)
             .entry("lines", "timeout", QUEUE_IN_TIME)
-            .with("unit", "requests")
             .with("steps", false);
         // All clients see an outage at nearly the same time, so only the first one describes it.
         if context.nodes().first() != Some(&context.me()) {
-            return Some(chart.into_value());
+            return Some([queue, chart].into_value());
         }
         let band = |&(label, from_ms, to_ms): &(&str, u64, u64)| Item::new(label).between(from_ms, to_ms);
         let (rate, success) = (self.sampled_rate, self.sampled_success);
         let note = format!("{me} makes {rate} attempts per second, and {success}% succeed.");
-        Some(
-            chart
-                .with("bands", self.bands.iter().map(band).collect::<Vec<_>>())
-                .with("note", note)
-                .into_value(),
-        )
+        let chart = chart.with("bands", self.bands.iter().map(band).collect::<Vec<_>>()).with("note", note);
+        Some([queue, chart].into_value())
     }
 }

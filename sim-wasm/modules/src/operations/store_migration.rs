@@ -140,18 +140,16 @@ impl Protocol for MigrationProxy {
 
     fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
         let (me, CutoverPhase { name, store, holds_writes }) = (context.my_name(), self.phase);
-        let mut edges =
-            vec![Item::new(if holds_writes { "reads" } else { "reads, writes" }).between(me, store)];
-        if store == OLD && !holds_writes {
-            edges.push(Item::new("copies").between(me, NEW).tone(Tone::Dashed));
-        }
-        let tone = if self.held.is_empty() { Tone::Plain } else { Tone::Marked };
-        let proxy = Item::new(me).with("note", name).tone(tone);
-        let stores = [(OLD, "purple"), (NEW, "green")]
-            .map(|(name, color)| Item::new(name).with("color", color).with("layer", 1).tone(Tone::Solid));
-        let picture = Picture::new("graph", "The phase of each proxy, and the store that it uses")
-            .with("nodes", [proxy].into_iter().chain(stores).collect::<Vec<_>>())
-            .with("edges", edges)
+        let current = Item::new(store).with("color", if store == OLD { "purple" } else { "green" });
+        let writes = match (holds_writes, self.held.len()) {
+            (true, 0) => Item::new("on hold").tone(Tone::Dashed),
+            (true, count) => Item::new("on hold").with("note", format!("{count} waiting")).tone(Tone::Marked),
+            (false, _) if store == OLD => Item::new("both stores"),
+            (false, _) => current.clone(),
+        };
+        let picture = Picture::new("table", "The store that each proxy uses")
+            .table_row(me, [("reads", current), ("writes", writes)])
+            .entry("notes", me, name)
             .with("note", self.news.as_ref().map(|news| format!("{me} {news}.")));
         Some(picture.into_value())
     }

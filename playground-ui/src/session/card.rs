@@ -1,0 +1,92 @@
+//! The open step of a demo as the page shows it.
+
+use super::SessionState;
+
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub enum StepPhase {
+    /// The scene is set, and the step waits for the viewer.
+    #[default]
+    Ready,
+    /// The step speaks of something that doesn't exist now, such as a leader that the viewer has crashed.
+    OffScript,
+    Running,
+    /// Holds the text that explains the result.
+    Reached(String),
+    Missed,
+    /// All steps are over.
+    Finished,
+    /// The slider's run has taken the place of the step. Holds its result, which is empty before its end.
+    Slider(String),
+}
+
+/// The open step, with all placeholders filled in.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct StepCard {
+    pub index: usize,
+    pub phase: StepPhase,
+    pub text: String,
+    pub question: String,
+    pub choices: Vec<String>,
+    pub answer: Option<usize>,
+    pub prediction: Option<usize>,
+    pub button: String,
+}
+
+impl StepCard {
+    /// Returns whether no step of `total` is left to play in this direction.
+    pub fn is_at_edge(&self, forward: bool, total: usize) -> bool {
+        match self.phase {
+            StepPhase::Ready => !forward && self.index == 0,
+            StepPhase::Reached(_) | StepPhase::Missed => forward && self.index + 1 == total,
+            StepPhase::Finished => forward,
+            StepPhase::Running | StepPhase::OffScript | StepPhase::Slider(_) => false,
+        }
+    }
+
+    /// Returns the text whose processes the stage highlights.
+    pub fn subject(&self) -> String {
+        match &self.phase {
+            StepPhase::Ready | StepPhase::Running => format!("{} {}", self.text, self.question),
+            StepPhase::Reached(result) | StepPhase::Slider(result) => result.clone(),
+            StepPhase::OffScript | StepPhase::Missed | StepPhase::Finished => String::new(),
+        }
+    }
+
+    /// Going back leads to the start of this step, and from there to the step before it.
+    pub fn previous_index(&self) -> usize {
+        self.index.saturating_sub(matches!(self.phase, StepPhase::Ready | StepPhase::Finished).into())
+    }
+}
+
+impl SessionState {
+    pub fn step_card(&self) -> StepCard {
+        let (index, phase) = self.steps.open.clone();
+        let slider = self.slider_position().map(|position| &self.demo.slider[position].step);
+        let Some(step) = slider.or(self.demo.steps.get(index)) else {
+            return StepCard { index, phase: StepPhase::Finished, ..StepCard::default() };
+        };
+        // A text names the nodes as they were before the scene, which may have crashed them.
+        let start = self.run.record().steps.get(index).filter(|start| start.place <= self.place());
+        let place = start.map_or(self.place(), |start| start.place);
+        let fill = |template: &String| self.steps.guide.borrow_mut().text(&self.run, place, template);
+        let (text, button) = (fill(&step.text), fill(&step.button));
+        let question = step.question.as_ref().map(fill).unwrap_or_default();
+        let mut templates = step.question.iter().chain([&step.text, &step.button]);
+        let has_gap = !templates.all(|text| self.steps.guide.borrow_mut().applies(&self.run, place, text));
+        StepCard {
+            index,
+            phase: if has_gap && phase == StepPhase::Ready { StepPhase::OffScript } else { phase },
+            text,
+            question,
+            choices: step.choices.iter().map(fill).collect(),
+            answer: step.choices.iter().position(|choice| Some(choice) == step.answer.as_ref()),
+            prediction: self.steps.prediction.filter(|(step, _)| *step == index).map(|(_, choice)| choice),
+            button,
+        }
+    }
+
+    /// Returns `None` unless the session shows a run of the demo's slider.
+    pub fn slider_position(&self) -> Option<usize> {
+        self.demo.slider_position(self.run.record())
+    }
+}

@@ -1,0 +1,80 @@
+//! A demo's slider. Each position plays one step of its own on a new cluster, so the slider can't make the text
+//! or the answer of a guided step untrue.
+//!
+//! In a session's record, the positions are numbered after the guided steps, and all steps before the chosen one
+//! are empty. So links and undo restore the slider too.
+
+use super::action::resolve_step;
+use super::facts::DemoFacts;
+use super::scope::DemoScope;
+use super::{Demo, DemoStep};
+use protocol::live::{LiveSetup, Place, SessionRecord, StepStart};
+use serde::{Deserialize, Serialize};
+use toml::Spanned;
+use toml::de::{DeInteger, DeValue};
+
+const PLACEHOLDER: &str = "{value}";
+const POSITIONS_MAX: usize = 20;
+pub const VALUES_RULE: &str = "the table [slider] needs `values`: a list of 2 to 20 whole numbers";
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct SliderPosition {
+    /// The name of the quantity.
+    pub label: String,
+    /// The value as the page shows it, with its unit.
+    pub shows: String,
+    pub step: DemoStep,
+}
+
+impl Demo {
+    /// Returns the guided steps, followed by those of the slider.
+    pub fn all_steps(&self) -> impl Iterator<Item = &DemoStep> {
+        self.steps.iter().chain(self.slider.iter().map(|position| &position.step))
+    }
+
+    /// Returns the record of the run for a position of the slider, if there is such a position.
+    #[must_use]
+    pub fn slider_record(&self, setup: LiveSetup, position: usize) -> Option<SessionRecord> {
+        let (step, place) = (&self.slider.get(position)?.step, Place::default());
+        let (processes, facts) = (setup.processes(), DemoFacts::default());
+        let mut scope = DemoScope { processes: &processes, facts: &facts, names: Vec::new() };
+        scope.define(&self.names);
+        scope.define(&step.remember);
+        let actions = resolve_step(step, &scope, place).actions;
+        let mut steps = vec![StepStart { place, actions: 0..0 }; self.steps.len() + position];
+        steps.push(StepStart { place, actions: 0..actions.len() });
+        Some(SessionRecord { setup, actions, steps })
+    }
+
+    /// Returns the position of the slider whose run a record holds.
+    #[must_use]
+    pub fn slider_position(&self, record: &SessionRecord) -> Option<usize> {
+        let position = record.steps.len().checked_sub(self.steps.len() + 1)?;
+        (position < self.slider.len()).then_some(position)
+    }
+}
+
+/// Replaces the table `[slider]` by a list with one copy per value. Returns `None` if it breaks [`VALUES_RULE`].
+pub fn expand(slider: &mut Spanned<DeValue<'_>>) -> Option<()> {
+    let DeValue::Table(table) = slider.get_mut() else { return None };
+    let values = table.remove("values")?.into_inner();
+    let values = values.as_array().filter(|values| (2..=POSITIONS_MAX).contains(&values.len()))?;
+    let copies = values.iter().map(|value| {
+        let mut copy = slider.clone();
+        substitute(copy.get_mut(), value.get_ref().as_integer()?);
+        Some(copy)
+    });
+    *slider.get_mut() = DeValue::Array(copies.collect::<Option<_>>()?);
+    Some(())
+}
+
+fn substitute<'a>(field: &mut DeValue<'a>, value: &DeInteger<'a>) {
+    match field {
+        DeValue::String(text) if text == PLACEHOLDER => *field = DeValue::Integer(value.clone()),
+        DeValue::String(text) => *text = text.replace(PLACEHOLDER, &value.to_string()).into(),
+        DeValue::Array(items) => items.iter_mut().for_each(|item| substitute(item.get_mut(), value)),
+        DeValue::Table(table) => table.iter_mut().for_each(|(_, item)| substitute(item.get_mut(), value)),
+        _ => {}
+    }
+}
