@@ -16,6 +16,9 @@ pub struct DataDrawingProps {
     /// Takes all of `height_max`, with the picture in the middle.
     #[prop_or_default]
     pub is_centred: bool,
+    /// Keeps the greatest height that it has needed, so that its surroundings rarely move.
+    #[prop_or_default]
+    pub keeps_height: bool,
     /// The message of a failed check, whose subject is marked.
     #[prop_or_default]
     pub failure: Option<String>,
@@ -23,7 +26,7 @@ pub struct DataDrawingProps {
 
 #[component]
 pub fn DataDrawing(props: &DataDrawingProps) -> Html {
-    let DataDrawingProps { ref data, width, height_max, is_centred, ref failure } = *props;
+    let DataDrawingProps { ref data, width, height_max, is_centred, keeps_height, ref failure } = *props;
     let drawing = draw_picture(data, &DrawingOptions { width, height_max, failure: failure.as_deref() });
     // The greatest height so far decides the margin, so that a note that comes and goes moves nothing.
     let tallest = use_memo((width, height_max), |_| Cell::new(0.0));
@@ -31,7 +34,7 @@ pub fn DataDrawing(props: &DataDrawingProps) -> Html {
     let (height, top) = if is_centred {
         (drawing.height.max(height_max), (height_max - tallest.get()).max(0.0) / 2.0)
     } else {
-        (drawing.height, 0.0)
+        (if keeps_height { tallest.get() } else { drawing.height }, 0.0)
     };
     html! {
         // A picture of another size starts anew, because gliding there would suggest that the data has changed.

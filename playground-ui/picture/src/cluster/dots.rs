@@ -1,6 +1,6 @@
 //! Places the messages of one frame. They are drawn as a few paths, however many there are.
 
-use super::{ClusterIndex, ClusterLayout, Flight, Playhead, ROW_HEIGHT, StagePoint};
+use super::{ClusterIndex, ClusterLayout, Flight, Playhead, ROW_HEIGHT, Seat, StagePoint};
 use crate::path::SvgPath;
 use trace::{DropReason, EventId, EventKind, Payload, Time, Trace, Value};
 
@@ -19,7 +19,7 @@ pub struct MessageDot {
     pub from: StagePoint,
     pub to: StagePoint,
     pub at: StagePoint,
-    /// The end of a wall that the message goes around.
+    /// The corner at which the message goes around a wall or a process.
     pub detour: Option<StagePoint>,
     pub is_response: bool,
     /// The message was dropped here a moment ago.
@@ -45,14 +45,14 @@ pub fn message_dots(
         let has_just_ended = flight.end.is_some_and(|end| Some(end.event) == current);
         let progress = if is_lost || has_just_ended { 1.0 } else { progress(flight, playhead, hop)? };
         let is_current = has_just_ended || Some(flight.sent) == current;
-        let (from, to) = route(layout, flight);
-        let fraction = if is_still && !is_lost { 0.5 } else { progress * reach(flight, layout, hop) };
         let is_cut = flight.end.is_some_and(|end| end.dropped == Some(DropReason::Cut));
+        let detour =
+            layout.detour(layout.seat(flight.from).centre, layout.seat(flight.to).centre).filter(|_| !is_cut);
+        let (from, to) = route(layout, flight, detour);
+        let fraction = if is_still && !is_lost { 0.5 } else { progress * reach(flight, layout, hop) };
         // The arrow of a message that will be cut off must not promise that it arrives.
         let to =
             if is_still && is_cut && !is_lost { from.towards(to, reach(flight, layout, hop)) } else { to };
-        let detour =
-            layout.detour(layout.seat(flight.from).centre, layout.seat(flight.to).centre).filter(|_| !is_cut);
         let (at, is_response) =
             (along([from, detour.unwrap_or(from), to], fraction), is_response(trace, flight));
         Some(MessageDot { flight: *flight, from, to, at, detour, is_response, is_lost, is_current })
@@ -95,7 +95,7 @@ fn reach(flight: &Flight, layout: &ClusterLayout, hop: Time) -> f64 {
     match end.dropped {
         None | Some(DropReason::ReceiverDown | DropReason::Corrupted) => 1.0,
         Some(DropReason::Cut) => {
-            let (from, to) = route(layout, flight);
+            let (from, to) = route(layout, flight, None);
             let crossings = layout.walls.iter().map(|(wall, _)| (wall.x - from.x) / (to.x - from.x));
             crossings.filter(|fraction| (0.0..1.0).contains(fraction)).reduce(f64::min).unwrap_or(0.5)
         }
@@ -103,8 +103,8 @@ fn reach(flight: &Flight, layout: &ClusterLayout, hop: Time) -> f64 {
     }
 }
 
-/// Returns the line from the edge of the sender to the edge of the receiver.
-fn route(layout: &ClusterLayout, flight: &Flight) -> (StagePoint, StagePoint) {
+/// Returns the ends of the way from the edge of the sender to the edge of the receiver.
+fn route(layout: &ClusterLayout, flight: &Flight, corner: Option<StagePoint>) -> (StagePoint, StagePoint) {
     let (from, to) = (layout.seat(flight.from), layout.seat(flight.to));
     let length = from.centre.distance(to.centre);
     if length < 1.0 {
@@ -113,17 +113,13 @@ fn route(layout: &ClusterLayout, flight: &Flight) -> (StagePoint, StagePoint) {
         };
         return (above(-1.0), above(1.0));
     }
-    let (dx, dy) = ((to.centre.x - from.centre.x) / length, (to.centre.y - from.centre.y) / length);
-    let along = |distance: f64| {
-        StagePoint::new(
-            from.centre.x + dx * distance - dy * LANE_OFFSET,
-            from.centre.y + dy * distance + dx * LANE_OFFSET,
-        )
+    let edge = |seat: Seat, other: Seat, lane: f64| {
+        let (centre, aim) = (seat.centre, corner.unwrap_or(other.centre));
+        let [dx, dy] = [aim.x - centre.x, aim.y - centre.y].map(|part| part / centre.distance(aim).max(1.0));
+        let distance = (seat.extent_towards(aim) + 6.0).min(length * 0.4);
+        StagePoint::new(centre.x + dx * distance - dy * lane, centre.y + dy * distance + dx * lane)
     };
-    (
-        along((from.extent_towards(to.centre) + 6.0).min(length * 0.4)),
-        along((length - to.extent_towards(from.centre) - 6.0).max(length * 0.6)),
-    )
+    (edge(from, to, LANE_OFFSET), edge(to, from, -LANE_OFFSET))
 }
 
 fn is_response(trace: &Trace, flight: &Flight) -> bool {
@@ -193,7 +189,7 @@ impl DotPaths {
         for dot in dots {
             let is_arrow = is_still && !dot.is_lost;
             let passed =
-                dot.detour.filter(|corner| is_arrow || (dot.at.x < corner.x) != (dot.from.x < corner.x));
+                dot.detour.filter(|corner| is_arrow || dot.at.distance_to_segment(dot.from, *corner) > 0.01);
             let from = passed.unwrap_or(dot.from);
             if passed.is_some() && (is_arrow || dots.len() <= CROWD) {
                 tails.line(dot.from.pair(), from.pair());

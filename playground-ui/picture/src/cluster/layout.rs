@@ -5,6 +5,9 @@ use super::area::StageArea;
 use super::{Seat, StagePoint};
 use trace::ProcessId;
 
+/// Among more processes, every way passes some of them.
+const BYPASSED_SEATS_MAX: usize = 12;
+
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct ClusterLayout {
     /// The seats, indexed by process ID.
@@ -22,9 +25,40 @@ impl ClusterLayout {
         self.seats.get(process.index()).copied().unwrap_or_default()
     }
 
-    /// Returns the end of a wall around which the way between the centres of two seats leads, if one is a client or a service.
+    /// Returns the corner of the way between the centres of two seats, if it isn't straight.
     #[must_use]
     pub fn detour(&self, from: StagePoint, to: StagePoint) -> Option<StagePoint> {
+        let is_behind_wall = |corner: &StagePoint| {
+            self.walls
+                .iter()
+                .any(|(wall, _)| [from, to].iter().any(|end| (end.x < wall.x) != (corner.x < wall.x)))
+        };
+        self.wall_end(from, to).or_else(|| self.bypass(from, to).filter(|corner| !is_behind_wall(corner)))
+    }
+
+    /// A way behind another process would seem to end there, so it passes beside it.
+    fn bypass(&self, from: StagePoint, to: StagePoint) -> Option<StagePoint> {
+        if self.seats.len() > BYPASSED_SEATS_MAX {
+            return None;
+        }
+        let mut others = self.seats.iter().filter(|seat| seat.centre != from && seat.centre != to);
+        let Seat { centre, radius, .. } =
+            *others.find(|seat| seat.centre.distance_to_segment(from, to) < seat.radius * 0.8)?;
+        let scale = (radius + 13.0) / from.distance(to).max(1.0);
+        let beside =
+            |side: f64| StagePoint::new(centre.x + (to.y - from.y) * side, centre.y - (to.x - from.x) * side);
+        // Of two equally short ways, both directions take the one towards the middle, or else the upper or left one.
+        let cost = |at: StagePoint| {
+            at.distance_to_segment(from, to)
+                + at.distance(self.node_area.middle()) / 10.0
+                + (at.x + at.y) / 1e3
+        };
+        let (one, other) = (beside(scale), beside(-scale));
+        Some(if cost(one) < cost(other) { one } else { other })
+    }
+
+    /// Returns the end of a wall around which the way from or to a client or a service leads.
+    fn wall_end(&self, from: StagePoint, to: StagePoint) -> Option<StagePoint> {
         let (outer, node) = if self.node_area.contains(from) { (to, from) } else { (from, to) };
         let ends =
             self.walls.iter().filter(|_| !self.node_area.contains(outer)).filter_map(|(top, bottom)| {

@@ -46,10 +46,11 @@ impl ClusterLayout {
         let messages = messages.map(|dot| (dot.at.distance(point), ClusterTarget::Message(dot.flight)));
         let links = state.links.iter().copied().chain(self.visible_cuts(state).map(|cut| (cut.from, cut.to)));
         let links = links.map(|(from, to)| {
-            (
-                point.distance_to_segment(self.seat(from).centre, self.seat(to).centre),
-                ClusterTarget::Link(from, to),
-            )
+            let (start, end) = (self.seat(from).centre, self.seat(to).centre);
+            let corner = self.detour(start, end).unwrap_or(start);
+            let distance =
+                point.distance_to_segment(start, corner).min(point.distance_to_segment(corner, end));
+            (distance, ClusterTarget::Link(from, to))
         });
         nearest(processes.clone(), 0.0)
             .or_else(|| nearest(messages, reach))

@@ -238,7 +238,7 @@ impl Seating<'_> {
                 }
             }
         }
-        for radius in (3..=21).rev().map(f64::from) {
+        for radius in (3..=20).rev().map(f64::from) {
             formats.push((radius.min(15.0) / 100.0, NodeFormat { radius, rows: 0, row_width: 0.0 }));
         }
         formats
@@ -264,7 +264,10 @@ impl Seating<'_> {
         // On a low stage, the upper nodes have their text above themselves, which leaves the middle to the messages.
         let is_two_sided =
             is_low && group.pattern.iter().any(|place| (place.y - group.pattern[0].y).abs() > 0.1);
-        let halo = if rows == 0 || is_low { 6.0 } else { 12.0 };
+        // Nodes grow only if the messages of the clients above them keep some way to travel.
+        let is_below_clients = group.area.top > BODY_HEIGHT;
+        let way = if is_below_clients { 6.0 + (radius - NAMED_BADGE_RADIUS_MIN).max(0.0) * 2.5 } else { 0.0 };
+        let halo = way + if rows == 0 || is_low { 6.0 } else { 12.0 };
         let above = radius + halo + if is_two_sided { rows as f64 * ROW_HEIGHT } else { 0.0 };
         // Without rows, one line at the lower edge says what the nodes show.
         let below = radius + 6.0 + rows.max(1) as f64 * ROW_HEIGHT;
@@ -282,7 +285,7 @@ impl Seating<'_> {
             seats.push(seat);
         }
         // Messages need some way to travel, also between a single rank and the strips.
-        let height_min = if rows > 0 && group.area.top > BODY_HEIGHT { 16.0 } else { 0.0 };
+        let height_min = if rows > 0 && is_below_clients { 16.0 } else { 0.0 };
         inner.width >= 0.0
             && inner.height >= height_min
             && pairs(&seats).all(|(one, other)| are_apart(&one, &other, format))

@@ -183,8 +183,9 @@ impl ClusterState {
     }
 
     fn mark_nodes_ahead(&mut self) {
-        let has_own_marks =
-            self.nodes().any(|node| node.look.role.is_some() || node.look.highlight.is_some());
+        let has_own_marks = self.nodes().any(|node| {
+            node.look.role.is_some() || node.look.queue.is_some() || node.look.highlight.is_some()
+        });
         let Some(first) = self.nodes().find_map(|node| node.look.badges.first()).cloned() else { return };
         let number =
             |node: &ProcessPicture| node.look.badges.first().filter(|badge| badge.name == first.name)?.number;

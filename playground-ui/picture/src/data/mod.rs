@@ -65,6 +65,8 @@ const WIDTH_MIN: f64 = 240.0;
 const COLUMN_MIN: f64 = 380.0;
 /// Pictures that stand on top of each other share this much of their margins.
 const OVERLAP: f64 = 6.0;
+/// A lower picture moves closer to its title.
+const LOW_HEIGHT: f64 = 280.0;
 const LINE: f64 = 16.0;
 
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -183,7 +185,8 @@ fn draw_framed(
     let note = PictureReader::default().item(field(data, "note"));
     let room = width - 2.0 * MARGIN;
     let titles = Font::TITLE.wrap(&title, room, if height_max < 240.0 { 1 } else { 2 });
-    let top = MARGIN + if titles.is_empty() { 0.0 } else { 18.0 * titles.len() as f64 + 8.0 };
+    let title_gap = if height_max < LOW_HEIGHT { 3.0 } else { 8.0 };
+    let top = MARGIN + if titles.is_empty() { 0.0 } else { 18.0 * titles.len() as f64 + title_gap };
     let body = kind.map_or(0.0, |kind| kind.height_min);
     let spare = height_max - top - MARGIN - body - 10.0;
     let lines_max = if kind.is_some() { 4.0 } else { 12.0 };

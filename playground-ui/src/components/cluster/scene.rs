@@ -23,21 +23,36 @@ const PICTURE_SIZE_MIN: (f64, f64) = (340.0, 220.0);
 const SCALE_MIN: f64 = 0.75;
 /// A narrower scene always has the picture below the stage, as in `scene.css`.
 const BESIDE_WIDTH_MIN: f64 = 500.0;
+/// Five rows with their title and their note need this height.
+const SNUG_HEIGHT: f64 = 250.0;
+/// The stage of a snug scene keeps these heights for one node and for several.
+const STAGE_HEIGHTS_MIN: (f64, f64) = (84.0, 124.0);
+/// `scene.css` crops this much of a snug picture's margins.
+const CROPPED: f64 = 12.0;
+/// More nodes change their picture so often that its items would glide all the time, which costs frames.
+const GLIDING_NODES_MAX: usize = 12;
 
 #[component]
 pub fn ClusterScene(props: &ClusterViewProps) -> Html {
-    let share = use_player(&props.player, |player| {
+    let (player, node) = (&props.player, use_node_ref());
+    let own_size = use_size(&node, (0.0, 0.0));
+    let share = use_player(player, |player| {
         player.has_picture_box().then(|| if is_one_node(player) { "most" } else { "half" })
     });
-    let is_alone = use_player(&props.player, Player::is_picture_alone);
-    let scene = |class: Option<&'static str>, size| {
+    let is_alone = use_player(player, Player::is_picture_alone);
+    let is_embed = *use_memo((), |()| PageView::current().is_embed());
+    let scene = |class: Option<&'static str>, size: (f64, f64)| {
+        let is_snug =
+            is_embed && share.is_some() && !props.is_projected && (1.0..BESIDE_WIDTH_MIN).contains(&size.0);
         let [stage, picture] = if is_alone { [size; 2] } else { shared_out(size, share) };
+        let run_picture = html! {
+            <RunPicture player={player.clone()} is_projected={props.is_projected} snug_in={is_snug.then_some(size.1)} />
+        };
         html! {
-            <div class={classes!("cluster-scene", class)} data-picture={share} data-alone={is_alone.then_some("")}>
+            <div ref={&node} class={classes!("cluster-scene", class, is_snug.then_some("is-snug"))} data-picture={share}
+                data-alone={is_alone.then_some("")}>
                 { with_assumed_size(stage, html! { <ClusterStage ..props.clone() /> }) }
-                if share.is_some() {
-                    { with_assumed_size(picture, html! { <RunPicture player={props.player.clone()} is_projected={props.is_projected} /> }) }
-                }
+                if share.is_some() { { with_assumed_size(picture, run_picture) } }
             </div>
         }
     };
@@ -46,7 +61,7 @@ pub fn ClusterScene(props: &ClusterViewProps) -> Html {
             let [wide, narrow] = likely_sizes();
             Html::from_iter([scene(Some("for-wide"), wide), scene(Some("for-narrow"), narrow)])
         }
-        assumed => scene(None, assumed.map(|size| size.0).unwrap_or_default()),
+        _ => scene(None, own_size),
     }
 }
 
@@ -97,42 +112,61 @@ pub fn SceneSwitch(props: &PlayerProps) -> Html {
 
 /// If one node is the whole story, the cluster has little to show.
 pub fn is_one_node(player: &Player) -> bool {
-    let count =
-        |kind| player.read(|trace, _| trace.processes.iter().filter(|info| info.kind == kind).count());
-    count(ProcessKind::Node) <= 1 && count(ProcessKind::Service) <= 1
+    count(player, ProcessKind::Node) <= 1 && count(player, ProcessKind::Service) <= 1
+}
+
+fn count(player: &Player, kind: ProcessKind) -> usize {
+    player.read(|trace, _| trace.processes.iter().filter(|info| info.kind == kind).count())
 }
 
 #[derive(Properties, PartialEq)]
 struct RunPictureProps {
     player: Player,
     is_projected: bool,
+    /// The height of a snug scene, in which the picture takes only the height that it needs.
+    snug_in: Option<f64>,
 }
 
 #[component]
-fn RunPicture(RunPictureProps { player, is_projected }: &RunPictureProps) -> Html {
+fn RunPicture(RunPictureProps { player, is_projected, snug_in }: &RunPictureProps) -> Html {
     let node = use_node_ref();
     let (width, height) = use_size(&node, (0.0, 0.0));
     let (data, failure) = use_player(player, |player| (player.picture(), player.failure()));
-    let fit = |size: (f64, f64)| (width / size.0).min(height / size.1);
-    let scale = if *is_projected && is_upright(width, height) {
-        fit(UPRIGHT_SIZE)
-    } else if *is_projected {
-        PROJECTED_SIZES.map(fit).into_iter().fold(0.0, f64::max)
-    } else {
-        fit(PICTURE_SIZE)
-    };
-    let scale_min = if PageView::current().is_embed() { 1.0 } else { SCALE_MIN };
-    let scale = scale.max(fit(PICTURE_SIZE_MIN).clamp(scale_min, 1.0));
+    // The switch can give the whole scene to the picture.
+    let snug_in = snug_in.filter(|scene| height < scene - 2.0);
+    let scale = picture_scale(width, height, *is_projected);
+    let height_max = snug_in.map_or(height / scale, |scene| snug_height(player, scene));
+    let is_crowded = count(player, ProcessKind::Node) > GLIDING_NODES_MAX;
     html! {
-        <div ref={node} class="cluster-picture" data-test="run-picture">
+        <div ref={node} class={classes!("cluster-picture", is_crowded.then_some("is-crowded"))} data-test="run-picture">
             if let Some(data) = data.filter(|_| width > 0.0) {
-                <DataDrawing {data} {failure} width={(width / scale).round()} height_max={(height / scale).round()}
-                    is_centred=true />
+                <DataDrawing {data} {failure} width={(width / scale).round()} height_max={height_max.round()}
+                    is_centred={snug_in.is_none()} keeps_height=true />
             } else {
                 <p>{ texts::NO_DATA }</p>
             }
         </div>
     }
+}
+
+/// Returns the greatest height of the picture in a snug scene.
+fn snug_height(player: &Player, scene: f64) -> f64 {
+    let (stage_min, share) =
+        if is_one_node(player) { (STAGE_HEIGHTS_MIN.0, 0.75) } else { (STAGE_HEIGHTS_MIN.1, 0.55) };
+    SNUG_HEIGHT.max(scene * share).min(scene - stage_min) + CROPPED
+}
+
+fn picture_scale(width: f64, height: f64, is_projected: bool) -> f64 {
+    let fit = |size: (f64, f64)| (width / size.0).min(height / size.1);
+    let scale = if is_projected && is_upright(width, height) {
+        fit(UPRIGHT_SIZE)
+    } else if is_projected {
+        PROJECTED_SIZES.map(fit).into_iter().fold(0.0, f64::max)
+    } else {
+        fit(PICTURE_SIZE)
+    };
+    let scale_min = if PageView::current().is_embed() { 1.0 } else { SCALE_MIN };
+    scale.max(fit(PICTURE_SIZE_MIN).clamp(scale_min, 1.0))
 }
 
 #[component]

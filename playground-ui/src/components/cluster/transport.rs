@@ -67,7 +67,7 @@ fn Scrubber(props: &PlayerProps) -> Html {
     let time = format!("{} ms", group_digits(ms));
     html! {
         <>
-            <div class="scrubber">
+            <div class="scrubber"><div class="self-contained">
                 <svg aria-hidden="true">
                     <rect class="scrubber-track" y="14" width="100%" height="4" rx="2" />
                     <rect class="scrubber-past" y="14" width={percent(position)} height="4" rx="2" />
@@ -76,8 +76,10 @@ fn Scrubber(props: &PlayerProps) -> Html {
                 <input class="scrubber-input" type="range" max={SLIDER_STEPS.to_string()} value={position.to_string()}
                     aria-label={texts::TIME} aria-valuetext={time.clone()} oninput={on_input}
                     onchange={player.callback(|player, _| player.pause())} />
-            </div>
-            <span class="transport-time numeric" data-test="clock" data-ms={ms.to_string()}>{ time }</span>
+            </div></div>
+            <span class="transport-time numeric" data-test="clock" data-ms={ms.to_string()}>
+                <span class="self-contained">{ time }</span>
+            </span>
         </>
     }
 }
