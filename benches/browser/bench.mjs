@@ -3,6 +3,7 @@
 
 import { readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { brotliCompressSync, constants } from "node:zlib";
+import { actionTimes } from "./actions.mjs";
 import { firstFrame, firstFrameOfEmbed, liveFrameRate, longestTaskOfLongSession, pictureFrameRate } from "./bench-sessions.mjs";
 import { frameRate, longestTaskOfLongRun } from "./busy-cluster.mjs";
 import { launch } from "../../tests/browser/support/chromium.mjs";
@@ -131,6 +132,12 @@ async function measureDebugger() {
   return { ...atMost("slowest debugger step, 20,000 events", slowestMs, "ms", 150), beside: { name: "first replay", value: replayMs } };
 }
 
+async function measureActions() {
+  const times = (await inNewPage(actionTimes)).toSorted((a, b) => a.actionMs - b.actionMs);
+  const row = (name, { actionMs, menuMs }, limit) => ({ ...atMost(name, actionMs, "ms", limit), beside: { name: "its menu", value: menuMs } });
+  return [row("action in a task's run, median", times[times.length >> 1], 100), row(`at worst, in ${times.at(-1).task}`, times.at(-1), 1000)];
+}
+
 async function measureProject(slug) {
   const runs = [];
   for (const index of project(slug).stages.keys()) runs.push(await inNewPage((page, open) => stageTimes(page, open, slug, index + 1)));
@@ -171,7 +178,7 @@ const rows = await measureSizes();
 rows.push(...(await measurePython(browser, site)));
 rows.push(...(await measureSlowMachine(site)));
 rows.push(await measureLongestTask(browser, site));
-rows.push(await measureDebugger());
+rows.push(await measureDebugger(), ...(await measureActions()));
 for (const slug of projects) rows.push(await measureProject(slug));
 rows.push(...(await measureCluster()), ...(await measureSessions()), ...(await measureEmbed()));
 rows.push(await measureGrading(1), await measureGrading(7));

@@ -4,7 +4,7 @@ use crate::content::CourseLoader;
 use crate::hooks::{Theme, use_theme_root, use_unload_warning};
 use crate::pages::{
     AppPart, AssignmentPage, CasesPage, CoursePage, DemoList, DemoPage, FinishedRunPage, GlossaryPage, Home,
-    Lazy, NotFound, ProjectsPage, TaskPage, TrackPage, lazy,
+    Lazy, NotFound, ProjectsPage, TaskOrRunPage, TrackPage, lazy,
 };
 use crate::route::{CurrentFragment, Route};
 use crate::services::AppServices;
@@ -121,7 +121,7 @@ fn site_page(route: Route) -> Html {
         Route::Track { track } => html! { <TrackPage key={track.clone()} track={track.clone()} /> },
         Route::Task { track, task } => {
             let key = format!("{track}/{task}");
-            html! { <TaskPage {key} {track} {task} /> }
+            html! { <TaskOrRunPage {key} {track} {task} /> }
         }
         Route::NotFound => html! { <NotFound key="not-found" /> },
     }

@@ -145,9 +145,10 @@ pub fn is_player() -> bool {
 /// Returns the fragment that opens the content of an embed on the site.
 pub fn on_site(fragment: &str) -> String {
     let mut address = fragment.split('?').next().unwrap_or_default().to_owned();
-    for name in
-        ["start", "file", "project", "incident", "stage", "step", "seed", "speed", "session", "failure"]
-    {
+    for name in [
+        "start", "file", "project", "incident", "program", "beside", "scenario", "stage", "step", "seed",
+        "speed", "session", "failure",
+    ] {
         if let Some(value) = parameter(fragment, name) {
             address.extend([if address.contains('?') { "&" } else { "?" }, name, "=", value]);
         }

@@ -9,5 +9,6 @@ mod mutated_links;
 mod pictures;
 mod programs;
 mod replay;
+mod takeover;
 mod verdicts;
 mod viewer;

@@ -10,7 +10,10 @@ use crate::demo::{DEMO_INDEX_NAME, Demo, demo_pack_name};
 use crate::glossary::GLOSSARY_NAME;
 use crate::search::{SEARCH_INDEX_NAME, SearchIndex};
 use crate::syllabus::SYLLABI_NAME;
-use crate::{Course, CourseScan, CourseSource, INDEX_NAME, Track, TrackPack, encode, pack_name};
+use crate::{
+    Course, CourseScan, CourseSource, INDEX_NAME, MistakePrograms, Track, TrackPack, encode,
+    mistakes_pack_name, pack_name,
+};
 use std::path::Path;
 
 /// Everything of a course that its site shows.
@@ -81,7 +84,9 @@ impl CourseContent {
             let is_in_track =
                 |demo: &&Demo| track.tasks.iter().any(|task| demo.task.as_ref() == Some(&task.id));
             track.demos = demos.iter().filter(is_in_track).map(|demo| demo.card.slug.clone()).collect();
-            packs.push((pack_name(&track.card.slug), encode(&TrackPack::new(without_test_programs(track)))));
+            let mistakes = take_test_programs(&mut track);
+            packs.push((mistakes_pack_name(&track.card.slug), encode(&mistakes)));
+            packs.push((pack_name(&track.card.slug), encode(&TrackPack::new(track))));
         }
         packs.extend(demos.iter().map(|demo| (demo_pack_name(&demo.card.slug), encode(demo))));
         packs
@@ -113,13 +118,15 @@ pub fn write_packs(root: &Path, output_folder: &Path) -> Result<String, String> 
     Ok(report.join("\n"))
 }
 
-/// The page shows a mistake's explanation but never its program, and never a second solution.
-fn without_test_programs(mut track: Track) -> Track {
+/// A task's page needs neither the programs of its mistakes nor a second solution.
+fn take_test_programs(track: &mut Track) -> MistakePrograms {
+    let mut taken = Vec::new();
     for task in &mut track.tasks {
-        task.mistakes.iter_mut().for_each(|mistake| mistake.program.clear());
+        let programs = task.mistakes.iter_mut().map(|mistake| std::mem::take(&mut mistake.program));
+        taken.push((task.card.slug.clone(), programs.collect()));
         task.project.iter_mut().for_each(|project| project.second_solution.clear());
     }
-    track
+    taken
 }
 
 fn write(output_folder: &Path, name: &str, bytes: &[u8]) -> Result<usize, String> {

@@ -2,7 +2,7 @@
 //! `./dev test --all`.
 
 use crate::COURSE;
-use protocol::debug::{DebugQuery, DebugRequest};
+use protocol::debug::{DebugQuery, DebugRequest, RepeatedRun};
 use protocol::failure::{RunPlan, TaskProgram};
 use trace::EventId;
 
@@ -18,8 +18,11 @@ fn a_recorded_replay_of_a_solution_has_the_digest_of_its_run() {
         let program = TaskProgram { spec: task.spec(), source: task.solution.clone() };
         let plan = RunPlan::whole(&judge::list(&program.spec).unwrap()[0].name, 1);
         let digest = judge::run_plan(&program, &plan).unwrap().digest;
-        let request =
-            DebugRequest { program, plan, events: u64::MAX, query: DebugQuery::Handlers(Vec::new()) };
+        let request = DebugRequest {
+            run: RepeatedRun::planned(program, plan),
+            events: u64::MAX,
+            query: DebugQuery::Handlers(Vec::new()),
+        };
         judge::debugged_report(&request, (0..RECORDED_EVENTS).map(EventId).collect()).unwrap().digest
             != digest
     };

@@ -1,7 +1,7 @@
 //! Shows a part of the app that loads when it is first used. `pages::lazy` has the views of the parts.
 
-use super::DebuggerProps;
 use super::loading::{status_page, when_loaded};
+use super::{DebuggerProps, SessionToolProps};
 use crate::content::ContentError;
 use crate::hooks::use_load;
 use crate::strings::common;
@@ -25,11 +25,12 @@ pub enum AppPart {
     /// An author's demo needs the parser of TOML.
     SharedDemo,
     Teach,
+    Timeline,
 }
 
 impl AppPart {
     const fn is_page(self) -> bool {
-        !matches!(self, Self::Debugger | Self::DemoText)
+        !matches!(self, Self::Debugger | Self::DemoText | Self::Timeline)
     }
 }
 
@@ -43,6 +44,8 @@ pub struct LazyProps {
     pub debugger: Option<DebuggerProps>,
     #[prop_or_default]
     pub demo: Option<Rc<Demo>>,
+    #[prop_or_default]
+    pub tool: Option<SessionToolProps>,
 }
 
 pub type PartView = Callback<LazyProps, Html>;

@@ -18,7 +18,7 @@ mod results;
 mod run_view;
 mod session;
 
-pub use cluster::{ClusterPick, ClusterStill, ClusterView};
+pub use cluster::{ClusterPick, ClusterStill};
 pub use controls::code::CodeBlock;
 pub use controls::dialog::Dialog;
 pub use controls::download::{file_stem, save_bytes, save_or_alert};
@@ -62,4 +62,7 @@ pub use results::run_bar::{RunBar, RunProgress, SeedField};
 pub use results::run_options::RunOptions;
 pub use results::scenario::ScenarioRow;
 pub use run_view::RunView;
-pub use session::{GuidePanel, PrintedLines, SessionProps, SessionView, latency_fields};
+pub use session::{
+    GuidePanel, PrintedLines, ScenePair, SessionDebugger, SessionProps, SessionTimeline, SessionToolProps,
+    SessionView, latency_fields,
+};

@@ -18,10 +18,12 @@ pub fn action_phrase(trace: &Trace, action: &LiveAction) -> String {
         }
         LiveAction::Split(_) => "split the network".to_owned(),
         LiveAction::EndLoad => "ended the load".to_owned(),
-        LiveAction::HealNetwork => "healed the network".to_owned(),
+        LiveAction::HealNetwork | LiveAction::HealLinks(_) => "healed the network".to_owned(),
         LiveAction::Drop(message) => format!("dropped {}", path(message)),
         LiveAction::Delay { message, ms } => format!("delayed {} by {ms} ms", path(message)),
-        LiveAction::Request { node, .. } => format!("sent a request to {}", name(node)),
+        LiveAction::Request { node, .. } | LiveAction::Send { to: node, .. } => {
+            format!("sent a request to {}", name(node))
+        }
         LiveAction::SetLoss { percent } => format!("set the loss to {percent}%"),
         LiveAction::SetLatency { min_ms, max_ms } => format!("set the latency to {min_ms}–{max_ms} ms"),
         LiveAction::SetClockSkew { process, ms } => {

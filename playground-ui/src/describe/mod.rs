@@ -6,6 +6,7 @@ mod bytes;
 mod category;
 pub mod cluster;
 mod counterpart;
+pub mod difference;
 mod faults;
 mod participants;
 mod pretty;

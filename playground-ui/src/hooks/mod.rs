@@ -1,6 +1,7 @@
 //! Hooks that pages and components share: the theme, loading, saving, the page title and element sizes.
 
 mod autosave;
+mod debugger;
 mod drops;
 mod job;
 mod latest;
@@ -16,6 +17,7 @@ mod view;
 mod visibility;
 
 pub use autosave::{ProgramSlot, use_autosave, use_carried_program};
+pub use debugger::use_debugger_jobs;
 pub use drops::{read_file, use_file_drops};
 pub use job::{ExtraWorker, use_job};
 pub use latest::use_latest;
@@ -26,7 +28,7 @@ pub use load::{
 pub use module::{ModuleInput, ModuleStatus, use_module_check};
 pub use page::{HEADING_ID, has_navigated, use_page};
 pub use player::{prefers_reduced_motion, use_clock, use_frames, use_player};
-pub use session::{use_new_session, use_session};
+pub use session::{use_new_session, use_session, use_trace_copies};
 pub use size::{AssumedSize, use_media_query, use_size, use_width, with_assumed_size};
 pub use storage::{announce_import, use_import_count, use_storage_revision, use_unload_warning};
 pub use theme::{Theme, ThemeChoice, use_theme_root};

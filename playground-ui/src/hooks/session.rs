@@ -3,6 +3,7 @@
 use super::use_player;
 use crate::services::use_services;
 use crate::session::{LiveSession, SessionOptions};
+use crate::state::{RunViewAction, SharedReport};
 use std::rc::Rc;
 use tracks::demo::Demo;
 use yew::prelude::*;
@@ -24,5 +25,25 @@ pub fn use_session(session: &Rc<LiveSession>, follows_events: bool) {
     use_player(&session.player, move |player| {
         let position = (player.cursor().events, player.is_playing(), player.playback().has_ended());
         (watched.revision(), follows_events.then_some(position))
+    });
+}
+
+/// Hands a copy of the session's trace to the views that need a whole run: timeline, table and debugger. A copy takes
+/// time, so it follows each action, but of the slices after that only the last.
+#[hook]
+pub fn use_trace_copies(session: &Rc<LiveSession>, on_action: &Callback<RunViewAction>) {
+    use_session(session, false);
+    let (state, on_action) = (session.state(), on_action.clone());
+    let is_ready = state.run.is_current();
+    let length = state.is_caught_up().then_some(state.run.trace.events.len());
+    use_effect_with((Rc::clone(session), is_ready, state.run.rewinds(), length), move |(session, ..)| {
+        let state = session.state();
+        if !state.run.is_current() {
+            return;
+        }
+        let copy = || (SharedReport::unjudged(state.run.trace.clone()), Rc::new(state.run.record().clone()));
+        let action = RunViewAction::Live((!state.shows_report()).then(copy));
+        drop(state);
+        on_action.emit(action);
     });
 }

@@ -64,7 +64,7 @@ fn FinishedRunView(FinishedRunProps { run }: &FinishedRunProps) -> Html {
                     </div>
                     if *shows_output { <Output report={(*report).clone()} selected={state.run_view.selected} {on_show} /> }
                 </section>
-                <RunView run_view={state.run_view.clone()} has_seed={!run.is_real_time} origin={None} has_picture=false {on_action}
+                <RunView run_view={state.run_view.clone()} has_seed={!run.is_real_time} origin={None} source={None} {on_action}
                     on_inspect={None::<Callback<_>>} tools={Html::default()} />
             </main>
         </>

@@ -6,7 +6,7 @@ pub use crate::components::lazy::{AppPart, LOADER, LazyProps, LoadedPart, PartLo
 
 use super::demo::{SharedDemoPage, explanation};
 use super::{AssignPage, GradePage, LinearizablePage, MakeDemoPage, ManualPage, SandboxPage, TeachPage};
-use crate::components::Debugger;
+use crate::components::{Debugger, SessionDebugger, SessionTimeline};
 use yew::prelude::*;
 
 pub fn assign() -> PartView {
@@ -14,9 +14,10 @@ pub fn assign() -> PartView {
 }
 
 pub fn debugger() -> PartView {
-    PartView::from(
-        |LazyProps { debugger, .. }| html! { if let Some(props) = debugger { <Debugger ..props /> } },
-    )
+    PartView::from(|LazyProps { debugger, tool, .. }| match tool {
+        Some(props) => html! { <SessionDebugger ..props /> },
+        None => html! { if let Some(props) = debugger { <Debugger ..props /> } },
+    })
 }
 
 pub fn demo_editor() -> PartView {
@@ -51,6 +52,12 @@ pub fn teach() -> PartView {
     PartView::from(|_| html! { <TeachPage /> })
 }
 
+pub fn timeline() -> PartView {
+    PartView::from(
+        |LazyProps { tool, .. }| html! { if let Some(props) = tool { <SessionTimeline ..props /> } },
+    )
+}
+
 /// The loader for prerendering, which has all parts at hand.
 #[cfg(not(target_arch = "wasm32"))]
 pub async fn linked(part: AppPart) -> LoadedPart {
@@ -65,5 +72,6 @@ pub async fn linked(part: AppPart) -> LoadedPart {
         AppPart::Sandbox => sandbox(),
         AppPart::SharedDemo => shared_demo(),
         AppPart::Teach => teach(),
+        AppPart::Timeline => timeline(),
     })
 }

@@ -16,6 +16,7 @@ mod manual;
 mod not_found;
 mod sandbox;
 pub mod task;
+mod task_run;
 mod track;
 
 pub use crate::components::lazy::{AppPart, Lazy};
@@ -33,5 +34,5 @@ pub use make_demo::MakeDemoPage;
 pub use manual::ManualPage;
 pub use not_found::NotFound;
 pub use sandbox::SandboxPage;
-pub use task::TaskPage;
+pub use task_run::TaskOrRunPage;
 pub use track::TrackPage;

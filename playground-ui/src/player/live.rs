@@ -2,6 +2,8 @@
 
 use super::playback::Playback;
 use super::{KeyMoment, Player};
+use crate::state::SharedReport;
+use picture::Playhead;
 use picture::RunCursor;
 use trace::{Event, ProcessInfo, Time};
 
@@ -27,6 +29,7 @@ impl Player {
     /// Keeps the first `events` events. The clock then waits for [`Self::extend`] or [`Self::set_limit`].
     pub fn truncate(&self, events: usize) {
         self.change_run(|playback| {
+            playback.take_over();
             playback.live_trace.events.truncate(events);
             playback.index.truncate(&playback.live_trace);
             playback.added_moments.retain(|moment| moment.cursor.events <= events);
@@ -35,6 +38,23 @@ impl Player {
                 playback.playhead.cursor = last;
             }
             (playback.limit, playback.is_final) = (last.at.max(playback.playhead.cursor.at), false);
+        });
+    }
+
+    /// Forgets the live run with its views and pictures, and shows a judged one.
+    pub fn restore(&self, report: SharedReport) {
+        self.truncate(0);
+        self.change_run(|playback| {
+            playback.index.extend(&report.trace, usize::MAX);
+            playback.report = Some(report);
+        });
+    }
+
+    /// Takes the place of another player's clock, as far as this run is known.
+    pub fn mirror(&self, playhead: Playhead) {
+        self.change(|playback| {
+            playback.seek(playhead.cursor);
+            playback.playhead = Playhead { cursor: playback.playhead.cursor, ..playhead };
         });
     }
 

@@ -34,7 +34,7 @@ pub struct Playback {
     pub(super) stepped_to: Option<RunCursor>,
     pub(super) picture_box: PictureBox,
     pub(super) latest_picture: RefCell<LatestPicture>,
-    report: Option<SharedReport>,
+    pub(super) report: Option<SharedReport>,
     /// The end of the lead-up that is playing.
     target: Option<RunCursor>,
     since_step_ms: f64,
@@ -44,6 +44,14 @@ impl Playback {
     pub(super) fn recorded(report: SharedReport) -> Self {
         let limit = RunCursor::after(&report.trace, usize::MAX).at;
         Self { report: Some(report), limit, is_final: true, stops_at_moments: true, ..Self::default() }
+    }
+
+    /// Makes a judged run live. Its speed stays, although the viewer's actions may change the typical latency.
+    pub(super) fn take_over(&mut self) {
+        if let Some(report) = self.report.take() {
+            self.playhead.chosen_slowdown = Some(self.playhead.slowdown(&self.index));
+            (self.live_trace, self.target) = (report.trace.clone(), None);
+        }
     }
 
     pub fn trace(&self) -> &Trace {

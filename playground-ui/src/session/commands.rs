@@ -40,6 +40,8 @@ pub enum SessionCommand {
     /// Starts again with another cluster.
     Rebuild(Box<LiveSetup>),
     Confirm(&'static str),
+    /// Names the failed check whose witness the viewer is stepping through.
+    OpenCheck(Option<String>),
     Warn(Option<String>),
     RetryWorker,
 }
@@ -86,6 +88,7 @@ impl SessionState {
             }
             SessionCommand::Rebuild(setup) => self.restart(*setup, 0)?,
             SessionCommand::Confirm(text) => self.feedback = Some(text.to_owned()),
+            SessionCommand::OpenCheck(check) => self.open_check(check),
             SessionCommand::Warn(warning) => self.warning = warning,
             SessionCommand::RetryWorker => self.worker.forgive(),
         }
@@ -93,7 +96,7 @@ impl SessionState {
     }
 
     fn act(&mut self, actions: Vec<LiveAction>) -> Result<(), TooManyActions> {
-        if actions.is_empty() {
+        if actions.is_empty() || !self.can_act() {
             return Ok(());
         }
         let phrases: Vec<_> = actions.iter().map(|action| action_phrase(&self.run.trace, action)).collect();

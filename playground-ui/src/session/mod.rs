@@ -4,11 +4,13 @@
 //! The session keeps a `LiveRun`, and every request carries its whole record. So acting in the past, undo, edited
 //! code and a replaced worker all take one path: the worker replays from the first difference.
 //!
-//! `components::SessionView` shows a session. The home page, the demos and the sandbox all use it.
+//! `components::SessionView` shows a session. On a task's page, `components::RunView` does.
 
 mod address;
 mod card;
 mod commands;
+mod judged;
+mod pair;
 mod state;
 mod steps;
 mod worker;
@@ -16,6 +18,7 @@ mod worker;
 pub use address::SessionOptions;
 pub use card::{StepCard, StepPhase};
 pub use commands::SessionCommand;
+pub use judged::{JudgedStart, RunSource};
 pub use state::SessionState;
 pub use steps::StepMode;
 
@@ -23,7 +26,7 @@ use crate::player::{PictureBox, Player, PlayerSubscription};
 use crate::services::AppServices;
 use std::cell::{Cell, Ref, RefCell};
 use std::rc::{Rc, Weak};
-use tracks::demo::Demo;
+use tracks::demo::{Demo, DemoCard};
 use yew::Callback;
 
 pub struct LiveSession {
@@ -53,18 +56,45 @@ impl LiveSession {
             player.set_picture_box(PictureBox::Reserved);
         }
         player.set_slowdown(options.slowdown.unwrap_or(demo.slowdown));
-        let state = RefCell::new(SessionState::new(Rc::clone(&demo), player.clone(), options));
+        let session = Self::start(SessionState::new(demo, player, options, None), services);
+        if options.step_mode != StepMode::Off && !session.demo.steps.is_empty() {
+            let weak = Rc::downgrade(&session);
+            let play = move |()| weak.upgrade().iter().for_each(|session| session.send(SessionCommand::Play));
+            session.player.set_on_play(play.into());
+        }
+        session
+    }
+
+    /// Opens a judged run. It needs a worker only for its picture, until the viewer acts.
+    pub fn of_run(
+        judged: JudgedStart,
+        card: DemoCard,
+        options: &SessionOptions,
+        services: AppServices,
+    ) -> Rc<Self> {
+        let (player, badges) = (Player::recorded(judged.report.clone()), judged.badges_request());
+        if badges.is_some() && judged.source.as_ref().is_some_and(|source| source.picture.is_some()) {
+            player.set_picture_box(PictureBox::Reserved);
+        }
+        if let Some(slowdown) = options.slowdown {
+            player.set_slowdown(slowdown);
+        }
+        let demo = Demo { card, setup: judged.setup().unwrap_or_default(), ..Demo::default() };
+        let mut state = SessionState::new(Rc::new(demo), player, options, Some(judged));
+        state.settle();
+        state.show_moments();
+        state.worker.badges = badges;
+        Self::start(state, services)
+    }
+
+    fn start(state: SessionState, services: AppServices) -> Rc<Self> {
+        let (player, demo, state) = (state.player.clone(), Rc::clone(&state.demo), RefCell::new(state));
         let session = Rc::new_cyclic(|session: &Weak<Self>| {
             let session = session.clone();
             let follow = Callback::from(move |_| session.upgrade().iter().for_each(Self::follow_player));
             let _subscription = player.subscribe(follow);
             Self { player, demo, services, state, revision: Cell::new(0), _subscription }
         });
-        if options.step_mode != StepMode::Off && !session.demo.steps.is_empty() {
-            let weak = Rc::downgrade(&session);
-            let play = move |()| weak.upgrade().iter().for_each(|session| session.send(SessionCommand::Play));
-            session.player.set_on_play(play.into());
-        }
         session.follow_player();
         session
     }
@@ -78,6 +108,13 @@ impl LiveSession {
     /// Counts the changes of the state. The player tells its subscribers about each one.
     pub fn revision(&self) -> u32 {
         self.revision.get()
+    }
+
+    /// Returns the parameters that say whose session this is, or `None` if they are too long for a link.
+    pub fn parameters(&self) -> Option<String> {
+        self.state()
+            .source()
+            .map_or_else(|| Some(crate::view::kept_parameters()), |source| source.parameters.clone())
     }
 
     pub fn send(&self, command: SessionCommand) {

@@ -2,8 +2,9 @@
 
 use super::steps::StepProgress;
 use super::worker::WorkerContact;
-use super::{SessionCommand, SessionOptions};
+use super::{JudgedStart, SessionCommand, SessionOptions};
 use crate::player::{KeyMoment, MomentTone, PictureBox, Player};
+use crate::strings::live_run;
 use crate::strings::session::problems;
 use links::SessionLink;
 use picture::RunCursor;
@@ -11,16 +12,20 @@ use protocol::ExternalFile;
 use protocol::live::{LiveRun, LiveSetup, LiveSlice, Place, SessionRecord, TIME_MAX};
 use std::cell::RefCell;
 use std::rc::Rc;
+use trace::EventKind;
 use trace::{Digest, Time};
 use tracks::demo::{Demo, DemoButton, Guide};
 
 /// The run is known at least this far ahead, so that the messages on screen have a known end.
 const LOOKAHEAD: Time = Time::from_ms(250);
+/// The clients of a scenario often wait for a second. The clock skips that time only if it knows the next event.
+const SCENARIO_LOOKAHEAD: Time = Time::from_ms(1_250);
 /// The known part of the run, and with it the slider, grows by this much at a time.
 const STRIDE: Time = Time::from_ms(1_000);
 
 pub struct SessionState {
     pub run: LiveRun,
+    pub judged: Option<JudgedStart>,
     /// Confirms the viewer's last command.
     pub feedback: Option<String>,
     /// A problem that stays on screen until the viewer closes it.
@@ -53,8 +58,17 @@ pub(super) enum SeekGoal {
 }
 
 impl SessionState {
-    pub(super) fn new(demo: Rc<Demo>, player: Player, options: &SessionOptions) -> Self {
-        let link = options.link.as_deref().map(SessionLink::decode).transpose();
+    pub(super) fn new(
+        demo: Rc<Demo>,
+        player: Player,
+        options: &SessionOptions,
+        judged: Option<JudgedStart>,
+    ) -> Self {
+        let decode = |text| match judged {
+            Some(_) => SessionLink::decode_for(demo.setup.clone(), text),
+            None => SessionLink::decode(text),
+        };
+        let link = options.link.as_deref().map(decode).transpose();
         let warning = link.as_ref().err().map(ToString::to_string);
         let (record, destination) = if let Ok(Some(link)) = link {
             (link.record, SeekGoal::Link(link.position, link.digest))
@@ -62,10 +76,16 @@ impl SessionState {
             let setup = LiveSetup { seed: options.seed.unwrap_or(demo.setup.seed), ..demo.setup.clone() };
             (SessionRecord::new(setup), SeekGoal::AfterSteps(options.step.min(demo.steps.len())))
         };
-        player.extend(record.setup.processes(), Vec::new());
+        if judged.is_none() {
+            player.extend(record.setup.processes(), Vec::new());
+        }
         Self {
             steps: StepProgress::new(&demo, options.step_mode, record.steps.is_empty()),
-            run: LiveRun::new(record),
+            run: match &judged {
+                Some(judged) => LiveRun::branching_from(judged.report.trace.clone(), record),
+                None => LiveRun::new(record),
+            },
+            judged,
             feedback: None,
             warning,
             is_in_past: false,
@@ -102,7 +122,7 @@ impl SessionState {
     }
 
     pub fn runs_edited_code(&self) -> bool {
-        self.setup().program.as_ref() != self.demo.own_program()
+        self.judged.is_none() && self.setup().program.as_ref() != self.demo.own_program()
     }
 
     /// Returns the label of a demo's button, and whether pressing it would do something.
@@ -121,21 +141,29 @@ impl SessionState {
             Some(SeekGoal::AfterLastAction) | None => self.player.cursor().at,
         };
         let last_action = self.run.record().actions.last().map_or(Time::ZERO, |action| action.place.at);
-        Time((position.max(last_action).min(TIME_MAX) + LOOKAHEAD).0.next_multiple_of(STRIDE.0))
+        let lookahead = if self.judged.is_some() { SCENARIO_LOOKAHEAD } else { LOOKAHEAD };
+        let ahead = Time((position.max(last_action).min(TIME_MAX) + lookahead).0.next_multiple_of(STRIDE.0));
+        // An action doesn't shorten the slider of a judged run.
+        let judged = self.judged.as_ref().filter(|judged| !judged.report.was_aborted());
+        judged.map_or(ahead, |judged| judged.end().max(ahead))
     }
 
-    pub(super) fn apply(&mut self, slice: LiveSlice) {
+    pub(super) fn apply(&mut self, mut slice: LiveSlice) {
         // A new worker sends the run from its start.
         if slice.kept_events < self.player.cursor().events && self.destination.is_none() {
             self.destination = Some(SeekGoal::Place(self.place()));
         }
         let rewinds = self.run.rewinds();
+        let scenario = slice.scenario.as_mut().map(|part| (std::mem::take(&mut part.badges), part.ended_at));
         let change = self.run.apply(slice);
         let Self { run, player, demo, .. } = &*self;
-        if run.rewinds() != rewinds {
+        if run.rewinds() != rewinds || !player.playback().is_live() {
             player.truncate(change.kept_events);
         }
         player.extend(run.trace.processes.clone(), run.trace.events[change.kept_events..].to_vec());
+        if let Some((badges, ended_at)) = scenario.filter(|_| !run.trace.events.is_empty()) {
+            return self.extend_scenario(change.kept_events, badges, ended_at);
+        }
         player.add_views(run.views[change.kept_views..].to_vec());
         player.set_links(if run.trace.events.is_empty() { Vec::new() } else { run.links.clone() });
         // The viewer's own code may draw nothing, unlike the demo's module.
@@ -153,9 +181,10 @@ impl SessionState {
     /// Moves the player to its destination if that is known by now, and performs the commands that waited.
     pub(super) fn settle(&mut self) {
         loop {
+            self.restore_report();
             self.steps.forget_outcome();
             let arrival = self.destination.and_then(|destination| self.locate(destination));
-            self.player.set_limit(self.run.known_until(), self.run.end.is_some());
+            self.player.set_limit(self.limit(), self.has_end());
             if let Some(place) = arrival {
                 self.arrive(place);
             }
@@ -168,23 +197,50 @@ impl SessionState {
         self.player.set_span(self.horizon());
     }
 
+    /// Returns whether the worker has nothing more to simulate for now.
+    pub fn is_caught_up(&self) -> bool {
+        self.has_end() || self.run.known_until() >= self.horizon()
+    }
+
+    fn limit(&self) -> Time {
+        self.judged.as_ref().filter(|_| self.shows_report()).map_or(self.run.known_until(), JudgedStart::end)
+    }
+
+    const fn has_end(&self) -> bool {
+        self.run.end.is_some() || self.shows_report()
+    }
+
     fn locate(&mut self, destination: SeekGoal) -> Option<Place> {
         if !self.run.is_current() {
             return None;
         }
         let place = match destination {
+            SeekGoal::Start | SeekGoal::AfterSteps(_) if let Some(judged) = &self.judged => {
+                Some(judged.start())
+            }
             SeekGoal::Start => Some(Place::after(&self.run.trace, Time::ZERO)),
             SeekGoal::Place(place) | SeekGoal::Link(place, _) => Some(place),
-            SeekGoal::AfterLastAction => {
-                // The effects of an action, such as the start of a restarted node, follow at the same instant.
-                let last = self.run.place_after_action(self.run.record().actions.len().saturating_sub(1));
-                last.map(|place| Place::after(&self.run.trace, place.at))
-            }
+            SeekGoal::AfterLastAction => self.place_after_last_action(),
             SeekGoal::AfterSteps(count) => self.play_steps(count),
             SeekGoal::Scene => self.locate_scene(),
         };
-        let known = Place::after(&self.run.trace, self.run.known_until());
-        place.filter(|place| place.at <= known.at).or(self.run.end.is_some().then_some(known))
+        let known = Place::after(&self.run.trace, self.limit());
+        // A scenario can do much in one instant, and a slice can end in the middle of it.
+        let latest = Place::after(&self.run.trace, RunCursor::after(&self.run.trace, usize::MAX).at);
+        place.filter(|place| *place <= known.max(latest)).or(self.has_end().then_some(known))
+    }
+
+    /// The effects of an action, such as the start of a restarted node, follow at the same instant.
+    fn place_after_last_action(&self) -> Option<Place> {
+        let trace = &self.run.trace;
+        let place = self.run.place_after_action(self.run.record().actions.len().checked_sub(1)?)?;
+        if self.judged.is_none() {
+            return (place.at <= self.run.known_until()).then(|| Place::after(trace, place.at));
+        }
+        let next = trace.events.get(place.event_count(trace));
+        let starts =
+            next.is_some_and(|event| event.at == place.at && matches!(event.kind, EventKind::Start { .. }));
+        Some(Place { offset: place.offset + u32::from(starts), ..place })
     }
 
     pub fn module(&self) -> Option<ExternalFile> {
@@ -206,6 +262,9 @@ impl SessionState {
             let warning = if digest.is_some() { problems::OTHER_VERSION } else { problems::PROGRAM_OMITTED };
             self.warning = Some(warning.to_owned());
         }
+        if is_action && self.run.results.last().is_some_and(|result| result.is_skipped) {
+            self.feedback = Some(live_run::IMPOSSIBLE.to_owned());
+        }
         self.player.seek_cursor(self.cursor_at(place), is_action);
     }
 
@@ -216,7 +275,7 @@ impl SessionState {
     /// Returns whether the move of the cursor changes what the page says.
     pub(super) fn follow_cursor(&mut self) -> bool {
         let has_step_changed = self.follow_steps();
-        if !self.is_settled() {
+        if !self.is_settled() || self.shows_report() {
             return has_step_changed;
         }
         let (now, was_in_past) = (self.player.cursor().at, self.is_in_past);

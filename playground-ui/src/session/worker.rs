@@ -17,6 +17,8 @@ pub struct WorkerContact {
     /// The session has given up for this reason.
     pub failure: Option<JobOutcome>,
     pub is_slow: bool,
+    /// The request for the badges of a judged run, until it is sent.
+    pub(super) badges: Option<Request>,
     is_waiting: bool,
     /// The latest job, with its supervisor and its setup.
     job: Option<(JobId, Supervisor, LiveSetup)>,
@@ -60,6 +62,10 @@ impl LiveSession {
     /// A supervisor may call back at once, so the state is never borrowed while it runs.
     pub(super) fn request_slice(self: &Rc<Self>) {
         let mut state = self.state.borrow_mut();
+        if let Some(request) = state.worker.badges.take() {
+            drop(state);
+            return self.request_badges(&request);
+        }
         let obsolete = state.worker.job.as_ref().filter(|(.., setup)| setup != state.setup()).cloned();
         if state.worker.is_waiting || state.worker.failure.is_some() {
             drop(state);
@@ -67,6 +73,9 @@ impl LiveSession {
             if let Some((job, supervisor, _)) = obsolete {
                 supervisor.cancel(job);
             }
+            return;
+        }
+        if state.shows_report() {
             return;
         }
         let Some(mut request) = state.run.request(state.horizon()) else { return };
@@ -87,12 +96,29 @@ impl LiveSession {
         self.state.borrow_mut().worker.job = Some((job, supervisor.clone(), setup));
     }
 
+    /// The job is never cancelled, because it takes less time than replacing the worker would. All slices come after it.
+    fn request_badges(self: &Rc<Self>, request: &Request) {
+        let session = Rc::downgrade(self);
+        let on_update = Callback::from(move |update| {
+            let Some(session) = session.upgrade() else { return };
+            if let JobUpdate::Response(response) = update
+                && let Response::Badges(badges) = *response
+            {
+                session.state.borrow_mut().show_report_badges(Some(badges));
+            }
+            session.publish();
+        });
+        self.services.supervisor.submit(request, on_update);
+    }
+
     fn handle_update(&self, update: JobUpdate) {
         let mut state = self.state.borrow_mut();
         let known_until = state.run.known_until();
         match update {
             JobUpdate::Response(response) => {
-                if let Response::Slice(slice) = *response {
+                if let Response::Slice(slice) = *response
+                    && state.run.accepts(&slice)
+                {
                     state.apply(*slice);
                 }
             }

@@ -35,7 +35,7 @@ impl TaskState {
     /// Returns the figure whose run is in the run view.
     pub fn shown_figure(&self) -> Option<&LessonFigure> {
         let (report, plan) = self.loaded_figure.as_ref()?;
-        (self.run_view.run.as_ref()?.report == *report).then_some(&plan.figure)
+        (self.run_view.judged.as_ref()? == report).then_some(&plan.figure)
     }
 
     pub(super) fn handle_figure_update(&mut self, plan: Rc<FigurePlan>, update: JobUpdate) {

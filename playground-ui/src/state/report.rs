@@ -6,7 +6,9 @@ use protocol::Response;
 use std::cell::RefCell;
 use std::ops::Deref;
 use std::rc::Rc;
-use trace::{Diagnostic, Event, EventId, EventKind, Origin, ScenarioReport, Severity, Time};
+use trace::{
+    Diagnostic, Digest, Event, EventId, EventKind, Origin, ScenarioReport, Severity, Statistics, Time, Trace,
+};
 use yew::Callback;
 
 #[derive(Debug, Clone)]
@@ -33,6 +35,21 @@ impl Deref for SharedReport {
 }
 
 impl SharedReport {
+    /// Holds the trace of a live session for the views of judged runs. It has no checks, statistics or digest.
+    pub fn unjudged(trace: Trace) -> Self {
+        Self::from(ScenarioReport {
+            scenario: String::new(),
+            title: String::new(),
+            seed: 0,
+            checks: Vec::new(),
+            diagnostics: Vec::new(),
+            statistics: Statistics::default(),
+            figures: Vec::new(),
+            digest: Digest::of(&Trace::default()),
+            trace,
+        })
+    }
+
     /// Returns whether the run hit a limit. Repeating it would keep a worker busy until it hits the limit again.
     pub fn was_aborted(&self) -> bool {
         self.diagnostics.iter().any(|diagnostic| diagnostic.severity == Severity::Fatal)
@@ -102,16 +119,16 @@ fn join_report_parts(early: &mut Vec<Event>, response: &mut Response) {
 }
 
 #[cfg(test)]
-pub fn sample_report(trace: trace::Trace, checks: Vec<trace::CheckReport>) -> ScenarioReport {
+pub fn sample_report(trace: Trace, checks: Vec<trace::CheckReport>) -> ScenarioReport {
     ScenarioReport {
         scenario: "calm".to_owned(),
         title: "Calm".to_owned(),
         seed: 1,
         checks,
         diagnostics: Vec::new(),
-        statistics: trace::Statistics::default(),
+        statistics: Statistics::default(),
         figures: Vec::new(),
-        digest: trace::Digest::of(&trace),
+        digest: Digest::of(&trace),
         trace,
     }
 }

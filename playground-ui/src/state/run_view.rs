@@ -4,7 +4,7 @@
 use super::report::SharedReport;
 use crate::describe::{EventCategory, EventDescriber};
 use picture::{Axis, TraceIndex, Viewport};
-use protocol::RunBadges;
+use protocol::live::SessionRecord;
 use std::cell::LazyCell;
 use std::rc::Rc;
 use trace::{CheckReport, EventId, Outcome, ProcessId, Variable};
@@ -12,6 +12,12 @@ use trace::{CheckReport, EventId, Outcome, ProcessId, Variable};
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct RunViewState {
     pub run: Option<IndexedRun>,
+    /// The run as it was opened. It differs from `run` while the viewer has taken it over.
+    pub judged: Option<SharedReport>,
+    /// The record of `run`, unless that is a judged run.
+    pub record: Option<Rc<SessionRecord>>,
+    /// Counts the runs that were opened.
+    pub openings: u32,
     pub selected: Option<EventId>,
     /// The failed check whose witness the learner is stepping through.
     pub witness: Option<WitnessCursor>,
@@ -22,7 +28,6 @@ pub struct RunViewState {
     pub tab: RunViewTab,
     /// Counts the selections to which the cluster view must jump.
     pub seeks: u32,
-    pub badges: Option<Rc<RunBadges>>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -117,7 +122,8 @@ pub enum RunViewAction {
     /// Selects an event from the cluster view, which stays where it is.
     Follow(EventId),
     Tab(RunViewTab),
-    Badges(SharedReport, Rc<RunBadges>),
+    /// Shows the trace of a live session with its record, or else the judged run again.
+    Live(Option<(SharedReport, Rc<SessionRecord>)>),
     /// Moves the selection by an offset within these rows.
     Step(Rc<Vec<EventId>>, i64),
     /// Records that the variables after this event were requested.
@@ -135,11 +141,7 @@ impl RunViewState {
             RunViewAction::Select(event) => self.select(event),
             RunViewAction::Follow(event) => self.follow(event),
             RunViewAction::Tab(tab) => self.tab = tab,
-            RunViewAction::Badges(report, badges) => {
-                if self.run.as_ref().is_some_and(|run| run.report == report) {
-                    self.badges = Some(badges);
-                }
-            }
+            RunViewAction::Live(live) => self.show_live(live),
             RunViewAction::Step(rows, delta) => self.step(&rows, delta),
             RunViewAction::Inspect(event) => self.inspection = Inspection::Pending(event),
             RunViewAction::Move(change) => self.move_viewport(change),
@@ -163,6 +165,8 @@ impl RunViewState {
         let viewport = selected.map_or(viewport, |event| viewport.scrolled_to(&report.trace, event));
         *self = Self {
             run: Some(run),
+            judged: Some(report.clone()),
+            openings: self.openings + 1,
             selected,
             viewport: Some(viewport),
             axis: self.axis,
@@ -170,6 +174,23 @@ impl RunViewState {
             filter,
             ..Self::default()
         };
+    }
+
+    /// The viewport stays where it is.
+    fn show_live(&mut self, live: Option<(SharedReport, Rc<SessionRecord>)>) {
+        let (report, record) = live.unzip();
+        let is_new = |report: &SharedReport| self.run.as_ref().is_none_or(|run| run.report != *report);
+        let Some(report) = report.or_else(|| self.judged.clone()).filter(is_new) else { return };
+        let mut viewport = Viewport::full_run(&report.trace, self.axis);
+        if let Some(old) = self.viewport {
+            (viewport.from, viewport.to) = (old.from, old.to);
+        }
+        if record != self.record {
+            self.inspection = Inspection::NotRequested;
+        }
+        self.selected = self.selected.filter(|event| event.index() < report.trace.events.len());
+        (self.run, self.record, self.viewport, self.witness) =
+            (Some(IndexedRun::new(report)), record, Some(viewport), None);
     }
 
     fn select(&mut self, event: EventId) {

@@ -10,12 +10,12 @@ use super::runs::{RunConfig, RunResults};
 use super::workbench::{Pane, Reading, ResultsTab, Workbench, WorkbenchAction};
 use crate::store::{BestResults, Draft, HuntRecord, TaskProgress};
 use crate::supervisor::JobUpdate;
-use protocol::debug::{CodeLine, DebugQuery};
+use protocol::debug::{CodeLine, DebugQuery, RepeatedRun};
 use protocol::failure::{FailingRun, RunPlan};
 use protocol::{ExternalFile, NodePrograms, Response};
 use std::rc::Rc;
 use trace::EventId;
-use tracks::EarlierSolution;
+use tracks::{EarlierSolution, Task};
 use yew::Reducible;
 
 #[derive(Debug, Clone, PartialEq)]
@@ -310,10 +310,20 @@ impl TaskState {
 
     /// Returns what a worker needs to repeat the run of the run view.
     pub fn shown_run(&self) -> Option<(RunConfig, RunPlan)> {
-        let report = &self.run_view.run.as_ref()?.report;
+        let report = self.run_view.judged.as_ref()?;
         match self.planned.as_ref().filter(|planned| planned.report == *report) {
             Some(planned) => Some((planned.config.clone(), planned.plan.clone())),
             None => Some((self.runs.config.clone()?, RunPlan::whole(&report.scenario, report.seed))),
+        }
+    }
+
+    /// Like [`Self::shown_run`], but with the viewer's actions.
+    pub fn repeated_run(&self, task: &Task) -> Option<RepeatedRun> {
+        match self.run_view.record.as_deref() {
+            Some(record) => Some(RepeatedRun::Live(Box::new(record.clone()))),
+            None => {
+                self.shown_run().map(|(config, plan)| RepeatedRun::planned(config.programs(task).own, plan))
+            }
         }
     }
 
@@ -324,7 +334,7 @@ impl TaskState {
 
     /// Returns the plan of the run view's run, if a figure or one of the failure tools has opened it.
     pub fn shown_plan(&self) -> Option<&RunPlan> {
-        let report = &self.run_view.run.as_ref()?.report;
+        let report = self.run_view.judged.as_ref()?;
         self.planned.as_ref().filter(|planned| planned.report == *report).map(|planned| &planned.plan)
     }
 

@@ -14,6 +14,7 @@ pub mod external;
 pub mod failures;
 pub mod figures;
 pub mod linearizable;
+pub mod live_run;
 pub mod presenter;
 pub mod project;
 pub mod saving;

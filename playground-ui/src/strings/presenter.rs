@@ -9,8 +9,8 @@ pub const FULL_SCREEN: &str = "Full screen (F)";
 pub const EXIT: &str = "Leave presenter mode (Escape)";
 pub const BLACK: &str = "The screen is black. Press any key to continue.";
 pub const NO_QUESTIONS: &str = ", no questions";
-pub const AT_START: &str = "Page Down plays to the next key moment.";
-pub const KEYS: [(&str, &str); 10] = [
+pub const AT_START: &str = "Page Down plays to the next key moment. A number crashes that node.";
+pub const KEYS: [(&str, &str); 11] = [
     ("Page Down, →", "Next"),
     ("Page Up, ←", "Back"),
     (". or Space", "Play or pause"),
@@ -18,6 +18,7 @@ pub const KEYS: [(&str, &str); 10] = [
     ("+ −", "Faster or slower"),
     ("Home", "Start again"),
     ("V", "Cluster, data or both"),
+    ("T", "Timeline"),
     ("B", "Black screen"),
     ("F", "Full screen"),
     ("Escape", "Leave presenter mode"),
@@ -28,4 +29,3 @@ pub const SESSION_KEYS: [(&str, &str); 4] = [
     ("Q", "Questions on or off"),
     ("A, U", "All actions, undo"),
 ];
-pub const RUN_KEYS: [(&str, &str); 1] = [("1 to 9", "Point at a node and show its state")];

@@ -155,7 +155,7 @@ pub mod forms {
         it back. Timers aren't affected.";
     pub const KEYS_INTRO: &str =
         "Click the cluster first, or move to it with Tab. Menus show the key of each action.";
-    pub const KEYS: [(&str, &str); 17] = [
+    pub const KEYS: [(&str, &str); 18] = [
         ("Space", "Play or pause"),
         ("← →", "Previous or next event"),
         ("Page Up, Down", "Previous or next key moment. In the guided steps: back or forward"),
@@ -168,6 +168,7 @@ pub mod forms {
         ("S, H", "Split or heal the network"),
         ("R", "Send a request"),
         ("F", "Set loss and latency"),
+        ("T", "Show or hide the timeline"),
         ("E", "Edit the code"),
         ("U", "Undo"),
         ("Y", "Copy a link"),

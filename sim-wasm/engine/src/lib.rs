@@ -9,7 +9,7 @@
 //! [`Effect`]s, which the world carries out. If a process is paused or waits for its disk, its inputs wait in its
 //! inbox. Everything that happens is an event of the trace, and names the event that caused it.
 //!
-//! - `world` holds the state of a run. `run` advances it: the event loop, the queue, limits, the record and snapshots.
+//! - `world` holds the state of a run. `run` advances it: the event loop, the queue, limits and the record.
 //! - `process` has the interface of programs, their inboxes, clocks and cores, and applies their effects.
 //! - `network` delivers messages, and carries the bytes of connections for the pure state machine in `stream`.
 //!   It checks partitions and crashes when a message would be delivered.
@@ -63,7 +63,6 @@ pub use run::limits::Limits;
 pub use run::log::EventLog;
 pub use run::manual::{HeldMessage, ManualRun};
 pub use run::record::{Recorder, RunRecord};
-pub use run::snapshots::Snapshots;
 pub use stream::{
     FlowCounters, Notice, ReadResult, ReceiverState, Segment, SegmentKind, Side, Socket, StreamError,
     StreamRules, Streams,

@@ -4,12 +4,12 @@
 
 mod connections;
 mod disk_model;
+mod forks;
 mod handlers;
 mod invariants;
 mod keyed_draws;
 mod observer;
 mod recorded_choices;
-mod snapshots;
 mod stream;
 mod stream_close;
 mod stream_model;

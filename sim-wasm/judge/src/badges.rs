@@ -7,8 +7,10 @@ use crate::disk_crashes;
 use crate::pictures::{PictureOptions, PictureSampler};
 use crate::planned_run::PlannedRun;
 use crate::prepared::PreparedTask;
+use crate::programs::TaskPrograms;
 use crate::stale::StaleProcesses;
 use engine::{Limits, ProcessState, World};
+use live::StateReader;
 use protocol::failure::{RunPlan, TaskProgram};
 use protocol::{PICTURE_FIELD, RunBadges};
 use std::collections::BTreeMap;
@@ -33,30 +35,80 @@ pub fn badges(
     events: u64,
     options: PictureOptions<'_>,
 ) -> Result<RunBadges, Vec<Diagnostic>> {
-    let mut run = PlannedRun::new(&PreparedTask::of(program)?, plan, Limits::default())?;
-    let mut sampler = BadgeSampler::default();
-    let mut pictures = PictureSampler::new(program, events, options);
-    let mut stale = StaleProcesses::default();
-    let mut crashes: Vec<DiskCrash> = Vec::new();
+    let task = PreparedTask::of(program)?;
+    let mut run = PlannedRun::new(&task, plan, Limits::default())?;
+    let mut reader = RunReader::new(&task, program, events, options, run.world());
     let mut is_over = false;
-    run.world().take_crashed_disks();
     while !is_over {
-        let continues = run.step();
-        let world = run.world();
-        let new = stale.follow(world);
-        let (first, seen) = (EventId(new.start as u32), new.end);
-        let described = world.take_crashed_disks().into_iter().filter_map(disk_crashes::describe);
-        crashes.extend(described.take(CRASHES_MAX - crashes.len()));
-        is_over = !continues || seen as u64 >= events;
-        if is_over || sampler.spent <= BUDGET_BYTES / 4 + BUDGET_BYTES * seen as u64 / events {
-            stale.take().into_iter().for_each(|process| sampler.read(world, process, first));
-        }
-        pictures.follow(world, is_over);
+        is_over = !run.step() || run.world().recorder().log.len() as u64 >= events;
+        reader.follow(run.world(), is_over);
     }
-    sampler.views.iter_mut().for_each(|view| view.at = run.shown_time(view.event, view.at));
-    crashes.iter_mut().for_each(|crash| crash.at = run.shown_time(crash.event, crash.at));
-    let (names, links, pictures) = (sampler.names(), sampler.links(run.world()), pictures.into_frames(&run));
-    Ok(RunBadges { names, links, views: sampler.views, crashes, pictures })
+    let mut badges = reader.take(run.world());
+    badges.views.iter_mut().for_each(|view| view.at = run.shown_time(view.event, view.at));
+    badges.crashes.iter_mut().for_each(|crash| crash.at = run.shown_time(crash.event, crash.at));
+    badges.pictures.iter_mut().for_each(|frame| frame.at = run.shown_time(frame.event, frame.at));
+    Ok(badges)
+}
+
+/// Reads a judged run or a live one. It spreads its budget over `events` events.
+pub struct RunReader {
+    events: u64,
+    programs: TaskPrograms,
+    sampler: BadgeSampler,
+    pictures: PictureSampler,
+    stale: StaleProcesses,
+    crashes: Vec<DiskCrash>,
+}
+
+impl RunReader {
+    pub fn new(
+        task: &PreparedTask,
+        program: &TaskProgram,
+        events: u64,
+        options: PictureOptions<'_>,
+        world: &mut World,
+    ) -> Self {
+        // The world keeps crashed disks only after the first call.
+        world.take_crashed_disks();
+        Self {
+            events: events.max(1),
+            programs: task.programs.clone(),
+            sampler: BadgeSampler::default(),
+            pictures: PictureSampler::new(program, events, options),
+            stale: StaleProcesses::default(),
+            crashes: Vec::new(),
+        }
+    }
+}
+
+impl StateReader for RunReader {
+    fn skip(&mut self, world: &mut World) {
+        world.take_crashed_disks();
+        self.sampler.spent = BUDGET_BYTES * self.stale.follow(world).end as u64 / self.events;
+        self.pictures.skip(world);
+    }
+
+    fn follow(&mut self, world: &mut World, is_exact: bool) {
+        let new = self.stale.follow(world);
+        let first = EventId(new.start.min(new.end.saturating_sub(1)) as u32);
+        let described = world.take_crashed_disks().into_iter().filter_map(disk_crashes::describe);
+        self.crashes.extend(described.take(CRASHES_MAX - self.crashes.len()));
+        if is_exact || self.sampler.spent <= BUDGET_BYTES / 4 + BUDGET_BYTES * new.end as u64 / self.events {
+            self.stale.take().into_iter().for_each(|process| self.sampler.read(world, process, first));
+        }
+        self.pictures.follow(world, is_exact);
+    }
+
+    fn take(&mut self, world: &World) -> RunBadges {
+        RunBadges {
+            names: self.sampler.names(),
+            links: self.sampler.links(world),
+            views: std::mem::take(&mut self.sampler.views),
+            crashes: std::mem::take(&mut self.crashes),
+            pictures: self.pictures.take_frames(),
+            modules: self.programs.node_modules(),
+        }
+    }
 }
 
 #[derive(Default)]

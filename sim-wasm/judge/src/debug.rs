@@ -1,9 +1,7 @@
 //! Answers the debugger's questions. Each answer comes from a replay, so nothing here can change a run.
 
-use crate::planned_run::PlannedRun;
-use crate::prepared::PreparedTask;
+use crate::repetition::Repetition;
 use crate::stale::changed_process;
-use engine::Limits;
 use protocol::debug::{ConditionResult, DebugAnswer, DebugQuery, DebugRequest, HandlerSteps};
 use python::{ConditionError, LineRecorder, NodeCondition, RecordingScope};
 use trace::{Diagnostic, EventId, ProcessKind, ScenarioReport};
@@ -39,12 +37,15 @@ pub fn debug(request: &DebugRequest) -> Result<DebugAnswer, Vec<Diagnostic>> {
     }
 }
 
-/// Repeats a whole run while it records these handlers. The report shows whether recording changes the run.
+/// Repeats a whole judged run while it records these handlers. The report shows whether recording changes the run.
 pub fn debugged_report(
     request: &DebugRequest,
     handlers: Vec<EventId>,
 ) -> Result<ScenarioReport, Vec<Diagnostic>> {
-    Ok(replay(request, RecordingScope::Handlers(handlers), u64::MAX)?.0.into_report())
+    match replay(request, RecordingScope::Handlers(handlers), u64::MAX)?.0 {
+        Repetition::Planned(run) => Ok(run.into_report()),
+        Repetition::Live(..) => unreachable!("a live session has no report"),
+    }
 }
 
 /// Repeats the first `events` events. There is no recorder if no node runs the learner's program.
@@ -52,21 +53,19 @@ fn replay(
     request: &DebugRequest,
     scope: RecordingScope,
     events: u64,
-) -> Result<(PlannedRun, Option<LineRecorder>), Vec<Diagnostic>> {
+) -> Result<(Repetition<'_>, Option<LineRecorder>), Vec<Diagnostic>> {
     let mut recorder = None;
-    let task = PreparedTask::with_edit(&request.program.spec, &request.program.source, |program| {
-        recorder = Some(LineRecorder::attach(program, scope));
-    })?;
     let run = python::with_instruction_percent(INSTRUCTION_PERCENT, || {
-        let mut run = PlannedRun::new(&task, &request.plan, Limits::default())?;
-        while run.world().recorder().statistics.events < events && run.step() {}
+        let mut run =
+            Repetition::new(&request.run, |program| recorder = Some(LineRecorder::attach(program, scope)))?;
+        run.run_to(events);
         Ok::<_, Vec<Diagnostic>>(run)
     });
     Ok((run?, recorder))
 }
 
 /// Leaves out the handlers whose events the replay didn't reach.
-fn with_times(handlers: Vec<HandlerSteps>, run: &mut PlannedRun) -> Vec<HandlerSteps> {
+fn with_times(handlers: Vec<HandlerSteps>, run: &mut Repetition<'_>) -> Vec<HandlerSteps> {
     let with_time = |handler: HandlerSteps| {
         let at = run.world().recorder().log.iter_from(handler.event.index()).next()?.at;
         Some(HandlerSteps { at: run.shown_time(handler.event, at), ..handler })
@@ -78,7 +77,7 @@ fn find_moment(
     request: &DebugRequest,
     mut condition: NodeCondition,
 ) -> Result<ConditionResult, Vec<Diagnostic>> {
-    let mut run = PlannedRun::new(&PreparedTask::of(&request.program)?, &request.plan, Limits::default())?;
+    let mut run = Repetition::new(&request.run, |_| {})?;
     let (mut receivers, mut seen, mut continues) = (Vec::new(), 0, true);
     let (mut has_value, mut last_error) = (false, None);
     while continues && (seen as u64) < request.events {

@@ -1,23 +1,85 @@
-//! Lets live sessions run a learner's program.
+//! Lets live sessions run Python: a learner's program, and the scenario of a task.
 
+use crate::badges::RunReader;
 use crate::external::find_program;
-use engine::Process;
-use live::LiveSimulator;
-use python::{NodeProgram, NodeRules, ScriptNodes};
-use trace::Diagnostic;
+use crate::pictures::PictureOptions;
+use crate::planned_run::chooser;
+use crate::prepared::PreparedTask;
+use engine::{Director, DirectorInput, Engine, Limits, Process, World};
+use live::{LiveScenario, LiveSimulator, LoadedScenario};
+use protocol::failure::TaskProgram;
+use protocol::live::{EVENTS_MAX, LiveSetup, ScenarioSetup};
+use python::{NodeProgram, NodeRules, ScriptDirector, ScriptNodes};
+use trace::{Diagnostic, ProcessId};
+
+/// A session can outlast its scenario, so it is drawn no more often than a judged run of this length.
+const DRAWN_EVENTS_MIN: u64 = 4_000;
 
 /// Returns a simulator that runs both modules and Python.
 #[must_use]
-pub const fn live_simulator() -> LiveSimulator {
-    LiveSimulator::with_loader(load_nodes)
+pub fn live_simulator() -> LiveSimulator {
+    LiveSimulator::with_loader(|source, count| load_nodes(source, count, |_| {}))
+        .with_scenarios(|setup, scenario| load_scenario(setup, scenario, |_| {}))
 }
 
-fn load_nodes(source: &str, count: usize) -> Result<Vec<Box<dyn Process>>, Diagnostic> {
+/// `edit` may change the parsed program.
+pub fn load_nodes(
+    source: &str,
+    count: usize,
+    edit: impl FnOnce(&mut NodeProgram),
+) -> Result<Vec<Box<dyn Process>>, Diagnostic> {
     if let Some(create_node) = find_program(source)? {
         return Ok((0..count).map(|_| create_node()).collect());
     }
     let mut program = NodeProgram::single(source)?;
     program.has_default_view = true;
+    edit(&mut program);
     let nodes = ScriptNodes::new(program);
     (0..count).map(|_| Ok(Box::new(nodes.node(&NodeRules::default())?) as Box<dyn Process>)).collect()
+}
+
+pub fn load_scenario(
+    setup: &LiveSetup,
+    scenario: &ScenarioSetup,
+    edit: impl FnOnce(&mut NodeProgram),
+) -> Result<LoadedScenario, Vec<Diagnostic>> {
+    let source = setup.program.clone().expect("the setup of a scenario has a program");
+    let program = TaskProgram { spec: scenario.spec.clone(), source };
+    let task = PreparedTask::with_edit(&program.spec, &program.source, edit)?;
+    let limits = Limits { events_max: scenario.events + EVENTS_MAX, ..Limits::default() };
+    let Engine { mut world, director, .. } =
+        task.engine(&scenario.name, chooser(setup.seed, &scenario.parts), limits);
+    let options = PictureOptions { spec: scenario.picture.as_ref(), ..PictureOptions::default() };
+    let reader = RunReader::new(&task, &program, scenario.events.max(DRAWN_EVENTS_MIN), options, &mut world);
+    Ok(LoadedScenario {
+        world,
+        director: Box::new(SharedDirector(director.for_live_session())),
+        reader: Box::new(reader),
+    })
+}
+
+struct SharedDirector(ScriptDirector);
+
+impl LiveScenario for SharedDirector {
+    fn handle(&mut self, input: DirectorInput<'_>, world: &mut World) {
+        if !self.0.has_failed() {
+            self.0.handle(input, world);
+        }
+    }
+
+    fn stop_judging(&mut self) {
+        self.0.stop_judging();
+    }
+
+    fn has_ended(&self) -> bool {
+        self.0.has_ended()
+    }
+
+    fn plays(&self, process: ProcessId, world: &World) -> bool {
+        self.0.plays(process, world)
+    }
+
+    fn take_msg_id(&mut self, client: ProcessId) -> Option<i64> {
+        self.0.take_msg_id(client)
+    }
 }

@@ -57,15 +57,15 @@ pub fn pictures(
         let is_over = !continues || run.world().recorder().log.len() as u64 >= events;
         sampler.follow(run.world(), is_over);
     }
-    Ok(RunPictures {
-        error: sampler.error.take(),
-        frames: sampler.into_frames(&run),
-        report: run.into_report(),
-    })
+    let mut frames = sampler.take_frames();
+    frames.iter_mut().for_each(|frame| frame.at = run.shown_time(frame.event, frame.at));
+    Ok(RunPictures { error: sampler.error, frames, report: run.into_report() })
 }
 
-pub struct PictureSampler<'a> {
-    options: PictureOptions<'a>,
+pub struct PictureSampler {
+    exact: Vec<EventId>,
+    /// The cost of all frames of `events` events, in values.
+    budget: u64,
     events: u64,
     function: Option<Result<PictureFunction, String>>,
     /// Most programs draw nothing, and then their views aren't evaluated.
@@ -80,10 +80,11 @@ pub struct PictureSampler<'a> {
     error: Option<String>,
 }
 
-impl<'a> PictureSampler<'a> {
-    pub fn new(program: &TaskProgram, events: u64, options: PictureOptions<'a>) -> Self {
+impl PictureSampler {
+    pub fn new(program: &TaskProgram, events: u64, options: PictureOptions<'_>) -> Self {
         Self {
-            options,
+            exact: options.exact.to_vec(),
+            budget: options.frames * VALUES_PER_FRAME,
             events: events.max(1),
             function: options.spec.map(PictureFunction::new),
             reads_views: match program.spec.submission {
@@ -101,12 +102,17 @@ impl<'a> PictureSampler<'a> {
         }
     }
 
+    /// Leaves the run so far undrawn, and gives up its share of the frames.
+    pub fn skip(&mut self, world: &World) {
+        self.drawn_events = self.stale.follow(world).end;
+        self.spent = self.budget * self.drawn_events as u64 / self.events;
+    }
+
     /// Draws the run after a step, unless that would use up the frames before its end.
     pub fn follow(&mut self, world: &mut World, is_over: bool) {
         let new = self.stale.follow(world);
-        let budget = self.options.frames * VALUES_PER_FRAME;
-        let is_due = self.spent <= budget / 4 + budget * new.end as u64 / self.events
-            || self.options.exact.iter().any(|event| new.contains(&event.index()));
+        let is_due = self.spent <= self.budget / 4 + self.budget * new.end as u64 / self.events
+            || self.exact.iter().any(|event| new.contains(&event.index()));
         if new.end > self.drawn_events && (is_over || (is_due && !new.is_empty())) {
             let (changed, event) = (self.stale.take(), EventId(new.start.min(new.end - 1) as u32));
             self.draw(world, &changed, event);
@@ -147,10 +153,8 @@ impl<'a> PictureSampler<'a> {
     }
 
     /// A learner's own picture replaces the task's.
-    pub fn into_frames(mut self, run: &PlannedRun) -> Vec<PictureFrame> {
+    pub fn take_frames(&mut self) -> Vec<PictureFrame> {
         let has_own = self.frames.iter().any(|frame| frame.source.is_some());
-        self.frames.retain(|frame| frame.source.is_some() == has_own);
-        self.frames.iter_mut().for_each(|frame| frame.at = run.shown_time(frame.event, frame.at));
-        self.frames
+        self.frames.drain(..).filter(|frame| frame.source.is_some() == has_own).collect()
     }
 }

@@ -34,6 +34,13 @@ pub struct SeededRun {
     stop_reason: StopReason,
 }
 
+pub fn chooser(seed: u64, parts: &PartSelection) -> Box<dyn Chooser> {
+    match parts {
+        PartSelection::All => Box::new(Random { seed }),
+        _ => Box::new(PartChooser::new(seed, parts)),
+    }
+}
+
 impl SeededRun {
     pub fn new(
         task: &PreparedTask,
@@ -92,11 +99,7 @@ impl PlannedRun {
     pub fn new(task: &PreparedTask, plan: &RunPlan, limits: Limits) -> Result<Self, Vec<Diagnostic>> {
         Ok(match plan {
             RunPlan::Seeded { scenario, seed, parts } => {
-                let chooser: Box<dyn Chooser> = match parts {
-                    PartSelection::All => Box::new(Random { seed: *seed }),
-                    _ => Box::new(PartChooser::new(*seed, parts)),
-                };
-                Self::Seeded(Box::new(SeededRun::new(task, scenario, *seed, chooser, limits)))
+                Self::Seeded(Box::new(SeededRun::new(task, scenario, *seed, chooser(*seed, parts), limits)))
             }
             RunPlan::Moves { search, moves } => Self::Moves(Box::new(MoveRun::new(task, search, moves)?)),
         })

@@ -11,7 +11,7 @@ use modules::{ModuleRole, module, modules};
 use protocol::{NodePrograms, SOLUTION_FILE, TaskSpec};
 use python::{LibraryNodes, NodeRules, ProgramProvider, ProvidedProgram, ScriptNodes};
 use std::collections::BTreeMap;
-use std::sync::Arc;
+use std::sync::{Arc, Mutex};
 use trace::{Diagnostic, Origin, Severity, Value};
 
 /// An error lists the available modules up to this count. Above it, the error suggests the most similar name.
@@ -38,6 +38,8 @@ pub struct TaskPrograms {
     library: Arc<[(String, String)]>,
     /// Library programs are parsed on first use and cached here by name.
     library_programs: BTreeMap<String, Arc<LibraryNodes>>,
+    /// The module of each node that a clone has created, by name.
+    created: Arc<Mutex<BTreeMap<String, Option<String>>>>,
 }
 
 impl TaskPrograms {
@@ -49,7 +51,13 @@ impl TaskPrograms {
             node_programs: spec.node_programs.clone(),
             library: spec.library.clone().into(),
             library_programs: BTreeMap::new(),
+            created: Arc::default(),
         }
+    }
+
+    /// Returns the name of each node so far, and its module unless it runs the submission.
+    pub fn node_modules(&self) -> Vec<(String, Option<String>)> {
+        self.created.lock().expect("nothing panics with the lock").clone().into_iter().collect()
     }
 
     /// Creates a node that runs `lib/<file>.py`.
@@ -73,6 +81,8 @@ impl TaskPrograms {
 
 impl ProgramProvider for TaskPrograms {
     fn node(&mut self, name: &str, rules: &NodeRules, program: Option<&str>) -> ProvidedProgram {
+        let module = self.module_for(name, program).map(str::to_owned);
+        self.created.lock().expect("nothing panics with the lock").insert(name.to_owned(), module);
         let file = program.and_then(|program| program.strip_prefix("lib/")?.strip_suffix(".py"));
         if let Some(file) = file {
             return self.library_node(file, rules);

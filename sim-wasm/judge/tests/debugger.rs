@@ -2,7 +2,7 @@
 
 use protocol::debug::{
     CodeLine, ConditionResult, DebugAnswer, DebugQuery, DebugRequest, HANDLER_STEPS_MAX, HandlerSteps,
-    LineStep,
+    LineStep, RepeatedRun,
 };
 use protocol::failure::{RunPlan, TaskProgram};
 use protocol::{GivenFile, TaskSpec};
@@ -50,8 +50,11 @@ impl DebuggedRun {
         let spec = TaskSpec { given, ..crate::common::spec(SCENARIOS) };
         let report = judge::run(&spec, source, "adds", 1).unwrap();
         let (program, plan) = (TaskProgram { spec, source: source.to_owned() }, RunPlan::whole("adds", 1));
-        let request =
-            DebugRequest { program, plan, events: u64::MAX, query: DebugQuery::Handlers(Vec::new()) };
+        let request = DebugRequest {
+            run: RepeatedRun::planned(program, plan),
+            events: u64::MAX,
+            query: DebugQuery::Handlers(Vec::new()),
+        };
         Self { request, report }
     }
 

@@ -1,6 +1,7 @@
 //! Tests programs of several files. The expected output is that of CPython for the same files in a folder.
 
 use crate::common::{first_error, format_diagnostics, printed, spec};
+use protocol::debug::RepeatedRun;
 use protocol::failure::{RunPlan, TaskProgram};
 use protocol::{GivenFile, TaskSpec};
 use trace::{Diagnostic, ScenarioReport, Severity};
@@ -162,7 +163,7 @@ fn the_inspector_shows_the_variables_of_modules_that_have_run() {
     let source = "import p.ring\nfrom p.ring import f\nx = 1\nif False:\n    import b\n\
                   # file: p/ring.py\nnodes = [2]\ndef f(): pass\n# file: b.py\ny = 1\n";
     let program = TaskProgram { spec: spec(SCENARIOS), source: source.to_owned() };
-    let nodes = judge::RunInspector::new(program, RunPlan::whole("starts", 1)).unwrap().variables(2).unwrap();
+    let nodes = judge::inspect(&RepeatedRun::planned(program, RunPlan::whole("starts", 1)), 2).unwrap();
     let shown = nodes[0].1.iter().map(|variable| format!("{}={}", variable.name, variable.value.to_json()));
     assert_eq!(shown.collect::<Vec<_>>(), ["p.ring.nodes=[2]", "x=1"]);
 }

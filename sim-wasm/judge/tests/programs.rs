@@ -2,6 +2,7 @@
 
 use crate::common::outcome;
 use protocol::TaskSpec;
+use protocol::debug::RepeatedRun;
 use trace::{Diagnostic, EventKind, Outcome, ScenarioReport, Severity, Value};
 
 const SCENARIOS: &str = r#"
@@ -221,8 +222,8 @@ fn waiting_handlers_do_not_block_the_next_message() {
 
 fn variables_at(event: u32) -> judge::NodeVariables {
     let program = protocol::failure::TaskProgram { spec: spec(), source: CORRECT_PROGRAM.to_owned() };
-    let inspector = judge::RunInspector::new(program, protocol::failure::RunPlan::whole("lossy", 1));
-    inspector.and_then(|mut inspector| inspector.variables(event)).unwrap()
+    judge::inspect(&RepeatedRun::planned(program, protocol::failure::RunPlan::whole("lossy", 1)), event)
+        .unwrap()
 }
 
 #[test]

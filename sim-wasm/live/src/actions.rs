@@ -5,7 +5,7 @@ use engine::ProcessState::{Dead, Paused, Running, Starting};
 use engine::{Engine, Latency, LinkScope, Links, Probability, ProcessState, World, links_between};
 use protocol::live::LiveAction;
 use std::collections::BTreeSet;
-use trace::{FaultId, ProcessId, ProcessKind, Time};
+use trace::{EventKind, FaultId, FaultKind, ProcessId, ProcessKind, Time};
 
 /// All links that the viewer has cut. They form one fault, which is replaced whenever they change.
 #[derive(Debug, Clone, Default)]
@@ -17,7 +17,7 @@ pub struct ViewerCuts {
 /// Returns `false` and changes nothing if the action is impossible.
 pub fn perform(action: &LiveAction, engine: &mut Engine<LiveClients>, cuts: &mut ViewerCuts) -> bool {
     let world = &mut engine.world;
-    // The end of the load heals the network too.
+    // A scenario and the end of a load heal the network too.
     if cuts.fault.is_some_and(|fault| !world.is_active(fault)) {
         *cuts = ViewerCuts::default();
     }
@@ -30,14 +30,16 @@ pub fn perform(action: &LiveAction, engine: &mut Engine<LiveClients>, cuts: &mut
         LiveAction::Resume(process) if is_in(world, process, &[Starting, Paused]) => world.resume(process),
         LiveAction::CutLink(one, other) => return cuts.split(world, &[vec![one], vec![other]]),
         LiveAction::Split(ref groups) => return cuts.split(world, groups),
-        LiveAction::HealLink(one, other) => {
-            cuts.replace(world, &cuts.links - &Links::from([(one, other), (other, one)]));
-        }
+        LiveAction::HealLink(one, other) => cuts.heal(world, &[(one, other)]),
+        LiveAction::HealLinks(ref pairs) => cuts.heal(world, pairs),
         LiveAction::HealNetwork => cuts.replace(world, Links::new()),
         LiveAction::Drop(message) => return world.drop_message(message),
         LiveAction::Delay { message, ms } => return world.delay_message(message, Time::from_ms(ms.into())),
         LiveAction::Request { client, node, ref body } if is_server(world, node) => {
             return engine.director.request(client, node, body, world);
+        }
+        LiveAction::Send { from, to, ref content } if is_server(world, to) => {
+            return engine.director.send(from, to, content, world);
         }
         LiveAction::SetLoss { percent: percent @ 0..=100 } => {
             let probability = Probability { numerator: percent.into(), denominator: 100 };
@@ -82,6 +84,24 @@ impl ViewerCuts {
             self.replace(world, &self.links | &links_between(groups));
         }
         is_valid
+    }
+
+    /// If a scenario's cut has one of the links, that cut ends, and its other links become the viewer's.
+    fn heal(&mut self, world: &mut World, pairs: &[(ProcessId, ProcessId)]) {
+        let healed: Links = pairs.iter().flat_map(|&(one, other)| [(one, other), (other, one)]).collect();
+        let (mut cut, mut ended) = (self.links.clone(), Vec::new());
+        for event in world.recorder().log.iter() {
+            if let EventKind::FaultStart { fault, kind: FaultKind::Cut { links } } = &event.kind
+                && world.is_active(*fault)
+                && Some(*fault) != self.fault
+                && links.iter().any(|link| healed.contains(link))
+            {
+                cut.extend(links.iter().copied());
+                ended.push(*fault);
+            }
+        }
+        ended.into_iter().for_each(|fault| world.heal_fault(fault));
+        self.replace(world, &cut - &healed);
     }
 
     fn replace(&mut self, world: &mut World, links: Links) {

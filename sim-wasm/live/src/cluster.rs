@@ -2,6 +2,8 @@
 
 use crate::actions::set_latency;
 use crate::clients::LiveClients;
+use crate::playback::LivePlayback;
+use crate::scenario::ScenarioLoader;
 use engine::{Engine, Limits, Process, Random, World};
 use modules::{Module, ModuleFamily, ModuleRole};
 use protocol::live::{EVENTS_MAX, LiveSetup, LoadSetup, ProcessSetup, TIME_MAX};
@@ -17,14 +19,21 @@ pub type ProgramLoader = fn(&str, usize) -> Result<Vec<Box<dyn Process>>, Diagno
 pub struct LivePrograms {
     pub families: &'static [ModuleFamily],
     pub loader: Option<ProgramLoader>,
+    pub scenarios: Option<ScenarioLoader>,
     /// Whether modules add pictures to their views.
     pub has_pictures: bool,
+}
+
+impl LivePrograms {
+    pub const fn of(families: &'static [ModuleFamily]) -> Self {
+        Self { families, loader: None, scenarios: None, has_pictures: true }
+    }
 }
 
 #[derive(Debug)]
 pub enum StartError {
     Setup(String),
-    Program(Box<Diagnostic>),
+    Program(Vec<Diagnostic>),
 }
 
 impl StartError {
@@ -42,13 +51,32 @@ impl From<String> for StartError {
     }
 }
 
-pub fn build(setup: &LiveSetup, available: LivePrograms) -> Result<Engine<LiveClients>, StartError> {
+pub fn build(setup: &LiveSetup, available: LivePrograms) -> Result<LivePlayback, StartError> {
+    let no_python = || "This simulator can't run Python.".to_owned();
+    if let Some(scenario) = &setup.scenario {
+        let load = available.scenarios.ok_or_else(no_python)?;
+        return Ok(LivePlayback::of_scenario(setup, load(setup, scenario).map_err(StartError::Program)?));
+    }
+    let mut edited = Vec::new();
+    if let Some(source) = &setup.program {
+        let load = available.loader.ok_or_else(no_python)?;
+        edited = load(source, setup.edited_count()).map_err(|error| StartError::Program(vec![error]))?;
+    }
+    Ok(LivePlayback::new(build_engine(setup, available, edited)?))
+}
+
+/// `edited` has the programs of the nodes that don't run their module.
+pub fn build_engine(
+    setup: &LiveSetup,
+    available: LivePrograms,
+    edited: Vec<Box<dyn Process>>,
+) -> Result<Engine<LiveClients>, String> {
     // The simulator enforces the time limit itself, because a silent cluster never reaches the engine's.
     let limits = Limits { events_max: EVENTS_MAX, time_max: Time(u64::MAX), ..Limits::default() };
     let mut world = World::new(Box::new(Random { seed: setup.seed }), limits);
     set_latency(&mut world, setup.latency_ms);
     world.record_views(&[], &[]);
-    let mut programs = programs(setup, available)?.into_iter();
+    let mut programs = programs(setup, available, edited)?.into_iter();
     let join = |ProcessInfo { name, kind }| {
         world.join(&name, kind, programs.next()).ok_or_else(|| format!("{name} can't join the cluster."))
     };
@@ -68,20 +96,18 @@ pub fn build(setup: &LiveSetup, available: LivePrograms) -> Result<Engine<LiveCl
 }
 
 /// Returns the programs of the nodes, followed by those of the services.
-fn programs(setup: &LiveSetup, available: LivePrograms) -> Result<Vec<Box<dyn Process>>, StartError> {
-    let mut edited = match (&setup.program, available.loader) {
-        (Some(source), Some(load)) => load(source, setup.nodes.iter().filter(|node| node.is_edited).count())
-            .map_err(|diagnostic| StartError::Program(Box::new(diagnostic)))?,
-        (Some(_), None) => return Err("This simulator can't run Python.".to_owned().into()),
-        (None, _) => Vec::new(),
-    };
+fn programs(
+    setup: &LiveSetup,
+    available: LivePrograms,
+    mut edited: Vec<Box<dyn Process>>,
+) -> Result<Vec<Box<dyn Process>>, String> {
     let nodes = setup.nodes.iter().map(|node| match edited.pop_if(|_| node.is_edited) {
         Some(program) => Ok(program),
         None => module_process(available, ModuleRole::Node, node),
     });
     let services =
         setup.services.iter().map(|service| module_process(available, ModuleRole::Service, service));
-    Ok(nodes.chain(services).collect::<Result<_, _>>()?)
+    nodes.chain(services).collect()
 }
 
 fn module_process(

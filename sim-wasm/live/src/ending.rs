@@ -3,7 +3,7 @@
 //! Architecture Invariant: the checks themselves are in `judge`, so the workers without Python don't contain them.
 
 use crate::cluster::{LivePrograms, build};
-use crate::playback::{LivePlayback, limit_message};
+use crate::playback::limit_message;
 use protocol::live::{EVENTS_MAX, Place, SessionRecord, TIME_MAX};
 use trace::{EventId, Time, Trace};
 use workloads::{ClientOperation, Load};
@@ -32,7 +32,7 @@ pub fn play_to_end(record: &SessionRecord, programs: LivePrograms) -> Result<End
     record.validate()?;
     let (setup, index) = record.setup.load.as_ref().zip(record.load_end()).ok_or(STILL_RUNNING)?;
     let (actions, later) = record.actions.split_at(index + 1);
-    let mut playback = LivePlayback::new(build(&record.setup, programs).map_err(|error| error.message())?);
+    let mut playback = build(&record.setup, programs).map_err(|error| error.message())?;
     let mut at = actions[index].place.at.min(TIME_MAX);
     let load = loop {
         playback.play(actions, Place { at, offset: u32::MAX }, EVENTS_MAX + 1);

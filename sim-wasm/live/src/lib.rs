@@ -1,7 +1,7 @@
 //! The worker's side of live sessions: simulates a cluster slice by slice while a viewer acts on it.
 //! [`protocol::live`] has the data and the page's side.
 //!
-//! `cluster` builds a world from a setup, `actions` changes it, and `playback` performs each action at its
+//! `cluster` builds a world from a setup or a `scenario`, `actions` changes it, and `playback` performs each action at its
 //! place. [`LiveSimulator`] keeps snapshots, and goes back to one when the viewer changes the past. `ending` plays
 //! a session to the end of its load, for the checks.
 //!
@@ -14,9 +14,12 @@ mod clients;
 mod cluster;
 mod ending;
 mod playback;
+mod scenario;
 mod simulator;
 
 pub use catalog::catalog;
 pub use cluster::ProgramLoader;
 pub use ending::EndedLoad;
+pub use playback::LivePlayback;
+pub use scenario::{LiveScenario, LoadedScenario, ScenarioLoader, StateReader};
 pub use simulator::LiveSimulator;

@@ -5,14 +5,18 @@
 use crate::cluster::{LivePrograms, ProgramLoader, StartError, build};
 use crate::ending::{self, EndedLoad};
 use crate::playback::{LivePlayback, limit_message};
+use crate::scenario::ScenarioLoader;
 use modules::{FAMILIES, HOME_FAMILIES};
 use protocol::live::{LiveRun, LiveSlice, Place, SLICE_EVENTS_MAX, SessionRecord, SliceRequest, TIME_MAX};
-use trace::Time;
+use std::ops::RangeInclusive;
+use trace::{Origin, Time};
 
 /// Snapshots are at least this many events apart.
 const SNAPSHOT_INTERVAL_MIN: u64 = 200;
 /// The limit is small, because a snapshot copies the interpreter of every node.
 const SNAPSHOTS_MAX: usize = 12;
+/// Drawing a scenario's picture takes time. So the slice after an action is short, and each further one is twice as long.
+const DRAWN_SLICE_EVENTS: RangeInclusive<u64> = 4..=1_024;
 
 #[derive(Debug)]
 pub struct LiveSimulator {
@@ -26,12 +30,14 @@ struct OpenSession {
     record: SessionRecord,
     playback: LivePlayback,
     snapshots: Vec<LivePlayback>,
+    /// The length of a scenario's next slice.
+    drawn_events: u64,
 }
 
 /// The default simulator runs all modules, but no Python.
 impl Default for LiveSimulator {
     fn default() -> Self {
-        Self::new(LivePrograms { families: FAMILIES, loader: None, has_pictures: true })
+        Self::new(LivePrograms::of(FAMILIES))
     }
 }
 
@@ -43,12 +49,18 @@ impl LiveSimulator {
     /// Returns a simulator for the setups that [`protocol::live::LiveSetup::is_like_home_page`] accepts.
     #[must_use]
     pub const fn for_home_page() -> Self {
-        Self::new(LivePrograms { families: HOME_FAMILIES, loader: None, has_pictures: true })
+        Self::new(LivePrograms::of(HOME_FAMILIES))
     }
 
     #[must_use]
     pub const fn with_loader(loader: ProgramLoader) -> Self {
-        Self::new(LivePrograms { families: FAMILIES, loader: Some(loader), has_pictures: true })
+        Self::new(LivePrograms { loader: Some(loader), ..LivePrograms::of(FAMILIES) })
+    }
+
+    #[must_use]
+    pub const fn with_scenarios(mut self, loader: ScenarioLoader) -> Self {
+        self.programs.scenarios = Some(loader);
+        self
     }
 
     /// Simulates the next slice. A session that can't start gives a slice without events that says why.
@@ -58,7 +70,7 @@ impl LiveSimulator {
             let end = Some(error.message());
             let diagnostics = match error {
                 StartError::Setup(_) => Vec::new(),
-                StartError::Program(diagnostic) => vec![*diagnostic],
+                StartError::Program(diagnostics) => diagnostics,
             };
             LiveSlice { revision, diagnostics, end, ..LiveSlice::default() }
         })
@@ -80,7 +92,7 @@ impl LiveSimulator {
     }
 
     fn try_slice(&mut self, request: SliceRequest) -> Result<LiveSlice, StartError> {
-        let SliceRequest { record, revision, known_events, until } = request;
+        let SliceRequest { record, revision, known_events, known_part, until } = request;
         let previous = self.session.take().filter(|session| {
             session.record.setup == record.setup && session.playback.event_count() == known_events as u64
         });
@@ -92,8 +104,20 @@ impl LiveSimulator {
             // A replay gets further than the original only if a handler was stopped for taking too long.
             (session, if kept.0 <= known_events { kept } else { (0, 0) })
         } else {
-            let playback = LivePlayback::new(build(&record.setup, self.programs)?);
-            (OpenSession { record, playback, snapshots: Vec::new() }, (0, 0))
+            let mut playback = build(&record.setup, self.programs)?;
+            if let Some((place, actions)) = known_part {
+                playback.catch_up(&record.actions[..actions], place, known_events as u64);
+            }
+            let kept = (known_events.min(playback.world().recorder().log.len()), 0);
+            (
+                OpenSession {
+                    record,
+                    playback,
+                    snapshots: Vec::new(),
+                    drawn_events: *DRAWN_SLICE_EVENTS.start(),
+                },
+                kept,
+            )
         };
         let session = self.session.insert(session);
         let known_until = session.advance(until);
@@ -111,9 +135,10 @@ impl OpenSession {
             self.snapshots.retain(|snapshot| snapshot.world().now() < place.at);
             self.playback = match self.snapshots.last().and_then(LivePlayback::fork) {
                 Some(playback) => playback,
-                None => LivePlayback::new(build(&record.setup, programs)?),
+                None => build(&record.setup, programs)?,
             };
-            self.playback.play(&record.actions[..shared], place, known_events);
+            self.playback.catch_up(&record.actions[..shared], place, known_events);
+            self.drawn_events = *DRAWN_SLICE_EVENTS.start();
         }
         self.record = record;
         Ok(())
@@ -121,10 +146,16 @@ impl OpenSession {
 
     /// Returns the time up to which the run is complete.
     fn advance(&mut self, until: Time) -> Time {
-        self.take_snapshot();
+        let mut length = SLICE_EVENTS_MAX;
+        if self.record.setup.scenario.is_some() {
+            length = self.drawn_events;
+            self.drawn_events = (2 * length).min(*DRAWN_SLICE_EVENTS.end());
+        } else {
+            self.take_snapshot();
+        }
         let playback = &mut self.playback;
         let at = until.max(playback.world().now()).min(TIME_MAX);
-        let events_max = playback.event_count() + SLICE_EVENTS_MAX;
+        let events_max = playback.event_count() + length;
         let is_complete = playback.play(&self.record.actions, Place { at, offset: u32::MAX }, events_max);
         if is_complete && at == TIME_MAX {
             playback.end = Some(limit_message("the run was ended after an hour of simulated time"));
@@ -152,18 +183,27 @@ impl OpenSession {
         }
     }
 
-    fn slice_after(&self, (kept_events, kept_views): (usize, usize)) -> LiveSlice {
+    fn slice_after(&mut self, (kept_events, kept_views): (usize, usize)) -> LiveSlice {
+        let scenario = self.playback.scenario_slice();
         let world = self.playback.world();
+        // A scenario records views only for its checks, and its errors are no use to the viewer.
+        let (kept_views, views) = match scenario {
+            Some(_) => (0, Vec::new()),
+            None => (kept_views, world.views().skip(kept_views).cloned().collect()),
+        };
+        let diagnostics =
+            world.recorder().diagnostics.iter().filter(|found| found.origin != Origin::Scenario);
         let neighbours = world.directory().neighbours.iter();
         let links = neighbours.flat_map(|(node, others)| others.iter().map(|other| (*node, *other)));
         LiveSlice {
             kept_events,
             events: world.recorder().log.iter_from(kept_events).cloned().collect(),
             kept_views,
-            views: world.views().skip(kept_views).cloned().collect(),
+            views,
             links: links.filter(|(node, other)| node < other).collect(),
             results: self.playback.results.clone(),
-            diagnostics: world.recorder().diagnostics.clone(),
+            diagnostics: diagnostics.cloned().collect(),
+            scenario,
             end: self.playback.end.clone(),
             ..LiveSlice::default()
         }

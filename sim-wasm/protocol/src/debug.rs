@@ -1,6 +1,7 @@
 //! The debugger's messages between the page and a worker. Every answer comes from a replay of the run.
 
 use crate::failure::{RunPlan, TaskProgram};
+use crate::live::SessionRecord;
 use serde::{Deserialize, Serialize};
 use trace::{EventId, Time};
 
@@ -13,9 +14,29 @@ pub const LINE_VISITS_MAX: usize = 20_000;
 pub const CONDITION_CHARS_MAX: usize = 500;
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum RepeatedRun {
+    Planned(Box<TaskProgram>, RunPlan),
+    Live(Box<SessionRecord>),
+}
+
+impl RepeatedRun {
+    #[must_use]
+    pub fn planned(program: TaskProgram, plan: RunPlan) -> Self {
+        Self::Planned(Box::new(program), plan)
+    }
+
+    #[must_use]
+    pub fn source(&self) -> Option<&String> {
+        match self {
+            Self::Planned(program, _) => Some(&program.source),
+            Self::Live(record) => record.setup.program.as_ref(),
+        }
+    }
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DebugRequest {
-    pub program: TaskProgram,
-    pub plan: RunPlan,
+    pub run: RepeatedRun,
     /// The replay ends after this many events, because the run on the page may end before its scenario does.
     pub events: u64,
     pub query: DebugQuery,

@@ -82,8 +82,9 @@ impl Request {
             | Self::Record { program, .. }
             | Self::Replay { program, .. }
             | Self::CheckFile { program } => vec![program],
-            Self::Badges { program, .. } | Self::Inspect { program, .. } => vec![&program.source],
-            Self::Debug(request) => vec![&request.program.source],
+            Self::Badges { program, .. } | Self::Run { program, .. } => vec![&program.source],
+            Self::Inspect { run, .. } => Vec::from_iter(run.source()),
+            Self::Debug(request) => Vec::from_iter(request.run.source()),
             Self::Slice(request) => request.record.setup.program.iter().collect(),
             Self::JudgeLoad(record) => record.setup.program.iter().collect(),
             Self::Failure(request) => request.programs(),

@@ -21,7 +21,7 @@ pub use program_files::{IMPORT_LEVELS_MAX, PROGRAM_BYTES_MAX, ProgramFile, join_
 pub use register::{RegisterAccess, TimedAccess};
 pub use task::{GivenFile, NodePrograms, SOLUTION_FILE, Submission, TaskSpec};
 
-use crate::debug::{DebugAnswer, DebugRequest};
+use crate::debug::{DebugAnswer, DebugRequest, RepeatedRun};
 use crate::failure::{
     BreakingMove, FailingRun, HuntPlan, HuntReport, HuntRun, Move, NextMoves, ProgramPair, RunComparison,
     RunPlan, SearchReport, ShrinkProgress, Story, TaskProgram,
@@ -99,8 +99,7 @@ pub enum Request {
     /// Reads the top-level variables of every node just after an event. The response is
     /// [`Response::Inspected`].
     Inspect {
-        program: TaskProgram,
-        plan: RunPlan,
+        run: RepeatedRun,
         /// The index of the event in the trace.
         event: u32,
     },
@@ -121,6 +120,11 @@ pub enum Request {
     },
     /// Asks whether each history is linearizable. The response is [`Response::HistoriesChecked`].
     CheckHistories(Vec<Vec<TimedAccess>>),
+    /// Judges one run. The response is [`Response::Report`].
+    Run {
+        program: TaskProgram,
+        plan: RunPlan,
+    },
 }
 
 /// A request that helps to find or understand a failure.
@@ -211,7 +215,7 @@ pub enum Response {
 }
 
 /// The state of the nodes throughout a run, for the run view. It is no part of the trace or its digest.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]
 pub struct RunBadges {
     /// The fields of `views` that are worth showing.
     pub names: Vec<String>,
@@ -221,6 +225,8 @@ pub struct RunBadges {
     /// The crashes of processes that had files, in order.
     pub crashes: Vec<DiskCrash>,
     pub pictures: Vec<PictureFrame>,
+    /// The name of each node, and its module unless it runs the submitted program.
+    pub modules: Vec<(String, Option<String>)>,
 }
 
 /// The description of a scenario, which is available without running it.

@@ -1,7 +1,6 @@
 //! Handles the page's requests. It uses no browser APIs, so it can be tested natively.
 
 use crate::failures::FailureSession;
-use judge::RunInspector;
 use live::LiveSimulator;
 use protocol::{Request, Response, ScenarioInfo, TaskSpec};
 use trace::{Diagnostic, Origin, ScenarioReport, Severity};
@@ -11,8 +10,6 @@ pub type ResponseSink<'a> = dyn FnMut(Response) + 'a;
 /// The state that persists between requests.
 #[derive(Debug, Default)]
 pub struct WorkerSession {
-    /// The most recently inspected run is cached, because the next inspection usually concerns the same run.
-    inspector: Option<RunInspector>,
     simulator: Option<LiveSimulator>,
     failures: FailureSession,
     /// The scenarios of the open task, which each run needs again.
@@ -62,12 +59,10 @@ impl WorkerSession {
                     judge::PictureOptions { spec: picture.as_ref(), exact: &exact, ..Default::default() };
                 post(Response::Badges(judge::badges(&program, &plan, events, pictures)?))
             }
-            Request::Inspect { program, plan, event } => {
-                let known = self.inspector.take().filter(|inspector| inspector.is_for(&program, &plan));
-                let inspector =
-                    self.inspector.insert(known.map_or_else(|| RunInspector::new(program, plan), Ok)?);
-                post(Response::Inspected { nodes: inspector.variables(event)? });
+            Request::Inspect { run, event } => {
+                post(Response::Inspected { nodes: judge::inspect(&run, event)? })
             }
+            Request::Run { program, plan } => post_in_parts(judge::run_plan(&program, &plan)?, post),
             Request::CheckFile { program } => check_file(&program)?,
             Request::CheckHistories(all) => post(Response::HistoriesChecked(judge::check_histories(&all))),
             Request::Debug(request) => post(Response::Debugged(judge::debug(&request)?)),

@@ -1,6 +1,7 @@
 //! Tests the sequence of responses to each kind of request.
 
 use super::*;
+use protocol::debug::RepeatedRun;
 use protocol::failure::{RunPlan, TaskProgram};
 
 const SCENARIOS: &str = r#"
@@ -155,7 +156,8 @@ fn inspection_results_do_not_depend_on_earlier_requests() {
     let inspect = |session: &mut WorkerSession, event: u32| {
         let program = TaskProgram { spec: spec(), source: SOLUTION.to_owned() };
         let mut responses = Vec::new();
-        let request = Request::Inspect { program, plan: RunPlan::whole("calm", 1), event };
+        let request =
+            Request::Inspect { run: RepeatedRun::planned(program, RunPlan::whole("calm", 1)), event };
         session.handle(request, &mut |response| responses.push(response));
         responses
     };

@@ -106,7 +106,7 @@ test("keys crash nodes, pause, blank the screen, open menus and lead back to the
   await expect(page.getByLabel("Speed")).toHaveValue("1000");
 }, { ...SVGA, colorScheme: "dark" });
 
-test("a recorded run plays from its start to its failure, also after the screen has changed", async ({ page, open }) => {
+test("a task's run plays from its start to its failure, also after the screen has changed", async ({ page, open }) => {
   await openTask(page, open, "03-gossip/flood?speed=1");
   await run(page);
   await fromMenu(page, "Present");
@@ -114,7 +114,8 @@ test("a recorded run plays from its start to its failure, also after the screen 
   await says(page, "caption", "Page Down plays");
   await type(page, "PageDown").then(() => says(page, "caption", /Check "everywhere" failed/));
   await assertReadable(page).then(() => assertAccessible(page));
-  await type(page, "2").then(() => says(page, "caption", /^n2running/));
+  await press(page, "2").then(() => node(page, "n2", "[data-status=crashed]").waitFor());
+  await press(page, "u").then(() => says(page, "caption", /Check "everywhere" failed/));
   await type(page, "PageUp").then(() => says(page, "caption", "Page Down plays"));
   await expect.poll(() => clock(page)).toBe(0);
   await type(page, "Escape");

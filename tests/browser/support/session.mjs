@@ -102,3 +102,9 @@ export async function replayWith(page, text) {
 }
 
 export const link = (page, name) => page.getByRole("link", { name }).first();
+
+// Moves the slider to this share of the run.
+export async function seek(page, share) {
+  await page.locator(".scrubber-input").fill(String(Math.round(share * 1000)));
+  await rendered(page);
+}

@@ -187,6 +187,7 @@ impl DemoFile {
             topology: self.topology.clone(),
             load: self.load.clone().map(load),
             program: None,
+            scenario: None,
         }
     }
 

@@ -59,7 +59,7 @@ pub struct DemoCard {
     pub is_third_party: bool,
 }
 
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct Demo {
     pub card: DemoCard,
     /// The ID of the task in which learners build this.

@@ -81,6 +81,9 @@ fn action_text(trace: &Trace, action: &LiveAction) -> Result<String, &'static st
                 .ok_or("A demo's file can't hold a request with null. Undo it, and leave that field out.")?;
             format!("request = {{ from = {}, to = {}, body = {body} }}", name(client), name(node))
         }
+        LiveAction::HealLinks(_) | LiveAction::Send { .. } => {
+            unreachable!("only the run of a task offers these")
+        }
         LiveAction::SetLoss { percent } => format!("loss_percent = {percent}"),
         LiveAction::SetLatency { min_ms, max_ms } => format!("latency_ms = [{min_ms}, {max_ms}]"),
         LiveAction::SetClockSkew { process, ms } => format!("clock_skew_ms = [{}, {ms}]", name(process)),

@@ -15,9 +15,8 @@ mod text;
 mod transport;
 
 pub use gestures::ClusterPick;
-pub use scene::SceneSwitch;
+pub use scene::{ClusterScene, SceneSwitch};
 pub use still::ClusterStill;
-pub use text::process_facts;
 
 use super::controls::dom::{has_modifier, targets};
 use crate::components::controls::keys::shortcut;
@@ -29,7 +28,6 @@ use crate::view::is_framed;
 use caption::ClusterCaption;
 use legend::ClusterLegend;
 use picture::ClusterTarget;
-use scene::ClusterScene;
 use text::ClusterText;
 use trace::{ProcessId, Time};
 use transport::TransportBar;
@@ -57,6 +55,9 @@ pub struct ClusterViewProps {
     /// Magnifies the stage as far as possible, and leaves out the footer.
     #[prop_or_default]
     pub is_projected: bool,
+    /// Draws the scene in another way, such as beside that of a second run.
+    #[prop_or_default]
+    pub scene: Option<Callback<ClusterViewProps, Html>>,
 }
 
 #[derive(Properties, PartialEq)]
@@ -73,7 +74,7 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
         <div ref={node} class="cluster" data-test="cluster" data-playing={is_playing.to_string()}
             onkeydown={player.callback(handle_key)}>
             <div class="cluster-frame">
-                <ClusterScene ..props.clone() />
+                if let Some(scene) = &props.scene { { scene.emit(props.clone()) } } else { <ClusterScene ..props.clone() /> }
                 { props.overlay.clone() }
             </div>
             if let Some(caption) = &props.caption {

@@ -17,18 +17,31 @@ use tools::{Legend, Toolbar};
 use trace::EventId;
 use yew::prelude::*;
 
+const PROJECTED_SCALE_MAX: f64 = 2.0;
+
 #[derive(Properties, PartialEq)]
 pub struct DiagramProps {
     pub run_view: RunViewState,
     pub on_action: Callback<RunViewAction>,
+    /// Leaves out everything after the selected event, which could give away an answer.
+    #[prop_or_default]
+    pub hides_future: bool,
+    /// On a projector, the diagram is scaled to about this height.
+    #[prop_or_default]
+    pub fitted_height: Option<f64>,
 }
 
 #[component]
 pub fn Diagram(props: &DiagramProps) -> Html {
     let node = use_node_ref();
-    let width = (use_width(&node, 640.0) - GUTTER_WIDTH).max(120.0);
-    let DiagramProps { run_view, on_action } = props;
+    let DiagramProps { run_view, on_action, hides_future, fitted_height } = props;
+    let (room, scale) = (use_width(&node, 640.0), use_state_eq(|| 1.0));
+    let width = (room / *scale - GUTTER_WIDTH).max(120.0);
     let scene = use_scene(run_view, width);
+    let fitting =
+        fitted_height.map_or(1.0, |height| (height / scene.height.max(1.0)).min(PROJECTED_SCALE_MAX));
+    use_effect_with((fitting, scale.setter()), |(fitting, scale)| scale.set(*fitting));
+    let future = hides_future.then(|| width * past_share(run_view).unwrap_or(0.0));
     let hovered = use_state(|| None::<EventId>);
     use_wheel(&node, width, on_action);
     let on_key_down = keys_callback(run_view, on_action);
@@ -45,7 +58,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                 onpointerdown={pointer.on_down} onpointermove={pointer.on_move} onpointerup={pointer.on_up}
                 onpointerleave={pointer.on_leave}>
                 if let Some(run) = &run_view.run {
-                    <SceneView scene={Rc::clone(&scene)} run={run.clone()} {width} />
+                    <SceneView scene={Rc::clone(&scene)} run={run.clone()} {width} scale={*scale} {future} />
                 }
             </div>
             <p key="readout" class="readout" aria-live="polite">{ readout }
@@ -57,6 +70,12 @@ pub fn Diagram(props: &DiagramProps) -> Html {
             <Legend key="legend" run={run_view.run.clone()} />
         </div>
     }
+}
+
+/// Returns the share of the viewport that lies before the selected event.
+fn past_share(run_view: &RunViewState) -> Option<f64> {
+    let position = run_view.axis.position(&run_view.run.as_ref()?.report.trace, run_view.selected?);
+    Some(run_view.viewport?.fraction(position).max(0.0))
 }
 
 fn shape_note(run: &IndexedRun) -> Option<Html> {

@@ -18,14 +18,18 @@ pub struct SceneProps {
     pub run: IndexedRun,
     /// The width of the lanes, in pixels.
     pub width: f64,
+    pub scale: f64,
+    /// To the right of this position, the lanes are empty.
+    pub future: Option<f64>,
 }
 
 #[component]
 pub fn SceneView(props: &SceneProps) -> Html {
-    let SceneProps { scene, width, .. } = props;
+    let SceneProps { scene, width, scale, future, .. } = props;
     let height = scene.height;
     html! {
-        <svg class="scene" width={px(GUTTER_WIDTH + width)} height={px(height)} aria-hidden="true" focusable="false">
+        <svg class="scene" width={px((GUTTER_WIDTH + width) * scale)} height={px(height * scale)}
+             viewBox={format!("0 0 {} {}", px(GUTTER_WIDTH + width), px(height))} aria-hidden="true" focusable="false">
             <g class="lane-names">{ for scene.lanes.iter().map(lane_name) }</g>
             <svg x={px(GUTTER_WIDTH)} y="0" width={px(*width)} height={px(height)}>
                 <g>{ for scene.faults.iter().filter(|shape| is_cut(props, shape)).map(|shape| shade(shape, scene)) }</g>
@@ -36,7 +40,12 @@ pub fn SceneView(props: &SceneProps) -> Html {
                 <g>{ for scene.bars.iter().map(bar) }</g>
                 <g>{ for scene.cursor.map(|x| cursor(x, scene)) }</g>
                 <g>{ for scene.strokes.iter().map(stroke) }</g>
-                <g class="labels">{ for scene.labels.iter().map(label) }</g>
+                if let Some(x) = future {
+                    <svg class="future" x={px(x + 4.0)}>
+                        <rect width={px(*width)} height={px(height)} />{ for scene.lanes.iter().map(|lane| lane_line(lane, *width)) }
+                    </svg>
+                }
+                <g class="labels">{ for scene.labels.iter().filter(|label| future.is_none_or(|x| label.x <= x)).map(label) }</g>
             </svg>
         </svg>
     }

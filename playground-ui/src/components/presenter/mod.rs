@@ -2,10 +2,8 @@
 //! so the page behind it keeps its state and can't get the focus.
 
 mod controls;
-mod recorded;
 
 pub use controls::{PresenterMove, move_by_moments, use_present_again};
-pub use recorded::{PresentFrom, RunPresenter};
 
 use super::cluster::{ClusterView, ClusterViewProps, SceneSwitch};
 use super::controls::icon::{IconKind, icon_button};

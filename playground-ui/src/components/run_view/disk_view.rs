@@ -3,16 +3,21 @@
 use crate::components::controls::icon::{Icon, IconKind};
 use crate::state::{RunViewAction, RunViewState};
 use crate::strings::disk as texts;
-use trace::{ByteSpan, ByteState, CrashedFile, Trace};
+use trace::{ByteSpan, ByteState, CrashedFile, DiskCrash, Trace};
 use yew::prelude::*;
 
 const LISTED_SPANS_MAX: usize = 6;
 
-pub fn disk_view(trace: &Trace, state: &RunViewState, on_action: &Callback<RunViewAction>) -> Html {
-    let crashes = state.badges.as_ref().map_or(&[][..], |badges| &badges.crashes);
+pub fn disk_view(
+    trace: &Trace,
+    crashes: Option<&[DiskCrash]>,
+    state: &RunViewState,
+    on_action: &Callback<RunViewAction>,
+) -> Html {
+    let (is_known, crashes) = (crashes.is_some(), crashes.unwrap_or_default());
     let position = crashes.iter().rposition(|crash| Some(crash.event) <= state.selected).unwrap_or(0);
     let Some(crash) = crashes.get(position) else {
-        let text = if state.badges.is_some() { texts::NO_CRASH } else { texts::PENDING };
+        let text = if is_known { texts::NO_CRASH } else { texts::PENDING };
         return html! { <p class="disk-view quiet">{ text }</p> };
     };
     let button = |icon: IconKind, label: &'static str, offset: isize| {

@@ -1,4 +1,5 @@
-//! Shows one run in tabs that share the selected event: cluster, diagram, event table, details and disk.
+//! Shows one run in tabs that share the selected event: cluster, diagram, event table, details and disk. The viewer
+//! can take the run over in the cluster, and the other tabs follow.
 
 pub mod details;
 pub mod disk_view;
@@ -11,10 +12,15 @@ use super::controls::icon::{Icon, IconKind, icon_button};
 use super::controls::pane::pane_tab;
 use super::diagram::Diagram;
 use super::diagram::overview::OverviewStrip;
-use super::presenter::{PresentFrom, RunPresenter, use_present_again};
-use super::{ClusterPick, ClusterView, InMenu, MenuGroup, with_menu};
+use super::session::{
+    SessionControls, ViewerIntent, prevent_ghost_click, run_cluster, status_bar, use_session_controls,
+};
+use super::{ClusterPick, InMenu, MenuGroup};
+use crate::hooks::use_trace_copies;
 use crate::player::Player;
-use crate::state::{IndexedRun, RunViewAction, RunViewState, RunViewTab, WitnessCursor};
+use crate::route::Route;
+use crate::session::{LiveSession, RunSource, SessionCommand};
+use crate::state::{IndexedRun, RunViewAction, RunViewState, RunViewTab, SharedReport, WitnessCursor};
 use crate::strings::presenter::PRESENT;
 use crate::strings::task::view as texts;
 use crate::view::PageView;
@@ -22,10 +28,10 @@ use details::EventDetails;
 use disk_view::disk_view;
 use event_table::EventTable;
 use picture::ClusterTarget;
-use run_player::use_run_player;
+use run_player::use_run_session;
 use statistics::StatisticsLine;
 use std::rc::Rc;
-use trace::{EventId, Outcome};
+use trace::{DiskCrash, EventId, Outcome};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq, Clone)]
@@ -35,8 +41,7 @@ pub struct RunViewProps {
     pub has_seed: bool,
     /// Says whose run this is, unless it is the learner's.
     pub origin: Option<&'static str>,
-    /// Whether a picture is going to arrive with the badges.
-    pub has_picture: bool,
+    pub source: Option<Rc<RunSource>>,
     pub on_action: Callback<RunViewAction>,
     /// This is `None` if the variables of the program can't be read.
     pub on_inspect: Option<Callback<EventId>>,
@@ -49,8 +54,8 @@ pub struct RunViewProps {
 
 #[component]
 pub fn RunView(props: &RunViewProps) -> Html {
-    match &props.run_view.run {
-        Some(run) => html! { <OpenRun run={run.clone()} view={props.clone()} /> },
+    match props.run_view.run.clone().zip(props.run_view.judged.clone()) {
+        Some((run, judged)) => html! { <OpenRun {run} {judged} view={props.clone()} /> },
         None => html! {
             <section class="pane run-view is-empty" aria-label={texts::TITLE} data-test="run-view">
                 <div class="empty-tools">{ props.tools.clone() }</div>
@@ -65,65 +70,79 @@ pub fn RunView(props: &RunViewProps) -> Html {
 #[derive(Properties, PartialEq)]
 struct OpenRunProps {
     run: IndexedRun,
+    judged: SharedReport,
     view: RunViewProps,
 }
 
 #[component]
 fn OpenRun(props: &OpenRunProps) -> Html {
-    let OpenRunProps { run, view: RunViewProps { run_view, on_action, on_inspect, tools, debugger, .. } } =
-        props;
-    let player = use_run_player(run, &props.view);
-    let (picked, on_pick) = use_picked(&player, &props.view);
-    let witness_bar =
-        run_view.witness.as_ref().map(|cursor| witness_bar(cursor, props, &player)).unwrap_or_default();
-    let is_cluster = run_view.tab == RunViewTab::Cluster;
-    let presenting = use_state(|| (PageView::current() == PageView::Presenter).then_some(PresentFrom::Start));
-    let present = use_callback(presenting.setter(), |from, setter| setter.set(from));
-    use_present_again(presenting.is_some(), present.reform(|()| Some(PresentFrom::Cursor)));
+    let OpenRunProps { run, judged, view } = props;
+    let RunViewProps { run_view, on_action, on_inspect, tools, debugger, source, .. } = view;
+    let session = use_run_session(judged, view);
+    let route = source.as_ref().map_or(Route::FinishedRun, |source| source.route.clone());
+    let controls = use_session_controls(&session, &route, PageView::current());
+    use_trace_copies(&session, on_action);
+    let (picked, on_pick) = use_picked(&session.player, view);
+    let witness_bar = run_view
+        .witness
+        .as_ref()
+        .map(|cursor| witness_bar(cursor, props, &session.player))
+        .unwrap_or_default();
+    let is_cluster = run_view.tab == RunViewTab::Cluster || controls.is_presenting.get();
     html! {
         <section class="pane run-view" aria-label={texts::TITLE} data-test="run-view" data-shortcuts="true">
-            <header class="pane-head has-tabs">
-                { tabs(&props.view, &player) }
-                <InMenu group={MenuGroup::Run}>{ icon_button(IconKind::Present, PRESENT, present.reform(|_| Some(PresentFrom::Start))) }</InMenu>
-                { tools.clone() }
-            </header>
+            <header class="pane-head has-tabs">{ tabs(view, &session) }{ present_button(&controls) }{ tools.clone() }</header>
             { title(props) }
-            <div class="run-body">
-                if let Some(from) = *presenting {
-                    { with_menu(None, html! { <RunPresenter {player} title={run.report.title.clone()} {from} on_exit={present.reform(|()| None)} /> }) }
-                } else if is_cluster {
-                    <ClusterView {player} actions={witness_bar} marked={Vec::from_iter(picked)} {on_pick} />
+            <div ref={&controls.root} class="run-body" data-settled={session.state().is_settled().to_string()}
+                 onkeydown={is_cluster.then(|| controls.callback(SessionControls::handle_key))} ontouchend={prevent_ghost_click}>
+                if session.state().is_taken_over() || session.state().feedback.is_some() { { status_bar(&controls) } }
+                if is_cluster {
+                    { run_cluster(&controls, witness_bar, picked, on_pick) }
                 } else {
-                    { witness_bar }{ tab_content(props) }
+                    { witness_bar }{ tab_content(props, &session) }
                 }
                 if run_view.tab != RunViewTab::Disk && (!is_cluster || picked.is_some()) {
                     <EventDetails run={run.clone()} selected={run_view.selected} on_inspect={on_inspect.clone()}
                         inspection={run_view.inspection.clone()} on_select={on_action.reform(RunViewAction::Select)}
                         node={picked.filter(|_| is_cluster).and_then(ClusterTarget::process)} />
                 }
-                if run_view.tab == RunViewTab::Details { <StatisticsLine run={run.clone()} /> }
+                if run_view.tab == RunViewTab::Details && run_view.record.is_none() { <StatisticsLine run={run.clone()} /> }
             </div>
             <div class="run-debugger">{ debugger.clone() }</div>
         </section>
     }
 }
 
-fn title(OpenRunProps { run, view }: &OpenRunProps) -> Html {
+fn present_button(controls: &Rc<SessionControls>) -> Html {
+    let onclick = controls.callback(|controls, _| {
+        if controls.session.state().shows_report() {
+            controls.session.send(SessionCommand::GoToStep(0));
+        }
+        controls.follow(ViewerIntent::Present(true));
+    });
+    html! { <InMenu group={MenuGroup::Run}>{ icon_button(IconKind::Present, PRESENT, onclick) }</InMenu> }
+}
+
+fn crashes(session: &LiveSession) -> Option<Rc<[DiskCrash]>> {
+    session.state().judged.as_ref().expect("the run view opens judged runs").crashes.clone()
+}
+
+fn title(OpenRunProps { judged, view, .. }: &OpenRunProps) -> Html {
     html! {
-        <h2 class="run-title" title={run.report.title.clone()}>
+        <h2 class="run-title" title={judged.title.clone()}>
             <span>
                 if let Some(origin) = view.origin { <span class="run-origin">{ origin }</span>{ " " } }
-                { run.report.title.clone() }
+                { judged.title.clone() }
             </span>{ " " }
-            <span class="run-seed" hidden={!view.has_seed}>{ texts::SEED }{ " " }{ run.report.seed }</span>
+            <span class="run-seed" hidden={!view.has_seed}>{ texts::SEED }{ " " }{ judged.seed }</span>
         </h2>
     }
 }
 
-fn tabs(view: &RunViewProps, player: &Player) -> Html {
+fn tabs(view: &RunViewProps, session: &LiveSession) -> Html {
     let tab = |(tab, name): (RunViewTab, &'static str)| {
         let on_action = view.on_action.clone();
-        let on_click = player.callback(move |player, _| {
+        let on_click = session.player.callback(move |player, _| {
             // Pausing selects the current event, so the other tab opens at the same moment.
             if player.is_playing() {
                 player.pause();
@@ -135,7 +154,7 @@ fn tabs(view: &RunViewProps, player: &Player) -> Html {
         let is_rare = matches!(tab, RunViewTab::Events | RunViewTab::Details);
         html! { <InMenu group={MenuGroup::Run} stays={!is_rare || view.run_view.tab != RunViewTab::Cluster}>{ button }</InMenu> }
     };
-    let has_crashes = view.run_view.badges.as_ref().is_some_and(|badges| !badges.crashes.is_empty());
+    let has_crashes = crashes(session).is_some_and(|crashes| !crashes.is_empty());
     let is_offered =
         |(tab, _): &(RunViewTab, _)| *tab != RunViewTab::Disk || has_crashes || *tab == view.run_view.tab;
     html! {
@@ -145,8 +164,8 @@ fn tabs(view: &RunViewProps, player: &Player) -> Html {
     }
 }
 
-fn tab_content(props: &OpenRunProps) -> Html {
-    let OpenRunProps { run, view: RunViewProps { run_view, on_action, .. } } = props;
+fn tab_content(props: &OpenRunProps, session: &LiveSession) -> Html {
+    let OpenRunProps { run, view: RunViewProps { run_view, on_action, .. }, .. } = props;
     let witness = run_view.witness.as_ref().map(|witness| Rc::clone(&witness.events));
     match run_view.tab {
         RunViewTab::Timeline => html! {
@@ -159,7 +178,7 @@ fn tab_content(props: &OpenRunProps) -> Html {
             <EventTable run={run.clone()} filter={run_view.filter.clone()} selected={run_view.selected} {witness}
                 {on_action} />
         },
-        RunViewTab::Disk => disk_view(&run.report.trace, run_view, on_action),
+        RunViewTab::Disk => disk_view(&run.report.trace, crashes(session).as_deref(), run_view, on_action),
         RunViewTab::Cluster | RunViewTab::Details => Html::default(),
     }
 }
@@ -169,7 +188,9 @@ fn tab_content(props: &OpenRunProps) -> Html {
 fn use_picked(player: &Player, view: &RunViewProps) -> (Option<ClusterTarget>, Callback<ClusterPick>) {
     let picked = use_state_eq(|| None);
     let (setter, on_action, on_inspect) = (picked.setter(), view.on_action.clone(), view.on_inspect.clone());
-    use_effect_with((player.clone(), picked.setter()), |(_, setter)| setter.set(None));
+    use_effect_with((player.clone(), view.run_view.record.clone(), picked.setter()), |(.., setter)| {
+        setter.set(None)
+    });
     let on_pick = player.callback(move |player, pick: ClusterPick| {
         let target = pick.target.filter(|target| !matches!(target, ClusterTarget::Link(..)));
         setter.set(target);

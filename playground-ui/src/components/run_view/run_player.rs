@@ -1,30 +1,38 @@
-//! Plays the run of a task, and keeps the player and the selected event in step with each other.
+//! Opens a session for the run of a task, and keeps its player and the selected event in step with each other.
 
 use super::RunViewProps;
 use crate::hooks::prefers_reduced_motion;
-use crate::player::{KeyMoment, MomentTone, PictureBox, Player, PlayerEvent};
-use crate::session::SessionOptions;
-use crate::state::{IndexedRun, RunViewAction, RunViewState, RunViewTab, failure_event};
-use crate::strings::cluster as texts;
-use picture::RunCursor;
-use trace::{CheckReport, Outcome, ScenarioReport};
+use crate::player::PlayerEvent;
+use crate::services::use_services;
+use crate::session::{JudgedStart, LiveSession, SessionCommand, SessionOptions};
+use crate::state::{RunViewAction, RunViewTab, SharedReport};
+use crate::view::PageView;
+use std::rc::Rc;
+use tracks::demo::DemoCard;
 use yew::prelude::*;
 
 #[hook]
-pub fn use_run_player(run: &IndexedRun, view: &RunViewProps) -> Player {
-    let RunViewProps { run_view, on_action, has_picture, .. } = view;
-    let player = use_memo(run.report.clone(), |report| {
-        let player = Player::recorded(report.clone());
-        if *has_picture && !report.was_aborted() {
-            player.set_picture_box(PictureBox::Reserved);
-        }
-        player
+pub fn use_run_session(report: &SharedReport, view: &RunViewProps) -> Rc<LiveSession> {
+    let services = use_services();
+    let session = use_memo((report.clone(), view.run_view.openings), |_| {
+        let options =
+            SessionOptions { slowdown: SessionOptions::current().slowdown, ..SessionOptions::default() };
+        let card =
+            DemoCard { title: report.title.clone(), summary: report.title.clone(), ..DemoCard::default() };
+        LiveSession::of_run(JudgedStart::new(report.clone(), view.source.clone()), card, &options, services)
     });
-    let player = (*player).clone();
+    let opened = view.run_view.witness.as_ref().map(|witness| witness.check.clone());
+    use_effect_with((Rc::clone(&*session), opened), |(session, opened)| {
+        session.send(SessionCommand::OpenCheck(opened.clone()))
+    });
+    use_shared_selection(&session, view);
+    Rc::clone(&*session)
+}
+
+#[hook]
+fn use_shared_selection(session: &LiveSession, view: &RunViewProps) {
+    let (player, RunViewProps { run_view, on_action, .. }) = (&session.player, view);
     use_effect_with((player.clone(), on_action.clone()), |(player, on_action)| {
-        if let Some(slowdown) = SessionOptions::current().slowdown {
-            player.set_slowdown(slowdown);
-        }
         let on_action = on_action.clone();
         let subscription = player.subscribe(player.callback(move |player, event| {
             if let (PlayerEvent::Stopped, Some(event)) = (event, player.cursor().last_event()) {
@@ -35,6 +43,10 @@ pub fn use_run_player(run: &IndexedRun, view: &RunViewProps) -> Player {
     });
     let (selected, is_shown) = (run_view.selected, run_view.tab == RunViewTab::Cluster);
     use_effect_with((player.clone(), run_view.seeks), move |(player, seeks)| {
+        // A presentation waits at the start.
+        if *seeks == 0 && PageView::current() == PageView::Presenter {
+            return;
+        }
         let plays = *seeks == 0 && is_shown && !prefers_reduced_motion();
         if let Some(event) = selected {
             player.seek_event(event);
@@ -45,52 +57,4 @@ pub fn use_run_player(run: &IndexedRun, view: &RunViewProps) -> Player {
             (false, _) => player.pause(),
         }
     });
-    use_loaded_badges(&player, run_view);
-    use_failure_moments(&player, run, run_view);
-    player
-}
-
-#[hook]
-fn use_loaded_badges(player: &Player, run_view: &RunViewState) {
-    let badges = run_view.badges.clone();
-    use_effect_with((player.clone(), badges.is_some()), move |(player, _)| {
-        if let Some(badges) = badges {
-            if !badges.links.is_empty() {
-                player.set_links(badges.links.clone());
-            }
-            player.set_badges(badges.names.clone());
-            player.add_views(badges.views.clone());
-            player.add_pictures(badges.pictures.clone());
-            player.set_picture_box(PictureBox::IfNeeded);
-        }
-    });
-}
-
-/// If several checks fail at the same event, the caption names the one that the learner has opened. Until
-/// the learner opens one, the clock runs on to the exception, which is more likely the cause.
-#[hook]
-fn use_failure_moments(player: &Player, run: &IndexedRun, run_view: &RunViewState) {
-    let report = run.report.clone();
-    let opened = run_view.witness.as_ref().map(|witness| witness.check.clone());
-    use_effect_with((player.clone(), opened), move |(player, opened)| {
-        let (first, rest): (Vec<_>, Vec<_>) =
-            report.checks.iter().partition(|check| Some(&check.name) == opened.as_ref());
-        let exception = report.exception().and_then(|(_, event)| event).filter(|_| opened.is_none());
-        let failures = first.into_iter().chain(rest).filter_map(|check| failure_moment(&report, check));
-        let is_kept = |moment: &KeyMoment| exception.is_none() || moment.cursor.last_event() > exception;
-        player.set_moments(failures.filter(is_kept).collect());
-    });
-}
-
-fn failure_moment(report: &ScenarioReport, check: &CheckReport) -> Option<KeyMoment> {
-    let Outcome::Fail { witness, reason } = &check.outcome else { return None };
-    // A failure without a witness is about the run as a whole.
-    let cursor =
-        RunCursor::after(&report.trace, failure_event(witness).map_or(usize::MAX, |event| event.index() + 1));
-    Some(KeyMoment {
-        cursor,
-        tone: MomentTone::Failure,
-        title: texts::check_failed(&check.name),
-        text: reason.clone(),
-    })
 }

@@ -13,7 +13,7 @@ use crate::components::editor::versions::SavedVersions;
 use crate::components::results::diagnostics::Diagnostics;
 use crate::describe::actions::action_phrase;
 use crate::describe::cluster::shorten;
-use crate::editor::{EditorEvent, EditorHandle, EditorMark};
+use crate::editor::{EditorEvent, EditorHandle, EditorMark, TracedLine};
 use crate::hooks::{ProgramSlot, use_session};
 use crate::services::use_services;
 use crate::session::{LiveSession, SessionCommand};
@@ -42,6 +42,7 @@ pub struct CodePanelState {
 pub struct CodePanelProps {
     pub controls: Rc<SessionControls>,
     pub editor: CodePanelState,
+    pub traced: Vec<TracedLine>,
 }
 
 #[component]
@@ -55,13 +56,13 @@ pub fn CodePanel(props: &CodePanelProps) -> Html {
     let (state, replay, module) = (session.state(), replay_intent(props, &program), session.state().module());
     let on_event = on_editor_event(controls, program.setter(), replay.clone());
     // After an edit, the line numbers of the last run may be wrong.
-    let diagnostics =
-        state.run.diagnostics.iter().filter(|_| state.setup().program.as_deref() == Some(&program));
+    let is_running = state.setup().program.as_deref() == Some(&program);
+    let diagnostics = state.run.diagnostics.iter().filter(|_| is_running);
     let (marks, set_saved) = (diagnostics.filter_map(EditorMark::from_diagnostic), is_saved.setter());
     html! {
         <section class={classes!("session-code", module.is_some().then_some("has-module"))} aria-label={editor_texts::TITLE} hidden={!props.editor.is_open}>
             { head(props, &editor) }{ module_card(module.as_ref()) }
-            <Editor text={&*program} label={editor_texts::LABEL} marks={marks.collect::<Vec<_>>()}
+            <Editor trace={if is_running { props.traced.clone() } else { Vec::new() }} text={&*program} label={editor_texts::LABEL} marks={marks.collect::<Vec<_>>()}
                 editor={editor.clone()} on_event={&on_event} />
             <div class="printed-program" data-title={editor_texts::TITLE} data-text={&*program} />
             <div class="session-findings">

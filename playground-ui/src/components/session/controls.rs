@@ -1,7 +1,6 @@
 //! Pointers, buttons and keys all express a [`ViewerIntent`], so each action works in all three ways. The clock
 //! stands still while a menu or a dialog is open, because the action belongs to the moment on screen.
 
-use super::SessionViewProps;
 use super::code::CodePanelState;
 use super::dialogs::DialogKind;
 use super::guide::follow_remote;
@@ -10,11 +9,14 @@ use crate::components::cluster::ClusterPick;
 use crate::components::controls::copy::copy;
 use crate::components::controls::dom::{find, focus, has_modifier, is_inside, targets};
 use crate::components::controls::keys::shortcut;
+use crate::components::presenter::use_present_again;
+use crate::editor::TracedLine;
+use crate::hooks::{use_latest, use_session};
 use crate::route::Route;
 use crate::session::{LiveSession, SessionCommand, SessionOptions};
 use crate::strings::session::{problems, status};
-use crate::view::is_framed;
-use links::SessionLink;
+use crate::view::{PageView, go_to, is_framed};
+use links::{LINK_BYTES_MAX, LinkError, SessionLink};
 use protocol::live::LiveAction;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -32,6 +34,10 @@ pub enum ViewerIntent {
     Edit(Option<String>),
     CloseEditor,
     CopyLink,
+    /// Leaves a task's page for the page of its run.
+    OpenPage,
+    ToggleTimeline,
+    ToggleDebugger,
     /// Enters or leaves presenter mode.
     Present(bool),
     Reload,
@@ -53,7 +59,13 @@ pub struct SessionControls {
     pub session: Rc<LiveSession>,
     pub root: NodeRef,
     pub can_edit: Cell<bool>,
-    pub is_presenting: Cell<bool>,
+    pub is_presenting: Rc<Cell<bool>>,
+    /// The session is one pane of a task's page, which has its own tabs and its own list of keys.
+    pub is_pane: Cell<bool>,
+    pub shows_timeline: Cell<bool>,
+    pub is_debugging: Cell<bool>,
+    /// The debugger's marks for the editor.
+    pub traced: RefCell<Vec<TracedLine>>,
     pub menu: Cell<Option<MenuKind>>,
     /// The point of the stage at which a pointer opened the menu.
     pub anchor: Cell<Option<(f64, f64)>>,
@@ -73,18 +85,42 @@ impl PartialEq for SessionControls {
     }
 }
 
+/// Renders the component again when the session or its controls change.
+#[hook]
+pub fn use_session_controls(session: &Rc<LiveSession>, route: &Route, view: PageView) -> Rc<SessionControls> {
+    let (update, root, is_presenting) =
+        (use_force_update(), use_node_ref(), use_memo((), |()| Cell::default()));
+    use_memo(view, |view| is_presenting.set(*view == PageView::Presenter));
+    let controls = use_memo(Rc::clone(session), |session| SessionControls {
+        root,
+        is_presenting,
+        ..SessionControls::new(session, route, update)
+    });
+    use_session(session, controls.is_presenting.get());
+    let on_present = controls.callback(|controls, ()| controls.follow(ViewerIntent::Present(true)));
+    let on_present = use_latest(on_present);
+    use_present_again(controls.is_presenting.get(), on_present);
+    let rendered = Rc::clone(&controls);
+    use_effect(move || rendered.restore_focus());
+    controls
+}
+
 impl SessionControls {
-    pub fn new(props: &SessionViewProps, update: UseForceUpdateHandle) -> Self {
+    fn new(session: &Rc<LiveSession>, route: &Route, update: UseForceUpdateHandle) -> Self {
         Self {
-            session: Rc::clone(&props.session),
+            session: Rc::clone(session),
             root: NodeRef::default(),
             can_edit: Cell::default(),
-            is_presenting: Cell::default(),
+            is_presenting: Rc::default(),
+            is_pane: Cell::default(),
+            shows_timeline: Cell::default(),
+            is_debugging: Cell::default(),
+            traced: RefCell::default(),
             menu: Cell::default(),
             anchor: Cell::default(),
             dialog: RefCell::default(),
-            editor: RefCell::new(props.opens_editor.then_some(CodePanelState { node: None, is_open: true })),
-            route: props.route.clone(),
+            editor: RefCell::default(),
+            route: route.clone(),
             was_playing: Cell::default(),
             opener: Cell::default(),
             update,
@@ -128,6 +164,12 @@ impl SessionControls {
                 self.session.send(SessionCommand::Confirm(status::PUBLISH_FIRST))
             }
             ViewerIntent::CopyLink => self.copy_link(),
+            ViewerIntent::OpenPage => self.open_page(),
+            ViewerIntent::ToggleTimeline => self.shows_timeline.update(|shows| !shows),
+            ViewerIntent::ToggleDebugger => {
+                self.session.player.pause();
+                self.is_debugging.update(|is_open| !is_open);
+            }
             ViewerIntent::Present(is_presenting) => {
                 self.session.player.pause();
                 self.is_presenting.set(is_presenting);
@@ -166,21 +208,25 @@ impl SessionControls {
         if !self.has_popup()
             && let Some(opener) = self.opener.take()
         {
-            let is_usable =
-                opener.is_connected() && opener.client_width() > 0 && is_inside(&opener, ".session");
+            let is_usable = opener.is_connected()
+                && opener.client_width() > 0
+                && is_inside(&opener, ".session, .run-view, .more");
             focus(if is_usable { Some(opener) } else { find(&self.root, ".stage") });
         }
     }
 
     pub fn handle_pick(self: &Rc<Self>, ClusterPick { target, x, y }: ClusterPick) {
-        if let Some(target) = target {
+        if let Some(target) = target.filter(|_| self.session.state().can_act()) {
             self.follow(ViewerIntent::Menu(MenuKind::Target(target)));
             self.anchor.set((x > 0.0).then_some((x, y)));
         }
     }
 
     pub fn handle_key(self: &Rc<Self>, event: KeyboardEvent) {
-        if has_modifier(&event) || event.repeat() || targets(&event, ".dialog, form, select, .session-code") {
+        if has_modifier(&event)
+            || event.repeat()
+            || targets(&event, ".dialog, form, select, .session-code, .debugger")
+        {
             return;
         }
         if let Some(intent) = items::intent_of_key(self, &shortcut(&event).to_ascii_uppercase()) {
@@ -191,27 +237,46 @@ impl SessionControls {
         }
     }
 
-    fn copy_link(self: &Rc<Self>) {
-        let (state, player) = (self.session.state(), &self.session.player);
-        let encoded = SessionLink::new(&state.run, state.place()).encode();
-        let is_simulating = !state.is_settled() && state.worker.failure.is_none();
-        drop(state);
-        if is_simulating {
-            return self.session.send(SessionCommand::Confirm(status::NOT_COPIED));
+    pub fn set_traced(self: &Rc<Self>, lines: Vec<TracedLine>) {
+        self.traced.replace(lines);
+        self.update.force_update();
+    }
+
+    /// Returns the query that opens this moment, or the command that says why there is none.
+    fn link_query(&self) -> Result<String, SessionCommand> {
+        let (session, state) = (&self.session, self.session.state());
+        let warn = |text: &str| SessionCommand::Warn(Some(text.to_owned()));
+        if !state.is_settled() && state.worker.failure.is_none() {
+            return Err(SessionCommand::Confirm(status::NOT_COPIED));
         }
-        let (link, omits_program) = match encoded {
-            // A project and an author's demo have no module that could run in the program's place.
-            Ok((_, true))
-                if self.session.demo.starter.is_empty() || self.session.demo.own_program().is_some() =>
-            {
-                return self.session.send(SessionCommand::Warn(Some(problems::PROGRAM_TOO_LONG.to_owned())));
-            }
-            Ok(encoded) => encoded,
-            Err(error) => return self.session.send(SessionCommand::Warn(Some(error.to_string()))),
+        let (link, omits_program) =
+            SessionLink::new(&state.run, state.place()).encode().map_err(|error| warn(&error.to_string()))?;
+        // A project and an author's demo have no module that could run in the program's place.
+        let needs_program = session.demo.starter.is_empty() || session.demo.own_program().is_some();
+        let parameters = session
+            .parameters()
+            .filter(|_| !(omits_program && needs_program))
+            .ok_or_else(|| warn(problems::PROGRAM_TOO_LONG))?;
+        if state.judged.is_some() && link.len() + parameters.len() > LINK_BYTES_MAX {
+            return Err(warn(&LinkError::TooLong.to_string()));
+        }
+        drop(state);
+        session.send(SessionCommand::Warn(omits_program.then(|| problems::PROGRAM_OMITTED.to_owned())));
+        Ok(SessionOptions::link_query(session.player.slowdown(), &link) + &parameters)
+    }
+
+    fn open_page(&self) {
+        match self.link_query() {
+            Ok(query) => go_to(&format!("#{}{query}", self.route.to_path())),
+            Err(refusal) => self.session.send(refusal),
+        }
+    }
+
+    fn copy_link(self: &Rc<Self>) {
+        let (address, controls) = match self.link_query() {
+            Ok(query) => (self.route.url(&query), Rc::clone(self)),
+            Err(refusal) => return self.session.send(refusal),
         };
-        self.session.send(SessionCommand::Warn(omits_program.then(|| problems::PROGRAM_OMITTED.to_owned())));
-        let query = SessionOptions::link_query(player.slowdown(), &link) + &crate::view::kept_parameters();
-        let (address, controls) = (self.route.url(&query), Rc::clone(self));
         wasm_bindgen_futures::spawn_local(async move {
             if copy(&address, None).await {
                 controls.session.send(SessionCommand::Confirm(status::COPIED));

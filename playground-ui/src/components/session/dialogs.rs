@@ -1,6 +1,7 @@
 //! The dialogs of a session: forms for the actions that need numbers or text, the keys, and the link.
 
 use super::controls::{SessionControls, ViewerIntent};
+use super::resend::{ResendFields, read_resend};
 use crate::components::controls::copy::CopyButton;
 use crate::components::controls::dialog::Dialog;
 use crate::components::controls::dom::{find, focus};
@@ -9,10 +10,12 @@ use crate::components::controls::form::{
 };
 use crate::components::header::help::shortcut_list;
 use crate::session::{LiveSession, SessionCommand, SessionState};
+use crate::strings::live_run;
 use crate::strings::session::{forms as texts, menu};
 use protocol::live::LiveAction;
 use std::ops::Range;
 use std::rc::Rc;
+use trace::ProcessKind;
 use trace::{ProcessId, Value};
 use tracks::demo::DemoAction;
 use yew::prelude::*;
@@ -27,6 +30,9 @@ pub enum DialogKind {
     /// The process is preselected as the sender or the receiver.
     Request(ProcessId),
     Network,
+    /// Like `Request`, but offers the requests of a scenario.
+    Resend(ProcessId),
+    Loss,
     Clock(ProcessId),
     Keys,
     /// Shows a link that the page wasn't allowed to copy.
@@ -74,14 +80,15 @@ pub fn ActionDialog(ActionDialogProps { controls, kind }: &ActionDialogProps) ->
 }
 
 /// Holds the actions of a form, or a sentence about its mistake.
-type FormResult = Result<Vec<LiveAction>, &'static str>;
+pub type FormResult = Result<Vec<LiveAction>, &'static str>;
 
 impl DialogKind {
     /// Returns the title, and the label of the button that submits the form.
     const fn labels(&self) -> (&'static str, Option<&'static str>) {
         match self {
             Self::Split => (menu::SPLIT, Some(texts::APPLY)),
-            Self::Request(_) => (menu::REQUEST, Some(texts::SEND)),
+            Self::Loss => (live_run::LOSS, Some(texts::APPLY)),
+            Self::Request(_) | Self::Resend(_) => (menu::REQUEST, Some(texts::SEND)),
             Self::Network => (menu::NETWORK, Some(texts::APPLY)),
             Self::Clock(_) => (menu::CLOCK, Some(texts::APPLY)),
             Self::Keys => (menu::KEYS, None),
@@ -89,28 +96,26 @@ impl DialogKind {
         }
     }
 
-    fn content(&self, session: &LiveSession) -> Html {
+    fn content(&self, session: &Rc<LiveSession>) -> Html {
         let state = session.state();
         let current = CurrentSettings::of(&state);
         let note = |text: &str| html! { <p class="quiet">{ text }</p> };
+        let loss = number_field(texts::LOSS, current.loss.into(), 0..=100);
+        let replaces = html! { if state.judged.is_some() { { note(live_run::REPLACES) } } };
         match self {
             Self::Split => {
-                let nodes = &state.setup().nodes;
-                let boxes = nodes
-                    .iter()
-                    .enumerate()
-                    .map(|(index, node)| checkbox(&node.name, index < nodes.len() / 2));
+                let half = nodes(&state).count() / 2;
+                let boxes = nodes(&state).enumerate().map(|(index, (_, name))| checkbox(name, index < half));
                 html! { <fieldset><legend>{ texts::SIDE }</legend>{ for boxes }</fieldset> }
             }
             Self::Request(process) => request_fields(session, *process, current.body),
-            Self::Network => {
-                let loss = number_field(texts::LOSS, current.loss.into(), 0..=100);
-                Html::from_iter([latency_fields(current.latency_ms), loss])
-            }
+            Self::Resend(process) => html! { <ResendFields {session} process={*process} /> },
+            Self::Network => Html::from_iter([latency_fields(current.latency_ms), loss]),
+            Self::Loss => Html::from_iter([loss, replaces]),
             Self::Clock(process) => {
                 let skew = current.skews_ms.get(process.index()).copied().unwrap_or(0);
                 let field = number_field(texts::SKEW, skew.into(), -SKEW_MS_MAX..=SKEW_MS_MAX);
-                Html::from_iter([field, note(texts::SKEW_NOTE)])
+                Html::from_iter([field, note(texts::SKEW_NOTE), replaces])
             }
             Self::Keys => Html::from_iter([note(texts::KEYS_INTRO), shortcut_list(&texts::KEYS)]),
             Self::Link(address) => html! {
@@ -125,6 +130,8 @@ impl DialogKind {
         match *self {
             Self::Split => Some(read_split(state, values)),
             Self::Request(_) => read_request(values),
+            Self::Resend(_) => read_resend(state, values),
+            Self::Loss => Some(Ok(vec![LiveAction::SetLoss { percent: values.number(texts::LOSS)? }])),
             Self::Network => read_network(&CurrentSettings::of(state), values),
             Self::Clock(process) => {
                 Some(Ok(vec![LiveAction::SetClockSkew { process, ms: values.number(texts::SKEW)? }]))
@@ -134,10 +141,15 @@ impl DialogKind {
     }
 }
 
+fn nodes(state: &SessionState) -> impl Iterator<Item = (ProcessId, &str)> {
+    let nodes = (0..).zip(&state.run.trace.processes).filter(|(_, info)| info.kind == ProcessKind::Node);
+    nodes.map(|(id, info)| (ProcessId(id), info.name.as_str()))
+}
+
 fn read_split(state: &SessionState, values: &FormValues) -> FormResult {
     let mut sides = vec![Vec::new(), Vec::new()];
-    for (id, node) in (0..).zip(&state.setup().nodes) {
-        sides[usize::from(values.text(&node.name).is_none())].push(ProcessId(id));
+    for (id, name) in nodes(state) {
+        sides[usize::from(values.text(name).is_none())].push(id);
     }
     if sides.iter().any(Vec::is_empty) { Err(texts::EMPTY_SIDE) } else { Ok(vec![LiveAction::Split(sides)]) }
 }
@@ -212,8 +224,9 @@ struct CurrentSettings {
 impl CurrentSettings {
     fn of(state: &SessionState) -> Self {
         let (setup, place) = (state.setup(), state.place());
-        let skews_ms =
+        let mut skews_ms: Vec<_> =
             setup.nodes.iter().chain(&setup.services).map(|process| process.clock_skew_ms).collect();
+        skews_ms.resize(state.run.trace.processes.len(), 0);
         let mut current = Self { loss: 0, latency_ms: setup.latency_ms, skews_ms, body: None };
         for placed in state.run.record().actions.iter().take_while(|action| action.place <= place) {
             match placed.action {

@@ -5,7 +5,6 @@ use crate::route::Route;
 use crate::session::LiveSession;
 use crate::strings::embed as texts;
 use crate::strings::session::guide;
-use crate::view::kept_parameters;
 use links::SessionLink;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -21,23 +20,24 @@ pub fn embed_menu(session: &Rc<LiveSession>, route: &Route) -> Html {
 
 fn starts(session: &LiveSession) -> Vec<EmbedStart> {
     let (state, demo, slowdown) = (session.state(), &session.demo, session.player.slowdown());
+    let Some(kept) = session.parameters() else { return Vec::new() };
     let unless_default =
         |name, value: u64, default| if value == default { String::new() } else { format!("&{name}={value}") };
     let speed = unless_default("speed", slowdown.into(), demo.slowdown.into());
     let seed = unless_default("seed", state.setup().seed, demo.setup.seed);
     let at_step = |index: usize| EmbedStart {
         label: if index == 0 { texts::AT_START.to_owned() } else { guide::step(index, demo.steps.len()) },
-        parameters: kept_parameters() + &unless_default("step", index as u64 + 1, 1) + &seed + &speed,
+        parameters: kept.clone() + &unless_default("step", index as u64 + 1, 1) + &seed + &speed,
     };
-    // An author's demo can open at its start even if it has no steps.
-    let count = demo.steps.len().max(demo.card.is_third_party.into());
+    // An author's demo and a task's run can open at their start, even without steps.
+    let count = demo.steps.len().max((demo.card.is_third_party || state.judged.is_some()).into());
     let mut starts: Vec<_> = (0..count).map(at_step).collect();
     if let Ok((link, false)) = SessionLink::new(&state.run, state.place()).encode()
         && state.is_settled()
     {
         starts.push(EmbedStart {
             label: texts::AT_MOMENT.to_owned(),
-            parameters: format!("{}{speed}&session={link}", kept_parameters()),
+            parameters: format!("{kept}{speed}&session={link}"),
         });
     }
     starts

@@ -4,7 +4,9 @@ use super::controls::{SessionControls, ViewerIntent};
 use super::dialogs::DialogKind;
 use crate::describe::cluster::flight_label;
 use crate::session::{LiveSession, SessionCommand};
+use crate::strings::live_run;
 use crate::strings::session::menu as texts;
+use crate::view::PageView;
 use picture::{ClusterState, ClusterTarget, DowntimeReason, Flight, ProcessPicture};
 use protocol::live::LiveAction;
 use trace::{MessageRef, ProcessId, ProcessKind, Trace};
@@ -109,6 +111,8 @@ pub fn intent_of_key(controls: &SessionControls, key: &str) -> Option<ViewerInte
         (_, "") => None,
         (Some(_), "ESCAPE" | "TAB") => Some(ViewerIntent::Close),
         (Some(kind), _) => search(kind),
+        (None, "T") => timeline_item(controls)?.intent,
+        (None, _) if !controls.session.state().can_act() => None,
         (None, "A") => Some(ViewerIntent::Menu(MenuKind::All)),
         (None, "U") => Some(SessionCommand::Undo.into()),
         (None, "E") if controls.can_edit.get() => Some(ViewerIntent::Edit(None)),
@@ -138,24 +142,47 @@ fn main_items(controls: &SessionControls) -> Vec<MenuItem> {
         items.append(&mut demo_items(&controls.session));
     }
     items.append(&mut cluster_items(&controls.session));
+    items.extend(timeline_item(controls));
     items.push(item("Y", texts::COPY_LINK, ViewerIntent::CopyLink));
-    items.push(item("?", texts::KEYS, ViewerIntent::Dialog(DialogKind::Keys)));
+    if !controls.is_pane.get() {
+        items.push(item("?", texts::KEYS, ViewerIntent::Dialog(DialogKind::Keys)));
+    } else if !PageView::current().is_embed() {
+        items.push(item("", live_run::OPEN_PAGE, ViewerIntent::OpenPage));
+    }
     items
+}
+
+fn timeline_item(controls: &SessionControls) -> Option<MenuItem> {
+    let label = if controls.shows_timeline.get() { live_run::CLUSTER } else { live_run::TIMELINE };
+    (!controls.is_pane.get()).then(|| item("T", label, ViewerIntent::ToggleTimeline))
 }
 
 /// Returns the actions that need no target.
 pub fn cluster_items(session: &LiveSession) -> Vec<MenuItem> {
     let cluster = session.player.state();
     let leader = cluster.nodes().find(|node| node.look.leads()).map_or(ProcessId(0), |node| node.id);
+    // A scenario has cuts and latencies of its own.
+    let (heal, network) = match session.state().judged {
+        Some(_) => (
+            LiveAction::HealLinks(cluster.cuts.iter().map(|cut| (cut.from, cut.to)).collect()),
+            item("F", live_run::LOSS, ViewerIntent::Dialog(DialogKind::Loss)),
+        ),
+        None => {
+            (LiveAction::HealNetwork, item("F", texts::NETWORK, ViewerIntent::Dialog(DialogKind::Network)))
+        }
+    };
     vec![
         request_item(session, leader),
         item("S", texts::SPLIT, ViewerIntent::Dialog(DialogKind::Split)).only_if(cluster.nodes().count() > 1),
-        item("H", texts::HEAL, LiveAction::HealNetwork.into()).only_if(!cluster.cuts.is_empty()),
-        item("F", texts::NETWORK, ViewerIntent::Dialog(DialogKind::Network)),
+        item("H", texts::HEAL, heal.into()).only_if(!cluster.cuts.is_empty()),
+        network,
     ]
 }
 
 fn request_item(session: &LiveSession, process: ProcessId) -> MenuItem {
+    if session.state().judged.is_some() {
+        return item("R", texts::REQUEST, ViewerIntent::Dialog(DialogKind::Resend(process)));
+    }
     let has_client = session.state().setup().clients > 0;
     item("R", texts::REQUEST, ViewerIntent::Dialog(DialogKind::Request(process))).only_if(has_client)
 }
@@ -176,6 +203,10 @@ fn process_items(controls: &SessionControls, process: &ProcessPicture) -> Vec<Me
     }
     if controls.can_edit.get() && controls.session.demo.editable.contains(&process.name) {
         items.push(item("E", texts::EDIT_NODE, ViewerIntent::Edit(Some(process.name.clone()))));
+    }
+    // A task's page has no button for this menu.
+    if controls.is_pane.get() {
+        items.push(item("A", texts::ALL, ViewerIntent::Menu(MenuKind::All)));
     }
     items
 }

@@ -6,31 +6,42 @@ mod controls;
 mod dialogs;
 mod embed;
 mod guide;
+mod inspection;
 mod items;
 mod menu;
+mod pair;
+mod resend;
 mod slider;
 mod slides;
 mod status;
 
 pub use code::PrintedLines;
+pub use controls::{SessionControls, ViewerIntent, prevent_ghost_click, use_session_controls};
 pub use dialogs::latency_fields;
 pub use guide::GuidePanel;
+pub use inspection::{SessionDebugger, SessionTimeline, SessionToolProps};
+pub use pair::ScenePair;
+pub use status::status_bar;
 
 use super::cluster::{ClusterView, ClusterViewProps};
 use super::controls::dom::{find, is_mostly_visible, reveal};
-use super::presenter::use_present_again;
+use super::lazy::{AppPart, Lazy};
+use super::{ClusterPick, with_menu};
+use crate::editor::TracedLine;
 use crate::hooks::{ProgramSlot, use_carried_program, use_session};
 use crate::route::Route;
 use crate::session::{LiveSession, SessionCommand};
 use crate::strings::cluster::WHILE_PLAYING;
-use crate::strings::presenter::PRESENT;
+use crate::strings::presenter::{AT_START, PRESENT};
 use crate::strings::session::{demos, menu as texts};
+use crate::strings::{debugger, live_run};
 use crate::view::PageView;
-use code::CodePanel;
-use controls::{SessionControls, ViewerIntent};
+use code::{CodePanel, CodePanelState};
 use dialogs::{ActionDialog, DialogKind};
 use items::MenuKind;
 use menu::ActionMenu;
+use pair::SideTitle;
+use picture::ClusterTarget;
 use protocol::live::LiveAction;
 use slides::SessionPresenter;
 use std::rc::Rc;
@@ -59,6 +70,9 @@ pub struct SessionViewProps {
     pub opens_editor: bool,
     #[prop_or_default]
     pub view: PageView,
+    /// A second session that follows this one, and the scene that shows both.
+    #[prop_or_default]
+    pub beside: Option<(Rc<LiveSession>, Callback<ClusterViewProps, Html>)>,
 }
 
 #[derive(Properties, PartialEq)]
@@ -68,14 +82,14 @@ pub struct SessionProps {
 
 #[component]
 pub fn SessionView(props: &SessionViewProps) -> Html {
-    let (session, update) = (&props.session, use_force_update());
-    let controls = use_memo((), |()| SessionControls::new(props, update));
+    let session = &props.session;
+    let controls = use_session_controls(session, &props.route, props.view);
+    use_memo((), |()| {
+        controls.editor.replace(props.opens_editor.then_some(CodePanelState { node: None, is_open: true }))
+    });
     use_session(session, true);
-    use_presenter_mode(&controls, props.view);
     use_stage_in_view(&controls);
     use_carried_program(ProgramSlot::of_demo(&session.demo));
-    let rendered = Rc::clone(&controls);
-    use_effect(move || rendered.restore_focus());
     let (state, editor) = (session.state(), controls.editor.borrow().clone());
     let is_editing = editor.as_ref().is_some_and(|editor| editor.is_open);
     let digest = (!session.player.is_playing()).then(|| state.run.digest(state.place()).to_string());
@@ -89,26 +103,19 @@ pub fn SessionView(props: &SessionViewProps) -> Html {
         <div ref={&controls.root} {class} data-test="session" data-third-party={session.demo.card.is_third_party.then_some("")}
             data-settled={state.is_settled().to_string()} data-asking={is_asking(props).then_some("")}
             data-digest={digest} data-events={session.player.cursor().events.to_string()}
-            onkeydown={on_key} ontouchend={controls::prevent_ghost_click}>
+            onkeydown={on_key} ontouchend={prevent_ghost_click}>
             { props.heading.clone() }
             if let Some(panel) = props.panel.as_ref().filter(|_| shows_panel) {
                 <div class="session-panel" hidden={is_editing}>{ panel.clone() }</div>
             }
-            if let Some(editor) = editor { <CodePanel controls={&controls} {editor} /> }
+            if let Some(editor) = editor { <CodePanel controls={&controls} {editor} traced={traced_lines(&controls)} /> }
             <div class="session-card">
-                { status::status_bar(&controls) }{ cluster(&controls, props) }
+                { status_bar(&controls) }{ cluster(&controls, props) }{ debugger_panel(&controls) }
                 if !view.is_bare() { { props.footer.clone() } }
             </div>
             if has_tools { { tools(&controls, props) } }
         </div>
     }
-}
-
-#[hook]
-fn use_presenter_mode(controls: &Rc<SessionControls>, view: PageView) {
-    use_memo(view, |view| controls.is_presenting.set(*view == PageView::Presenter));
-    let on_present = controls.callback(|controls, ()| controls.follow(ViewerIntent::Present(true)));
-    use_present_again(controls.is_presenting.get(), on_present);
 }
 
 /// On a low screen, the button that starts a step can be far from the cluster.
@@ -125,7 +132,7 @@ fn use_stage_in_view(controls: &SessionControls) {
 }
 
 fn is_waiting(session: &LiveSession) -> bool {
-    session.player.cursor().at.0 == 0 && !session.player.is_playing() && session.state().is_untouched()
+    session.state().is_at_start() && !session.player.is_playing() && session.state().is_untouched()
 }
 
 /// While the viewer predicts, the summary, the last key moment or the picture's note could give the answer.
@@ -145,9 +152,9 @@ fn caption(props: &SessionViewProps) -> Option<Html> {
 }
 
 fn cluster(controls: &Rc<SessionControls>, props: &SessionViewProps) -> Html {
-    let (player, menu) = (&controls.session.player, controls.menu.get());
+    let (player, scene) = (&controls.session.player, props.beside.as_ref().map(|(_, scene)| scene.clone()));
     let is_waiting = is_waiting(&controls.session);
-    let caption = caption(props);
+    let caption = title_slide(controls).or_else(|| caption(props));
     let plays_steps = props.view.is_bare() && !controls.session.demo.steps.is_empty();
     let start = if plays_steps { SessionCommand::Proceed } else { SessionCommand::Start };
     let overlay = html! {
@@ -155,25 +162,105 @@ fn cluster(controls: &Rc<SessionControls>, props: &SessionViewProps) -> Html {
             if (props.has_start_button || props.view.is_bare()) && is_waiting {
                 { controls.button("is-primary session-start", demos::START, Some(start.into())) }
             }
+            { overlay(controls, props.beside.as_ref().map(|(second, _)| second)) }
+        </>
+    };
+    let cluster = yew::props!(ClusterViewProps { player: player.clone(), overlay, caption, scene });
+    let cluster = if props.view.is_bare() {
+        cluster
+    } else {
+        ClusterViewProps { actions: buttons(controls), ..with_actions(controls, cluster) }
+    };
+    presented(controls, cluster)
+}
+
+/// Returns the cluster of a task's page. A pick opens its menu, and `on_pick` shows its details.
+pub fn run_cluster(
+    controls: &Rc<SessionControls>,
+    actions: Html,
+    picked: Option<ClusterTarget>,
+    on_pick: Callback<ClusterPick>,
+) -> Html {
+    let (session, is_pane) = (&controls.session, !controls.is_presenting.get());
+    controls.is_pane.set(is_pane);
+    let caption = title_slide(controls);
+    let overlay = overlay(controls, None);
+    let mut cluster = with_actions(
+        controls,
+        yew::props!(ClusterViewProps { player: session.player.clone(), overlay, caption, actions }),
+    );
+    cluster.on_split.take_if(|_| !session.state().can_act());
+    if is_pane {
+        let controls = Rc::clone(controls);
+        cluster.marked.extend(picked);
+        cluster.on_pick = Some(Callback::from(move |pick| {
+            on_pick.emit(pick);
+            controls.handle_pick(pick);
+        }));
+    }
+    presented(controls, cluster)
+}
+
+fn title_slide(controls: &SessionControls) -> Option<Html> {
+    let (session, summary) = (&controls.session, &controls.session.demo.card.summary);
+    let is_shown = controls.is_presenting.get() && session.demo.steps.is_empty() && is_waiting(session);
+    is_shown.then(|| html! { <p>{ summary }{ " " }<small class="slide-context">{ AT_START }</small></p> })
+}
+
+fn presented(controls: &Rc<SessionControls>, cluster: ClusterViewProps) -> Html {
+    if !controls.is_presenting.get() {
+        return html! { <ClusterView ..cluster /> };
+    }
+    let (session, on_exit) =
+        (&controls.session, controls.callback(|controls, ()| controls.follow(ViewerIntent::Present(false))));
+    with_menu(
+        None,
+        html! { <SessionPresenter key={Rc::as_ptr(session).addr()} {session} {cluster} {on_exit} /> },
+    )
+}
+
+fn overlay(controls: &Rc<SessionControls>, beside: Option<&Rc<LiveSession>>) -> Html {
+    let timeline = |session: &Rc<LiveSession>| {
+        let props = yew::props!(SessionToolProps { session, is_projected: controls.is_presenting.get() });
+        html! { <div>if beside.is_some() { <SideTitle {session} /> }<Lazy part={AppPart::Timeline} tool={props} /></div> }
+    };
+    html! {
+        <>
+            // The stage stays below the timeline, because it can have the focus.
+            if controls.shows_timeline.get() && !controls.is_pane.get() {
+                <div class="session-timelines">{ timeline(&controls.session) }{ beside.map(timeline) }</div>
+            }
             { status::problem(controls) }
             { status::stage_notes(&controls.session.state()) }
-            if let Some(kind) = menu { <ActionMenu {controls} {kind} /> }
+            if let Some(kind) = controls.menu.get() { <ActionMenu {controls} {kind} /> }
             // In full screen, a dialog outside the cluster view would get no input.
             if let Some(kind) = controls.dialog.borrow().clone() { <ActionDialog {controls} {kind} /> }
         </>
-    };
-    let cluster = yew::props!(ClusterViewProps { player: player.clone(), overlay, caption });
-    let cluster = if props.view.is_bare() { cluster } else { with_actions(controls, cluster) };
-    if controls.is_presenting.get() {
-        let on_exit = controls.callback(|controls, ()| controls.follow(ViewerIntent::Present(false)));
-        return html! { <SessionPresenter session={&controls.session} {cluster} {on_exit} /> };
     }
-    html! { <ClusterView ..cluster /> }
+}
+
+fn can_debug(session: &LiveSession) -> bool {
+    let state = session.state();
+    state.setup().program.is_some()
+        && state.module().is_none()
+        && state.source().is_none_or(|source| source.shows_code)
+}
+
+fn debugger_panel(controls: &Rc<SessionControls>) -> Option<Html> {
+    let props = yew::props!(SessionToolProps {
+        session: &controls.session,
+        on_trace: controls.callback(SessionControls::set_traced)
+    });
+    let is_open = controls.is_debugging.get() && can_debug(&controls.session);
+    is_open.then(|| html! { <div class="run-debugger"><Lazy part={AppPart::Debugger} tool={props} /></div> })
+}
+
+fn traced_lines(controls: &SessionControls) -> Vec<TracedLine> {
+    if controls.is_debugging.get() { controls.traced.borrow().clone() } else { Vec::new() }
 }
 
 fn with_actions(controls: &Rc<SessionControls>, cluster: ClusterViewProps) -> ClusterViewProps {
     ClusterViewProps {
-        actions: buttons(controls),
         marked: Vec::from_iter(controls.menu.get().and_then(MenuKind::target)),
         on_pick: Some(controls.callback(SessionControls::handle_pick)),
         on_split: Some(controls.callback(|controls, sides: [Vec<ProcessId>; 2]| {
@@ -210,6 +297,11 @@ fn buttons(controls: &Rc<SessionControls>) -> Html {
 
 fn tools(controls: &Rc<SessionControls>, props: &SessionViewProps) -> Html {
     let tool = |label, intent| controls.button("is-quiet is-small", label, Some(intent));
+    let toggle = |label: &str, is_on: bool, intent| {
+        html! {
+            <button type="button" class="button is-quiet is-small" aria-pressed={is_on.to_string()} onclick={controls.on_click(Some(intent))}>{ label }</button>
+        }
+    };
     // Without steps, the panel behind the editor is the setup.
     let is_editing = controls.editor.borrow().as_ref().is_some_and(|editor| editor.is_open);
     let (label, intent) = if is_editing && controls.session.demo.steps.is_empty() {
@@ -220,6 +312,8 @@ fn tools(controls: &Rc<SessionControls>, props: &SessionViewProps) -> Html {
     html! {
         <div class="session-tools">
             if controls.can_edit.get() { { tool(label, intent) } }
+            { toggle(live_run::TIMELINE, controls.shows_timeline.get(), ViewerIntent::ToggleTimeline) }
+            if can_debug(&controls.session) { { toggle(debugger::OPEN, controls.is_debugging.get(), ViewerIntent::ToggleDebugger) } }
             { tool(texts::COPY_LINK, ViewerIntent::CopyLink) }
             if !props.view.is_embed() {
                 { embed::embed_menu(&controls.session, &props.route) }

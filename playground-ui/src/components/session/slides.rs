@@ -108,8 +108,9 @@ impl SlideDeck {
             Some(DowntimeReason::Paused) => LiveAction::Resume(node),
             Some(_) => LiveAction::Restart(node),
         };
-        self.session.player.play();
+        // At the end of a judged run, Play would start again. So the action comes first.
         self.session.send(SessionCommand::Act(vec![action]));
+        self.session.player.play();
     }
 
     fn slide(&self, card: &StepCard) -> Html {

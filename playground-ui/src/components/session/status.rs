@@ -5,6 +5,7 @@ use super::controls::{SessionControls, ViewerIntent};
 use crate::components::controls::notice::{Notice, NoticeLevel};
 use crate::session::{SessionCommand, SessionState};
 use crate::strings::common;
+use crate::strings::live_run;
 use crate::strings::session::{code, problems, status as texts};
 use crate::supervisor::JobOutcome;
 use protocol::live::LiveSetup;
@@ -39,6 +40,7 @@ pub fn stage_notes(state: &SessionState) -> Html {
     html! {
         <p class="session-notes">
             if is_busy { <span class="session-busy">{ texts::BUSY }</span> }
+            if state.is_taken_over() { <span data-test="unjudged">{ live_run::UNJUDGED }</span> }
             if state.runs_edited_code() { <span data-test="edited-nodes">{ code::runs_on(state.module().map(|file| file.name).as_deref(), &nodes) }</span> }
         </p>
     }

@@ -1,16 +1,16 @@
 //! The controller of the task page. It connects the page's state to the supervisor and to local storage.
 
-use super::badges::use_badges;
-use super::debugger_jobs::{use_debugger_jobs, use_traced_file};
+use super::debugger_jobs::{use_task_debugger, use_traced_file};
 use super::failure_jobs::{use_failure_jobs, worker_count};
 use super::hunt_jobs::use_hunt_jobs;
 use super::layout::initial_workbench;
 use super::parallel_run::ParallelRun;
+use super::run_source::use_run_source;
 use super::stages::{addressed_stage, load_progress, use_saved_progress};
 use crate::hooks::{ProgramSlot, use_carried_program, use_storage_revision};
 use crate::route::use_fragment;
 use crate::services::use_services;
-use crate::session::SessionOptions;
+use crate::session::{RunSource, SessionOptions};
 use crate::state::{Inspection, RunConfig, RunViewAction, StageProgress, TaskAction, TaskState};
 use crate::store::{self, BestResults, Draft, HuntRecord};
 use crate::supervisor::{JobId, JobOutcome, JobUpdate, Supervisor};
@@ -31,6 +31,7 @@ pub struct TaskController {
     pub task: Rc<Task>,
     pub stage: Option<StageProgress>,
     pub state: UseReducerHandle<TaskState>,
+    pub source: Option<Rc<RunSource>>,
     /// The best results of all visits and tabs.
     pub best: Rc<BestResults>,
     /// This callback and the next keep their identity, so components with unchanged data skip rendering.
@@ -98,10 +99,10 @@ pub fn use_task_controller(task: &Rc<Task>) -> TaskController {
     let task = &use_stage(task, &state, jobs.clone());
     use_scenario_list(task, &state, jobs.clone());
     let (stage, best) = (use_saved_progress(task, &state), use_saved_visit(task, &state));
-    use_badges(task, &state);
+    let source = use_run_source(task, &state);
     use_failure_jobs(task, &state);
     use_hunt_jobs(task, &state);
-    use_debugger_jobs(task, &state);
+    use_task_debugger(task, &state);
     use_traced_file(task, &state);
     let run = run_callback(task, &state, jobs.clone());
     let inspect = inspect_callback(task, &state, jobs.clone());
@@ -114,6 +115,7 @@ pub fn use_task_controller(task: &Rc<Task>) -> TaskController {
         task: Rc::clone(task),
         stage,
         state,
+        source,
         best,
         on_action,
         on_view_action,
@@ -245,12 +247,12 @@ fn inspect_callback(
 ) -> Callback<EventId> {
     let (task, state) = (Rc::clone(task), state.clone());
     Callback::from(move |event: EventId| {
-        let Some((config, plan)) = state.shown_run() else { return };
+        let Some(run) = state.repeated_run(&task) else { return };
         if matches!(state.run_view.inspection, Inspection::Pending(_)) {
             return;
         }
         state.dispatch(TaskAction::RunView(RunViewAction::Inspect(event)));
-        let request = Request::Inspect { program: config.programs(&task).own, plan, event: event.0 };
+        let request = Request::Inspect { run, event: event.0 };
         let dispatch = state.dispatcher();
         let on_update =
             Callback::from(move |update| dispatch.dispatch(TaskAction::InspectUpdate(event, update)));

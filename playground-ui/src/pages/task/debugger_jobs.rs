@@ -1,39 +1,16 @@
-//! Connects the debugger to workers and to the editor. A search has its own worker, so that stepping goes on meanwhile.
+//! Connects the debugger to the task's run and to the editor.
 
-use crate::hooks::use_job;
-use crate::state::{DebugOutcome, DebuggerAction, TaskAction, TaskState};
-use protocol::Request;
-use protocol::debug::{DebugQuery, DebugRequest};
+use crate::hooks::use_debugger_jobs;
+use crate::state::{TaskAction, TaskState};
 use std::rc::Rc;
 use tracks::Task;
 use yew::prelude::*;
 
 #[hook]
-pub fn use_debugger_jobs(task: &Rc<Task>, state: &UseReducerHandle<TaskState>) {
-    let (debugger, dispatcher) = (&state.debugger, state.dispatcher());
+pub fn use_task_debugger(task: &Rc<Task>, state: &UseReducerHandle<TaskState>) {
+    let (task, current, dispatcher) = (Rc::clone(task), state.clone(), state.dispatcher());
     let dispatch = Callback::from(move |action| dispatcher.dispatch(TaskAction::Debugger(action)));
-    let request = |query: Option<DebugQuery>| {
-        let (task, state) = (Rc::clone(task), state.clone());
-        move || {
-            let ((config, plan), query) = (state.shown_run()?, query?);
-            let program = config.programs(&task).own;
-            let events = state.debugger.run()?.report.trace.events.len() as u64;
-            Some(Request::Debug(Box::new(DebugRequest { program, plan, events, query })))
-        }
-    };
-    let (job, wanted) = (debugger.recording_job, debugger.requested.as_ref());
-    use_job(
-        debugger.is_open.then_some(job),
-        dispatch.reform(move |update| DebuggerAction::Recorded(job, update)),
-        request(wanted.map(|events| DebugQuery::Handlers(events.to_vec()))),
-    );
-    let job = debugger.search_job;
-    let pending = debugger.search.as_ref().filter(|search| search.outcome == DebugOutcome::Pending);
-    use_job(
-        pending.map(|_| job),
-        dispatch.reform(move |update| DebuggerAction::Searched(job, update)),
-        request(pending.map(|search| search.query.clone())),
-    );
+    use_debugger_jobs(&state.debugger, &dispatch, &Callback::from(move |()| current.repeated_run(&task)));
 }
 
 /// Shows the file of the debugger's step in the editor. A function of the reference solution has no tab.

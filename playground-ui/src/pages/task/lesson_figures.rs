@@ -22,7 +22,7 @@ pub fn use_lesson_figures(controller: &TaskController, run_view: &NodeRef) -> Fi
             submit(&services.supervisor, &for_job, &loading.name, dispatch);
         }
     });
-    let shown = state.shown_figure().and(state.run_view.run.clone());
+    let shown = state.shown_figure().and(state.run_view.judged.clone());
     use_effect_with((shown, run_view.clone()), |(shown, run_view)| {
         dom::focus(shown.as_ref().and_then(|_| dom::find(run_view, ".stage")));
     });

@@ -1,7 +1,6 @@
 //! The page of a task, where the learner reads the lesson, writes a program, runs it and inspects the
 //! results.
 
-mod badges;
 mod controller;
 mod debugger_jobs;
 mod failure_jobs;
@@ -14,6 +13,7 @@ mod lesson_pane;
 mod navigation;
 mod panes;
 mod parallel_run;
+mod run_source;
 mod stages;
 
 use super::NotFound;
@@ -28,7 +28,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// The slugs from the URL.
-#[derive(Properties, PartialEq)]
+#[derive(Properties, PartialEq, Clone)]
 pub struct TaskPageProps {
     pub track: String,
     pub task: String,

@@ -209,7 +209,7 @@ impl Panes<'_> {
 
     fn scenarios(&self) -> Html {
         let TaskController { state, best, on_action, stop, .. } = self.controller;
-        let shown = state.run_view.run.as_ref().filter(|_| state.shown_plan().is_none());
+        let shown = state.run_view.judged.as_ref().filter(|_| state.shown_plan().is_none());
         let on_hunt = on_action.reform(TaskAction::Hunt);
         let hunt = state
             .runs
@@ -217,7 +217,7 @@ impl Panes<'_> {
             .as_ref()
             .map(|config| hunt_progress(&state.hunt, config, &self.tool_context(), &on_hunt));
         html! {
-            <Results task={self.task} runs={state.runs.clone()} selected={shown.map(|run| run.report.scenario.clone())}
+            <Results task={self.task} runs={state.runs.clone()} selected={shown.map(|report| report.scenario.clone())}
                 editor={self.editor.clone()} next={self.itinerary.next.clone()} {best} on_show={&self.on_show} hunt={hunt.unwrap_or_default()}
                 on_stop={stop} {on_action} stage={state.stage} projects={self.itinerary.projects.clone()}
                 search={self.search_button().unwrap_or_default()}>
@@ -245,7 +245,6 @@ impl Panes<'_> {
         let figure = state.shown_figure();
         let origin =
             figure.map(|shown| if shown.is_starter { figure::OF_STARTER } else { figure::OF_SOLUTION });
-        let has_picture = figure.is_some() || self.task.picture.is_some();
         let can_debug = state.run_view.run.is_some() && state.can_debug();
         let button = can_debug.then(|| debug_button(is_open, &on_action));
         let on_inspect =
@@ -259,7 +258,7 @@ impl Panes<'_> {
         });
         html! {
             <RunView run_view={state.run_view.clone()} {has_seed} on_action={on_view_action} {on_inspect}
-                {origin} {has_picture} debugger={debugger.unwrap_or_default()} tools={html! { <>{ button }{ self.maximize(Pane::Run) }</> }} />
+                {origin} source={self.controller.source.clone()} debugger={debugger.unwrap_or_default()} tools={html! { <>{ button }{ self.maximize(Pane::Run) }</> }} />
         }
     }
 

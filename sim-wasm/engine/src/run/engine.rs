@@ -80,6 +80,16 @@ impl<D: Director> Engine<D> {
     /// [`StopReason::Idle`]. If the trace reaches `events` events first, it returns [`StopReason::Paused`] with
     /// the clock at the next due event. The run can continue in both cases.
     pub fn run_until(&mut self, time: Time, events: u64) -> StopReason {
+        self.observe_until(time, events, |_| {})
+    }
+
+    /// Like [`Self::run_until`], but calls `observe` after each scheduled event.
+    pub fn observe_until(
+        &mut self,
+        time: Time,
+        events: u64,
+        mut observe: impl FnMut(&mut World),
+    ) -> StopReason {
         // This starts the director without handling an event.
         if self.run_to(0) == StopReason::Done {
             return StopReason::Done;
@@ -92,6 +102,7 @@ impl<D: Director> Engine<D> {
             if let Some(reason) = self.step() {
                 return self.stop(reason);
             }
+            observe(&mut self.world);
         }
         self.world.now = self.world.now.max(time);
         StopReason::Idle

@@ -3,7 +3,7 @@
 //! - `engine` is the event loop, and `director_input` is what it tells the director. In a `manual` run, the caller
 //!   chooses each event instead.
 //! - `queue` orders the `scheduled` events, and `dispatch` handles them within the `limits`.
-//! - `record` writes the trace into the `log`, and `snapshots` keeps copies of a run for seeking.
+//! - `record` writes the trace into the `log`.
 //! - `invariants` checks that all parts of a world agree.
 
 pub mod director_input;
@@ -16,4 +16,3 @@ pub mod manual;
 pub mod queue;
 pub mod record;
 pub mod scheduled;
-pub mod snapshots;

@@ -1,7 +1,7 @@
 //! Tests forks and snapshots of a run that has a Python scenario and Python nodes.
 
 use crate::director_api::support::{NODE, spec};
-use engine::{Engine, Limits, Random, Snapshots, StopReason, World};
+use engine::{Engine, Limits, Random, StopReason, World};
 use python::{
     NodeProgram, NodeRules, ProgramProvider, ProvidedProgram, Scenarios, ScriptDirector, ScriptNodes,
 };
@@ -95,19 +95,5 @@ fn a_fork_continues_exactly_like_the_original() {
             original.run();
             assert_eq!(digest(&original), digest(&reference), "seed {seed}, copied at {eighths}/8");
         }
-    }
-}
-
-#[test]
-fn a_state_restored_from_snapshots_equals_that_of_a_direct_run() {
-    let mut snapshots = Snapshots::new(engine(1), 50);
-    let event_count =
-        snapshots.run_to_end().expect("the run can be copied").1.world.recorder().log.len() as u64;
-    assert!(snapshots.count() > 2);
-    for events in [0, event_count / 3, event_count / 2, event_count - 1] {
-        let mut reference = engine(1);
-        reference.run_to(events);
-        let restored = snapshots.at(events).expect("the run can be copied");
-        assert_eq!(digest(&restored), digest(&reference), "at {events} of {event_count}");
     }
 }

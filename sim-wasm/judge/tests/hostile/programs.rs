@@ -3,6 +3,7 @@
 
 use super::cases::{HostileCase, SCENARIO, check_cases, check_exhausting_cases, parse_cases};
 use crate::common::spec;
+use protocol::debug::RepeatedRun;
 
 #[test]
 #[ignore = "slow: ./dev test --all runs it"]
@@ -86,9 +87,9 @@ fn invalid_sources() -> Vec<(&'static str, String, &'static str)> {
 fn inspected_variables_are_truncated() {
     let program = "v = [1]\nfor i in range(60):\n    v = [v, v]\nw = 'x' * 10000000\nf = lambda: v\n";
     let program = protocol::failure::TaskProgram { spec: spec(SCENARIO), source: program.to_owned() };
-    let nodes = judge::RunInspector::new(program, protocol::failure::RunPlan::whole("visit", 1))
-        .and_then(|mut inspector| inspector.variables(5))
-        .expect("the program loads");
+    let nodes =
+        judge::inspect(&RepeatedRun::planned(program, protocol::failure::RunPlan::whole("visit", 1)), 5)
+            .expect("the program loads");
     let sizes: Vec<usize> = nodes[0].1.iter().map(|variable| variable.value.to_json().len()).collect();
     assert_eq!(
         nodes[0].1.iter().map(|variable| variable.name.as_str()).collect::<Vec<_>>(),

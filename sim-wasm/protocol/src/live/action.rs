@@ -61,7 +61,7 @@ pub enum LiveAction {
         message: MessageRef,
         ms: u32,
     },
-    /// One of the viewer's clients sends a request. The body is a JSON object.
+    /// A client of the viewer or of a scenario sends a request. The body is a JSON object.
     Request {
         client: ProcessId,
         node: ProcessId,
@@ -83,4 +83,22 @@ pub enum LiveAction {
     },
     /// Ends the load so that it can be judged: all faults end, the nodes recover, and the final requests follow.
     EndLoad,
+    /// Restores these links in both directions, even if a scenario has cut them.
+    HealLinks(Vec<(ProcessId, ProcessId)>),
+    /// A client or an actor of a scenario sends something, and waits for no response.
+    Send {
+        from: ProcessId,
+        to: ProcessId,
+        content: SentContent,
+    },
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum SentContent {
+    /// The body of a message, as a JSON object.
+    Body(String),
+    /// A message of raw text.
+    Line(String),
+    /// The bytes travel over a new connection.
+    Bytes(Vec<u8>),
 }

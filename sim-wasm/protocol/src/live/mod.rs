@@ -1,6 +1,8 @@
 //! Live sessions as data. A [`SessionRecord`] holds a setup and the viewer's actions, and determines a run
 //! to the byte. The page keeps it in a [`LiveRun`], which gets the events from a worker, slice by slice.
 //!
+//! A setup either lists its processes, as a demo's does, or names the scenario of a task.
+//!
 //! Every request carries the whole record. So acting in the past, undo, another program, a link and a
 //! replaced worker all work the same way: the worker simulates again from the first difference.
 //!
@@ -9,16 +11,18 @@
 
 mod action;
 mod record;
+mod requests;
 mod run;
 mod setup;
 mod slice;
 mod verdict;
 
-pub use action::{LiveAction, Place, PlacedAction};
+pub use action::{LiveAction, Place, PlacedAction, SentContent};
 pub use record::{SessionRecord, StepStart};
+pub use requests::scenario_requests;
 pub use run::{LiveRun, RunChange, TooManyActions, ViewTransition};
-pub use setup::{LiveSetup, LoadSetup, ProcessSetup};
-pub use slice::{ActionResult, Catalog, CatalogEntry, CatalogOption, LiveSlice, SliceRequest};
+pub use setup::{LiveSetup, LoadSetup, ProcessSetup, ScenarioSetup};
+pub use slice::{ActionResult, Catalog, CatalogEntry, CatalogOption, LiveSlice, ScenarioSlice, SliceRequest};
 pub use verdict::{LoadCheck, LoadVerdict};
 
 use trace::Time;

@@ -4,6 +4,7 @@
 use super::{
     ACTIONS_MAX, ActionResult, LiveAction, LiveSlice, Place, PlacedAction, SessionRecord, SliceRequest,
 };
+use std::cell::RefCell;
 use std::fmt;
 use trace::{CurrentViews, Diagnostic, Digest, EventId, ProcessId, Time, Trace, Value, ViewSnapshot};
 
@@ -28,10 +29,14 @@ pub struct LiveRun {
     revision: u32,
     is_current: bool,
     known_until: Time,
+    /// The trace agrees with the record up to here.
+    known_place: Place,
+    /// The slices of earlier revisions continue another trace.
+    oldest_revision: u32,
     /// The number of events that each rewind has left unchanged, together with their views.
     rewinds: Vec<usize>,
     latest_views: CurrentViews,
-    chunk_digests: Vec<Digest>,
+    chunk_digests: RefCell<Vec<Digest>>,
 }
 
 /// The effect of a slice.
@@ -79,10 +84,30 @@ impl LiveRun {
             revision: 0,
             is_current: false,
             known_until: Time::ZERO,
+            known_place: Place::default(),
+            oldest_revision: 0,
             rewinds: Vec::new(),
             latest_views: CurrentViews::default(),
-            chunk_digests: Vec::new(),
+            chunk_digests: RefCell::default(),
         }
+    }
+
+    /// `trace` is the judged run of the record's scenario, which holds until the first action.
+    #[must_use]
+    pub fn branching_from(trace: Trace, record: SessionRecord) -> Self {
+        let mut run = Self::new(SessionRecord::new(record.setup.clone()));
+        run.adopt(trace);
+        run.replace_record(record);
+        run
+    }
+
+    /// Takes the trace of a judged run, so that no worker is needed until the viewer acts.
+    pub fn adopt(&mut self, trace: Trace) {
+        assert!(self.record.actions.is_empty(), "a judged run has no actions");
+        self.rewind(0, 0);
+        self.known_until = trace.events.last().map_or(Time::ZERO, |event| event.at);
+        self.known_place = Place::after(&trace, self.known_until);
+        (self.trace, self.is_current, self.oldest_revision) = (trace, true, self.revision);
     }
 
     #[must_use]
@@ -187,6 +212,7 @@ impl LiveRun {
             self.revision += 1;
             self.is_current = false;
             self.known_until = self.known_until.min(place.at);
+            self.known_place = self.known_place.min(place);
             self.results.truncate(shared);
             self.end = None;
         }
@@ -204,41 +230,61 @@ impl LiveRun {
             record: self.record.clone(),
             revision: self.revision,
             known_events: self.trace.events.len(),
+            known_part: self
+                .record
+                .setup
+                .scenario
+                .is_some()
+                .then_some((self.known_place, self.results.len())),
             until,
         })
     }
 
+    /// Returns `false` for a slice that was requested before [`Self::adopt`].
+    #[must_use]
+    pub const fn accepts(&self, slice: &LiveSlice) -> bool {
+        slice.revision >= self.oldest_revision
+    }
+
     /// Applies a slice. The worker's next slice builds on it, even if the record has changed in the meantime.
     pub fn apply(&mut self, slice: LiveSlice) -> RunChange {
+        assert!(self.accepts(&slice), "the slice continues this trace");
         let LiveSlice { kept_events, kept_views, .. } = slice;
         if kept_events == 0 && slice.revision != self.revision {
             // The events may belong to other processes. With no events known, the worker starts again.
             self.rewind(0, 0);
-            self.known_until = Time::ZERO;
+            (self.known_until, self.known_place) = Default::default();
+            self.results.clear();
             return RunChange { kept_events, kept_views, views: Vec::new() };
         }
         if kept_events == 0 || kept_events < self.trace.events.len() || kept_views < self.views.len() {
             self.rewind(kept_events, kept_views);
         }
         self.trace.events.extend(slice.events);
-        for chunk in self.trace.events.as_chunks::<CHUNK_LEN>().0.iter().skip(self.chunk_digests.len()) {
-            self.chunk_digests.push(Digest::chained(self.chunk_digests.last(), chunk));
+        match slice.scenario {
+            // The processes that join later keep their seats.
+            Some(scenario) if self.trace.processes.starts_with(&scenario.processes) => {}
+            Some(scenario) => self.trace.processes = scenario.processes,
+            // Hashing a long session at once would block the page.
+            None => self.hash_chunks(usize::MAX),
         }
         if slice.revision == self.revision {
             (self.is_current, self.known_until, self.end) = (true, slice.known_until, slice.end);
             (self.links, self.results, self.diagnostics) = (slice.links, slice.results, slice.diagnostics);
+            let last_event = self.trace.events.last().map_or(Time::ZERO, |event| event.at);
+            self.known_place = Place::after(&self.trace, last_event.max(self.known_until));
         }
         let views = slice.views.into_iter().map(|view| self.push_view(view)).collect();
         RunChange { kept_events, kept_views, views }
     }
 
     fn rewind(&mut self, events: usize, views: usize) {
-        if events == 0 {
+        if events == 0 && self.record.setup.scenario.is_none() {
             self.trace.processes = self.record.setup.processes();
         }
         self.rewinds.push(self.views.get(views).map_or(events, |view| view.event.index().min(events)));
         self.trace.events.truncate(events);
-        self.chunk_digests.truncate(events / CHUNK_LEN);
+        self.chunk_digests.get_mut().truncate(events / CHUNK_LEN);
         self.views.truncate(views);
         self.latest_views = CurrentViews::default();
         self.views.iter().for_each(|view| self.latest_views.apply(view));
@@ -259,6 +305,18 @@ impl LiveRun {
     pub fn digest(&self, place: Place) -> Digest {
         let count = place.event_count(&self.trace);
         let chunks = count / CHUNK_LEN;
-        Digest::chained(self.chunk_digests[..chunks].last(), &self.trace.events[chunks * CHUNK_LEN..count])
+        self.hash_chunks(chunks);
+        Digest::chained(
+            self.chunk_digests.borrow()[..chunks].last(),
+            &self.trace.events[chunks * CHUNK_LEN..count],
+        )
+    }
+
+    fn hash_chunks(&self, count: usize) {
+        let mut digests = self.chunk_digests.borrow_mut();
+        for chunk in self.trace.events.as_chunks::<CHUNK_LEN>().0.iter().take(count).skip(digests.len()) {
+            let digest = Digest::chained(digests.last(), chunk);
+            digests.push(digest);
+        }
     }
 }

@@ -2,12 +2,14 @@
 //! nesting of values and the decoder of links doesn't.
 
 use super::{CLIENTS_MAX, NODES_MAX, RATE_MAX, SERVICES_MAX};
+use crate::{PictureSpec, TaskSpec};
 use serde::{Deserialize, Serialize};
-use trace::{ProcessInfo, ProcessKind};
+use std::sync::Arc;
+use trace::{PartSelection, ProcessInfo, ProcessKind};
 
 const NAME_BYTES_MAX: usize = 32;
 
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct LiveSetup {
     pub seed: u64,
     pub nodes: Vec<ProcessSetup>,
@@ -23,6 +25,19 @@ pub struct LiveSetup {
     pub load: Option<LoadSetup>,
     /// The learner's Python source, for the nodes that are marked as edited.
     pub program: Option<String>,
+    /// A scenario builds the cluster itself. Then only `seed`, `timeout_ms` and `program` count.
+    pub scenario: Option<Arc<ScenarioSetup>>,
+}
+
+/// A scenario or a hunt of a task, as the start of a live session.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ScenarioSetup {
+    pub spec: TaskSpec,
+    pub name: String,
+    pub parts: PartSelection,
+    pub picture: Option<PictureSpec>,
+    /// The length of the run without any action. A longer run is drawn less often.
+    pub events: u64,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
@@ -76,7 +91,14 @@ impl LiveSetup {
             topology: None,
             load: None,
             program: None,
+            scenario: None,
         }
+    }
+
+    #[must_use]
+    pub fn of_scenario(scenario: ScenarioSetup, program: &str, seed: u64) -> Self {
+        let (scenario, program) = (Some(Arc::new(scenario)), Some(program.to_owned()));
+        Self { seed, clients: 0, program, scenario, ..Self::new("", 0) }
     }
 
     /// Returns the same cluster with the learner's program on the nodes whose names `is_edited` accepts.
@@ -85,6 +107,11 @@ impl LiveSetup {
         let mut setup = Self { program: Some(source.to_owned()), ..self.clone() };
         setup.nodes.iter_mut().for_each(|node| node.is_edited = is_edited(&node.name));
         setup
+    }
+
+    #[must_use]
+    pub fn edited_count(&self) -> usize {
+        self.nodes.iter().filter(|node| node.is_edited).count()
     }
 
     /// Returns all processes in the order of their IDs: nodes, services, the viewer's clients, and the
@@ -104,6 +131,9 @@ impl LiveSetup {
     /// # Errors
     /// Returns a sentence for the viewer.
     pub fn validate(&self) -> Result<(), String> {
+        if self.scenario.is_some() {
+            return Ok(());
+        }
         let (load_clients, rate) = self.load.as_ref().map_or((1, 1), |load| (load.clients, load.rate));
         for (subject, count, min, max) in [
             ("nodes", self.nodes.len(), 1, NODES_MAX),

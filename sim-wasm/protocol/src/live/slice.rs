@@ -1,8 +1,9 @@
 //! The messages that the page and a worker exchange about a live session.
 
-use super::SessionRecord;
+use super::{Place, SessionRecord};
+use crate::RunBadges;
 use serde::{Deserialize, Serialize};
-use trace::{Diagnostic, Event, ProcessId, Time, ViewSnapshot};
+use trace::{Diagnostic, Event, ProcessId, ProcessInfo, Time, ViewSnapshot};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SliceRequest {
@@ -11,11 +12,13 @@ pub struct SliceRequest {
     pub revision: u32,
     /// The number of events that the page has. Unless the worker has sent just as many, it starts again.
     pub known_events: usize,
+    /// The page has a scenario's run up to this place, with this many actions. A worker that starts again leaves that part out.
+    pub known_part: Option<(Place, usize)>,
     pub until: Time,
 }
 
 /// The next part of a run.
-#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]
 pub struct LiveSlice {
     pub revision: u32,
     /// The page keeps this many of its events, and appends `events`.
@@ -33,6 +36,18 @@ pub struct LiveSlice {
     pub diagnostics: Vec<Diagnostic>,
     /// Explains to the viewer why the run can't start or continue.
     pub end: Option<String>,
+    pub scenario: Option<ScenarioSlice>,
+}
+
+/// The part of a slice that only the run of a scenario has.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct ScenarioSlice {
+    /// All processes that have joined so far.
+    pub processes: Vec<ProcessInfo>,
+    /// The state of the nodes during the slice.
+    pub badges: RunBadges,
+    /// The scenario has ended or given up at this time. The cluster keeps running.
+    pub ended_at: Option<Time>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

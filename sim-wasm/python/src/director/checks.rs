@@ -99,7 +99,8 @@ impl DirectorHost<'_> {
 
     /// Keeps the first failure of a check. Without a failure, the first unknown outcome overrides any pass.
     pub(super) fn record_outcome(&mut self, name: &str, mut outcome: Outcome) {
-        if self.state.varied.as_ref().is_some_and(|run| !run.keeps_check(name)) {
+        if self.state.is_taken_over() || self.state.varied.as_ref().is_some_and(|run| !run.keeps_check(name))
+        {
             return;
         }
         let previous = self.state.outcomes.get(name);

@@ -17,7 +17,7 @@ pub struct ClientRequests {
     pending: BTreeMap<i64, PendingCall>,
     number_by_msg_id: BTreeMap<(ProcessId, i64), i64>,
     /// Each client has its own `msg_id` counter, as real clients do.
-    last_msg_ids: BTreeMap<ProcessId, i64>,
+    pub(super) last_msg_ids: BTreeMap<ProcessId, i64>,
     received: BTreeMap<ProcessId, Vec<MontyObject>>,
     /// The time of the last response, and the number of requests sent since then at that same instant.
     last_response: (Time, u32),

@@ -95,6 +95,7 @@ impl DirectorHost<'_> {
             "_sim_declare_search" => self.declare_search(raw_args),
             "_sim_next_state" => self.exchange_with_search(id, raw_args),
             "_sim_done" => Ok(self.finish()),
+            "_sim_give_up" => Ok(self.end()),
             "_sim_variation_settings" if let Some(run) = &self.state.varied => {
                 Ok(HostResponse::Value(to_python(&run.settings())))
             }
@@ -200,7 +201,14 @@ impl DirectorHost<'_> {
 
     fn finish(&mut self) -> HostResponse {
         self.finish_variation();
-        self.state.is_done = true;
+        self.end()
+    }
+
+    fn end(&mut self) -> HostResponse {
+        match &mut self.state.live {
+            Some(live) => live.has_ended = true,
+            None => self.state.is_done = true,
+        }
         HostResponse::none()
     }
 

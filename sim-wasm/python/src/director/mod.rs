@@ -22,6 +22,7 @@ mod hardware;
 mod host;
 mod hunts;
 mod library_nodes;
+mod live;
 mod loads;
 mod mangling;
 mod messages;

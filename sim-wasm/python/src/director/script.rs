@@ -26,7 +26,7 @@ pub struct ScriptDirector {
     scenarios: Scenarios,
     name: String,
     interpreter: Interpreter,
-    state: ScenarioState,
+    pub(super) state: ScenarioState,
     provider: Box<dyn ProgramProvider>,
     /// The traceback names of the scenario's files.
     script_names: Vec<String>,
@@ -152,6 +152,9 @@ impl ScriptDirector {
                 format!("there is no scenario {:?} in the file. Available: {}", self.name, known.join(", "));
             return Err(MontyException::new(ExcType::ValueError, Some(message)));
         }
+        if host.state.live.is_some() {
+            self.interpreter.feed(super::live::PRELUDE, &mut host)?;
+        }
         self.interpreter.feed(&format!("await _sim_main(\"{}\")", self.name), &mut host)
     }
 
@@ -213,7 +216,7 @@ impl ScriptDirector {
     }
 
     fn fail_fault_schedule(&mut self, exception: &MontyException, file: &str, world: &mut World) {
-        if let Some(script) = &self.scenarios.fault_schedule {
+        if let Some(script) = self.scenarios.fault_schedule.as_ref().filter(|_| !self.state.is_taken_over()) {
             world.diagnose(explain_schedule_error(exception, script, file));
         }
         self.state.has_failed = true;
@@ -232,6 +235,8 @@ impl ScriptDirector {
     }
 
     fn fail_with(&mut self, exception: &MontyException, world: &mut World) -> bool {
+        // The viewer may have caused the error, so nobody gets the blame.
+        self.state.has_failed |= self.state.is_taken_over();
         if self.state.is_done || self.state.has_failed {
             return false;
         }

@@ -5,6 +5,7 @@ use super::clients::ClientRequests;
 use super::cluster::Participants;
 use super::fault_schedule::FaultScheduleState;
 use super::hunts::ActionWatch;
+use super::live::LiveDirection;
 use super::loads::ScenarioLoads;
 use super::omissions::PartCounts;
 use super::searches::SearchExchange;
@@ -59,6 +60,7 @@ pub struct ScenarioState {
     pub(super) search: SearchExchange,
     pub(super) actions: ActionWatch,
     pub(super) varied: Option<VariedRun>,
+    pub(super) live: Option<LiveDirection>,
     pub figures: Vec<Figure>,
     call_count: u32,
     wakeups: u32,
@@ -69,6 +71,10 @@ pub struct ScenarioState {
 }
 
 impl ScenarioState {
+    pub(super) fn is_taken_over(&self) -> bool {
+        self.live.is_some_and(|live| live.is_taken_over)
+    }
+
     /// Returns the next call to resolve: a ready response, or else a queued job for an idle worker.
     pub fn next_response(&mut self) -> Option<(u32, HostResponse)> {
         if let Some(ready) = self.ready.pop_front() {

@@ -1,0 +1,89 @@
+//! Draws two sessions side by side, under one caption and one clock.
+
+use super::SessionProps;
+use crate::components::cluster::{ClusterPick, ClusterScene, ClusterViewProps};
+use crate::hooks::{use_clock, use_player, use_session};
+use crate::session::LiveSession;
+use crate::strings::live_run as texts;
+use picture::ClusterTarget;
+use std::rc::Rc;
+use trace::capitalize;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct ScenePairProps {
+    pub sessions: [Rc<LiveSession>; 2],
+    /// The cluster view of the first session.
+    pub cluster: ClusterViewProps,
+}
+
+#[component]
+pub fn ScenePair(ScenePairProps { sessions, cluster }: &ScenePairProps) -> Html {
+    let ([first, second], node, difference) = (sessions, use_node_ref(), use_state_eq(|| None));
+    use_session(first, false);
+    use_session(second, false);
+    use_clock(&second.player, &node);
+    let (pair, set_difference) = (sessions.clone(), difference.setter());
+    use_effect_with((first.revision(), second.revision()), move |_| {
+        set_difference.set(pair[0].compare_with(&pair[1]))
+    });
+    let cursor = difference.as_ref().map(|found| found.cursor);
+    let is_at_difference = use_player(&first.player, move |player| Some(player.cursor()) == cursor);
+    let side = |index: usize| {
+        let mut cluster = ClusterViewProps { player: sessions[index].player.clone(), ..cluster.clone() };
+        let differing =
+            difference.as_ref().filter(|_| is_at_difference).and_then(|found| found.processes[index]);
+        cluster.marked.extend(differing.map(ClusterTarget::Process));
+        if index == 1 {
+            cluster.marked.retain(|target| !matches!(target, ClusterTarget::Message(_)));
+            let first = Rc::clone(first);
+            cluster.on_pick =
+                cluster.on_pick.map(|on_pick| on_pick.reform(move |pick| same_pick(&first, pick)));
+        }
+        html! { <section data-test="side"><SideTitle session={&sessions[index]} /><ClusterScene ..cluster /></section> }
+    };
+    html! { <div ref={node} class="scene-pair">{ side(0) }{ side(1) }<SharedClock sessions={sessions.clone()} /></div> }
+}
+
+/// Actions name the messages of the first run. The pointer's position belongs to the other stage, so it is left out.
+fn same_pick(first: &LiveSession, pick: ClusterPick) -> ClusterPick {
+    let target = pick.target.map(|target| {
+        let ClusterTarget::Message(own) = target else { return target };
+        let mut flights = first.player.in_flight().into_iter();
+        let same = flights
+            .find(|flight| (flight.message(), flight.from, flight.to) == (own.message(), own.from, own.to));
+        same.map_or(ClusterTarget::Link(own.from, own.to), ClusterTarget::Message)
+    });
+    ClusterPick { target, x: 0.0, y: 0.0 }
+}
+
+#[derive(Properties, PartialEq)]
+struct SharedClockProps {
+    sessions: [Rc<LiveSession>; 2],
+}
+
+/// This renders in every frame, so it is a component of its own.
+#[component]
+fn SharedClock(SharedClockProps { sessions }: &SharedClockProps) -> Html {
+    let [first, second] = sessions.clone();
+    use_session(&first, false);
+    use_session(&second, false);
+    use_player(&first.player, |player| player.playback().playhead);
+    use_effect(move || second.mirror(&first));
+    Html::default()
+}
+
+#[component]
+pub fn SideTitle(SessionProps { session }: &SessionProps) -> Html {
+    use_session(session, true);
+    let (state, has_failed) = (session.state(), session.player.failure().is_some());
+    let is_at_end = session.player.cursor().events == state.run.trace.events.len();
+    let notes = [
+        (has_failed, texts::CHECK_FAILED),
+        (state.worker.failure.is_some() || (is_at_end && state.run.end.is_some()), texts::STOPPED),
+        (is_at_end && state.shows_report(), texts::ENDED),
+        (state.run.skipped().any(|action| action.place <= state.place()), texts::SKIPPED),
+    ];
+    let note = notes.into_iter().find_map(|(applies, note)| applies.then_some(note));
+    html! { <p class={classes!("side-title", has_failed.then_some("has-failed"))}><b>{ capitalize(&session.program_name()) }</b>{ " " }{ note }</p> }
+}

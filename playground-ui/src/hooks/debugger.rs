@@ -1,0 +1,39 @@
+//! Connects a debugger to workers. A search has its own worker, so that stepping goes on meanwhile.
+
+use super::use_job;
+use crate::state::{DebugOutcome, DebuggerAction, DebuggerState};
+use protocol::Request;
+use protocol::debug::{DebugQuery, DebugRequest, RepeatedRun};
+use yew::prelude::*;
+
+#[hook]
+pub fn use_debugger_jobs(
+    debugger: &DebuggerState,
+    dispatch: &Callback<DebuggerAction>,
+    run: &Callback<(), Option<RepeatedRun>>,
+) {
+    let events = debugger.run().map(|run| run.report.trace.events.len() as u64);
+    let request = |query: Option<DebugQuery>| {
+        let run = run.clone();
+        move || {
+            Some(Request::Debug(Box::new(DebugRequest {
+                query: query?,
+                events: events?,
+                run: run.emit(())?,
+            })))
+        }
+    };
+    let (job, wanted) = (debugger.recording_job, debugger.requested.as_ref());
+    use_job(
+        debugger.is_open.then_some(job),
+        dispatch.reform(move |update| DebuggerAction::Recorded(job, update)),
+        request(wanted.map(|events| DebugQuery::Handlers(events.to_vec()))),
+    );
+    let job = debugger.search_job;
+    let pending = debugger.search.as_ref().filter(|search| search.outcome == DebugOutcome::Pending);
+    use_job(
+        pending.map(|_| job),
+        dispatch.reform(move |update| DebuggerAction::Searched(job, update)),
+        request(pending.map(|search| search.query.clone())),
+    );
+}

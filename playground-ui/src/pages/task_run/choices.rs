@@ -1,0 +1,67 @@
+//! The panel beside a task's live run, which chooses its scenario and its programs. Each choice is another address.
+
+use super::address::{RunAddress, label, saved_program};
+use crate::components::form::{labelled, select_option};
+use crate::components::render_code_spans;
+use crate::route::{Link, Route};
+use crate::strings::live_run as texts;
+use crate::strings::session::guide;
+use crate::view::go_to;
+use protocol::ScenarioInfo;
+use trace::{ScenarioReport, capitalize};
+use tracks::{ProgramName, Task};
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+pub fn choices(
+    task: &Task,
+    address: &RunAddress,
+    scenarios: &[ScenarioInfo],
+    shown: &ScenarioReport,
+) -> Html {
+    let select = |name, options: Html, change: fn(&mut RunAddress, String)| {
+        let (address, id) = (address.clone(), task.id.clone());
+        let onchange = move |event: Event| {
+            let mut address = address.clone();
+            change(&mut address, event.target_unchecked_into::<HtmlSelectElement>().value());
+            let parameters = address.parameters().expect("a shared program came from a link");
+            go_to(&format!("#/{id}?{}", parameters.trim_start_matches('&')));
+        };
+        labelled(
+            name,
+            html! { <select class="field" id={name.replace(' ', "-")} {onchange}>{ options }</select> },
+        )
+    };
+    let nothing = select_option("", texts::NOTHING, address.programs.len() == 1);
+    let second = Html::from_iter([nothing, program_options(task, address, 1)]);
+    let mistakes = address.programs.iter().filter_map(|name| task.mistake(name));
+    html! {
+        <form class="run-choices" aria-label={texts::CHOICES}>
+            { select(texts::SCENARIO, scenario_options(scenarios, shown), |address, name| (address.scenario, address.seed) = (Some(name), None)) }
+            { select(texts::PROGRAM, program_options(task, address, 0), |address, name| _ = address.programs.splice(..1, ProgramName::parse(&name))) }
+            { select(texts::BESIDE, second, |address, name| _ = address.programs.splice(1.., ProgramName::parse(&name))) }
+            { for mistakes.map(|mistake| html! { <p><span class="quiet">{ texts::ABOUT_MISTAKE }</span>{ " " }{ render_code_spans(&mistake.explanation) }</p> }) }
+            <Link to={Route::parse(&task.id)}>{ guide::BUILD }</Link>
+        </form>
+    }
+}
+
+/// A hunt is listed only while its run is shown.
+fn scenario_options(scenarios: &[ScenarioInfo], shown: &ScenarioReport) -> Html {
+    let is_hunt = scenarios.iter().all(|info| info.name != shown.scenario);
+    let listed =
+        scenarios.iter().map(|info| select_option(&info.name, &info.title, info.name == shown.scenario));
+    listed.chain(is_hunt.then(|| select_option(&shown.scenario, &shown.title, true))).collect()
+}
+
+fn program_options(task: &Task, address: &RunAddress, side: usize) -> Html {
+    let (saved, shared) =
+        (saved_program(task), address.shared.as_ref().and_then(|link| link.program.as_ref()));
+    let own = (shared.is_some() || saved != task.starter).then_some(ProgramName::Own);
+    let option = |name: ProgramName| {
+        let is_shared = name == ProgramName::Own && shared.is_some_and(|program| *program != saved);
+        let text = if is_shared { texts::SHARED.to_owned() } else { label(&name) };
+        select_option(&name.to_string(), &capitalize(&text), address.programs.get(side) == Some(&name))
+    };
+    own.into_iter().chain(task.program_names()).map(option).collect()
+}

@@ -1,0 +1,72 @@
+//! Two sessions side by side. The viewer drives the first. The second takes its actions and its clock.
+
+use super::LiveSession;
+use crate::describe::difference::{MessageDifference, first_difference};
+use crate::player::{KeyMoment, MomentTone};
+use crate::strings::live_run as texts;
+use picture::{Playhead, RunCursor};
+use protocol::live::Place;
+use trace::Trace;
+
+impl LiveSession {
+    pub fn program_name(&self) -> String {
+        self.state().source().expect("only the run of a task has a program's name").program_name.clone()
+    }
+
+    pub fn mirror(&self, first: &Self) {
+        let (first_state, playhead) = (first.state(), first.player.playback().playhead);
+        let actions = &first_state.run.record().actions;
+        if *actions != self.state().run.record().actions {
+            let copied = self
+                .state
+                .borrow_mut()
+                .run
+                .edit(Place::default(), |record| record.actions.clone_from(actions));
+            copied.expect("the first session is within the limit");
+            self.state.borrow_mut().worker.forgive();
+            self.publish();
+        }
+        let cursor = same_place(&first_state.run.trace, playhead.cursor, &self.state().run.trace);
+        self.player.mirror(Playhead { cursor, ..playhead });
+    }
+
+    /// Adds the first difference and the second run's failures to the key moments. Returns that difference.
+    pub fn compare_with(&self, second: &Self) -> Option<MessageDifference> {
+        let names = [self.program_name(), second.program_name()];
+        let (mut state, other) = (self.state.borrow_mut(), second.state());
+        let judged = other.judged.as_ref()?;
+        let traces = [&state.run.trace, &other.run.trace];
+        let is_comparable = state.run.is_current()
+            && other.run.is_current()
+            && state.run.record().actions == other.run.record().actions;
+        let known_until = state.run.known_until().min(other.run.known_until());
+        let difference =
+            first_difference(traces).filter(|found| is_comparable && found.cursor.at <= known_until);
+        let mut moments = Vec::from_iter(difference.as_ref().map(|found| KeyMoment {
+            cursor: found.cursor,
+            tone: MomentTone::Fault,
+            title: texts::DIFFERENCE.to_owned(),
+            text: texts::both(&names, &found.sentences),
+        }));
+        for failure in judged.failures().into_iter().filter(|_| other.shows_report()) {
+            let (cursor, title) =
+                (same_place(traces[1], failure.cursor, traces[0]), texts::about(&names[1], &failure.title));
+            moments.push(KeyMoment { cursor, tone: MomentTone::Fault, title, ..failure });
+        }
+        let beside = Some((moments, judged.end()));
+        if std::mem::replace(&mut state.judged.as_mut()?.beside, beside.clone()) != beside {
+            state.show_moments();
+            drop(state);
+            self.publish();
+        }
+        difference
+    }
+}
+
+/// The end of an instant stays its end, even if the other run has more events in it.
+fn same_place(trace: &Trace, cursor: RunCursor, other: &Trace) -> RunCursor {
+    if cursor == RunCursor::at_time(trace, cursor.at) {
+        return RunCursor::at_time(other, cursor.at);
+    }
+    RunCursor { events: Place::new(trace, cursor.at, cursor.events).event_count(other), ..cursor }
+}

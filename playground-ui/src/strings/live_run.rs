@@ -1,0 +1,79 @@
+//! The texts of a task's run that a viewer can take over.
+
+use protocol::SOLUTION_FILE;
+use trace::capitalize;
+
+pub const SOLUTION: &str = "solution";
+pub const STARTER: &str = "starter";
+pub const MISTAKE: &str = "mistake";
+pub const OWN: &str = "your code";
+pub const SHARED: &str = "shared code";
+
+pub const SCENARIO: &str = "Scenario";
+pub const PROGRAM: &str = "Program";
+pub const BESIDE: &str = "Beside it";
+pub const NOTHING: &str = "Nothing";
+pub const CHOICES: &str = "Choose the run";
+pub const OPEN_PAGE: &str = "Compare or embed this run";
+pub const STARTING: &str = "Starting Python…";
+pub const FAILED: &str = "Couldn't start this run.";
+pub const NO_OWN: &str =
+    "This browser has no program of yours for this task. Write one first, or choose another program.";
+pub const NO_MOVES: &str = "This link has a list of moves, which only the task's page can show.";
+pub const OPEN_SOLUTION: &str = "Watch the solution run";
+pub const ABOUT_MISTAKE: &str = "The course tells a learner who makes this mistake:";
+
+pub const UNJUDGED: &str = "Changed by hand, so not judged";
+pub const IMPOSSIBLE: &str = "That wasn't possible at this moment, so nothing has happened.";
+pub const SCENARIO_OVER: &str = "The scenario is over.";
+pub const KEEPS_RUNNING: &str = "The cluster keeps running, and you can send its requests again.";
+pub const REQUEST: &str = "A request of the scenario";
+pub const LINE: &str = "Request, as text";
+pub const BYTES: &str = "Bytes for a new connection";
+pub const BAD_BYTES: &str =
+    r"After a backslash, write n, r, t, another backslash, or x with two hex digits, as in \x00.";
+pub const NO_REQUESTS: &str = "This scenario sends no requests.";
+pub const LOSS: &str = "Set the loss…";
+pub const REPLACES: &str = "Your value replaces any that the scenario has set.";
+
+pub const TIMELINE: &str = "Timeline";
+pub const CLUSTER: &str = "Back to the cluster";
+pub const DIFFERENCE: &str = "The messages first differ here.";
+pub const NOT_SENT: &str = "no such message now.";
+pub const CHECK_FAILED: &str = "failed a check";
+pub const ENDED: &str = "its scenario is over";
+pub const SKIPPED: &str = "one of your actions wasn't possible here";
+pub const STOPPED: &str = "this run has stopped";
+
+/// A scenario can also give a node the solution, or a program of its own library.
+pub fn module(name: &str) -> String {
+    match name {
+        SOLUTION_FILE => SOLUTION.to_owned(),
+        _ if name.starts_with("lib/") => "given code".to_owned(),
+        _ => format!("module {name}"),
+    }
+}
+
+pub fn mistake(slug: &str) -> String {
+    format!("mistake “{}”", slug.replace('-', " "))
+}
+
+pub fn unknown(kind: &str, name: &str, known: &[String]) -> String {
+    format!("This task has no {} “{name}”. It has: {}.", kind.to_lowercase(), known.join(", "))
+}
+
+pub fn about(program: &str, sentence: &str) -> String {
+    format!("{}: {sentence}", capitalize(program))
+}
+
+pub fn both(programs: &[String; 2], sentences: &[String; 2]) -> String {
+    [0, 1].map(|side| about(&programs[side], &sentences[side])).join(" ")
+}
+
+pub fn sends(from: &str, content: &str, to: &str) -> String {
+    format!("{from} sends {content} to {to}.")
+}
+
+pub fn receives(process: &str, content: &str) -> String {
+    format!("{process} receives {content}.")
+}

@@ -1,0 +1,195 @@
+//! Takes over the runs of tasks, as the page does: from a judged trace, with a worker that has never seen that run.
+
+use super::viewer::TestViewer;
+use digests::random_sessions::random_action;
+use links::SessionLink;
+use protocol::TaskSpec;
+use protocol::debug::{DebugAnswer, DebugQuery, DebugRequest, RepeatedRun};
+use protocol::failure::{RunPlan, TaskProgram};
+use protocol::live::{
+    LiveAction, LiveRun, LiveSetup, Place, ScenarioSetup, SessionRecord, scenario_requests,
+};
+use rand::seq::SliceRandom;
+use rand::{Rng, SeedableRng};
+use rand_xoshiro::Xoshiro256PlusPlus;
+use trace::{EventId, EventKind, Origin, PartSelection, ProcessId, Time, Trace};
+use tracks::Task;
+
+const ACTIONS: usize = 4;
+/// Each action repeats the run up to its place, so the quick tier acts only among this many events.
+const QUICK_EVENTS_MAX: usize = 1_500;
+
+fn open(program: &TaskProgram, name: &str, task: Option<&Task>) -> TestViewer {
+    let report = judge::run_plan(program, &RunPlan::whole(name, 1)).unwrap();
+    let (picture, events) = (task.and_then(|task| task.picture_spec(None)), report.statistics.events);
+    let scenario = ScenarioSetup {
+        spec: program.spec.clone(),
+        name: name.to_owned(),
+        parts: PartSelection::All,
+        picture,
+        events,
+    };
+    branching(report.trace, SessionRecord::new(LiveSetup::of_scenario(scenario, &program.source, 1)))
+}
+
+fn branching(judged: Trace, record: SessionRecord) -> TestViewer {
+    TestViewer { run: LiveRun::branching_from(judged, record), simulator: judge::live_simulator() }
+}
+
+/// Returns the first thing that goes wrong.
+fn take_over(task: &Task, rng: &mut impl Rng) -> Result<(), String> {
+    let name = task.program_names().choose(rng).unwrap().clone();
+    let program = task.named_program(&name).unwrap();
+    let [scenarios, _, hunts] = judge::list_all(&program.spec).unwrap();
+    let scenario = hunts.choose(rng).filter(|_| rng.gen_ratio(1, 5)).or(scenarios.choose(rng)).unwrap();
+    let ensure = |holds: bool, claim: &str| {
+        holds.then_some(()).ok_or(format!("{} with {name} in {}: {claim}", task.id, scenario.name))
+    };
+    let mut viewer = open(&program, &scenario.name, Some(task));
+    let (judged, requests) = (viewer.run.trace.clone(), scenario_requests(&viewer.run.trace));
+    let reach = if testing::is_full_tier() { usize::MAX } else { QUICK_EVENTS_MAX };
+    let mut index = rng.gen_range(0..judged.events.len().min(reach));
+    for _ in 0..ACTIONS {
+        index = (index + rng.gen_range(1..20)).min(viewer.run.trace.events.len() - 1);
+        let place = Place::new(&viewer.run.trace, viewer.run.trace.events[index].at, index + 1);
+        let request =
+            requests.choose(rng).filter(|_| rng.gen_ratio(1, 3)).map(|(_, request)| request.clone());
+        let action = request.unwrap_or_else(|| random_action(rng, &viewer.run, place));
+        viewer.run.act(place, action).unwrap();
+        viewer.watch(place.at.as_ms() + 20);
+    }
+    // The scenario's open requests time out during this second.
+    let end_ms = viewer.run.known_until().as_ms() + 1_100;
+    let end = viewer.watch(end_ms);
+    let run = &viewer.run;
+    let changed = run.results.first().map_or(&[][..], |first| &run.trace.events[first.event_count..]);
+    ensure(!changed.iter().any(|event| matches!(event.kind, EventKind::Violation { .. })), "a check judges")?;
+    ensure(
+        run.diagnostics.iter().all(|found| found.origin != Origin::Scenario),
+        "a scenario's error is shown",
+    )?;
+    let may_stop = !matches!(name, tracks::ProgramName::Solution | tracks::ProgramName::Module(_));
+    ensure(run.end.is_none() || may_stop, &format!("the run stops: {:?}", run.end))?;
+    let (text, _) = SessionLink::new(run, end).encode().unwrap();
+    let link = SessionLink::decode_for(without_picture(&run.record().setup), &text).unwrap();
+    // This viewer has no judged trace, so its worker sends every event.
+    let mut reader = TestViewer::open(link.record);
+    reader.watch(end_ms);
+    ensure(Some(reader.run.digest(link.position)) == link.digest, "the link gives another run")?;
+    while viewer.run.undo().is_some() {}
+    let until_ms = (judged.events[index.min(judged.events.len() - 1)].at + Time::from_ms(50)).as_ms();
+    viewer.watch(until_ms);
+    let original = branching(judged, viewer.run.record().clone()).run;
+    let place = Place::after(&original.trace, Time::from_ms(until_ms).min(original.known_until()));
+    ensure(viewer.run.digest(place) == original.digest(place), "undo gives another run")
+}
+
+fn without_picture(setup: &LiveSetup) -> LiveSetup {
+    let scenario =
+        setup.scenario.as_deref().cloned().map(|scenario| ScenarioSetup { picture: None, ..scenario }.into());
+    LiveSetup { scenario, ..setup.clone() }
+}
+
+#[test]
+fn a_run_of_every_task_survives_random_actions() {
+    let course = netsplit::course::built_in_course().scan();
+    let tasks: Vec<_> = netsplit::course::tasks(&course).collect();
+    let play =
+        |(seed, task): (u64, &&Task)| take_over(task, &mut Xoshiro256PlusPlus::seed_from_u64(seed)).err();
+    let problems: Vec<_> = (0..).zip(&tasks).filter_map(play).collect();
+    assert!(tasks.len() > 363 && problems.is_empty(), "{problems:#?}");
+}
+
+const PROXY: &str = r#"
+from sim import node, reply, rpc
+
+@node.on("read")
+async def read(msg):
+    response = await rpc("store", {"type": "read"})
+    reply(msg, {"type": "read_ok", "value": response["value"]})
+"#;
+
+const SCENARIOS: &str = r#"
+from sim import actor, actor_reply, check, client, cluster, net, scenario, sleep
+
+@scenario("Two reads", checks=["right"])
+async def reads():
+    cluster(nodes=3)
+    reader = client()
+    actor("store", lambda msg: actor_reply(msg, {"type": "read_ok", "value": 7}))
+    net.partition(["n1"], ["n2", "n3"])
+    for _ in range(2):
+        response = await reader.call("n1", {"type": "read"}, timeout=100)
+        check("right", response.ok, "no response")
+        assert response.ok
+        await sleep(200)
+"#;
+
+const N1: ProcessId = ProcessId(0);
+
+fn proxy() -> TestViewer {
+    let spec = TaskSpec { scenarios: SCENARIOS.to_owned(), ..TaskSpec::default() };
+    open(&TaskProgram { spec, source: PROXY.to_owned() }, "reads", None)
+}
+
+fn codes(viewer: &TestViewer) -> Vec<Option<i64>> {
+    viewer.outcomes().into_iter().map(|(_, code)| code).collect()
+}
+
+#[test]
+fn actors_outlast_a_scenario_that_cannot_continue() {
+    let mut viewer = proxy();
+    let (_, read) = scenario_requests(&viewer.run.trace).remove(0);
+    viewer.act(150, LiveAction::Crash(N1));
+    viewer.act(1_000, LiveAction::Restart(N1));
+    viewer.act(1_100, read);
+    viewer.watch(1_500);
+    assert_eq!(codes(&viewer), [None, Some(0), None]);
+    assert_eq!((&viewer.run.end, &viewer.run.diagnostics), (&None, &Vec::new()));
+    assert!(!viewer.run.trace.events.iter().any(|event| matches!(event.kind, EventKind::Violation { .. })));
+}
+
+#[test]
+fn a_repeated_request_takes_the_next_id_of_its_client() {
+    let mut viewer = proxy();
+    let (_, read) = scenario_requests(&viewer.run.trace).remove(0);
+    viewer.act(150, read);
+    viewer.watch(1_000);
+    let ids = viewer.run.trace.events.iter().filter_map(|event| match &event.kind {
+        EventKind::Invoke { body, .. } if let trace::Payload::Body(body) = &**body => {
+            body.get("msg_id")?.as_int()
+        }
+        _ => None,
+    });
+    assert_eq!((Vec::from_iter(ids), codes(&viewer)), (vec![1, 2, 3], vec![None; 3]));
+}
+
+#[test]
+fn healing_one_link_of_a_scenario_leaves_its_other_links_cut() {
+    let mut viewer = proxy();
+    viewer.act(150, LiveAction::HealLink(N1, ProcessId(1)));
+    viewer.watch(160);
+    let (trace, mut index) = (&viewer.run.trace, picture::ClusterIndex::default());
+    index.extend(trace, usize::MAX);
+    let cuts = index.state(trace, trace.events.len()).cuts;
+    assert_eq!(Vec::from_iter(cuts.iter().map(|cut| (cut.from, cut.to))), [(N1, ProcessId(2))]);
+}
+
+#[test]
+fn the_debugger_follows_a_request_of_the_viewer() {
+    let mut viewer = proxy();
+    let (_, read) = scenario_requests(&viewer.run.trace).remove(0);
+    viewer.act(2_000, read);
+    viewer.watch(2_100);
+    let events = &viewer.run.trace.events;
+    let is_it =
+        |event: &trace::Event| event.at.as_ms() >= 2_000 && matches!(event.kind, EventKind::Deliver { .. });
+    let query = DebugQuery::Handlers(vec![EventId(events.iter().position(is_it).unwrap() as u32)]);
+    let request = DebugRequest {
+        run: RepeatedRun::Live(Box::new(viewer.run.record().clone())),
+        events: events.len() as u64,
+        query,
+    };
+    let Ok(DebugAnswer::Handlers(handlers)) = judge::debug(&request) else { panic!("expected a handler") };
+    assert!(handlers[0].steps[0].code.contains("\"store\""), "{handlers:?}");
+}

@@ -1,0 +1,101 @@
+//! Names the programs that can run in a task's scenarios, for the address of a live run.
+
+use crate::{Mistake, Task};
+use protocol::failure::TaskProgram;
+use protocol::{FIRST_SEED, NodePrograms};
+use std::fmt;
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum ProgramName {
+    Solution,
+    Starter,
+    /// The program that the viewer has saved, or that a link carries.
+    Own,
+    Mistake(String),
+    Module(String),
+}
+
+/// The slug of each task of a track, with the programs of its mistakes in their order.
+pub type MistakePrograms = Vec<(String, Vec<String>)>;
+
+/// Only a live run needs the [`MistakePrograms`], so they have a pack of their own.
+#[must_use]
+pub fn mistakes_pack_name(track: &str) -> String {
+    format!("mistakes-{track}.pack")
+}
+
+impl ProgramName {
+    #[must_use]
+    pub fn parse(text: &str) -> Option<Self> {
+        match (text, text.split_once('-')) {
+            ("solution", _) => Some(Self::Solution),
+            ("starter", _) => Some(Self::Starter),
+            ("own", _) => Some(Self::Own),
+            (_, Some(("mistake", slug))) => Some(Self::Mistake(slug.to_owned())),
+            (_, Some(("module", name))) => Some(Self::Module(name.to_owned())),
+            _ => None,
+        }
+    }
+}
+
+impl fmt::Display for ProgramName {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Solution => f.write_str("solution"),
+            Self::Starter => f.write_str("starter"),
+            Self::Own => f.write_str("own"),
+            Self::Mistake(slug) => write!(f, "mistake-{slug}"),
+            Self::Module(name) => write!(f, "module-{name}"),
+        }
+    }
+}
+
+impl Task {
+    /// Returns the programs that come with the task. [`ProgramName::Own`] isn't among them.
+    #[must_use]
+    pub fn program_names(&self) -> Vec<ProgramName> {
+        let mut names = vec![ProgramName::Solution];
+        names.extend(self.project.is_none().then_some(ProgramName::Starter));
+        names.extend(self.mistakes.iter().map(|mistake| ProgramName::Mistake(mistake.slug.clone())));
+        names.extend(self.modules.iter().cloned().map(ProgramName::Module));
+        names
+    }
+
+    #[must_use]
+    pub fn mistake(&self, name: &ProgramName) -> Option<&Mistake> {
+        self.mistakes
+            .iter()
+            .find(|mistake| matches!(name, ProgramName::Mistake(slug) if *slug == mistake.slug))
+    }
+
+    /// Returns `None` unless the name is one of [`Self::program_names`].
+    #[must_use]
+    pub fn named_program(&self, name: &ProgramName) -> Option<TaskProgram> {
+        let (spec, source) = match name {
+            ProgramName::Solution => (self.spec(), self.solution.as_str()),
+            ProgramName::Starter if self.project.is_none() => (self.spec(), self.starter.as_str()),
+            ProgramName::Mistake(_) => (self.spec_for_mistakes(), self.mistake(name)?.program.as_str()),
+            ProgramName::Module(module) if self.modules.contains(module) => {
+                (self.with_node_programs(self.spec(), &NodePrograms::Module(module.clone())), "")
+            }
+            ProgramName::Starter | ProgramName::Module(_) | ProgramName::Own => return None,
+        };
+        Some(TaskProgram { spec, source: source.to_owned() })
+    }
+
+    /// Returns the scenario and the seed that show these programs best: where a mistake fails, or else what the lesson shows.
+    #[must_use]
+    pub fn showcase(&self, programs: &[ProgramName]) -> Option<(&str, u64)> {
+        let failure = programs.iter().find_map(|name| self.mistake(name)?.failing_run());
+        let figure = self.figures.first().map(|figure| (figure.scenario.as_str(), figure.seed));
+        failure.or(figure).or(self.opens.as_deref().map(|scenario| (scenario, FIRST_SEED)))
+    }
+}
+
+impl Mistake {
+    fn failing_run(&self) -> Option<(&str, u64)> {
+        let known = self.signatures.iter().find(|signature| signature.check == self.failing_check);
+        let find = self.find.as_ref().map(|(hunt, seed)| (hunt.as_str(), *seed));
+        known.map(|signature| (signature.scenario.as_str(), signature.seed)).or(find)
+    }
+}
