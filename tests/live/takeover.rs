@@ -36,6 +36,23 @@ fn branching(judged: Trace, record: SessionRecord) -> TestViewer {
     TestViewer { run: LiveRun::branching_from(judged, record), simulator: judge::live_simulator() }
 }
 
+/// Returns the index of the event before the last action.
+fn act_at_random(viewer: &mut TestViewer, rng: &mut impl Rng) -> usize {
+    let requests = scenario_requests(&viewer.run.trace);
+    let reach = if testing::is_full_tier() { usize::MAX } else { QUICK_EVENTS_MAX };
+    let mut index = rng.gen_range(0..viewer.run.trace.events.len().min(reach));
+    for _ in 0..ACTIONS {
+        index = (index + rng.gen_range(1..20)).min(viewer.run.trace.events.len() - 1);
+        let place = Place::new(&viewer.run.trace, viewer.run.trace.events[index].at, index + 1);
+        let request =
+            requests.choose(rng).filter(|_| rng.gen_ratio(1, 3)).map(|(_, request)| request.clone());
+        let action = request.unwrap_or_else(|| random_action(rng, &viewer.run, place));
+        viewer.run.act(place, action).unwrap();
+        viewer.watch(place.at.as_ms() + 20);
+    }
+    index
+}
+
 /// Returns the first thing that goes wrong.
 fn take_over(task: &Task, rng: &mut impl Rng) -> Result<(), String> {
     let name = task.program_names().choose(rng).unwrap().clone();
@@ -46,18 +63,8 @@ fn take_over(task: &Task, rng: &mut impl Rng) -> Result<(), String> {
         holds.then_some(()).ok_or(format!("{} with {name} in {}: {claim}", task.id, scenario.name))
     };
     let mut viewer = open(&program, &scenario.name, Some(task));
-    let (judged, requests) = (viewer.run.trace.clone(), scenario_requests(&viewer.run.trace));
-    let reach = if testing::is_full_tier() { usize::MAX } else { QUICK_EVENTS_MAX };
-    let mut index = rng.gen_range(0..judged.events.len().min(reach));
-    for _ in 0..ACTIONS {
-        index = (index + rng.gen_range(1..20)).min(viewer.run.trace.events.len() - 1);
-        let place = Place::new(&viewer.run.trace, viewer.run.trace.events[index].at, index + 1);
-        let request =
-            requests.choose(rng).filter(|_| rng.gen_ratio(1, 3)).map(|(_, request)| request.clone());
-        let action = request.unwrap_or_else(|| random_action(rng, &viewer.run, place));
-        viewer.run.act(place, action).unwrap();
-        viewer.watch(place.at.as_ms() + 20);
-    }
+    let judged = viewer.run.trace.clone();
+    let index = act_at_random(&mut viewer, rng);
     // The scenario's open requests time out during this second.
     let end_ms = viewer.run.known_until().as_ms() + 1_100;
     let end = viewer.watch(end_ms);
@@ -191,5 +198,5 @@ fn the_debugger_follows_a_request_of_the_viewer() {
         query,
     };
     let Ok(DebugAnswer::Handlers(handlers)) = judge::debug(&request) else { panic!("expected a handler") };
-    assert!(handlers[0].steps[0].code.contains("\"store\""), "{handlers:?}");
+    assert!(handlers[0].steps[1].code.contains("\"store\""), "{handlers:?}");
 }

@@ -7,6 +7,7 @@ use crate::TraceIndex;
 use trace::ProcessKind;
 
 const AXIS_HEIGHT: f64 = 22.0;
+const GAP_MIN: f64 = 22.0;
 /// The height of a row of phases or network faults.
 const STRIP_HEIGHT: f64 = 20.0;
 /// Concurrent operations of a client are stacked above its lane, this far apart.
@@ -31,20 +32,30 @@ pub struct Grid {
 }
 
 impl Grid {
+    /// The lanes move closer together to fit into `height_max`, as long as their names stay apart.
     #[must_use]
-    pub fn new(trace_index: &TraceIndex) -> Self {
-        let has_phases = !trace_index.phases.is_empty();
-        let top = AXIS_HEIGHT
-            + if has_phases { STRIP_HEIGHT } else { 0.0 }
-            + STRIP_HEIGHT * trace_index.fault_rows as f64
-            + 4.0;
-        let gap = match trace_index.lanes.len() {
+    pub fn new(trace_index: &TraceIndex, height_max: f64) -> Self {
+        let mut gap = match trace_index.lanes.len() {
             0..=3 => 92.0,
             4..=5 => 66.0,
             6..=8 => 44.0,
             9..=14 => 34.0,
             _ => 26.0,
         };
+        let mut grid = Self::with_gap(trace_index, gap);
+        while grid.height > height_max && gap > GAP_MIN {
+            gap -= 2.0;
+            grid = Self::with_gap(trace_index, gap);
+        }
+        grid
+    }
+
+    fn with_gap(trace_index: &TraceIndex, gap: f64) -> Self {
+        let has_phases = !trace_index.phases.is_empty();
+        let top = AXIS_HEIGHT
+            + if has_phases { STRIP_HEIGHT } else { 0.0 }
+            + STRIP_HEIGHT * trace_index.fault_rows as f64
+            + 4.0;
         let (mut y, mut padding) = (top - gap * 0.3, 0.0);
         let mut kind = ProcessKind::Client;
         let mut lanes = Vec::with_capacity(trace_index.lanes.len());

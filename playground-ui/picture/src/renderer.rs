@@ -29,7 +29,7 @@ const TICK_GAP_MIN: f64 = 96.0;
 
 impl<'a> Renderer<'a> {
     pub fn new(trace: &'a Trace, trace_index: &'a TraceIndex, options: &'a RenderOptions<'a>) -> Self {
-        let grid = Grid::new(trace_index);
+        let grid = Grid::new(trace_index, options.height_max);
         let scene = Scene { height: grid.height, top: grid.top, ..Scene::default() };
         Self {
             trace,

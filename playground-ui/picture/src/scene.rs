@@ -13,6 +13,7 @@ use trace::{EventId, Phase, ProcessId, ProcessKind, Time, Trace};
 pub struct RenderOptions<'a> {
     /// The width of the lanes, in pixels.
     pub width: f64,
+    pub height_max: f64,
     pub viewport: Viewport,
     pub selected: Option<EventId>,
     /// The events that show why a check failed.

@@ -1,10 +1,12 @@
-//! Finds and describes the first message in which two runs differ. Timers, logs and disks are a program's own business.
+//! Finds and describes the first message in which two runs differ. Timers, logs and disks are a program's own business,
+//! and so is the order in which it sends to different receivers.
 
 use super::cluster::shorten;
 use super::format_bytes;
 use crate::strings::live_run as texts;
 use picture::RunCursor;
-use trace::{EventKind, Payload, ProcessId, StreamEvent, Time, Trace, Value};
+use std::collections::BTreeMap;
+use trace::{EventKind, Payload, ProcessId, StreamEvent, Trace, Value};
 
 const CONTENT_CHARS_MAX: usize = 48;
 
@@ -12,8 +14,8 @@ const CONTENT_CHARS_MAX: usize = 48;
 pub struct MessageDifference {
     /// The place in the first run.
     pub cursor: RunCursor,
-    /// For each run, the process that its sentence is about.
-    pub processes: [Option<ProcessId>; 2],
+    /// The process that both sentences are about.
+    pub process: ProcessId,
     pub sentences: [String; 2],
 }
 
@@ -24,33 +26,57 @@ enum Traffic<'a> {
     Received(ProcessId, &'a [u8]),
 }
 
-/// Returns the traffic in order, with the indices of its events.
-fn traffic(trace: &Trace) -> impl Iterator<Item = (usize, (Time, Traffic<'_>))> {
-    trace.events.iter().enumerate().filter_map(|(index, event)| {
-        let item = match &event.kind {
-            EventKind::Send { from, to, payload, .. } => Traffic::Sent(*from, *to, payload),
-            EventKind::Stream { detail: StreamEvent::Arrive { to, data }, .. } => {
-                Traffic::Received(*to, data)
-            }
-            _ => return None,
-        };
-        Some((index, (event.at, item)))
-    })
+#[derive(Clone, Copy)]
+struct TimedTraffic<'a> {
+    cursor: RunCursor,
+    traffic: Traffic<'a>,
+}
+
+/// Returns the traffic of each link in both runs.
+fn links(traces: [&Trace; 2]) -> impl Iterator<Item = [Vec<TimedTraffic<'_>>; 2]> {
+    let mut links: BTreeMap<_, [Vec<_>; 2]> = BTreeMap::new();
+    for (side, trace) in traces.into_iter().enumerate() {
+        for (index, event) in trace.events.iter().enumerate() {
+            let (link, traffic) = match &event.kind {
+                EventKind::Send { from, to, payload, .. } => {
+                    ((Some(from), to), Traffic::Sent(*from, *to, payload))
+                }
+                EventKind::Stream { detail: StreamEvent::Arrive { to, data }, .. } => {
+                    ((None, to), Traffic::Received(*to, data))
+                }
+                _ => continue,
+            };
+            let cursor = RunCursor { at: event.at, events: index + 1 };
+            links.entry(link).or_default()[side].push(TimedTraffic { cursor, traffic });
+        }
+    }
+    links.into_values()
+}
+
+/// Returns the first pair that differs, and the place of the earlier one.
+fn first_mismatch(link: [Vec<TimedTraffic<'_>>; 2]) -> Option<(RunCursor, [Option<TimedTraffic<'_>>; 2])> {
+    let pairs = link[0].iter().zip(&link[1]);
+    let shared = pairs
+        .take_while(|(one, other)| (one.cursor.at, one.traffic) == (other.cursor.at, other.traffic))
+        .count();
+    let pair = link.map(|side| side.get(shared).copied());
+    Some((pair.iter().flatten().map(|item| item.cursor).min()?, pair))
 }
 
 pub fn first_difference(traces: [&Trace; 2]) -> Option<MessageDifference> {
-    let shared =
-        traffic(traces[0]).zip(traffic(traces[1])).take_while(|(one, other)| one.1 == other.1).count();
-    let next = traces.map(|trace| traffic(trace).nth(shared));
-    let at = next.iter().flatten().map(|(_, (at, _))| *at).min()?;
-    let due = next.map(|next| next.filter(|(_, (time, _))| *time == at));
-    let cursor =
-        due[0].map_or(RunCursor::at_time(traces[0], at), |(index, _)| RunCursor { at, events: index + 1 });
-    let items = due.map(|due| due.map(|(_, (_, item))| item));
-    let processes =
-        items.map(|item| item.map(|(Traffic::Sent(process, ..) | Traffic::Received(process, _))| process));
-    let sentences = [0, 1].map(|side| sentence(traces[side], items[side], items[1 - side]));
-    Some(MessageDifference { cursor, processes, sentences })
+    let (RunCursor { at, .. }, pair) =
+        links(traces).filter_map(first_mismatch).min_by_key(|(cursor, _)| *cursor)?;
+    let own = pair[0].map(|item| item.cursor).filter(|cursor| cursor.at == at);
+    let traffic = pair.map(|item| item.map(|item| item.traffic));
+    let (Traffic::Sent(process, ..) | Traffic::Received(process, _)) = traffic[0].or(traffic[1])?;
+    let sentences = [0, 1].map(|side| {
+        let sentence = sentence(traces[side], traffic[side], traffic[1 - side]);
+        match pair[side] {
+            Some(item) if item.cursor.at > at => texts::later(item.cursor.at - at, &sentence),
+            _ => sentence,
+        }
+    });
+    Some(MessageDifference { cursor: own.unwrap_or(RunCursor::at_time(traces[0], at)), process, sentences })
 }
 
 fn sentence(trace: &Trace, own: Option<Traffic<'_>>, other: Option<Traffic<'_>>) -> String {
@@ -91,7 +117,7 @@ fn content(body: &Value, other: Option<Traffic<'_>>) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use trace::{Event, MessageId, ProcessInfo, ProcessKind};
+    use trace::{Event, MessageId, ProcessInfo, ProcessKind, Time};
 
     fn responses(values: &[(u64, i64)]) -> Trace {
         let send = |&(ms, value): &(u64, i64)| {
@@ -125,7 +151,8 @@ mod tests {
     #[test]
     fn a_late_message_differs_when_the_other_run_sends_it() {
         let found = first_difference([&responses(&[(9, 3)]), &responses(&[(2, 3)])]).unwrap();
-        assert_eq!((found.cursor.at, found.processes), (Time::from_ms(2), [None, Some(ProcessId(0))]));
+        assert_eq!(found.cursor.at, Time::from_ms(2));
+        assert_eq!(found.sentences[0], "7 ms later, n1 sends read_ok to n2.");
     }
 
     #[test]

@@ -202,8 +202,15 @@ impl SessionState {
         self.has_end() || self.run.known_until() >= self.horizon()
     }
 
+    /// A scenario can do much in one instant, and the clock may stand in the middle of it.
     fn limit(&self) -> Time {
-        self.judged.as_ref().filter(|_| self.shows_report()).map_or(self.run.known_until(), JudgedStart::end)
+        match &self.judged {
+            Some(judged) if self.shows_report() => judged.end(),
+            Some(_) if self.run.is_current() => {
+                self.run.known_until().max(RunCursor::after(&self.run.trace, usize::MAX).at)
+            }
+            _ => self.run.known_until(),
+        }
     }
 
     const fn has_end(&self) -> bool {
@@ -225,9 +232,7 @@ impl SessionState {
             SeekGoal::Scene => self.locate_scene(),
         };
         let known = Place::after(&self.run.trace, self.limit());
-        // A scenario can do much in one instant, and a slice can end in the middle of it.
-        let latest = Place::after(&self.run.trace, RunCursor::after(&self.run.trace, usize::MAX).at);
-        place.filter(|place| *place <= known.max(latest)).or(self.has_end().then_some(known))
+        place.filter(|place| *place <= known).or(self.has_end().then_some(known))
     }
 
     /// The effects of an action, such as the start of a restarted node, follow at the same instant.
@@ -235,7 +240,7 @@ impl SessionState {
         let trace = &self.run.trace;
         let place = self.run.place_after_action(self.run.record().actions.len().checked_sub(1)?)?;
         if self.judged.is_none() {
-            return (place.at <= self.run.known_until()).then(|| Place::after(trace, place.at));
+            return Some(Place::after(trace, place.at));
         }
         let next = trace.events.get(place.event_count(trace));
         let starts =

@@ -23,7 +23,8 @@ pub const NO_MOVES: &str = "This link has a list of moves, which only the task's
 pub const OPEN_SOLUTION: &str = "Watch the solution run";
 pub const ABOUT_MISTAKE: &str = "The course tells a learner who makes this mistake:";
 
-pub const UNJUDGED: &str = "Changed by hand, so not judged";
+pub const UNJUDGED: &str = "Not judged";
+pub const UNJUDGED_TITLE: &str = "The checks don't expect your actions, so they don't judge this run.";
 pub const IMPOSSIBLE: &str = "That wasn't possible at this moment, so nothing has happened.";
 pub const SCENARIO_OVER: &str = "The scenario is over.";
 pub const KEEPS_RUNNING: &str = "The cluster keeps running, and you can send its requests again.";
@@ -76,4 +77,8 @@ pub fn sends(from: &str, content: &str, to: &str) -> String {
 
 pub fn receives(process: &str, content: &str) -> String {
     format!("{process} receives {content}.")
+}
+
+pub fn later(delay: trace::Time, sentence: &str) -> String {
+    format!("{delay} later, {sentence}")
 }

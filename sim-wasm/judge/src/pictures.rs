@@ -19,7 +19,7 @@ const FRAMES: u64 = 1_200;
 const VALUES_PER_FRAME: u64 = 600;
 
 /// The learner sees this if the task's function fails, which a broken state may make it do.
-const CANT_DRAW: &str = "The picture can't show this state. Click a node to see its variables.";
+const CANT_DRAW: &str = "The picture can't show this state.";
 
 #[derive(Debug, Clone, Copy)]
 pub struct PictureOptions<'a> {

@@ -90,7 +90,7 @@ fn a_function_that_changes_its_data_changes_no_node() {
 fn a_failing_function_gives_a_sentence_and_recovers() {
     let pictures =
         draw_with(PROGRAM, r#"return {1: {run.nodes["n1"]["values"][0]}}"#, PictureOptions::default());
-    let sentence = r#""The picture can't show this state. Click a node to see its variables.""#;
+    let sentence = r#""The picture can't show this state.""#;
     assert_eq!(texts(&pictures), [sentence, r#"{"1": [0]}"#, sentence]);
     assert!(pictures.error.unwrap().starts_with("at 0 ms: "));
 }

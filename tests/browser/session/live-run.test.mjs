@@ -88,7 +88,7 @@ test.always("two programs share the clock and the actions, and their first diffe
   await part(page, "stage").first().focus();
   await expect(async () => {
     await type(page, "PageDown");
-    await expect(part(page, "caption")).toContainText(/first differ here\. Solution: .* sends error .* Mistake .* sends write_ok/, { timeout: 200 });
+    await expect(part(page, "caption")).toContainText(/first differ here\. Solution: storage sends .*false.* Mistake .* storage sends .*true/, { timeout: 200 });
   }).toPass({ intervals: [0] });
   await type(page, "Home", "ArrowRight", "ArrowRight", "1", "c");
   await expect(crashed(page, "n1")).toHaveCount(2);
@@ -136,6 +136,8 @@ test("live Python has the debugger", async ({ page, open }) => {
   await replayWith(page, 'from sim import every\nticks = 0\ndef tick():\n    global ticks\n    ticks += 7\nevery(50, tick)\n');
   await seek(page, 0.12);
   await button(page, "Debug").click();
+  await says(page, "debugger", "def tick");
+  await type(page, "ArrowRight");
   await says(page, "debugger", "ticks += 7");
   await expect(part(page, "debugger")).toContainText("14");
 }, DESK);

@@ -96,7 +96,13 @@ fn an_instant_fault_is_a_clickable_marker() {
             let scene = draw(
                 &trace,
                 &trace_index,
-                &RenderOptions { width: 1_000.0, viewport, selected: None, witness: &[] },
+                &RenderOptions {
+                    width: 1_000.0,
+                    height_max: f64::MAX,
+                    viewport,
+                    selected: None,
+                    witness: &[],
+                },
             );
             let bolt = points(path_data(&scene, StrokeKind::InstantFault));
             assert!(scene.faults.is_empty() && bolt.len() == 6, "{kind:?}, {axis:?}");

@@ -55,7 +55,13 @@ fn render(trace: &Trace, selected: Option<u32>, witness: &[EventId]) -> Scene {
     draw(
         trace,
         &trace_index,
-        &RenderOptions { width: 1_000.0, viewport, selected: selected.map(EventId), witness },
+        &RenderOptions {
+            width: 1_000.0,
+            height_max: f64::MAX,
+            viewport,
+            selected: selected.map(EventId),
+            witness,
+        },
     )
 }
 
@@ -245,7 +251,8 @@ fn only_the_viewport_is_drawn() {
     let trace = trace_of(events.collect());
     let trace_index = TraceIndex::new(&trace);
     let viewport = Viewport::around(&trace, Axis::Time, EventId(2_000));
-    let options = RenderOptions { width: 1_000.0, viewport, selected: None, witness: &[] };
+    let options =
+        RenderOptions { width: 1_000.0, height_max: f64::MAX, viewport, selected: None, witness: &[] };
     let scene = draw(&trace, &trace_index, &options);
     let arrows = path_data(&scene, StrokeKind::Message).matches('M').count();
     assert!((20..40).contains(&arrows), "{arrows} arrows for a window of 48 events");

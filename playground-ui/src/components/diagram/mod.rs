@@ -6,7 +6,7 @@ pub mod scene;
 pub mod tools;
 
 use crate::describe::shape_sentence;
-use crate::hooks::use_width;
+use crate::hooks::use_size;
 use crate::state::{IndexedRun, RunViewAction, RunViewState};
 use crate::strings::task::view as texts;
 use input::{keys_callback, use_pointer, use_wheel};
@@ -17,31 +17,31 @@ use tools::{Legend, Toolbar};
 use trace::EventId;
 use yew::prelude::*;
 
-const PROJECTED_SCALE_MAX: f64 = 2.0;
+/// A projector magnifies the diagram as long as it keeps this width, and this height per lane.
+const PROJECTED_WIDTH_MIN: f64 = 400.0;
+const PROJECTED_LANE_HEIGHT: f64 = 30.0;
 
 #[derive(Properties, PartialEq)]
 pub struct DiagramProps {
     pub run_view: RunViewState,
     pub on_action: Callback<RunViewAction>,
-    /// Leaves out everything after the selected event, which could give away an answer.
+    /// A live diagram fits into its box, and leaves out everything after the selected event, which could give away an answer.
     #[prop_or_default]
-    pub hides_future: bool,
-    /// On a projector, the diagram is scaled to about this height.
+    pub is_live: bool,
     #[prop_or_default]
-    pub fitted_height: Option<f64>,
+    pub is_projected: bool,
 }
 
 #[component]
 pub fn Diagram(props: &DiagramProps) -> Html {
     let node = use_node_ref();
-    let DiagramProps { run_view, on_action, hides_future, fitted_height } = props;
-    let (room, scale) = (use_width(&node, 640.0), use_state_eq(|| 1.0));
-    let width = (room / *scale - GUTTER_WIDTH).max(120.0);
-    let scene = use_scene(run_view, width);
-    let fitting =
-        fitted_height.map_or(1.0, |height| (height / scene.height.max(1.0)).min(PROJECTED_SCALE_MAX));
-    use_effect_with((fitting, scale.setter()), |(fitting, scale)| scale.set(*fitting));
-    let future = hides_future.then(|| width * past_share(run_view).unwrap_or(0.0));
+    let DiagramProps { run_view, on_action, is_live, is_projected } = props;
+    let room = use_size(&node, (640.0, f64::MAX));
+    let lanes = run_view.run.as_ref().filter(|_| *is_projected).map(|run| run.trace_index.lanes.len());
+    let scale = lanes.map_or(1.0, |lanes| projected_scale(room, lanes));
+    let width = (room.0 / scale - GUTTER_WIDTH).max(120.0);
+    let scene = use_scene(run_view, width, if *is_live { room.1 / scale } else { f64::MAX });
+    let future = is_live.then(|| width * past_share(run_view).unwrap_or(0.0));
     let hovered = use_state(|| None::<EventId>);
     use_wheel(&node, width, on_action);
     let on_key_down = keys_callback(run_view, on_action);
@@ -58,7 +58,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                 onpointerdown={pointer.on_down} onpointermove={pointer.on_move} onpointerup={pointer.on_up}
                 onpointerleave={pointer.on_leave}>
                 if let Some(run) = &run_view.run {
-                    <SceneView scene={Rc::clone(&scene)} run={run.clone()} {width} scale={*scale} {future} />
+                    <SceneView scene={Rc::clone(&scene)} run={run.clone()} {width} {scale} {future} />
                 }
             </div>
             <p key="readout" class="readout" aria-live="polite">{ readout }
@@ -70,6 +70,12 @@ pub fn Diagram(props: &DiagramProps) -> Html {
             <Legend key="legend" run={run_view.run.clone()} />
         </div>
     }
+}
+
+/// The axis and the faults take about as much room as three lanes.
+fn projected_scale((width, height): (f64, f64), lanes: usize) -> f64 {
+    let rows = lanes.max(6) + 3;
+    (width / PROJECTED_WIDTH_MIN).min(height / (rows as f64 * PROJECTED_LANE_HEIGHT))
 }
 
 /// Returns the share of the viewport that lies before the selected event.
@@ -90,13 +96,15 @@ fn describe_event(run: &IndexedRun, event: EventId) -> String {
 
 /// Returns the shapes in the viewport, and recomputes them only if an input has changed.
 #[hook]
-fn use_scene(run_view: &RunViewState, width: f64) -> Rc<Scene> {
+fn use_scene(run_view: &RunViewState, width: f64, height_max: f64) -> Rc<Scene> {
     let witness = run_view.witness.as_ref().map(|witness| Rc::clone(&witness.events));
-    let dependencies = (run_view.run.clone(), run_view.viewport, run_view.selected, witness, width);
-    use_memo(dependencies, |(run, viewport, selected, witness, width)| {
+    let dependencies =
+        (run_view.run.clone(), run_view.viewport, run_view.selected, witness, width, height_max);
+    use_memo(dependencies, |(run, viewport, selected, witness, width, _)| {
         let (Some(run), Some(viewport)) = (run, viewport) else { return Scene::default() };
         let witness = witness.as_deref().unwrap_or_default();
-        let options = RenderOptions { width: *width, viewport: *viewport, selected: *selected, witness };
+        let options =
+            RenderOptions { width: *width, height_max, viewport: *viewport, selected: *selected, witness };
         draw(&run.report.trace, &run.trace_index, &options)
     })
 }

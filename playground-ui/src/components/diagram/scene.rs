@@ -63,8 +63,11 @@ fn lane_name(lane: &LaneShape) -> Html {
         ProcessKind::Client => "lane-name is-client",
         ProcessKind::Service => "lane-name is-service",
     };
+    // A long name is condensed, so that it keeps its beginning.
+    let length = (lane.name.chars().count() > 7).then(|| px(GUTTER_WIDTH - 8.0));
     html! {
-        <text key={lane.process.0} {class} x={px(GUTTER_WIDTH - 12.0)} y={px(lane.y + 4.0)}>{ lane.name.clone() }</text>
+        <text key={lane.process.0} {class} x={px(GUTTER_WIDTH - 6.0)} y={px(lane.y + 4.0)} textLength={length}
+              lengthAdjust="spacingAndGlyphs">{ lane.name.clone() }</text>
     }
 }
 

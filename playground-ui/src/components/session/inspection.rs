@@ -3,7 +3,7 @@
 use crate::components::debugger::{Debugger, traced_lines};
 use crate::components::diagram::Diagram;
 use crate::editor::TracedLine;
-use crate::hooks::{use_debugger_jobs, use_player, use_size, use_trace_copies};
+use crate::hooks::{use_debugger_jobs, use_player, use_trace_copies, use_width};
 use crate::session::LiveSession;
 use crate::state::{DebuggerAction, DebuggerState, RunViewAction, RunViewState};
 use picture::{Axis, Viewport};
@@ -82,7 +82,7 @@ fn use_inspected_run(
 #[component]
 pub fn SessionTimeline(SessionToolProps { session, is_projected, .. }: &SessionToolProps) -> Html {
     let ((state, on_action), node) = (use_inspected_run(session, true, |_| {}), use_node_ref());
-    let (width, height) = use_size(&node, (0.0, 0.0));
+    let width = use_width(&node, 0.0);
     let span = width / EVENT_WIDTH / if *is_projected { 1.4 } else { 1.0 };
     let dispatcher = state.dispatcher();
     use_effect_with(span, move |&span| {
@@ -91,7 +91,7 @@ pub fn SessionTimeline(SessionToolProps { session, is_projected, .. }: &SessionT
     html! {
         <div ref={node} class="session-timeline" data-test="timeline">
             if width > 0.0 {
-                <Diagram run_view={state.run_view.clone()} {on_action} hides_future=true fitted_height={is_projected.then_some(height)} />
+                <Diagram run_view={state.run_view.clone()} {on_action} is_live=true {is_projected} />
             }
         </div>
     }

@@ -31,8 +31,7 @@ pub fn ScenePair(ScenePairProps { sessions, cluster }: &ScenePairProps) -> Html 
     let is_at_difference = use_player(&first.player, move |player| Some(player.cursor()) == cursor);
     let side = |index: usize| {
         let mut cluster = ClusterViewProps { player: sessions[index].player.clone(), ..cluster.clone() };
-        let differing =
-            difference.as_ref().filter(|_| is_at_difference).and_then(|found| found.processes[index]);
+        let differing = difference.as_ref().filter(|_| is_at_difference).map(|found| found.process);
         cluster.marked.extend(differing.map(ClusterTarget::Process));
         if index == 1 {
             cluster.marked.retain(|target| !matches!(target, ClusterTarget::Message(_)));

@@ -21,6 +21,9 @@ pub fn status_bar(controls: &Rc<SessionControls>) -> Html {
     };
     html! {
         <div class="session-status">
+            if state.is_taken_over() {
+                <span class="origin-tag" title={live_run::UNJUDGED_TITLE} data-test="unjudged">{ live_run::UNJUDGED }</span>
+            }
             <p class={news.is_none().then_some("quiet")} role="status" data-test="session-status">
                 { news.unwrap_or(texts::HINT) }
             </p>
@@ -40,7 +43,6 @@ pub fn stage_notes(state: &SessionState) -> Html {
     html! {
         <p class="session-notes">
             if is_busy { <span class="session-busy">{ texts::BUSY }</span> }
-            if state.is_taken_over() { <span data-test="unjudged">{ live_run::UNJUDGED }</span> }
             if state.runs_edited_code() { <span data-test="edited-nodes">{ code::runs_on(state.module().map(|file| file.name).as_deref(), &nodes) }</span> }
         </p>
     }
