@@ -6,6 +6,7 @@ import { demoFrame, element } from "../../tests/browser/support/host.mjs";
 import { longestTask } from "./main-thread.mjs";
 import { CLIPBOARD, RAFT, SANDBOX, configure, copyLink, keys, openSession, part, replayWith, settled, withoutOfflineCopy } from "../../tests/browser/support/session.mjs";
 
+export const LIVE_RATE_MIN = 58;
 const MESSAGES_MIN = 100;
 const EVENTS_MIN = 200_000;
 

@@ -4,7 +4,7 @@
 import { readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { brotliCompressSync, constants } from "node:zlib";
 import { actionTimes } from "./actions.mjs";
-import { firstFrame, firstFrameOfEmbed, liveFrameRate, longestTaskOfLongSession, pictureFrameRate } from "./bench-sessions.mjs";
+import { LIVE_RATE_MIN, firstFrame, firstFrameOfEmbed, liveFrameRate, longestTaskOfLongSession, pictureFrameRate } from "./bench-sessions.mjs";
 import { frameRate, longestTaskOfLongRun } from "./busy-cluster.mjs";
 import { launch } from "../../tests/browser/support/chromium.mjs";
 import { run } from "../../tests/browser/support/course.mjs";
@@ -156,7 +156,7 @@ async function measureSessions() {
   const { rate, longest } = await inNewPage(liveFrameRate);
   return [
     atMost("first frame of a demo, CPU 4x slower", Math.min(...seconds), "s", 4.5),
-    atLeast("live, 25 nodes, 100 messages", Math.round(rate), "frames/s", 30),
+    atLeast("live, 25 nodes, 100 messages", Math.round(rate), "frames/s", LIVE_RATE_MIN),
     taskRow("its longest task", longest, 150),
     atLeast("live, the largest picture", Math.round(await inNewPage(pictureFrameRate)), "frames/s", 60),
     taskRow("live, 200,000 events, longest task", await inNewPage(longestTaskOfLongSession), 80),

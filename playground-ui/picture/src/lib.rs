@@ -35,7 +35,8 @@ pub use cluster::*;
 pub use connections::ConnectionInfo;
 pub use cut::{CutShape, classify_cut};
 pub use data::{
-    Drawing, DrawingOptions, DrawnShape, PictureHistory, ShapeGroup, draw_picture, ring_order, text_width,
+    Drawing, DrawingOptions, DrawnShape, PictureHistory, ShapeGroup, draw_picture, draw_tightly, ring_order,
+    text_width,
 };
 pub use faults::{FaultExtent, FaultSpan};
 pub use index::{

@@ -1,7 +1,7 @@
 //! Draws a picture of data: beside the cluster, as a figure of a lesson, or as the thumbnail of a demo.
 
 use super::diagram::scene::px;
-use picture::{DrawingOptions, DrawnShape, ShapeGroup, draw_picture};
+use picture::{DrawingOptions, DrawnShape, ShapeGroup, draw_picture, draw_tightly};
 use std::cell::Cell;
 use std::rc::Rc;
 use trace::Value;
@@ -16,9 +16,10 @@ pub struct DataDrawingProps {
     /// Takes all of `height_max`, with the picture in the middle.
     #[prop_or_default]
     pub is_centred: bool,
-    /// Keeps the greatest height that it has needed, so that its surroundings rarely move.
+    /// In a small frame, the picture may take this much more height to save rows from folding. It then keeps the greatest
+    /// height that it has needed, so that its surroundings rarely move.
     #[prop_or_default]
-    pub keeps_height: bool,
+    pub reserve: Option<f64>,
     /// The message of a failed check, whose subject is marked.
     #[prop_or_default]
     pub failure: Option<String>,
@@ -26,15 +27,19 @@ pub struct DataDrawingProps {
 
 #[component]
 pub fn DataDrawing(props: &DataDrawingProps) -> Html {
-    let DataDrawingProps { ref data, width, height_max, is_centred, keeps_height, ref failure } = *props;
-    let drawing = draw_picture(data, &DrawingOptions { width, height_max, failure: failure.as_deref() });
+    let DataDrawingProps { ref data, width, height_max, is_centred, reserve, ref failure } = *props;
+    let options = DrawingOptions { width, height_max, failure: failure.as_deref() };
+    let drawing = match reserve {
+        Some(reserve) => draw_tightly(data, &options, reserve),
+        None => draw_picture(data, &options),
+    };
     // The greatest height so far decides the margin, so that a note that comes and goes moves nothing.
     let tallest = use_memo((width, height_max), |_| Cell::new(0.0));
     tallest.set(drawing.height.max(tallest.get()));
     let (height, top) = if is_centred {
         (drawing.height.max(height_max), (height_max - tallest.get()).max(0.0) / 2.0)
     } else {
-        (if keeps_height { tallest.get() } else { drawing.height }, 0.0)
+        (if reserve.is_some() { tallest.get() } else { drawing.height }, 0.0)
     };
     html! {
         // A picture of another size starts anew, because gliding there would suggest that the data has changed.

@@ -125,8 +125,8 @@ test("the element takes heights only from its own frame, and clamps them", async
   const [frame, stranger] = [await demoFrame(page, 1), await frameOf(page.locator("body > iframe"))];
   const expectHeight = (height) => expect(page.locator("netsplit-demo iframe")).toHaveAttribute("height", height);
   await page.setViewportSize({ width: 390, height: 2000 });
-  await page.locator("iframe[height='820']").waitFor();
-  const cases = [[stranger, 400, "820"], [page, 400, "820"], [frame, "400", "820"], [frame, NaN, "820"], [frame, 1e9, "1200"], [frame, -5, "320"]];
+  await page.locator("iframe[height='656']").waitFor();
+  const cases = [[stranger, 400, "656"], [page, 400, "656"], [frame, "400", "656"], [frame, NaN, "656"], [frame, 1e9, "1200"], [frame, -5, "320"]];
   for (const [sender, wanted, expected] of cases) {
     await post(sender, () => ({ to: top }), page, { subject: "lti.frameResize", height: wanted });
     await expectHeight(expected);
@@ -145,7 +145,7 @@ test("on a phone, the cluster, the step's text and its button stay in view toget
     await button(frame, "Cluster only").click();
     await expect(part(frame, "run-picture")).toBeHidden();
   }
-}, { viewport: { width: 390, height: 844 }, ...MOVING });
+}, { viewport: { width: 390, height: 664 }, ...MOVING });
 
 test("only the host can change the theme or pause a demo", async ({ page, site, openArticle }) => {
   await openArticle(`${iframe(site, SLOW)}<iframe></iframe>`);

@@ -34,10 +34,10 @@ async function* embedded(page) {
   }
 }
 
-// On a screen of 390x844, an article with margins of 16 px gives its embed this frame.
+// In a window of 390x664, an article with margins of 16 px gives its embed this frame.
 const VIEWS = [
   { view: "present", viewport: { width: 1024, height: 768 }, columns: 4, play: presented },
-  { view: "embed", viewport: { width: 358, height: 820 }, columns: 6, play: embedded },
+  { view: "embed", viewport: { width: 358, height: 656 }, columns: 6, play: embedded },
 ];
 
 async function saveSheet(page, shots, columns, path) {

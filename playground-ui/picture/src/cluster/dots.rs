@@ -151,7 +151,8 @@ pub fn readable_labels(
             .iter()
             .any(|(other, text)| is_near(other.x, half_width(text)) && (other.y - at.y).abs() < ROW_HEIGHT);
         let covers_process = layout.seats.iter().filter(|seat| seat.is_taken()).any(|seat| {
-            let covers_rows = seat.has_rows_in((at.y - 10.0, at.y + 3.0)) && is_near(seat.centre.x, 44.0);
+            let half_row = if seat.has_rows_above { seat.reach[0].max(seat.reach[1]) } else { 52.0 };
+            let covers_rows = seat.has_rows_in((at.y - 10.0, at.y + 3.0)) && is_near(seat.centre.x, half_row);
             covers_rows
                 || (is_near(seat.centre.x, seat.half_width)
                     && (at.y - 4.0 - seat.centre.y).abs() < seat.radius + 6.0)

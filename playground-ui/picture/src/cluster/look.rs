@@ -20,7 +20,7 @@ pub struct NodeLook {
     pub votes: usize,
     /// The last entries of the log, or `None` if the node has no log.
     pub log: Option<Vec<LogCell>>,
-    /// The length of the queue, or `None` if the node has no queue.
+    /// The number of the badge `queue`, which is also drawn as a queue.
     pub queue: Option<usize>,
     /// The reason why the node stands out, which may be empty.
     pub highlight: Option<String>,
@@ -78,13 +78,15 @@ impl NodeLook {
         let role = view.get("role").and_then(Value::as_text);
         let votes = view.get("votes").filter(|_| role != Some("follower")).and_then(Value::badge_number);
         let neighbours = items(view, "neighbours").unwrap_or_default();
+        let badges = read_badges(view, badges);
+        let queue = badges.iter().find(|badge| badge.name == "queue").and_then(|badge| badge.number);
         Self {
             role: role.map(str::to_owned),
-            badges: read_badges(view, badges),
+            badges,
             timer: TimerRing::read(view, at, previous.and_then(|look| look.timer)),
             votes: votes.and_then(|votes| usize::try_from(votes).ok()).unwrap_or(0),
             log: read_log(view),
-            queue: view.get("queue").and_then(Value::badge_number).and_then(|length| length.try_into().ok()),
+            queue: queue.and_then(|length| length.try_into().ok()),
             highlight: match view.get("highlight") {
                 Some(Value::Bool(true)) => Some(String::new()),
                 Some(Value::Text(text)) if !text.is_empty() => Some(text.clone()),
@@ -134,12 +136,8 @@ impl NodeLook {
 fn read_badges(view: &Value, chosen: &[String]) -> Vec<Badge> {
     let Value::Map(fields) = view else { return Vec::new() };
     let all = fields.iter().map(|(name, _)| name).filter(|_| chosen.is_empty());
-    // The terms of a log's entries mean little without the node's own term, and a queue without its length.
-    let is_implied = |name: &&String| match name.as_str() {
-        "term" => view.get("log").is_some(),
-        "queue" => view.get("queue").and_then(Value::badge_number).is_some(),
-        _ => false,
-    };
+    // The terms of a log's entries mean little without the node's own term.
+    let is_implied = |name: &&String| *name == "term" && view.get("log").is_some();
     let implied = fields.iter().map(|(name, _)| name).filter(is_implied);
     let others =
         chosen.iter().chain(all).filter(|name| !DRAWN_FIELDS.contains(&name.as_str()) && !is_implied(name));

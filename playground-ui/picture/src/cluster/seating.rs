@@ -21,6 +21,8 @@ const ROW_WIDTHS: (f64, f64) = (56.0, 88.0);
 const SIDES_MAX: usize = 4;
 /// A side that is wider than this per column of nodes keeps away from the wall, so that messages visibly hit it.
 const SIDE_WIDTH_MIN: f64 = 140.0;
+/// On a low stage, the text of the upper nodes would cover the name of the wall.
+const WALL_NAME_HEIGHT: f64 = 12.0;
 const WALL_GAP_MAX: f64 = 70.0;
 
 /// Services stand below the nodes if clients stand above them, and otherwise on the right.
@@ -218,6 +220,7 @@ impl Seating<'_> {
             let after = if sides.len() + 1 == groups.len() { 0.0 } else { gap };
             let pattern = rank_count.map_or_else(|| circle(nodes.len()), |count| ranks(nodes.len(), count));
             let area = StageArea { left: left + before, width: width - before - after, ..area };
+            let area = area.inset(0.0, if self.size.is_low() { WALL_NAME_HEIGHT } else { 0.0 }, 0.0);
             sides.push(NodeGroup { nodes, pattern, area });
             left += width;
         }
@@ -258,20 +261,32 @@ impl Seating<'_> {
         0.0
     }
 
-    /// Returns whether the nodes fit.
-    fn seat_group(&self, layout: &mut ClusterLayout, group: &NodeGroup<'_>, format: NodeFormat) -> bool {
-        let (NodeFormat { radius, rows, row_width }, is_low) = (format, self.size.is_low());
-        // On a low stage, the upper nodes have their text above themselves, which leaves the middle to the messages.
-        let is_two_sided =
-            is_low && group.pattern.iter().any(|place| (place.y - group.pattern[0].y).abs() > 0.1);
+    /// Returns the part of a group's area in which the centres of its nodes may lie.
+    fn inner_area(
+        &self,
+        node_area: StageArea,
+        area: StageArea,
+        format: NodeFormat,
+        is_two_sided: bool,
+    ) -> StageArea {
+        let NodeFormat { radius, rows, row_width } = format;
         // Nodes grow only if the messages of the clients above them keep some way to travel.
-        let is_below_clients = group.area.top > BODY_HEIGHT;
+        let is_below_clients = node_area.top > BODY_HEIGHT;
         let way = if is_below_clients { 6.0 + (radius - NAMED_BADGE_RADIUS_MIN).max(0.0) * 2.5 } else { 0.0 };
-        let halo = way + if rows == 0 || is_low { 6.0 } else { 12.0 };
+        let halo = way + if rows == 0 || self.size.is_low() { 6.0 } else { 12.0 };
         let above = radius + halo + if is_two_sided { rows as f64 * ROW_HEIGHT } else { 0.0 };
         // Without rows, one line at the lower edge says what the nodes show.
         let below = radius + 6.0 + rows.max(1) as f64 * ROW_HEIGHT;
-        let inner = group.area.inset((row_width / 2.0).max(radius + 6.0), above, below);
+        area.inset((row_width / 2.0).max(radius + 6.0), above, below)
+    }
+
+    /// Returns whether the nodes fit.
+    fn seat_group(&self, layout: &mut ClusterLayout, group: &NodeGroup<'_>, format: NodeFormat) -> bool {
+        let (NodeFormat { radius, rows, .. }, is_low) = (format, self.size.is_low());
+        // On a low stage, the upper nodes have their text above themselves, which leaves the middle to the messages.
+        let has_ranks = group.pattern.iter().any(|place| (place.y - group.pattern[0].y).abs() > 0.1);
+        let is_two_sided = is_low && has_ranks && self.nodes.len() > 3;
+        let inner = self.inner_area(layout.node_area, group.area, format, is_two_sided);
         let mut seats = Vec::new();
         for (node, centre) in group.nodes.iter().zip(inner.fit(&group.pattern, is_low)) {
             let name = &self.state.processes[node.index()].name;
@@ -284,8 +299,9 @@ impl Seating<'_> {
             layout.seats[node.index()] = seat;
             seats.push(seat);
         }
-        // Messages need some way to travel, also between a single rank and the strips.
-        let height_min = if rows > 0 && is_below_clients { 16.0 } else { 0.0 };
+        // Messages need some way to travel between the ranks, and from a single rank to a row of clients or services.
+        let is_by_row = layout.node_area.height < self.size.height - BODY_HEIGHT;
+        let height_min = if has_ranks { radius * 1.5 } else { 16.0 * f64::from(is_by_row) };
         inner.width >= 0.0
             && inner.height >= height_min
             && pairs(&seats).all(|(one, other)| are_apart(&one, &other, format))

@@ -290,6 +290,7 @@ impl PictureCanvas<'_> {
 
     /// Writes a line such as "+3 rows".
     pub fn more(&mut self, count: usize, noun: &str) {
+        self.drawing.folded += count;
         self.background("more");
         let text = format!("+{}", trace::pluralize(count, noun));
         self.text(Font::SMALL_START, MARGIN, self.top + 7.0, &text);

@@ -108,6 +108,7 @@ fn draw_plot(
     right: f64,
     hidden: usize,
 ) -> (NumberScale, f64) {
+    canvas.drawing.folded += hidden;
     canvas.background("plot");
     let (unit, more) =
         (text_of(field(data, "unit")), if hidden > 0 { format!("+{hidden} lines") } else { String::new() });

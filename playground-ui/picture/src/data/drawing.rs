@@ -17,6 +17,8 @@ pub struct Drawing {
     pub(super) error: Option<String>,
     /// How much lower the picture could be drawn without folding more.
     pub(super) spare: f64,
+    /// The number of rows, levels, nodes and lines that are folded away.
+    pub(super) folded: usize,
 }
 
 /// Shapes that move together. Their coordinates are relative to `x` and `y`.

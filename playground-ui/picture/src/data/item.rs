@@ -174,6 +174,8 @@ impl PictureRow<'_> {
 pub struct PictureReader {
     pub failure: String,
     pub unit: String,
+    /// The notes below the pictures give their room to the rows.
+    pub drops_notes: bool,
     /// How many items with each label the failure message has named, and whether some item is `bad`.
     named: BTreeMap<String, usize>,
     has_bad: bool,

@@ -85,10 +85,33 @@ impl Default for DrawingOptions<'_> {
 
 #[must_use]
 pub fn draw_picture(data: &Value, options: &DrawingOptions<'_>) -> Drawing {
+    draw_all(data, options, false)
+}
+
+/// Draws for a small frame. If that saves at least half of the folded rows, the picture gives up its notes, and then grows
+/// by up to `reserve`. A drawing's text always has the notes.
+#[must_use]
+pub fn draw_tightly(data: &Value, options: &DrawingOptions<'_>, reserve: f64) -> Drawing {
+    let mut best = draw_picture(data, options);
+    for extra in [0.0, reserve / 2.0, reserve].into_iter().take(if reserve > 0.0 { 3 } else { 1 }) {
+        if best.folded == 0 && best.height <= options.height_max + reserve {
+            break;
+        }
+        let other =
+            draw_all(data, &DrawingOptions { height_max: options.height_max + extra, ..*options }, true);
+        if other.folded * 2 <= best.folded || best.height > options.height_max + reserve {
+            best = other;
+        }
+    }
+    best
+}
+
+fn draw_all(data: &Value, options: &DrawingOptions<'_>, drops_notes: bool) -> Drawing {
     let pictures: Vec<&Value> =
         list(data).iter().filter(|picture| **picture != Value::Null).take(PICTURES_MAX).collect();
     let mut reader = PictureReader::default();
     reader.failure = options.failure.unwrap_or("").to_owned();
+    reader.drops_notes = drops_notes;
     // These values get their colours first, in this order.
     for color in pictures.iter().flat_map(|picture| list(field(picture, "colors"))) {
         reader.color(&text_of(color));
@@ -140,6 +163,7 @@ fn combine(parts: Vec<Drawing>, width: f64, is_row: bool) -> Drawing {
             last = group.key;
         }
         whole.lines.append(&mut part.lines);
+        whole.folded += part.folded;
         whole.error = whole.error.or(part.error);
         whole.height = whole.height.max(y + part.height);
         if is_row { x += part.width } else { y += part.height - OVERLAP }
@@ -190,7 +214,8 @@ fn draw_framed(
     let body = kind.map_or(0.0, |kind| kind.height_min);
     let spare = height_max - top - MARGIN - body - 10.0;
     let lines_max = if kind.is_some() { 4.0 } else { 12.0 };
-    let notes = Font::NOTE.wrap(&note.label, room, (spare / LINE).clamp(1.0, lines_max) as usize);
+    let shown = if reader.drops_notes && kind.is_some() { "" } else { &note.label };
+    let notes = Font::NOTE.wrap(shown, room, (spare / LINE).clamp(1.0, lines_max) as usize);
     let footer = if notes.is_empty() { 0.0 } else { LINE * notes.len() as f64 + 10.0 };
     let drawing = Drawing { width, ..Drawing::default() };
     let bottom = (height_max - MARGIN - footer).max(top + body);

@@ -159,3 +159,14 @@ fn a_version_changes_with_the_data_and_is_not_reused_after_truncation() {
     run.history.truncate(0);
     assert!(run.history.is_empty());
 }
+
+#[test]
+fn the_node_that_starts_last_is_not_marked_as_a_change() {
+    let mut run = PictureRun::of(&[
+        (1, r#"{"kind": "cells", "rows": {"n1": ["a"]}}"#),
+        (2, r#"{"kind": "cells", "rows": {"n2": ["b"]}}"#),
+    ]);
+    assert!(run.data(2).to_json().contains("changed"));
+    run.trace.events[1].at = Time::ZERO;
+    assert!(!run.data(2).to_json().contains("changed"));
+}

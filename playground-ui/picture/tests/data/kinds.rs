@@ -179,3 +179,15 @@ fn neighbours_that_have_changed_share_one_ring() {
     assert_eq!(with_class(&drawing, "d-changed"), ["4"]);
     assert_eq!(drawing.to_svg().matches("class=\"d-changed\"").count(), 2);
 }
+
+#[test]
+fn a_tight_picture_gives_up_its_note_and_then_grows_before_it_folds() {
+    let data = json(r#"{"kind": "cells", "rows": {"a": [1], "b": [2], "c": [3], "d": [4]}, "note": "Why"}"#);
+    // Four rows of 20 px with their gaps and margins take 119 px, and the note takes 26 more.
+    let drawn = [(150.0, 0.0), (120.0, 0.0), (90.0, 30.0)].map(|(height_max, reserve)| {
+        let options = picture::DrawingOptions { height_max, ..Default::default() };
+        let svg = picture::draw_tightly(&data, &options, reserve).to_svg();
+        (svg.contains(">Why</text>"), svg.contains(">+"))
+    });
+    assert_eq!(drawn, [(true, false), (false, false), (false, false)]);
+}

@@ -14,7 +14,7 @@ pub fn at_ms(trace: &Trace, ms: u64) -> RunCursor {
     RunCursor::at_time(trace, Time::from_ms(ms))
 }
 
-fn view(trace: &Trace, event: u32, process: ProcessId, json: &str) -> ViewSnapshot {
+pub fn view(trace: &Trace, event: u32, process: ProcessId, json: &str) -> ViewSnapshot {
     let change = ViewChange::Whole(Value::from_json(json).unwrap());
     ViewSnapshot { event: EventId(event), at: trace.events[event as usize].at, process, change }
 }

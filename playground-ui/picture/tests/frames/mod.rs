@@ -1,5 +1,6 @@
 //! Draws small traces and checks the resulting shapes.
 
+mod cast;
 mod cluster;
 mod connections;
 mod faults;

@@ -4,14 +4,14 @@ use super::cluster::{at_ms, indexed};
 use super::*;
 use picture::{ClusterLayout, ClusterState, ClusterTarget, Playhead, StagePoint, StageSize, message_dots};
 
-fn cluster_of(counts: [usize; 3], events: Vec<(u64, EventKind)>) -> Trace {
+pub fn cluster_of(counts: [usize; 3], events: Vec<(u64, EventKind)>) -> Trace {
     let kinds = [ProcessKind::Node, ProcessKind::Client, ProcessKind::Service].into_iter().zip(counts);
     let processes =
         kinds.flat_map(|(kind, count)| vec![ProcessInfo { name: "name".to_owned(), kind }; count]);
     Trace { processes: processes.collect(), ..trace_of(events) }
 }
 
-fn cut(nodes: u32, is_cut: impl Fn(u32, u32) -> bool) -> EventKind {
+pub fn cut(nodes: u32, is_cut: impl Fn(u32, u32) -> bool) -> EventKind {
     let pairs = (0..nodes).flat_map(|from| (0..nodes).map(move |to| (from, to)));
     let links = pairs.filter(|(from, to)| from != to && is_cut(*from, *to));
     let links = links.map(|(from, to)| (ProcessId(from), ProcessId(to))).collect();
@@ -22,7 +22,7 @@ fn paused_at(trace: &Trace, ms: u64) -> Playhead {
     Playhead { cursor: at_ms(trace, ms), ..Playhead::default() }
 }
 
-fn staged(trace: &Trace, width: f64) -> (ClusterState, ClusterLayout) {
+pub fn staged(trace: &Trace, width: f64) -> (ClusterState, ClusterLayout) {
     let index = indexed(trace);
     let state = index.state(trace, trace.events.len());
     let layout = ClusterLayout::new(&index, &state, StageSize::from_pixels(width, 360.0), &[]);

@@ -36,7 +36,7 @@ pub fn ProcessGlyph(props: &ProcessGlyphProps) -> Html {
         <g class={classes!("glyph", look_class(process))} data-process={process.name.clone()}
             data-status={process.status.map_or(texts::RUNNING, texts::status)} data-role={process.look.role.clone()}
             transform={format!("translate({} {})", px(seat.centre.x), px(seat.centre.y))}>
-            if props.is_marked { { outline(props, "stage-mark", 7.0) } }
+            if props.is_marked { { outline(props, "stage-mark", if process.look.timer.is_some() { 7.0 } else { seat.radius.min(18.0) / 4.0 }) } }
             { outline(props, "glyph-body", 0.0) }
             { inscription(props) }
             { rows(props) }

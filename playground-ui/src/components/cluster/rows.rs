@@ -46,6 +46,10 @@ fn all_rows(props: &ProcessGlyphProps) -> Vec<GlyphRow> {
     rows.extend(
         role.iter().filter(|_| *role != look.role && !is_full).map(|role| text_row(seat, "glyph-role", role)),
     );
+    // With room for both, "worker" reads better before "paused".
+    if seat.rows >= rows.len() {
+        rows.reverse();
+    }
     if let Some(call) = &props.call {
         rows.extend(call_rows(seat, call, seat.rows.saturating_sub(rows.len())));
     } else if *kind == ProcessKind::Client && rows.is_empty() {

@@ -25,8 +25,8 @@ const SCALE_MIN: f64 = 0.75;
 const BESIDE_WIDTH_MIN: f64 = 500.0;
 /// Five rows with their title and their note need this height.
 const SNUG_HEIGHT: f64 = 250.0;
-/// The stage of a snug scene keeps these heights for one node and for several.
-const STAGE_HEIGHTS_MIN: (f64, f64) = (84.0, 124.0);
+/// The stage needs these heights for one rank of nodes and for two.
+const STAGE_HEIGHTS: (f64, f64) = (84.0, 132.0);
 /// `scene.css` crops this much of a snug picture's margins.
 const CROPPED: f64 = 12.0;
 /// More nodes change their picture so often that its items would glide all the time, which costs frames.
@@ -135,13 +135,13 @@ fn RunPicture(RunPictureProps { player, is_projected, snug_in }: &RunPictureProp
     // The switch can give the whole scene to the picture.
     let snug_in = snug_in.filter(|scene| height < scene - 2.0);
     let scale = picture_scale(width, height, *is_projected);
-    let height_max = snug_in.map_or(height / scale, |scene| snug_height(player, scene));
+    let (height_max, reserve) = snug_in.map_or((height / scale, 0.0), snug_height);
     let is_crowded = count(player, ProcessKind::Node) > GLIDING_NODES_MAX;
     html! {
         <div ref={node} class={classes!("cluster-picture", is_crowded.then_some("is-crowded"))} data-test="run-picture">
             if let Some(data) = data.filter(|_| width > 0.0) {
                 <DataDrawing {data} {failure} width={(width / scale).round()} height_max={height_max.round()}
-                    is_centred={snug_in.is_none()} keeps_height=true />
+                    is_centred={snug_in.is_none()} reserve={PageView::current().is_embed().then_some(reserve)} />
             } else {
                 <p>{ texts::NO_DATA }</p>
             }
@@ -149,11 +149,10 @@ fn RunPicture(RunPictureProps { player, is_projected, snug_in }: &RunPictureProp
     }
 }
 
-/// Returns the greatest height of the picture in a snug scene.
-fn snug_height(player: &Player, scene: f64) -> f64 {
-    let (stage_min, share) =
-        if is_one_node(player) { (STAGE_HEIGHTS_MIN.0, 0.75) } else { (STAGE_HEIGHTS_MIN.1, 0.55) };
-    SNUG_HEIGHT.max(scene * share).min(scene - stage_min) + CROPPED
+/// Returns the usual limit for the picture's height in a snug scene, and how much more the stage can spare.
+fn snug_height(scene: f64) -> (f64, f64) {
+    let usual = SNUG_HEIGHT.max(scene * 0.55).min(scene - STAGE_HEIGHTS.1);
+    (usual + CROPPED, (scene - STAGE_HEIGHTS.0 - usual).floor())
 }
 
 fn picture_scale(width: f64, height: f64, is_projected: bool) -> f64 {
