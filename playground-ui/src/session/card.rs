@@ -30,6 +30,7 @@ pub struct StepCard {
     pub answer: Option<usize>,
     pub prediction: Option<usize>,
     pub button: String,
+    pub roles: Vec<(String, String)>,
 }
 
 impl StepCard {
@@ -82,6 +83,7 @@ impl SessionState {
             answer: step.choices.iter().position(|choice| Some(choice) == step.answer.as_ref()),
             prediction: self.steps.prediction.filter(|(step, _)| *step == index).map(|(_, choice)| choice),
             button,
+            roles: step.roles.clone(),
         }
     }
 

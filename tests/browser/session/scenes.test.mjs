@@ -85,4 +85,8 @@ test("a scene names the roles, and hides the client that controls it", async ({ 
   await expect(node(page, "n1")).toContainText("client");
   await expect(node(page, "s1")).toContainText("server");
   await expect(node(page, "c1")).toHaveCount(0);
+  await openSession({ page, open }, "#/demo/zookeeper-lock?step=3");
+  await expect(node(page, "c1")).toContainText("frozen");
+  await button(page, "Step 2 of 5").click();
+  await expect(node(page, "c1")).not.toContainText("frozen");
 });

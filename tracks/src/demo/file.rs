@@ -72,7 +72,7 @@ pub struct DemoFile {
     roles: IndexMap<String, String>,
     hidden: Vec<String>,
     picture_alone: bool,
-    #[serde(deserialize_with = "tables::selectors")]
+    #[serde(deserialize_with = "tables::pairs")]
     names: Vec<(String, Selector)>,
     buttons: Vec<Spanned<DemoButton>>,
     captions: Vec<Spanned<DemoCaption>>,
@@ -298,6 +298,7 @@ fn check_step<'a>(step: &'a DemoStep, known: &mut Vec<&'a str>) -> Result<(), Br
             "a step with `scene_until` can't have `do`; end its scene with `wait_ms`",
         ));
     }
+    check_names(step.roles.iter().map(|(name, _)| name.as_str()), known)?;
     define(&step.remember, known)?;
     let selectors = step.all_actions().flat_map(DemoAction::selectors);
     let selectors = selectors.chain(conditions.flat_map(StepCondition::selectors));

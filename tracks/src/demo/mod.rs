@@ -162,7 +162,10 @@ pub struct DemoStep {
     pub answer: Option<String>,
     /// The label of the button that runs the step.
     pub button: String,
-    #[serde(deserialize_with = "tables::selectors")]
+    /// While the step is open, these replace the demo's roles of the same processes.
+    #[serde(deserialize_with = "tables::pairs")]
+    pub roles: Vec<(String, String)>,
+    #[serde(deserialize_with = "tables::pairs")]
     pub remember: Vec<(String, Selector)>,
     /// These actions happen before the page shows the text and the question.
     pub scene: Vec<DemoAction>,
@@ -196,6 +199,7 @@ impl Default for DemoStep {
             choices: Vec::new(),
             answer: None,
             button: "Continue".to_owned(),
+            roles: Vec::new(),
             remember: Vec::new(),
             scene: Vec::new(),
             scene_until: Vec::new(),

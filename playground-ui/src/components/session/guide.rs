@@ -24,8 +24,7 @@ pub fn GuidePanel(SessionProps { session }: &SessionProps) -> Html {
     {
         shown.replace(Some(session.state().step_card()));
     }
-    let subject = shown.borrow().as_ref().map(StepCard::subject).unwrap_or_default();
-    use_effect_with((session.player.clone(), subject), |(player, subject)| player.set_named(subject.clone()));
+    use_cast(session, shown.borrow().clone().unwrap_or_default());
     if session.demo.steps.is_empty() {
         return html! { <section class="guide"><div class="guide-body">{ ending(session) }</div></section> };
     }
@@ -42,6 +41,18 @@ pub fn GuidePanel(SessionProps { session }: &SessionProps) -> Html {
                 data-test="proceed" onclick={on_click(session, command)}>{ label }</button>
         </section>
     }
+}
+
+/// Gives the stage the roles of the open step, and highlights the processes that its text names.
+#[hook]
+fn use_cast(session: &Rc<LiveSession>, card: StepCard) {
+    use_effect_with((Rc::clone(session), card), |(session, card)| {
+        let mut roles = session.demo.cast.roles.clone();
+        roles.retain(|(name, _)| card.roles.iter().all(|(replaced, _)| replaced != name));
+        roles.extend_from_slice(&card.roles);
+        session.player.set_roles(roles);
+        session.player.set_named(card.subject());
+    });
 }
 
 /// Returns the name of the phase, and the label and the command of the button.
