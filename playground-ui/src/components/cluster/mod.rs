@@ -130,6 +130,7 @@ fn handle_key(player: &Player, event: KeyboardEvent) {
         " " if is_in("button, summary, [type=checkbox]") => return,
         " " | "." => player.toggle(),
         key @ ("ArrowLeft" | "ArrowRight") => player.step(key == "ArrowRight"),
+        "PageUp" | "PageDown" if is_in(".session:has(.guide[data-step])") => return,
         // In a frame, these keys must lead back to the slides, and a live session has no last moment.
         "PageUp" | "PageDown" if is_framed() && is_in(".session") => return,
         key @ ("PageUp" | "PageDown") if is_framed() && player.is_at_edge(key == "PageDown") => return,

@@ -232,7 +232,7 @@ impl SessionControls {
         if let Some(intent) = items::intent_of_key(self, &shortcut(&event).to_ascii_uppercase()) {
             event.prevent_default();
             self.follow(intent);
-        } else if is_framed() && !self.has_popup() && find(&self.root, ".guide[data-step]").is_some() {
+        } else if !self.has_popup() && find(&self.root, ".guide[data-step]").is_some() {
             follow_remote(&self.session, &event);
         }
     }
