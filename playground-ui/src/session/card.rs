@@ -83,7 +83,8 @@ impl SessionState {
             answer: step.choices.iter().position(|choice| Some(choice) == step.answer.as_ref()),
             prediction: self.steps.prediction.filter(|(step, _)| *step == index).map(|(_, choice)| choice),
             button,
-            roles: step.roles.clone(),
+            // A step's role can state a fact, such as a clock's skew, that the viewer has changed since.
+            roles: if self.actions_by_hand().1.is_empty() { step.roles.clone() } else { Vec::new() },
         }
     }
 

@@ -15,7 +15,7 @@ use crate::hooks::{use_latest, use_session};
 use crate::route::Route;
 use crate::session::{LiveSession, SessionCommand, SessionOptions};
 use crate::strings::session::{problems, status};
-use crate::view::{PageView, go_to, is_framed};
+use crate::view::{PageView, go_to};
 use links::{LINK_BYTES_MAX, LinkError, SessionLink};
 use protocol::live::LiveAction;
 use std::cell::{Cell, RefCell};
