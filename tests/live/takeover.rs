@@ -12,7 +12,7 @@ use protocol::live::{
 use rand::seq::SliceRandom;
 use rand::{Rng, SeedableRng};
 use rand_xoshiro::Xoshiro256PlusPlus;
-use trace::{EventId, EventKind, Origin, PartSelection, ProcessId, Time, Trace};
+use trace::{EventId, EventKind, Origin, PartSelection, ProcessId, Time, Trace, Value};
 use tracks::Task;
 
 const ACTIONS: usize = 4;
@@ -199,4 +199,50 @@ fn the_debugger_follows_a_request_of_the_viewer() {
     };
     let Ok(DebugAnswer::Handlers(handlers)) = judge::debug(&request) else { panic!("expected a handler") };
     assert!(handlers[0].steps[1].code.contains("\"store\""), "{handlers:?}");
+}
+
+/// Returns the last picture of the next 50 ms, or the first text that stands in for one.
+fn picture_after(viewer: &mut TestViewer, ms: u64, action: LiveAction) -> Option<Value> {
+    viewer.run.act(Place { at: Time::from_ms(ms), offset: u32::MAX }, action).unwrap();
+    let mut pictures = Vec::new();
+    while let Some(request) = viewer.run.request(Time::from_ms(ms + 50)) {
+        let slice = viewer.simulator.slice(request);
+        pictures.extend(
+            slice
+                .scenario
+                .iter()
+                .flat_map(|part| &part.badges.pictures)
+                .filter_map(|frame| frame.part.clone()),
+        );
+        viewer.run.apply(slice);
+    }
+    pictures.iter().find(|picture| is_failure(picture)).or(pictures.last()).cloned()
+}
+
+fn is_failure(picture: &Value) -> bool {
+    picture.as_text() == Some("The picture can't show this state.")
+}
+
+#[test]
+#[ignore = "slow: ./dev test --all runs it"]
+fn the_picture_of_every_task_survives_a_request_and_crashes() {
+    let (course, mut broken) = (netsplit::course::built_in_course().scan(), Vec::new());
+    for task in netsplit::course::tasks(&course).filter(|task| task.picture.is_some()) {
+        let program = task.named_program(&tracks::ProgramName::Solution).unwrap();
+        let first = judge::list(&program.spec).unwrap().remove(0).name;
+        let mut viewer = open(&program, task.showcase(&[]).map_or(&first, |(name, _)| name), Some(task));
+        let trace = viewer.run.trace.clone();
+        let start_ms = trace.events[(trace.events.len() / 2).min(QUICK_EVENTS_MAX)].at.as_ms();
+        let request = scenario_requests(&trace).into_iter().rfind(|(at, _)| at.as_ms() <= start_ms);
+        let servers = (0..).zip(&trace.processes).filter(|(_, info)| info.kind != trace::ProcessKind::Client);
+        let mut actions = Vec::from_iter(request.map(|(_, request)| request));
+        actions.extend([LiveAction::Crash(N1), LiveAction::Restart(N1)]);
+        actions.extend(servers.map(|(id, _)| LiveAction::Crash(ProcessId(id))).take(9));
+        for (ms, action) in (start_ms..).step_by(51).zip(actions) {
+            if picture_after(&mut viewer, ms, action.clone()).as_ref().is_some_and(is_failure) {
+                broken.push(format!("{} after {action:?}", task.id));
+            }
+        }
+    }
+    assert!(broken.is_empty(), "{broken:#?}");
 }
