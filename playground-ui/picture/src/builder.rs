@@ -13,8 +13,8 @@ pub(crate) struct IndexBuilder<'a> {
     /// The transmission of each connection request that has no response yet.
     pub pending_connects: BTreeMap<ConnectionId, usize>,
     in_flight: BTreeMap<(u32, u32), usize>,
-    /// The levels that each client's pending operations occupy.
-    levels: BTreeMap<u32, Vec<bool>>,
+    /// The levels that the pending operations of each lane occupy.
+    levels: BTreeMap<usize, Vec<bool>>,
     open_downtimes: BTreeMap<u32, usize>,
     pub active_faults: BTreeMap<FaultId, usize>,
 }
@@ -110,8 +110,8 @@ impl<'a> IndexBuilder<'a> {
     }
 
     fn start_operation(&mut self, id: EventId, client: ProcessId) {
-        let level = allocate_level(self.levels.entry(client.0).or_default());
         let row = self.trace_index.row(client);
+        let level = allocate_level(self.levels.entry(row).or_default());
         if let Some(lane) = self.trace_index.lanes.get_mut(row) {
             lane.levels = lane.levels.max(level + 1);
         }
@@ -132,8 +132,9 @@ impl<'a> IndexBuilder<'a> {
             OpOutcome::Refused { .. } => Some(false),
             OpOutcome::Unknown { .. } => None,
         };
+        let OperationSpan { client, level, .. } = *operation;
         if let Some(level) =
-            self.levels.get_mut(&operation.client.0).and_then(|levels| levels.get_mut(operation.level))
+            self.levels.get_mut(&self.trace_index.row(client)).and_then(|levels| levels.get_mut(level))
         {
             *level = false;
         }

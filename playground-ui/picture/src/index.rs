@@ -136,7 +136,20 @@ pub struct PhaseSpan {
 impl TraceIndex {
     #[must_use]
     pub fn new(trace: &Trace) -> Self {
-        let mut builder = IndexBuilder::new(trace, Self::with_lanes(trace));
+        Self::with_client_lanes(trace, usize::MAX)
+    }
+
+    /// More than `client_lanes_max` clients share one lane.
+    #[must_use]
+    pub fn with_client_lanes(trace: &Trace, client_lanes_max: usize) -> Self {
+        let mut empty = Self::with_lanes(trace);
+        let clients = empty.lanes.partition_point(|lane| lane.kind == ProcessKind::Client);
+        if clients > client_lanes_max {
+            empty.lanes.drain(1..clients);
+            "clients".clone_into(&mut empty.lanes[0].name);
+            empty.rows.iter_mut().for_each(|row| *row = row.saturating_sub(clients - 1));
+        }
+        let mut builder = IndexBuilder::new(trace, empty);
         for (index, event) in trace.events.iter().enumerate() {
             builder.add_event(EventId(u32::try_from(index).unwrap_or(u32::MAX)), &event.kind);
         }

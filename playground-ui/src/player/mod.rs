@@ -199,6 +199,7 @@ impl Player {
 
     fn change<T>(&self, change: impl FnOnce(&mut Playback) -> T) -> T {
         let result = change(&mut self.playback.borrow_mut());
+        self.playback.borrow_mut().grow_slider();
         self.notify(PlayerEvent::Changed);
         result
     }

@@ -31,6 +31,8 @@ pub struct Playback {
     pub(super) stop_at: Option<RunCursor>,
     pub(super) on_play: Option<yew::Callback<()>>,
     pub(super) span: Time,
+    /// The slider of a run that was taken over keeps its scale, until the clock passes its end.
+    pub(super) kept_span: Option<Time>,
     pub(super) stepped_to: Option<RunCursor>,
     pub(super) picture_box: PictureBox,
     pub(super) latest_picture: RefCell<LatestPicture>,
@@ -43,7 +45,15 @@ pub struct Playback {
 impl Playback {
     pub(super) fn recorded(report: SharedReport) -> Self {
         let limit = RunCursor::after(&report.trace, usize::MAX).at;
-        Self { report: Some(report), limit, is_final: true, stops_at_moments: true, ..Self::default() }
+        let kept_span = Some(limit.max(Time::from_ms(1)));
+        Self {
+            report: Some(report),
+            limit,
+            kept_span,
+            is_final: true,
+            stops_at_moments: true,
+            ..Self::default()
+        }
     }
 
     /// Makes a judged run live. Its speed stays, although the viewer's actions may change the typical latency.
@@ -59,7 +69,14 @@ impl Playback {
     }
 
     pub fn slider_end(&self) -> Time {
-        if self.is_final { self.limit } else { self.limit.max(self.span) }
+        if self.is_final { self.limit } else { self.kept_span.unwrap_or(self.limit.max(self.span)) }
+    }
+
+    pub(super) fn grow_slider(&mut self) {
+        if let Some(span) = self.kept_span.as_mut().filter(|span| **span < self.playhead.cursor.at) {
+            *span = Time(2 * self.playhead.cursor.at.0);
+            self.revision += 1;
+        }
     }
 
     pub const fn is_live(&self) -> bool {

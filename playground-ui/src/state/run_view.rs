@@ -18,6 +18,8 @@ pub struct RunViewState {
     pub record: Option<Rc<SessionRecord>>,
     /// Counts the runs that were opened.
     pub openings: u32,
+    /// In a live run, more clients than this share one lane of the diagram.
+    pub client_lanes_max: Option<usize>,
     pub selected: Option<EventId>,
     /// The failed check whose witness the learner is stepping through.
     pub witness: Option<WitnessCursor>,
@@ -61,8 +63,14 @@ impl PartialEq for IndexedRun {
 
 impl IndexedRun {
     pub fn new(report: SharedReport) -> Self {
+        Self::with_client_lanes(report, usize::MAX)
+    }
+
+    fn with_client_lanes(report: SharedReport, lanes_max: usize) -> Self {
         let source = report.clone();
-        let trace_index = Rc::new(LazyTraceIndex::new(Box::new(move || TraceIndex::new(&source.trace))));
+        let trace_index = Rc::new(LazyTraceIndex::new(Box::new(move || {
+            TraceIndex::with_client_lanes(&source.trace, lanes_max)
+        })));
         Self { report, trace_index }
     }
 
@@ -189,8 +197,8 @@ impl RunViewState {
             self.inspection = Inspection::NotRequested;
         }
         self.selected = self.selected.filter(|event| event.index() < report.trace.events.len());
-        (self.run, self.record, self.viewport, self.witness) =
-            (Some(IndexedRun::new(report)), record, Some(viewport), None);
+        let run = IndexedRun::with_client_lanes(report, self.client_lanes_max.unwrap_or(usize::MAX));
+        (self.run, self.record, self.viewport, self.witness) = (Some(run), record, Some(viewport), None);
     }
 
     fn select(&mut self, event: EventId) {

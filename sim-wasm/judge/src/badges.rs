@@ -83,7 +83,7 @@ impl RunReader {
 
 impl StateReader for RunReader {
     fn skip(&mut self, world: &mut World) {
-        world.take_crashed_disks();
+        self.pictures.note_crashes(&world.take_crashed_disks());
         self.sampler.spent = BUDGET_BYTES * self.stale.follow(world).end as u64 / self.events;
         self.pictures.skip(world);
     }
@@ -91,7 +91,9 @@ impl StateReader for RunReader {
     fn follow(&mut self, world: &mut World, is_exact: bool) {
         let new = self.stale.follow(world);
         let first = EventId(new.start.min(new.end.saturating_sub(1)) as u32);
-        let described = world.take_crashed_disks().into_iter().filter_map(disk_crashes::describe);
+        let crashes = world.take_crashed_disks();
+        self.pictures.note_crashes(&crashes);
+        let described = crashes.into_iter().filter_map(disk_crashes::describe);
         self.crashes.extend(described.take(CRASHES_MAX - self.crashes.len()));
         if is_exact || self.sampler.spent <= BUDGET_BYTES / 4 + BUDGET_BYTES * new.end as u64 / self.events {
             self.stale.take().into_iter().for_each(|process| self.sampler.read(world, process, first));

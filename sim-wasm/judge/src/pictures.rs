@@ -6,7 +6,7 @@
 use crate::planned_run::PlannedRun;
 use crate::prepared::PreparedTask;
 use crate::stale::StaleProcesses;
-use engine::{Limits, World};
+use engine::{CrashedDisk, Limits, World};
 use protocol::failure::{RunPlan, TaskProgram};
 use protocol::{PICTURE_FIELD, PictureFrame, PictureSpec, Submission};
 use python::PictureFunction;
@@ -99,6 +99,12 @@ impl PictureSampler {
             latest: BTreeMap::new(),
             frames: Vec::new(),
             error: None,
+        }
+    }
+
+    pub fn note_crashes(&mut self, crashes: &[CrashedDisk]) {
+        if let Some(Ok(function)) = &mut self.function {
+            crashes.iter().for_each(|crash| function.note_crash(crash));
         }
     }
 

@@ -89,8 +89,11 @@ fn MomentMarks(props: &PlayerProps) -> Html {
     let player = &props.player;
     use_player(player, |player| player.playback().revision);
     let playback = player.playback();
-    let marks: BTreeSet<_> =
-        playback.moment_marks().map(|(cursor, tone)| (tone, slider_position(player, cursor.at))).collect();
+    let marks: BTreeSet<_> = playback
+        .moment_marks()
+        .filter(|(cursor, _)| cursor.at <= playback.slider_end())
+        .map(|(cursor, tone)| (tone, slider_position(player, cursor.at)))
+        .collect();
     let mark = |(tone, position): (MomentTone, u64)| {
         let (y1, y2) = if tone == MomentTone::Failure { ("5", "27") } else { ("11", "21") };
         html! { <line class={tone.class()} x1={percent(position)} x2={percent(position)} {y1} {y2} /> }

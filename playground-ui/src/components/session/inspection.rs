@@ -14,6 +14,8 @@ use yew::prelude::*;
 
 /// The timeline opens with this much room per event, in pixels.
 const EVENT_WIDTH: f64 = 13.0;
+/// The timeline has no room to scroll, and the nodes matter most.
+const CLIENT_LANES_MAX: usize = 4;
 
 #[derive(Properties, PartialEq, Clone)]
 pub struct SessionToolProps {
@@ -52,7 +54,12 @@ fn use_inspected_run(
         let judged = session.state().judged.as_ref().map(|judged| judged.report.clone());
         // On this axis, idle time takes no room, and messages without latency don't overlap.
         InspectedRun {
-            run_view: RunViewState { judged, axis: Axis::Order, ..RunViewState::default() },
+            run_view: RunViewState {
+                judged,
+                axis: Axis::Order,
+                client_lanes_max: Some(CLIENT_LANES_MAX),
+                ..RunViewState::default()
+            },
             ..InspectedRun::default()
         }
     });

@@ -12,9 +12,7 @@ use super::NotFound;
 use super::demo::{loading, session_page, use_session_options};
 use super::task::{TaskPage, TaskPageProps};
 use crate::components::{ScenePair, SessionView, dom, load_failure, third_party_tag};
-use crate::hooks::{
-    ExtraWorker, FetchState, HEADING_ID, use_load, use_media_query, use_page, use_track, use_view,
-};
+use crate::hooks::{ExtraWorker, FetchState, HEADING_ID, use_load, use_page, use_track, use_view};
 use crate::route::use_fragment;
 use crate::services::{AppServices, use_services};
 use crate::session::{JudgedStart, LiveSession, SessionOptions};
@@ -117,13 +115,6 @@ fn RunSessions(RunSessionsProps { task, runs }: &RunSessionsProps) -> Html {
     });
 
     let ((session, beside), (report, source)) = ((*sessions).clone(), &runs.runs[0]);
-    // This query must agree with `live-run.css`. On a phone, two runs have room for either their pictures or their clusters.
-    let is_phone = use_media_query("(max-width: 600px)");
-    use_effect_with((is_phone && task.picture.is_some(), Rc::clone(&sessions)), |(is_alone, sessions)| {
-        if let (first, Some((second, _))) = &**sessions {
-            [first, second].iter().for_each(|session| session.player.set_picture_alone(*is_alone));
-        }
-    });
     let panel = choices::choices(task, &runs.address, &runs.scenarios, report);
     html! { <SessionView {session} {beside} route={source.route.clone()} {view} heading={heading(task)} {panel} /> }
 }
@@ -138,7 +129,7 @@ fn open_session(
     let (report, source) = runs.runs[side].clone();
     let mut summary = format!("{}.", report.title.trim_end_matches('.'));
     if runs.runs.len() == 1 {
-        summary = texts::about(&source.program_name, &summary);
+        summary = format!("{summary} {}: {}.", texts::PROGRAM, source.program_name);
     }
     let card = DemoCard {
         title: task.card.title.clone(),

@@ -5,7 +5,9 @@ use super::Disk;
 use crate::process::{Context, Process};
 use crate::random::chooser::{Draw, DrawKind};
 use crate::world::World;
-use trace::{EventId, ProcessId, Time, Variable};
+use std::any::Any;
+use std::sync::Arc;
+use trace::{EventId, ProcessId, Time, Value, Variable};
 
 #[derive(Debug, Clone)]
 pub struct CrashedDisk {
@@ -22,6 +24,10 @@ pub struct CrashedDisk {
 pub struct LostMemory {
     pub variables: Vec<Variable>,
     pub executed_lines: Vec<u32>,
+    /// The result of [`Process::native_variables`].
+    pub native: Option<Arc<dyn Any + Send + Sync>>,
+    /// The view of a process that has no such variables.
+    pub view: Option<Value>,
 }
 
 impl World {
@@ -32,9 +38,12 @@ impl World {
 
     /// Reads a process that is about to crash, if copies are being made.
     pub(crate) fn lost_memory(&mut self, process: ProcessId) -> LostMemory {
-        let read = |program: &mut dyn Process, context: &mut Context<'_>| LostMemory {
-            executed_lines: program.take_executed_lines(context),
-            variables: program.variables(context),
+        let read = |program: &mut dyn Process, context: &mut Context<'_>| {
+            let (executed_lines, variables) =
+                (program.take_executed_lines(context), program.variables(context));
+            let native = program.native_variables(context).map(Arc::from);
+            let view = if native.is_none() { program.view(context) } else { None };
+            LostMemory { variables, executed_lines, native, view }
         };
         self.crashed_disks.is_some().then(|| self.inspect(process, read)).flatten().unwrap_or_default()
     }

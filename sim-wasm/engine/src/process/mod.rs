@@ -56,7 +56,7 @@ pub trait Process: Send {
     }
 
     /// Returns the variables in the types of the program's own language, for a director that knows them.
-    fn native_variables(&mut self, _context: &mut Context<'_>) -> Option<Box<dyn Any>> {
+    fn native_variables(&mut self, _context: &mut Context<'_>) -> Option<Box<dyn Any + Send + Sync>> {
         None
     }
 

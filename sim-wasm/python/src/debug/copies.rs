@@ -3,9 +3,10 @@
 use super::show::{fields, show};
 use crate::values::{bytes_of, to_python, unwrapped};
 use crate::variables::PythonVariables;
-use engine::World;
+use engine::{LostMemory, World};
 use monty_types::unstable::{MontyNode, node};
 use monty_types::{MontyObject, ObjectRef};
+use std::any::Any;
 use std::collections::BTreeSet;
 use trace::{ProcessId, Value};
 
@@ -21,11 +22,25 @@ pub fn copy_variables(
     names: &BTreeSet<String>,
 ) -> Option<(MontyObject, usize)> {
     let native = world.inspect(process, |program, context| program.native_variables(context))?;
-    let Some(variables) = native.and_then(|native| native.downcast::<PythonVariables>().ok()) else {
-        let Some(Value::Map(mut view)) = world.view(process) else { return Some((MontyObject::dict([]), 0)) };
+    let view = if native.is_none() { world.view(process) } else { None };
+    Some(copy_state(native.as_deref(), view, names))
+}
+
+/// Like [`copy_variables`], for a process that has crashed.
+pub fn copy_lost_variables(memory: &LostMemory, names: &BTreeSet<String>) -> (MontyObject, usize) {
+    copy_state(memory.native.as_deref(), memory.view.clone(), names)
+}
+
+fn copy_state(
+    native: Option<&(dyn Any + Send + Sync)>,
+    view: Option<Value>,
+    names: &BTreeSet<String>,
+) -> (MontyObject, usize) {
+    let Some(variables) = native.and_then(|native| native.downcast_ref::<PythonVariables>()) else {
+        let Some(Value::Map(mut view)) = view else { return (MontyObject::dict([]), 0) };
         view.retain(|(name, _)| names.contains(name));
         let view = Value::Map(view);
-        return Some((to_python(&view), view.count()));
+        return (to_python(&view), view.count());
     };
     let mut budget = VALUES_MAX;
     // The variables of a learner's module have names such as `ring.nodes`, and are known here as `nodes`.
@@ -33,7 +48,7 @@ pub fn copy_variables(
     let used = named.filter(|(name, _)| names.contains(*name));
     let copied =
         MontyObject::dict(used.map(|(name, value)| (MontyObject::string(name), copy(value, 0, &mut budget))));
-    Some((copied, VALUES_MAX - budget))
+    (copied, VALUES_MAX - budget)
 }
 
 /// An instance becomes a dict of its fields, and a value without a copy `...`.

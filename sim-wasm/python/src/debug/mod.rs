@@ -15,6 +15,6 @@ mod show;
 mod sites;
 
 pub use condition::{ConditionError, NodeCondition};
-pub use copies::copy_variables;
+pub use copies::{copy_lost_variables, copy_variables};
 pub use recorder::{LineRecorder, RecordingScope};
 pub use show::{fields, is_constant, show};

@@ -76,7 +76,10 @@ impl Process for LibraryProcess {
         self.node.variables(context)
     }
 
-    fn native_variables(&mut self, context: &mut Context<'_>) -> Option<Box<dyn std::any::Any>> {
+    fn native_variables(
+        &mut self,
+        context: &mut Context<'_>,
+    ) -> Option<Box<dyn std::any::Any + Send + Sync>> {
         self.node.native_variables(context)
     }
 

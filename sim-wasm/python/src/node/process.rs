@@ -329,7 +329,10 @@ impl Process for ScriptProcess {
         self.runtime.as_mut().map(|runtime| runtime.variables(context).into_json()).unwrap_or_default()
     }
 
-    fn native_variables(&mut self, context: &mut Context<'_>) -> Option<Box<dyn std::any::Any>> {
+    fn native_variables(
+        &mut self,
+        context: &mut Context<'_>,
+    ) -> Option<Box<dyn std::any::Any + Send + Sync>> {
         Some(Box::new(self.runtime.as_mut()?.variables(context)))
     }
 

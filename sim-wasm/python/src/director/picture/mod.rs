@@ -7,15 +7,15 @@ mod records;
 use super::files::ScenarioFiles;
 use super::functions::generated_prelude;
 use super::scenarios::PRELUDE;
-use crate::debug::{copy_variables, show};
+use crate::debug::{copy_lost_variables, copy_variables, show};
 use crate::interpreter::{Host, HostResponse, Interpreter};
 use crate::resource_limits::SCENARIO_LIMIT;
 use crate::values::unwrapped;
-use engine::{ProcessState, World};
+use engine::{CrashedDisk, LostMemory, ProcessState, World};
 use monty_types::{CallArgs, MontyException, MontyObject, ObjectRef};
 use protocol::PictureSpec;
 use records::{RunRecords, milliseconds};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use trace::{ProcessId, ProcessKind, Value};
 
 /// A picture is cut off after this many values.
@@ -30,6 +30,8 @@ pub struct PictureFunction {
     waiting: Option<u32>,
     words: BTreeSet<String>,
     records: RunRecords,
+    /// The memory of the processes that have crashed since the last call.
+    lost: BTreeMap<ProcessId, LostMemory>,
     /// The number of values that all calls have copied in and out.
     pub copied: usize,
 }
@@ -45,7 +47,19 @@ impl PictureFunction {
         let (mut interpreter, mut host) = (Interpreter::new(0, SCENARIO_LIMIT), PictureHost::default());
         load(&files, &mut interpreter, &mut host).map_err(|exception| exception.summary())?;
         let words = names::reachable_words(function, &spec.library);
-        Ok(Self { interpreter, waiting: host.waiting, words, records: RunRecords::default(), copied: 0 })
+        Ok(Self {
+            interpreter,
+            waiting: host.waiting,
+            words,
+            records: RunRecords::default(),
+            lost: BTreeMap::new(),
+            copied: 0,
+        })
+    }
+
+    /// Without this, the picture knows a crashed node only as it was at the last call.
+    pub fn note_crash(&mut self, crash: &CrashedDisk) {
+        self.lost.insert(crash.process, crash.memory.clone());
     }
 
     /// Reads the `changed` processes again, and returns the picture or the exception that the function raised.
@@ -79,7 +93,9 @@ impl PictureFunction {
             (ProcessKind::Service, _) => "services",
         };
         let is_read = ["nodes", "services", "crashed"].iter().any(|field| self.words.contains(*field));
-        let copy = is_read.then(|| copy_variables(world, process, &self.words)).flatten();
+        let lost = self.lost.remove(&process);
+        let last = || lost.map(|memory| copy_lost_variables(&memory, &self.words));
+        let copy = is_read.then(|| copy_variables(world, process, &self.words).or_else(last)).flatten();
         let (variables, count) = copy.unwrap_or((MontyObject::none(), 0));
         self.copied += count;
         let name = MontyObject::string(world.directory().name(process));
