@@ -33,9 +33,12 @@ async function fontFace() {
   return `@font-face{font-family:"Plex Sans";font-weight:100 700;font-display:swap;src:${source}}`;
 }
 
+// The switch of the scene can hide the stage or the picture of its data.
+const isShown = (part) => part.clientWidth > 0 && getComputedStyle(part).opacity !== "0";
+
 // The names of faults and of badges are HTML on top of the stage.
 function note(parts, y) {
-  if (!parts.length) return "";
+  if (!parts.length || !isShown(parts[0].closest(".stage"))) return "";
   const text = [...parts].map((part) => part.textContent).join(", ");
   return element("text", { x: 12, y, "font-size": 12, fill: getComputedStyle(parts[0]).color }, text);
 }
@@ -57,7 +60,7 @@ async function drawSvg(stage, title) {
   const svg = element("svg", { viewBox: `0 0 ${width} ${height}`, width, height, role: "img", "font-family": fontFamily },
     element("title", {}, title),
     element("rect", { width: "100%", height: "100%", fill: backgroundColor }),
-    ...layers.map((layer) => placedCopy(layer, scene, scale)),
+    ...layers.filter((layer) => isShown(layer.parentElement)).map((layer) => placedCopy(layer, scene, scale)),
     note(stage.querySelectorAll(".stage-faults span"), 16),
     note(stage.querySelectorAll(".stage-note"), stageBox.height - 6));
   // Without the font, the picture uses one of the reader's.

@@ -7,7 +7,7 @@ import { labelProblems, runPicture } from "../support/drawing.mjs";
 import { MOVING } from "../support/frames.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { demos } from "../support/sample.mjs";
-import { LAPTOP, button, centre, keys, node, openSession, part, replayWith, settled } from "../support/session.mjs";
+import { LAPTOP, button, centre, keys, leader, node, openSession, part, playStep, replayWith, settled } from "../support/session.mjs";
 
 const drawing = (picture) => `from sim import every, node
 ticks = []
@@ -69,4 +69,23 @@ test("the list of demos has topics and readable thumbnails, and simulates nothin
   await expect(page.locator(".demo-thumbnail svg")).toHaveCount(demos.length);
   assert.deepEqual(await labelProblems(page, page.locator(".demo-thumbnail svg")), []);
   await expect.poll(() => page.workers().length).toBe(0);
+}, LAPTOP);
+
+test("a picture that starts alone is saved alone, and the switch leads to the stage", async ({ page, open }) => {
+  await openSession({ page, open }, "#/demo/consistent-hashing?step=3");
+  await expect(part(page, "stage")).toHaveCSS("opacity", "0");
+  await button(page, "Embed").click();
+  const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Save as SVG").click()]);
+  // One element is the file's root, and the other is the picture.
+  expect((await readFile(await download.path(), "utf8")).match(/<svg/g)).toHaveLength(2);
+  await page.keyboard.press("Escape");
+  await button(page, "Show both").click();
+  await expect(part(page, "stage")).toHaveCSS("opacity", "1");
+}, LAPTOP);
+
+test("in a partition, both leaders show their terms, and a line leads from the waiting client", async ({ page, open }) => {
+  await openSession({ page, open }, "#/demo/raft-log?step=4");
+  await playStep(page);
+  await expect(leader(page)).toHaveText([/term 1/, /term 2/]);
+  await expect(page.locator(".stage .stage-request")).toHaveAttribute("d", /^M[^M]+$/);
 }, LAPTOP);

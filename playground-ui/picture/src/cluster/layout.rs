@@ -54,7 +54,8 @@ impl ClusterLayout {
                 + (at.x + at.y) / 1e3
         };
         let (one, other) = (beside(scale), beside(-scale));
-        Some(if cost(one) < cost(other) { one } else { other })
+        let both = if cost(one) < cost(other) { [one, other] } else { [other, one] };
+        both.into_iter().find(|corner| self.node_area.contains(*corner))
     }
 
     /// Returns the end of a wall around which the way from or to a client or a service leads.

@@ -104,7 +104,8 @@ impl Seating<'_> {
 
     /// Of equally good layouts, the first one wins.
     fn best(&self) -> ClusterLayout {
-        let may_flatten = self.size.is_low() && self.shape.is_none();
+        let may_flatten =
+            self.size.is_low() && self.shape.is_none() && (!self.state.is_tier || self.is_split());
         let rank_counts: &[_] = if may_flatten { &[None, Some(2), Some(3), Some(1)] } else { &[None] };
         let mut best = (f64::MIN, ClusterLayout::default());
         for rank_count in rank_counts {
@@ -129,7 +130,8 @@ impl Seating<'_> {
             (true, ..) | (false, false, false) => vec![Above],
             (false, false, true) => vec![Above, Left],
             (false, true, _) if has_free_side => vec![NearerSide, Left],
-            (false, true, _) => vec![Left],
+            (false, true, true) => vec![Left, Above],
+            (false, true, false) => vec![Left],
         }
     }
 
@@ -273,7 +275,7 @@ impl Seating<'_> {
         // Nodes grow only if the messages of the clients above them keep some way to travel.
         let is_below_clients = node_area.top > BODY_HEIGHT;
         let way = if is_below_clients { 6.0 + (radius - NAMED_BADGE_RADIUS_MIN).max(0.0) * 2.5 } else { 0.0 };
-        let halo = way + if rows == 0 || self.size.is_low() { 6.0 } else { 12.0 };
+        let halo = way + if rows == 0 || is_two_sided || self.nodes.len() == 1 { 6.0 } else { 12.0 };
         let above = radius + halo + if is_two_sided { rows as f64 * ROW_HEIGHT } else { 0.0 };
         // Without rows, one line at the lower edge says what the nodes show.
         let below = radius + 6.0 + rows.max(1) as f64 * ROW_HEIGHT;
@@ -301,7 +303,7 @@ impl Seating<'_> {
         }
         // Messages need some way to travel between the ranks, and from a single rank to a row of clients or services.
         let is_by_row = layout.node_area.height < self.size.height - BODY_HEIGHT;
-        let height_min = if has_ranks { radius * 1.5 } else { 16.0 * f64::from(is_by_row) };
+        let height_min = if has_ranks { radius * 1.5 } else { 8.0 * f64::from(is_by_row) };
         inner.width >= 0.0
             && inner.height >= height_min
             && pairs(&seats).all(|(one, other)| are_apart(&one, &other, format))

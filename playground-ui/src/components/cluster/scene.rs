@@ -160,7 +160,7 @@ fn picture_scale(width: f64, height: f64, is_projected: bool) -> f64 {
     let scale = if is_projected && is_upright(width, height) {
         fit(UPRIGHT_SIZE)
     } else if is_projected {
-        PROJECTED_SIZES.map(fit).into_iter().fold(0.0, f64::max)
+        PROJECTED_SIZES.map(fit).into_iter().fold(fit(PICTURE_SIZE_MIN).min(1.25), f64::max)
     } else {
         fit(PICTURE_SIZE)
     };

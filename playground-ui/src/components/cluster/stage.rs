@@ -109,6 +109,7 @@ fn stage_size(props: &ClusterViewProps, width: f64, height: f64) -> StageSize {
         (true, false) => (304.0, 260.0),
         (false, _) if !props.player.has_picture_box() => (570.0, 300.0),
         (false, true) => (420.0, 150.0),
+        (false, false) if height < 300.0 => (420.0, 190.0),
         (false, false) => (420.0, 300.0),
     };
     StageSize::projected(width, height, needed)
