@@ -5,9 +5,9 @@ use super::report::SharedReport;
 use crate::supervisor::{JobOutcome, JobUpdate};
 use protocol::failure::ProgramPair;
 use protocol::{ExternalFile, NodePrograms, Response, ScenarioInfo, TaskSpec};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
-use trace::{Diagnostic, Figure, Origin, ScenarioReport};
+use trace::{Diagnostic, Figure, Origin, ProcessKind, ScenarioReport};
 use tracks::{EarlierSolution, Task};
 
 #[derive(Debug, Clone, PartialEq, Default)]
@@ -80,6 +80,12 @@ impl RunConfig {
     /// Returns whether all nodes run only the learner's code, which is required to solve a task.
     pub fn is_unassisted(&self) -> bool {
         self.node_programs == NodePrograms::Learner && self.reference.is_empty()
+    }
+
+    fn mixes_programs_in(&self, report: &ScenarioReport) -> bool {
+        let nodes = report.trace.processes.iter().filter(|process| process.kind == ProcessKind::Node);
+        let programs: BTreeSet<_> = nodes.map(|node| self.node_programs.module_for(&node.name)).collect();
+        programs.len() > 1
     }
 
     pub fn is_external(&self) -> bool {
@@ -181,9 +187,15 @@ impl RunResults {
         results
     }
 
-    /// Returns the most urgent scenario that has a report.
+    /// Returns the most urgent scenario that has a report. If a mix has passed, one with both programs is preferred.
     pub fn most_relevant(&self) -> Option<&ScenarioResult> {
-        self.by_urgency().into_iter().find(|result| result.report.is_some())
+        let results = self.by_urgency();
+        let mut reported =
+            results.into_iter().filter_map(|result| Some((result, result.report.as_ref()?))).peekable();
+        let (first, _) = *reported.peek()?;
+        let is_mixed = |report| self.config.as_ref().is_some_and(|config| config.mixes_programs_in(report));
+        let telling = reported.find(|(_, report)| !report.passed() || is_mixed(report));
+        Some(telling.map_or(first, |(result, _)| result))
     }
 
     /// Returns the run whose exception leads the results.

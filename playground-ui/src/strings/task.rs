@@ -300,6 +300,16 @@ pub mod node_programs {
     pub const PASSED_WITH_MODULES: &str =
         "All checks passed, but not every node ran your program. Run it on all nodes to solve the task.";
 
+    pub const RUN_OWN: &str = "Run your program on all nodes";
+
+    pub fn prebuilt(module: &str) -> String {
+        format!("the prebuilt {module}")
+    }
+
+    pub fn ran(programs: &str) -> String {
+        format!("In this run: {programs}")
+    }
+
     pub fn half(module: &str) -> String {
         format!("your program, and {module} on n2, n4, …")
     }

@@ -5,7 +5,7 @@ import { expect, test } from "../support/harness.mjs";
 
 test("running a module instead of the program does not solve the task", async ({ page, open }) => {
   await openTask(page, open, "03-gossip/flood");
-  await chooseNodePrograms(page, { label: "flood on all nodes" });
+  await chooseNodePrograms(page, { label: "the prebuilt flood on all nodes" });
   await run(page);
   await waitUntilAllPass(page);
   await page.locator("[data-test=assisted-pass]").waitFor();
@@ -18,7 +18,7 @@ test("running a module instead of the program does not solve the task", async ({
 test("the solution passes in a cluster that also runs a module", async ({ page, open }) => {
   await openTask(page, open, "03-gossip/flood");
   await setProgram(page, program("03-gossip/flood", "solution"));
-  await chooseNodePrograms(page, { label: "your program, and flood on n2, n4, …" });
+  await chooseNodePrograms(page, { label: "your program, and the prebuilt flood on n2, n4, …" });
   await run(page);
   await page.locator("[data-test=assisted-pass]").waitFor();
 });
@@ -33,6 +33,19 @@ test("the reference solution can run in every task, and is mixed only where ther
   await page.locator("[data-test=assisted-pass]").waitFor();
   await expect(page.locator("[data-test=solved]")).toHaveCount(0);
   await expect(page.locator("[data-test=node-programs] option")).toHaveText([
-    "your program", "btree-store on all nodes", "the reference solution on all nodes",
+    "your program", "the prebuilt btree-store on all nodes", "the reference solution on all nodes",
   ]);
+});
+
+test("a mix opens a scenario with both programs, and one button leads back", async ({ page, open }) => {
+  await openTask(page, open, "01-messages/echo");
+  await setProgram(page, program("01-messages/echo", "solution"));
+  await chooseNodePrograms(page, { label: "your program, and the reference solution on n2, n4, …" });
+  await run(page);
+  await expect(page.locator("[data-test=swapped]")).toContainText("the reference solution on n2");
+  await expect(page.locator(".stage [data-process=n2]").first()).toBeVisible();
+  await page.getByRole("button", { name: "Run your program on all nodes" }).click();
+  await expect(page.locator("[data-test=solved]")).toBeVisible();
+  await expect(page.locator("[data-test=swapped]")).toHaveCount(0);
+  await expect(page.locator("[data-test=node-programs]")).toHaveValue("your program");
 });

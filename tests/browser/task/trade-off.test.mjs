@@ -44,7 +44,7 @@ test("the best result of a passing program reaches other tabs, a reload and a ba
 
 test("a run with a module doesn't count as a best result", async ({ page, open }) => {
   await openTask(page, open, "03-gossip/batch");
-  await chooseNodePrograms(page, { label: "batch-cast on all nodes" });
+  await chooseNodePrograms(page, { label: "the prebuilt batch-cast on all nodes" });
   await run(page);
   await page.locator("[data-test=assisted-pass]").waitFor();
   await page.locator(".trade-point").first().waitFor();

@@ -25,7 +25,7 @@ use crate::store::BestResults;
 use crate::strings::project;
 use crate::strings::task::results as texts;
 use notices::RunNotices;
-use protocol::Submission;
+use protocol::{NodePrograms, Submission};
 use scenario::{ScenarioPreview, ScenarioRow};
 use stages::scenario_list;
 use std::rc::Rc;
@@ -43,6 +43,9 @@ pub struct ResultsProps {
     pub editor: EditorHandle,
     /// Receives the actions that open a scenario in the run view.
     pub on_show: Callback<TaskAction>,
+    /// The programs that the next run will use.
+    pub node_programs: NodePrograms,
+    pub on_run: Callback<()>,
     pub on_stop: Callback<()>,
     pub on_action: Callback<TaskAction>,
     /// The task or the stage that follows this one.

@@ -1,7 +1,9 @@
 //! Selects the program that the nodes run: the learner's, a prebuilt module, the reference solution, or half of each.
 
+use super::ResultsProps;
 use crate::hooks::use_is_on_screen;
 use crate::services::use_services;
+use crate::state::TaskAction;
 use crate::store::assignment;
 use crate::strings::task::node_programs as texts;
 use crate::supervisor::JobUpdate;
@@ -79,10 +81,39 @@ fn choices(programs: &[&str], can_mix: bool) -> Vec<NodePrograms> {
 }
 
 fn option_label(node_programs: &NodePrograms) -> String {
-    let name = node_programs.module().filter(|_| !node_programs.uses_solution()).unwrap_or(texts::SOLUTION);
+    let module = node_programs.module().filter(|_| !node_programs.uses_solution());
+    let name = &module.map_or_else(|| texts::SOLUTION.to_owned(), texts::prebuilt);
     match node_programs {
         NodePrograms::Learner => texts::LEARNER_ONLY.to_owned(),
         NodePrograms::Mixed(_) => texts::half(name),
         NodePrograms::Module(_) => texts::all(name),
+    }
+}
+
+/// Says which programs the last run used, and offers the way back to the learner's own.
+#[component]
+pub fn SwappedPrograms(props: &ResultsProps) -> Html {
+    let is_requested = use_state(|| false);
+    // Run reads the setting from the page's state, so it has to wait for the next render.
+    let is_due = *is_requested && props.node_programs == NodePrograms::Learner;
+    let (on_run, set_requested) = (props.on_run.clone(), is_requested.setter());
+    use_effect_with(is_due, move |is_due| {
+        if *is_due {
+            set_requested.set(false);
+            on_run.emit(());
+        }
+    });
+    let onclick = props.on_action.reform(move |_| {
+        is_requested.set(true);
+        TaskAction::SetNodePrograms(NodePrograms::Learner)
+    });
+    let used = props.runs.config.as_ref().map(|config| &config.node_programs);
+    html! {
+        if let Some(used) = used.filter(|used| used.module().is_some() && !props.runs.is_busy()) {
+            <p class="link-row" data-test="swapped">
+                <span>{ texts::ran(&option_label(used)) }</span>
+                <button type="button" class="button is-small" {onclick}>{ texts::RUN_OWN }</button>
+            </p>
+        }
     }
 }

@@ -4,6 +4,7 @@
 use super::ResultsProps;
 use super::diagnostics::Diagnostics;
 use super::earlier_code::{EarlierCodeCredit, earlier_fault};
+use super::node_programs::SwappedPrograms;
 use super::similar_mistakes::SimilarMistakes;
 use super::stages::passed_notice;
 use crate::components::achievement;
@@ -43,6 +44,7 @@ pub fn RunNotices(props: &ResultsProps) -> Html {
                 <Notice key="assisted" level={NoticeLevel::Info}
                     title={assisted_pass_message(runs.config.as_ref())} test_id="assisted-pass" />
             }
+            <SwappedPrograms ..props.clone() />
             if passed && is_unassisted {
                 { props.stage.map_or_else(|| solved_notice(props), |number| passed_notice(props, number)) }
             }

@@ -220,6 +220,7 @@ impl Panes<'_> {
             <Results task={self.task} runs={state.runs.clone()} selected={shown.map(|report| report.scenario.clone())}
                 editor={self.editor.clone()} next={self.itinerary.next.clone()} {best} on_show={&self.on_show} hunt={hunt.unwrap_or_default()}
                 on_stop={stop} {on_action} stage={state.stage} projects={self.itinerary.projects.clone()}
+                node_programs={state.node_programs.clone()} on_run={&self.controller.run}
                 search={self.search_button().unwrap_or_default()}>
                 { self.figures().unwrap_or_default() }
             </Results>
