@@ -3,7 +3,7 @@
 use crate::content::CourseLoader;
 use crate::hooks::{Theme, use_theme_root, use_unload_warning};
 use crate::pages::{
-    AppPart, AssignmentPage, CasesPage, CoursePage, DemoList, DemoPage, FinishedRunPage, GlossaryPage, Home,
+    AppPart, AssignmentPage, CasesPage, CoursePage, DemoPage, DemosPage, FinishedRunPage, GlossaryPage, Home,
     Lazy, NotFound, ProjectsPage, TaskOrRunPage, TrackPage, lazy,
 };
 use crate::route::{CurrentFragment, Route};
@@ -103,7 +103,7 @@ fn site_page(route: Route) -> Html {
         Route::Home => html! { <Home key="home" /> },
         Route::Course => html! { <CoursePage key="course" /> },
         Route::Projects => html! { <ProjectsPage key="projects" /> },
-        Route::Demos => html! { <DemoList key="demos" /> },
+        Route::Demos => html! { <DemosPage key="demos" /> },
         Route::Sandbox => html! { <Lazy key="sandbox" part={AppPart::Sandbox} /> },
         Route::FinishedRun => html! { <FinishedRunPage key="finished-run" /> },
         Route::MakeDemo => html! { <Lazy key="make-demo" part={AppPart::DemoEditor} /> },

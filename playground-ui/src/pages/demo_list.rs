@@ -5,10 +5,11 @@ use crate::components::{DataDrawing, Footer, Header, Notice, NoticeLevel, load_f
 use crate::hooks::{FetchState, use_demo_list, use_page};
 use crate::route::{Link, Route};
 use crate::strings::session::{demos as texts, sandbox};
-use crate::strings::{authoring, linearizable};
+use crate::strings::{authoring, linearizable, run_list};
 use picture::DrawingOptions;
 use std::rc::Rc;
 use tracks::demo::DemoCard;
+use tracks::search::has_keywords;
 use yew::prelude::*;
 
 /// The exercise on linearizability stands among the demos of this topic.
@@ -19,6 +20,15 @@ pub struct DemoListProps {
     /// The list stands in for a demo that doesn't exist.
     #[prop_or_default]
     pub is_fallback: bool,
+    /// Only the demos with these words are shown.
+    #[prop_or_default]
+    pub query: AttrValue,
+    /// The field for the query.
+    #[prop_or_default]
+    pub search: Html,
+    /// The content below the demos.
+    #[prop_or_default]
+    pub children: Html,
 }
 
 #[component]
@@ -26,7 +36,8 @@ pub fn DemoList(props: &DemoListProps) -> Html {
     let (cards, retry) = use_demo_list();
     use_page(texts::TITLE);
     let list = match cards {
-        FetchState::Ready(cards) => groups(&cards),
+        FetchState::Ready(cards) if props.query.is_empty() => groups(&cards),
+        FetchState::Ready(cards) => matching(&cards, &props.query),
         FetchState::Failed(reason) => load_failure(texts::LIST_FAILED, &reason, &retry),
         FetchState::Loading | FetchState::NotFound => loading(),
     };
@@ -37,7 +48,7 @@ pub fn DemoList(props: &DemoListProps) -> Html {
                 <div class="page-head">{ session_heading(texts::TITLE) }<p class="lead">{ texts::LEAD }{ " " }
                     <Link to={Route::MakeDemo}>{ authoring::INVITATION }</Link></p></div>
                 if props.is_fallback { <Notice level={NoticeLevel::Warning} title={texts::MISSING} test_id="missing" /> }
-                { list }
+                { props.search.clone() }{ list }{ props.children.clone() }
             </main>
             <Footer />
         </>
@@ -54,7 +65,7 @@ fn groups(demos: &[DemoCard]) -> Html {
     }
     let of_topic = |topic: &String| {
         let cards = demos.iter().filter(|demo| demo.topic == *topic);
-        let cards = cards.map(|demo| card(Route::demo(&demo.slug), &demo.title, &demo.summary, Some(demo)));
+        let cards = cards.map(demo_card);
         let exercise = (topic == THEORY_TOPIC)
             .then(|| card(Route::Linearizable, linearizable::TITLE, linearizable::LEAD, None));
         group(&texts::topic(topic), cards.chain(exercise).collect())
@@ -65,6 +76,20 @@ fn groups(demos: &[DemoCard]) -> Html {
             { group(texts::OWN, card(Route::Sandbox, sandbox::TITLE, sandbox::SUMMARY, None)) }
         </div>
     }
+}
+
+fn matching(demos: &[DemoCard], query: &str) -> Html {
+    let has_words = |demo: &&DemoCard| {
+        has_keywords(&format!("{} {} {} {}", demo.slug, demo.title, demo.summary, demo.topic), query)
+    };
+    let cards: Vec<Html> = demos.iter().filter(has_words).map(demo_card).collect();
+    html! {
+        if !cards.is_empty() { <div class="demo-section" data-test="demos">{ group(run_list::GUIDED, Html::from_iter(cards)) }</div> }
+    }
+}
+
+fn demo_card(demo: &DemoCard) -> Html {
+    card(Route::demo(&demo.slug), &demo.title, &demo.summary, Some(demo))
 }
 
 fn group(heading: &str, cards: Html) -> Html {

@@ -11,6 +11,12 @@ pub mod teach {
     pub const LEAD: &str = "Assign tasks with a link, and grade the whole class in this page. Nobody needs an account, and no program \
         leaves a computer until its student hands it in.";
     pub const SYLLABI: &str = "Syllabi";
+    pub const EXTERNAL: &str = "If you follow another course";
+    pub const EXTERNAL_LEAD: &str = "Find a demo to watch, a live run to break in class, and tasks for each lecture. The authors of these courses \
+        haven't reviewed this selection.";
+    pub const PARTLY_COVERED: &str = "Covered in part.";
+    pub const NOT_COVERED: &str = "Not covered.";
+    pub const BREAK: &str = "Break:";
     pub const BUILD: &str = "Build:";
     pub const READ: &str = "Read:";
     pub const ASSIGN: &str = "Assign";

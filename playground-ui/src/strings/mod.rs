@@ -17,6 +17,7 @@ pub mod linearizable;
 pub mod live_run;
 pub mod presenter;
 pub mod project;
+pub mod run_list;
 pub mod saving;
 pub mod session;
 pub mod task;

@@ -176,7 +176,7 @@ test("a simulator that doesn't load fails no student", async ({ page, open, expe
 test("each unit of the three syllabi is a ready assignment", async ({ page, open }) => {
   await open("#/course");
   await link(page, "For teachers").click();
-  await expect(page.locator(".syllabus a[href*='?assignment=1']")).toHaveCount(1 + 4 + 14);
+  await expect(page.locator("[data-test=syllabus] a[href*='?assignment=1']")).toHaveCount(1 + 4 + 14);
   await assertAccessible(page);
   await page.getByText("A term of 14 weeks").click();
   await link(page, "Assign Week 4").click();

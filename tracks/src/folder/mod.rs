@@ -35,10 +35,11 @@ use library::ModuleFiles;
 use std::collections::BTreeSet;
 use std::path::Path;
 
-const NON_TRACK_ENTRIES: [&str; 9] = [
+const NON_TRACK_ENTRIES: [&str; 10] = [
     glossary::GLOSSARY_FOLDER,
     path::PATH_FILE,
     path::PATHS_FOLDER,
+    syllabi::LECTURES_FILE,
     syllabi::SYLLABI_FILE,
     "Cargo.toml",
     "README.md",
@@ -170,7 +171,7 @@ impl CourseReader {
             } else {
                 self.report_unexpected_file(
                     &format!("{course}/{name}"),
-                    "a course's folder may contain only tracks, demos, glossary, lib, paths, path.toml, syllabi.toml and README.md",
+                    "a course's folder may contain only tracks, demos, glossary, lib, paths, path.toml, syllabi.toml, lectures.toml and README.md",
                 );
             }
         }

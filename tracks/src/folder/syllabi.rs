@@ -7,6 +7,8 @@ use crate::{AuthorError, LintRule, Track, split_stage};
 use serde::Deserialize;
 
 pub const SYLLABI_FILE: &str = "syllabi.toml";
+/// This file has the same format, and keeps the external syllabi apart.
+pub const LECTURES_FILE: &str = "lectures.toml";
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -17,7 +19,14 @@ struct SyllabiFile {
 impl CourseReader {
     /// A course doesn't need to have syllabi. They may also name the tasks and demos of its base.
     pub(super) fn read_syllabi(&mut self, tracks: &[Track]) -> Vec<Syllabus> {
-        let path = format!("{}/{SYLLABI_FILE}", self.course_name);
+        [SYLLABI_FILE, LECTURES_FILE]
+            .into_iter()
+            .flat_map(|name| self.read_syllabi_file(name, tracks))
+            .collect()
+    }
+
+    fn read_syllabi_file(&mut self, name: &str, tracks: &[Track]) -> Vec<Syllabus> {
+        let path = format!("{}/{name}", self.course_name);
         let file = self.is_file(&path).then(|| self.read_toml(&path)).flatten();
         let Some(SyllabiFile { syllabi }) = file else { return Vec::new() };
         let source = self.source.clone();

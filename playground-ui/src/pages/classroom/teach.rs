@@ -21,7 +21,15 @@ pub fn TeachPage() -> Html {
     };
     let plans = when_loaded(&progress, |progress| {
         when_loaded(&syllabi, |syllabi| {
-            html! { if !syllabi.is_empty() { <h2>{ texts::SYLLABI }</h2>{ for syllabi.iter().map(|plan| syllabus(progress, plan)) } } }
+            let (external, own): (Vec<_>, Vec<_>) = syllabi.iter().partition(|plan| plan.external);
+            html! {
+                <>
+                    if !own.is_empty() { <h2>{ texts::SYLLABI }</h2> }
+                    { for own.iter().map(|plan| syllabus(progress, plan)) }
+                    if !external.is_empty() { <h2>{ texts::EXTERNAL }</h2><p class="quiet">{ texts::EXTERNAL_LEAD }</p> }
+                    { for external.iter().map(|plan| syllabus(progress, plan)) }
+                </>
+            }
         })
     });
     page_frame(
@@ -33,19 +41,19 @@ pub fn TeachPage() -> Html {
 
 fn syllabus(progress: &CourseProgress, plan: &Syllabus) -> Html {
     html! {
-        <details class="syllabus" open={plan.units.len() == 1}>
+        <details class="syllabus" data-test={if plan.external { "lectures" } else { "syllabus" }} open={plan.units.len() == 1}>
             <summary><strong>{ &plan.title }</strong>{ " " }<span>{ &plan.summary }</span></summary>
             <ol>{ for plan.units.iter().map(|part| unit(progress, part)) }</ol>
         </details>
     }
 }
 
-fn unit(progress: &CourseProgress, unit: &TeachingUnit) -> Html {
+fn assignment(unit: &TeachingUnit) -> Assignment {
     let mut note = unit.goal.clone();
     for source in &unit.reading {
         note += &format!("\n{} {source}", texts::READ);
     }
-    let assignment = Assignment {
+    Assignment {
         title: unit.title.clone(),
         note,
         demos: unit.demos.clone(),
@@ -53,7 +61,14 @@ fn unit(progress: &CourseProgress, unit: &TeachingUnit) -> Html {
         offers_hints: true,
         offers_solutions: false,
         demands_hunt: false,
-    };
+    }
+}
+
+fn unit(progress: &CourseProgress, unit: &TeachingUnit) -> Html {
+    let runs =
+        unit.runs.iter().map(|run| html! { <a href={format!("#/{}", run.address)}>{ &run.title }</a> });
+    let is_absent = unit.demos.is_empty() && unit.runs.is_empty() && unit.tasks.is_empty();
+    let coverage = if is_absent { texts::NOT_COVERED } else { texts::PARTLY_COVERED };
     let tasks = progress.find_all(&unit.tasks);
     let links =
         tasks.iter().map(|task| html! { <a href={format!("#/{}", task.id)}>{ &task.card.title }</a> });
@@ -61,16 +76,20 @@ fn unit(progress: &CourseProgress, unit: &TeachingUnit) -> Html {
     html! {
         <li>
             <h3>{ &unit.title }</h3>
-            <p>{ &unit.goal }</p>
+            if !unit.goal.is_empty() { <p>{ &unit.goal }</p> }
+            if !unit.missing.is_empty() { <p><strong>{ coverage }</strong>{ " " }{ &unit.missing }</p> }
             { demo_links(progress, &unit.demos) }
+            { link_row(texts::BREAK, runs.collect()) }
             { link_row(texts::BUILD, links.collect()) }
             { link_row(texts::READ, unit.reading.iter().map(|source| html! { <cite>{ source }</cite> }).collect()) }
-            <p class="tool-row">
-                <a class="button is-small" href={Route::Assign.with_assignment(&assignment)}>
-                    { texts::ASSIGN }<span class="visually-hidden">{ " " }{ &unit.title }</span>
-                </a>
-                <span class="quiet">{ track::size(tasks.len(), minutes) }</span>
-            </p>
+            if !is_absent {
+                <p class="tool-row">
+                    <a class="button is-small" href={Route::Assign.with_assignment(&assignment(unit))}>
+                        { texts::ASSIGN }<span class="visually-hidden">{ " " }{ &unit.title }</span>
+                    </a>
+                    <span class="quiet">{ track::size(tasks.len(), minutes) }</span>
+                </p>
+            }
         </li>
     }
 }
