@@ -11,7 +11,7 @@ if (!customElements.get("netsplit-demo")) {
     throw new Error('Netsplit: load embed.js from its site, and don\'t copy it into the page. For pandoc and Quarto, add data-external="1" to its <script>.');
   }
   const SITE = new URL("./", ownUrl).href;
-  const PARAMETERS = ["file", "project", "stage", "step", "seed", "speed", "accent", "controls", "session"];
+  const PARAMETERS = ["file", "project", "program", "scenario", "beside", "stage", "step", "seed", "speed", "accent", "controls", "session", "failure"];
   const SANDBOX = "allow-scripts allow-same-origin allow-downloads allow-popups allow-popups-to-escape-sandbox";
   const [HEIGHT_MIN, HEIGHT_DEFAULT, HEIGHT_MAX] = [320, 600, 1200];
   const FILE_BYTES_MAX = 65536;

@@ -4,6 +4,7 @@ use crate::case::{CaseCard, CaseTexts};
 use crate::demo::DemoCard;
 use crate::earlier::EarlierTask;
 use crate::figure::LessonFigure;
+use crate::poster::Poster;
 use crate::project::{Project, ProjectCard};
 use crate::signature::FailureSignature;
 use crate::source;
@@ -164,6 +165,7 @@ pub struct Task {
     /// The modules of `lib` that `picture` and `figures` need, as (name, source).
     pub picture_library: Vec<(String, String)>,
     pub figures: Vec<LessonFigure>,
+    pub poster: Option<Poster>,
     /// The lesson in Markdown.
     pub lesson: String,
     /// The initial content of the editor.

@@ -14,6 +14,7 @@ mod figure;
 pub mod glossary;
 pub mod manual;
 mod pack;
+mod poster;
 mod program_name;
 mod project;
 pub mod search;
@@ -56,6 +57,7 @@ pub use folder::{
 #[cfg(not(target_arch = "wasm32"))]
 pub use lint::{ACTIVITY, HINT_COUNT, LESSON_WORDS_MAX, MISTAKES_MIN, PLACEHOLDER, is_slug, is_track_slug};
 pub use pack::{INDEX_NAME, PACKS_FOLDER, PackError, decode, encode, pack_name};
+pub use poster::{POSTER_FILE, Poster};
 pub use program_name::{MistakePrograms, ProgramName, mistakes_pack_name};
 pub use project::{PROJECTS, Project, ProjectCard, ProjectSession, Stage, split_stage, stage_id};
 pub use signature::{FailureSignature, MUTANTS_FILE, SIGNATURES_FILE, likely_mistakes};

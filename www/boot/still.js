@@ -5,6 +5,8 @@ import { build, fileUrl, folderOf, fragment, ownRoute, parameter, root, routeOf 
 var PANE_SIZES = ["lesson-width", "run-width", "results-height"];
 // With these parameters, the app shows something else than the still does.
 var OTHER_CONTENT = /[?&](failure|session|term)=|[?&](view=present|controls=none)/;
+// A task's page also has the still of its live run.
+var POSTER = /<template id="poster">([^]*)<\/template>/;
 
 var html = document.documentElement;
 
@@ -25,12 +27,20 @@ export function applyTheme() {
 
 export function applySettings() {
   applyTheme();
-  if (routeOf(fragment()) === ownRoute && !parameter("view")) reveal();
+  if (hasOwnStill()) reveal();
+}
+
+function isTaskRun() {
+  return parameter("program") !== undefined && /^#\/(?!demo\/|manual\/)[\w-]+\/[\w-]/.test(fragment());
+}
+
+function hasOwnStill() {
+  return routeOf(fragment()) === ownRoute && !parameter("view") && !isTaskRun();
 }
 
 // An embed of a demo or a project has a still for each step or stage. All other addresses have one for the first.
 function embedKind() {
-  return parameter("view") === "embed" && (/^#\/(demo|projects)\//.exec(fragment()) || [])[1];
+  return parameter("view") === "embed" && !isTaskRun() && (/^#\/(demo|projects)\//.exec(fragment()) || [])[1];
 }
 
 function stillIndex() {
@@ -38,9 +48,15 @@ function stillIndex() {
   return /^[1-9]\d*$/.test(number) ? number - 1 : 0;
 }
 
+// A poster fits every embed of a task's run. In the other views, it only lists the files to load.
+function isStillExact() {
+  if (isTaskRun()) return parameter("view") === "embed";
+  return !OTHER_CONTENT.test(fragment()) && (embedKind() || !(parameter("step") || parameter("stage")));
+}
+
 // Any embed of a demo shows at least its nodes.
 function reveal() {
-  var isExact = !OTHER_CONTENT.test(fragment()) && (embedKind() || !(parameter("step") || parameter("stage")));
+  var isExact = isStillExact();
   if (!isExact && embedKind() !== "demo") return;
   html.setAttribute("data-still", isExact ? "exact" : "picture");
   PANE_SIZES.forEach(function (name) {
@@ -48,9 +64,14 @@ function reveal() {
   });
 }
 
+function stillIn(page) {
+  if (isTaskRun()) return (POSTER.exec(page) || [])[1];
+  var stills = page.replace(POSTER, "").match(/<div id="still"[^]*?(?=<div id="still"|<\/body>)/g) || [];
+  return stills[stillIndex()];
+}
+
 function insert(page) {
-  var stills = page.match(/<div id="still"[^]*?(?=<div id="still"|<\/body>)/g) || [];
-  var still = stills[stillIndex()];
+  var still = stillIn(page);
   if (!still || page.indexOf(build) < 0) return;
   document.body.insertAdjacentHTML("beforeend", still.replace(/(<a [^>]*href=")[./]+/g, function (_, start) { return start + root; }));
 }
@@ -62,7 +83,7 @@ export function removeStill() {
 // Fetches the still if this document has another one. `parsed` and the result are promises.
 export function loadStill(parsed) {
   var route = routeOf(fragment());
-  if (ownRoute === null || (route === ownRoute && !parameter("view"))) return parsed;
+  if (ownRoute === null || hasOwnStill()) return parsed;
   var download = route === undefined ? "" : fetch(fileUrl(folderOf(route) + (embedKind() ? "embeds.html" : "index.html")))
     .then(function (response) { return response.text(); })
     .catch(function () { return ""; });

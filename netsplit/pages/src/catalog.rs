@@ -26,6 +26,7 @@ pub struct PageCard {
     pub is_tool: bool,
     /// The number of a demo's steps or a project's stages. An embed can open at each of them.
     pub embeds: usize,
+    pub has_live_run: bool,
 }
 
 impl PageCard {
@@ -71,7 +72,7 @@ pub fn read(files: &BTreeMap<String, Vec<u8>>) -> Result<BTreeMap<String, PageCa
         let embeds = pack::<Demo>(files, &demo_pack_name(&slug))?.steps.len().max(1);
         pages.insert(
             format!("demo/{slug}"),
-            PageCard { summary: Some(summary), picture: thumbnail, is_tool: false, embeds },
+            PageCard { summary: Some(summary), picture: thumbnail, embeds, ..PageCard::default() },
         );
     }
     let manual: Manual = pack(files, MANUAL_NAME)?;
@@ -120,5 +121,11 @@ fn task_card(task: &Task, picture: Option<&Value>) -> PageCard {
     let (project, case) = (task.card.project.as_ref(), task.card.case.as_ref());
     let summary = project.map(|project| &project.summary).or(case.map(|case| &case.summary));
     let embeds = project.map_or(0, |project| project.stages.len());
-    PageCard { summary: summary.cloned(), picture: picture.cloned(), is_tool: false, embeds }
+    PageCard {
+        summary: summary.cloned(),
+        picture: picture.cloned(),
+        is_tool: false,
+        embeds,
+        has_live_run: true,
+    }
 }

@@ -226,6 +226,13 @@ impl SitePages {
         )
     }
 
+    /// The still of a task's live run is a part of the task's page, because a site may have only 1,000 files.
+    fn poster(&self, route: &str) -> String {
+        let page = render_page(&format!("#/{route}?view=embed&program=solution"), self.site.clone());
+        let still = still_element(&page, &markup::as_still(&page.html, &root_of(route), "").html);
+        format!("<template id=\"poster\">{still}</template>")
+    }
+
     /// The home page and the tools keep the title and the description of the template.
     fn page(&self, route: &str, card: &PageCard) -> String {
         let root = &root_of(route);
@@ -236,6 +243,7 @@ impl SitePages {
             let words = if is_demo(route) { self.demo_in_words(route, root, card) } else { String::new() };
             let still = markup::as_still(&page.html, root, &words);
             body = still_element(&page, &still.html);
+            body.extend(card.has_live_run.then(|| self.poster(route)));
             if !route.is_empty() {
                 title = format!("{}, Netsplit", escape(&page.title));
                 let summary = card.summary.as_ref().map(|summary| escape(summary).into_owned());

@@ -13,6 +13,7 @@ mod hunts;
 pub mod messages;
 mod options;
 mod pictures;
+mod posters;
 pub mod probe;
 pub mod problem;
 pub mod results;
@@ -137,7 +138,7 @@ fn prepare<'a>(
     Ok(prepared)
 }
 
-/// Records thumbnails, figures, and the failure signatures or the find of every mistake.
+/// Records thumbnails, figures, posters, and the failure signatures or the find of every mistake.
 fn bless(options: &VerifyOptions) -> Result<(), String> {
     let (root, source) = (options.course.folder("--bless")?, options.course.open()?);
     let options = &options.with_full_id(&source)?;
@@ -145,9 +146,11 @@ fn bless(options: &VerifyOptions) -> Result<(), String> {
     demos::write_thumbnails(&root, &source, options)?;
     let mut tasks =
         if demos::selects_only_demos(options) { Vec::new() } else { select_tasks(&scan, options)? };
-    in_parallel(&tasks, |task| pictures::write_figures(&root, task))
-        .into_iter()
-        .collect::<Result<(), _>>()?;
+    in_parallel(&tasks, |task| {
+        pictures::write_figures(&root, task).and_then(|()| posters::write(&root, task))
+    })
+    .into_iter()
+    .collect::<Result<(), _>>()?;
     tasks.iter().filter(|_| !options.pictures).try_for_each(|task| hunts::renew_finds(&root, task))?;
     // Another design can fail in the same way for another reason, so the page explains no mistakes in projects.
     tasks.retain(|task| task.project.is_none() && !cases::is_derived(task) && !options.pictures);

@@ -15,7 +15,7 @@ use trace::{ScenarioReport, Value};
 use tracks::{FIGURES_FILE, LessonFigure, Task};
 
 /// Each run is drawn about this often.
-const FRAMES: u64 = 24;
+pub const FRAMES: u64 = 24;
 const PHONE_WIDTH: f64 = 300.0;
 
 /// Fails if the data can't be drawn, or if labels overlap or leave the picture.
@@ -53,7 +53,7 @@ pub fn check_run(run: &JudgedRun<'_>, program: &str) -> Result<ScenarioReport, P
     Ok(drawn.report)
 }
 
-/// The starter's first run must have a picture, and the figures must be up to date.
+/// The starter's first run must have a picture, and the figures and the poster must be up to date.
 pub fn probe(context: &TaskContext<'_>) -> ProbeResult {
     let (clock, task) = (CpuClock::start(), context.task);
     let scenario = context.scenarios.first().filter(|_| task.picture.is_some());
@@ -62,7 +62,8 @@ pub fn probe(context: &TaskContext<'_>) -> ProbeResult {
         let message = check_figure(task, figure).err()?;
         Some(Problem::Picture(format!("The figure {} {message}", figure.name)))
     });
-    let problems = starter.into_iter().chain(figures).collect();
+    let poster = super::posters::check(task).err().map(Problem::Picture);
+    let problems = starter.into_iter().chain(figures).chain(poster).collect();
     ProbeResult { problems, cpu_time: clock.elapsed(), ..ProbeResult::default() }
 }
 

@@ -39,6 +39,7 @@ pub use editor::module::{ModuleButtons, ModuleDrop};
 pub use editor::pane::{EditorPane, EditorPaneProps};
 pub use editor::versions::SavedVersions;
 pub use editor::widgets::{ApiReference, SolutionDiff};
+pub use embed::poster::RunPoster;
 pub use embed::{EmbedMenu, EmbedStart, link_box};
 pub use failures::{FocusPane, SearchList, StorySteps, ToolContext, find_notice, hunt_mark, hunt_progress};
 pub use header::Header;

@@ -30,3 +30,9 @@ pub const PICTURE_FAILED: &str = "This browser couldn't draw the picture. Try th
 pub fn link(title: &str) -> String {
     format!("Open “{title}” in Netsplit")
 }
+
+pub mod poster {
+    pub const OF_SOLUTION: &str = "Recorded from a run of the solution";
+    pub const OF_FAULTY_PROGRAM: &str = "Recorded from a run of the faulty program";
+    pub const LOADING: &str = "Loading the live cluster…";
+}

@@ -40,6 +40,20 @@ test("the snippets open a step, or the author's own session", async ({ page, sit
   assert.equal(await digest(await demoFrame(page, 1)), expected);
 }, { ...CLIPBOARD, ...ARTICLE });
 
+test("a task's dialog offers its live runs, and the element keeps a run's programs and scenario", async ({ page, open, openArticle }) => {
+  const task = "25-time/causal-broadcast";
+  await openTask(page, open, task);
+  await fromMenu(page, "Embed");
+  const plain = await copySnippet(page, { "Opens at": "Live run: mistake “skips a post”", Controls: "Only play and pause" });
+  expect(plain).toContain(`#/${task}?view=embed&amp;program=mistake-skips-a-post&amp;controls=none`);
+  await openSession({ page, open }, `#/${task}?program=solution&beside=starter&scenario=backwards`);
+  await button(page, "Embed").click();
+  await openArticle(await copySnippet(page, { Format: "Script, with automatic height" }));
+  const frame = await demoFrame(page);
+  await expect(frame.locator(".stage")).toHaveCount(2);
+  await says(frame, "session", "A conversation reaches n3 backwards");
+}, { ...CLIPBOARD, ...ARTICLE });
+
 /** Looks at the left half, which has the cluster. */
 async function shareOfAccent(source) {
   const image = Object.assign(new Image(), { src: source });

@@ -127,6 +127,36 @@ test("an embed shows its cluster before any WebAssembly, and loads only its demo
   expect(large.sort()).toEqual(["/generated/packs/demo-raft-election.pack", "/netsplit-home-worker_bg.wasm", "/netsplit-player_bg.wasm"]);
 }, { ...STILLS, ...ARTICLE });
 
+for (const [task, program, origin] of [
+  ["25-time/causal-broadcast", "mistake-skips-a-post", "the solution"],
+  ["projects/broadcast", "solution", "the solution"],
+  ["incidents/twin-pods", "solution", "the faulty program"],
+]) {
+  test(`the live run of ${task} shows its poster before any WebAssembly, and loads no editor`, async ({ page, site, openArticle }) => {
+    const release = await holdWebAssembly(page);
+    await openArticle(element(site, `task="${task}" program="${program}"`));
+    const frame = await frameOf(page.locator("iframe:not([inert])"));
+    await expect(frame.locator(".run-poster .drawing")).toBeVisible();
+    await expect(frame.locator(".run-poster figcaption")).toContainText(origin);
+    await expect(frame.locator(".lesson")).toHaveCount(0);
+    await expect(frame.locator("#still")).toHaveAttribute("data-files", /netsplit-worker_bg/);
+    release();
+    await handedOver(await demoFrame(page));
+    await expect(frame.locator(".run-poster")).toHaveCount(0);
+    expect(site.requests.filter((path) => /generated\/editor|glossary/.test(path))).toEqual([]);
+  }, { ...STILLS, ...ARTICLE });
+}
+
+test("the page of a live run never shows the lesson, and has its poster until Python arrives", async ({ page, site, open }) => {
+  await page.route(/netsplit-worker_bg/, () => {});
+  await page.addInitScript(() => new MutationObserver(() => (globalThis.hadStill ||= document.documentElement.hasAttribute("data-still")))
+    .observe(document, { subtree: true, attributeFilter: ["data-still"] }));
+  await open(`${LESSON}/#?program=starter`);
+  await says(page, "poster", "Recorded from a run of the solution");
+  expect(await page.evaluate(() => globalThis.hadStill)).toBeFalsy();
+  expect(site.requests.filter((path) => path.includes("generated/editor"))).toEqual([]);
+}, STILLS);
+
 for (const [address, selector] of [["demo/raft-election?step=3", ".guide-body"], ["projects/broadcast?stage=2", ".lesson .prose"]]) {
   test(`an embed of ${address} has the app's text before any WebAssembly`, async ({ page, open }) => {
     const release = await holdWebAssembly(page);

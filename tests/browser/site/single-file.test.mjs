@@ -10,7 +10,7 @@ import { temporaryFolder } from "../support/folders.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { WITH_COPY } from "../support/offline.mjs";
 import { dist, executable } from "../support/paths.mjs";
-import { LAPTOP, RAFT, digest, leader, openSession, part, playStep, says, settled, type } from "../support/session.mjs";
+import { LAPTOP, RAFT, button, digest, leader, openSession, part, playStep, says, settled, type } from "../support/session.mjs";
 import { ECHO, saveBackup } from "../support/work.mjs";
 
 // The page may try to save an offline copy, because a single file must decide against it by itself.
@@ -19,16 +19,16 @@ const OFFLINE = { ...LAPTOP, ...WITH_COPY, offline: true };
 const single = (...words) => spawnSync(executable("NETSPLIT_BIN"), ["single", ...words], { encoding: "utf8" });
 const editorReady = (page) => page.locator("[data-test=editor][data-state=ready] .cm-content").waitFor();
 
-function writeSingleFile(name) {
+function writeSingleFile(name, ...options) {
   const file = join(temporaryFolder(), "week #1 (ü).html");
-  const { status, stderr } = single(name, "--from", dist, "--out", file);
+  const { status, stderr } = single(name, ...options, "--from", dist, "--out", file);
   assert.equal(status, 0, stderr);
   return file;
 }
 
 // Returns a list that collects all requests for anything but the file.
-async function openFile({ page, allowOrigin }, name) {
-  const [url, requests] = [pathToFileURL(writeSingleFile(name)).href, []];
+async function openFile({ page, allowOrigin }, ...words) {
+  const [url, requests] = [pathToFileURL(writeSingleFile(...words)).href, []];
   const isInside = (address) => address.startsWith(url) || /^(blob|data):/.test(address);
   allowOrigin(url);
   page.context().on("request", (request) => isInside(request.url()) || requests.push(request.url()));
@@ -49,6 +49,22 @@ test("a demo gives the same run as on the site, without any request", async ({ p
   await context.setOffline(false);
   await openSession({ page, open }, `${RAFT}?step=2`);
   assert.equal(await electLeader(), inFile);
+}, OFFLINE);
+
+test("a pasted address opens two live runs without any request", async ({ page, allowOrigin }) => {
+  const address = "https://example.org/06-elections/fencing-token/#?program=solution&beside=mistake-token-not-compared";
+  const requests = await openFile({ page, allowOrigin }, address);
+  await settled(page);
+  await expect(page.locator(".stage")).toHaveCount(2);
+  assert.deepEqual(requests, []);
+}, OFFLINE);
+
+test("the file of one demo has the lazy parts of a session, and no others", async ({ page, allowOrigin }) => {
+  await openFile({ page, allowOrigin }, "raft-election?step=3", "--only");
+  await settled(page);
+  await button(page, "Timeline").click();
+  await expect(page.locator(".diagram")).toBeVisible();
+  await expect(page.locator("[data-file^='parts/']:not([data-file*=session_]), [data-file^=netsplit-player]")).toHaveCount(0);
 }, OFFLINE);
 
 test("a file opens in presenter mode, and follows the clicker", async ({ page, allowOrigin }) => {

@@ -4,11 +4,12 @@ use super::{CourseReader, CourseSource};
 use crate::error::{AuthorError, LintRule};
 use crate::figure::{FIGURE_SCHEME, FIGURES_FILE, LessonFigure};
 use crate::format::{FigureFile, FigureProgram};
-use crate::{Task, source};
+use crate::{POSTER_FILE, Poster, Task, source};
 use indexmap::IndexMap;
 use trace::{EventId, Value};
 
 const FIX: &str = "docs/drawing.md describes pictures and figures";
+const RENEW: &str = "delete it, and run `netsplit verify --bless`";
 
 impl CourseSource {
     /// Returns the modules that the picture function `module.function` needs, or the first error.
@@ -51,6 +52,20 @@ impl CourseReader {
         }
         task.picture_library = library.into_iter().collect::<IndexMap<_, _>>().into_iter().collect();
         self.check_figure_names(path, task);
+        let poster = task.poster_of_lesson().or_else(|| self.read_poster(path));
+        task.poster = poster.filter(|poster| poster.data != Value::Null);
+    }
+
+    /// A task doesn't need to have a poster.
+    pub(super) fn read_poster(&mut self, path: &str) -> Option<Poster> {
+        let file = format!("{path}/{POSTER_FILE}");
+        let stored = self.read_picture_data(&file)?;
+        let Some((caption, data)) = stored.get("caption").and_then(Value::as_text).zip(stored.get("data"))
+        else {
+            self.report(AuthorError::new(LintRule::Fields, file, "it lacks its caption or its data", RENEW));
+            return None;
+        };
+        Some(Poster { data: data.clone(), caption: caption.to_owned() })
     }
 
     fn read_picture_library(&mut self, file: &str, name: &str) -> Vec<(String, String)> {
@@ -68,9 +83,8 @@ impl CourseReader {
     /// Reads a file that `verify --bless` has written, if there is one.
     pub(super) fn read_picture_data(&mut self, path: &str) -> Option<Value> {
         let text = self.is_file(path).then(|| self.read_text(path))??;
-        let fix = "delete it, and run `netsplit verify --bless`";
         let report =
-            |error: trace::ValueError| self.report(AuthorError::new(LintRule::Fields, path, error.0, fix));
+            |error: trace::ValueError| self.report(AuthorError::new(LintRule::Fields, path, error.0, RENEW));
         Value::from_json(&text).map_err(report).ok()
     }
 

@@ -34,6 +34,7 @@ impl CourseReader {
             lesson,
             library: self.read_library(&format!("{path}/scenarios.py"), &scenarios),
             mistakes: self.read_edited_programs(&path, &solutions),
+            poster: self.read_poster(&path),
             scenarios,
             ..described_task(slug, file, stages, solutions)
         };
@@ -45,7 +46,7 @@ impl CourseReader {
     fn check_project_files(&mut self, path: &str) {
         let expected: Vec<&str> = OTHER_ENTRIES.into_iter().chain(SOLUTION_FOLDERS).collect();
         for FolderEntry { name, .. } in self.read_folder(path) {
-            if !expected.contains(&name.as_str()) {
+            if !expected.contains(&name.as_str()) && name != crate::POSTER_FILE {
                 let message = format!("a project's folder may contain only {}", expected.join(", "));
                 self.report_unexpected_file(&format!("{path}/{name}"), &message);
             }

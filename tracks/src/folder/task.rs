@@ -5,7 +5,7 @@ use crate::course::{Mistake, Task};
 use crate::error::{AuthorError, LintRule};
 use crate::format::TaskFile;
 use crate::signature::{FailureSignature, MUTANTS_FILE, SIGNATURES_FILE};
-use crate::{FIGURES_FILE, lint, source};
+use crate::{FIGURES_FILE, POSTER_FILE, lint, source};
 use indexmap::IndexMap;
 use protocol::GivenFile;
 
@@ -78,7 +78,7 @@ impl CourseReader {
                 TASK_FILES
                     .iter()
                     .chain(other_files)
-                    .chain(&[MUTANTS_FILE, FIGURES_FILE])
+                    .chain(&[MUTANTS_FILE, FIGURES_FILE, POSTER_FILE])
                     .any(|file| *file == name)
             };
             if !is_expected {

@@ -1,6 +1,7 @@
 //! The Embed button, and its dialog with the HTML for another site and a picture of the cluster.
 
 mod picture;
+pub mod poster;
 mod snippet;
 
 use super::controls::copy::CopyButton;

@@ -1,0 +1,40 @@
+//! Stands in for a task's live run until its first result. It is the same for all programs, so a prerendered page can
+//! have it, and it says which program it shows.
+
+use crate::components::{DataDrawing, render_code_spans};
+use crate::strings::embed::poster as texts;
+use std::rc::Rc;
+use tracks::Task;
+use yew::prelude::*;
+
+/// The drawing fits a phone at its real size, and is stretched on wider screens.
+const WIDTH: f64 = 340.0;
+const HEIGHT_MAX: f64 = 260.0;
+
+#[derive(Properties, PartialEq)]
+pub struct RunPosterProps {
+    pub task: Rc<Task>,
+}
+
+#[component]
+pub fn RunPoster(RunPosterProps { task }: &RunPosterProps) -> Html {
+    let origin = if task.is_incident() { texts::OF_FAULTY_PROGRAM } else { texts::OF_SOLUTION };
+    html! {
+        <div class="run-poster" data-test="poster">
+            if let Some(poster) = &task.poster {
+                <figure>
+                    <DataDrawing data={Rc::new(poster.data.clone())} width={WIDTH} height_max={HEIGHT_MAX} />
+                    <figcaption class="quiet">{ origin }</figcaption>
+                </figure>
+            }
+            if let Some(sentence) = sentence(task) { <p class="poster-sentence">{ render_code_spans(sentence) }</p> }
+            <p class="quiet" role="status">{ texts::LOADING }</p>
+        </div>
+    }
+}
+
+fn sentence(task: &Task) -> Option<&String> {
+    let of_project = task.card.project.as_ref().map(|project| &project.summary);
+    let of_case = task.card.case.as_ref().map(|case| &case.summary);
+    of_project.or(of_case).or(task.poster.as_ref().map(|poster| &poster.caption))
+}
