@@ -37,6 +37,8 @@ mod lint;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod prose;
 #[cfg(not(target_arch = "wasm32"))]
+mod run_parameters;
+#[cfg(not(target_arch = "wasm32"))]
 mod site;
 
 pub use case::{

@@ -17,11 +17,12 @@ Examples:
   netsplit single push-sum.toml                  your own demo alone
   netsplit single 01-messages/echo               a task
   netsplit single 03-gossip --out week-3.html    a track
-  netsplit single 'paxos?view=present&step=2'    with the parameters of an address";
+  netsplit single 'paxos?view=present&step=2'    with the parameters of an address
+  netsplit single 'pbft?program=solution'        the live run of a task";
 
 #[derive(Debug, clap::Args)]
 pub struct SingleOptions {
-    /// The demo, task or track at which the file opens, or the file of your own demo
+    /// The demo, task or track at which the file opens, its whole address, or the file of your own demo
     name: String,
     /// Leave out everything but this demo, even Python if the demo runs a module
     #[arg(long)]
@@ -34,8 +35,18 @@ pub struct SingleOptions {
 }
 
 pub fn command(options: &SingleOptions) -> Result<bool, String> {
-    let (name, query) = options.name.split_at(options.name.find('?').unwrap_or(options.name.len()));
-    let page = if course::is_demo_file(name) { name.to_owned() } else { find_page(name, &options.site)? };
+    // An address from the Embed dialog's HTML has escapes, and that of a prerendered page has `#` before its parameters.
+    let address = options.name.replace("&amp;", "&").replace("/#?", "?");
+    let route_start = address.find("#/").unwrap_or(0);
+    let query_start = address[route_start..].find('?').map_or(address.len(), |index| route_start + index);
+    let (name, query) = address.split_at(query_start);
+    let page = if names_a_run(query) {
+        find_run(name, query, &options.site)?
+    } else if course::is_demo_file(name) {
+        name.to_owned()
+    } else {
+        find_page(name, &options.site)?
+    };
     let slug = Path::new(&page).file_prefix().unwrap_or_default().display();
     let file = options.out.clone().unwrap_or_else(|| format!("netsplit-{slug}.html").into());
     if let Some(folder) = file.parent().filter(|folder| *folder != "" && !folder.is_dir()) {
@@ -54,6 +65,19 @@ pub fn command(options: &SingleOptions) -> Result<bool, String> {
     let megabytes = html.len() as f64 / 1e6;
     terminal::print(&format!("Wrote {} ({megabytes:.1} MB), which opens at {page}.", file.display()));
     Ok(true)
+}
+
+fn names_a_run(query: &str) -> bool {
+    let mut names = query.split(['?', '&']).filter_map(|pair| pair.split('=').next());
+    names.any(|name| ["program", "beside", "scenario"].contains(&name))
+}
+
+/// Returns the ID of the task. A wrong name must not wait until somebody opens the file in class.
+fn find_run(name: &str, query: &str, site: &SiteOption) -> Result<String, String> {
+    let task =
+        site.course.find_task(name).map_err(|message| format!("Only a task has live runs. {message}"))?;
+    task.check_run_parameters(query)?;
+    find_page(&task.id, site)
 }
 
 /// Returns the route of a page. A demo wins over a task of the same name, because the task can also be named with

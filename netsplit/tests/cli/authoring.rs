@@ -116,6 +116,8 @@ fn a_course_survives_windows_and_macos_and_its_errors_have_lines() {
     folder.run("verify", 0);
     folder.write("tracks/syllabi.toml", syllabus.replace("double", "triple"));
     folder.expect("verify", 1, "syllabi.toml:9: there is no task");
+    folder.write("tracks/syllabi.toml", syllabus.replace("=solution", "=mistake-gone"));
+    folder.expect("verify", 1, "07-consensus/pbft has no program \"mistake-gone\"");
 }
 
 #[test]

@@ -130,6 +130,40 @@ fn a_zip_file_holds_the_site() {
 }
 
 #[test]
+fn a_single_file_opens_a_live_run_only_if_the_task_has_it() {
+    let folder = with_site("single-run");
+    let single =
+        |address: &str, status, text| folder.expect(&format!("single {address} --from built"), status, text);
+    // The demo of the same name has no programs to choose from.
+    for page in [
+        "paxos",
+        "https://a.org/lab/?from=mail#/07-consensus/paxos",
+        "https://a.org/lab/07-consensus/paxos/#",
+    ] {
+        single(&format!("{page}?program=solution&amp;beside=starter"), 0, "opens at 07-consensus/paxos");
+        assert!(
+            folder
+                .read("netsplit-paxos.html")
+                .contains("\"#/07-consensus/paxos?program=solution&amp;beside=starter\"")
+        );
+    }
+    single(
+        "pbft?program=solution&beside=mistake-x",
+        2,
+        "no program \"mistake-x\". It has: solution, starter, mistake-",
+    );
+    single(
+        "causal-broadcast?program=own&scenario=slow",
+        2,
+        "no scenario \"slow\". It has: slow_link, backwards,",
+    );
+    single("causal-broadcast?scenario=slow_link", 2, "needs a program");
+    single("projects/broadcast?program=solution&stage=1&scenario=fast", 2, "no scenario \"fast\"");
+    single("projects/broadcast?program=solution&stage=99", 2, "no stage \"99\"");
+    single("raft-log?program=solution", 2, "Only a task has live runs");
+}
+
+#[test]
 fn a_single_file_has_its_route_and_the_files_of_the_site() {
     let folder = with_site("single");
     folder.expect("single gossip?a=\"&b=<p> --from built", 0, "opens at demo/gossip");

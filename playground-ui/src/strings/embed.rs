@@ -5,6 +5,7 @@ pub const BUTTON: &str = "Embed";
 pub const TITLE: &str = "Embed in your page";
 pub const START: &str = "Opens at";
 pub const AT_START: &str = "The start";
+pub const AT_TASK: &str = "The task, to solve";
 pub const AT_MOMENT: &str = "This moment, with my actions and code";
 pub const NO_START: &str = "This session is still simulating, or it is too long for an address.";
 pub const CONTROLS: &str = "Controls";
@@ -12,6 +13,11 @@ pub const SESSION_CONTROLS: [(&str, &str); 3] =
     [("", "Steps and faults"), ("full", "Everything, with the editor"), ("none", "Only play and pause")];
 pub const TASK_CONTROLS: [(&str, &str); 3] =
     [("", "Lesson, editor and results"), ("full", "Also seed and modules"), ("none", "No lesson")];
+pub const RUN_CONTROLS: [(&str, &str); 3] = [
+    ("", "Time slider and faults"),
+    ("full", "Everything, with the timeline"),
+    ("none", "Only play and pause"),
+];
 pub const THEME: &str = "Theme";
 pub const THEMES: [(&str, &str); 3] = [("", "The reader's setting"), ("light", "Light"), ("dark", "Dark")];
 pub const ACCENT: &str = "Accent colour";
@@ -26,6 +32,10 @@ pub const PICTURE: &str = "If a site refuses frames, use a picture of this momen
 pub const PICTURE_FORMATS: [(&str, &str); 2] = [("svg", "Save as SVG"), ("png", "Save as PNG")];
 pub const NO_CLUSTER: &str = "There is no cluster to draw yet. Press Run, and open the Cluster tab.";
 pub const PICTURE_FAILED: &str = "This browser couldn't draw the picture. Try the other format.";
+
+pub fn live_run(program: &str) -> String {
+    format!("Live run: {program}")
+}
 
 pub fn link(title: &str) -> String {
     format!("Open “{title}” in Netsplit")

@@ -15,7 +15,6 @@ pub const BESIDE: &str = "Beside it";
 pub const NOTHING: &str = "Nothing";
 pub const CHOICES: &str = "Choose the run";
 pub const OPEN_PAGE: &str = "Compare or embed this run";
-pub const STARTING: &str = "Starting Python…";
 pub const FAILED: &str = "Couldn't start this run.";
 pub const NO_OWN: &str =
     "This browser has no program of yours for this task. Write one first, or choose another program.";

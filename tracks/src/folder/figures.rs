@@ -34,7 +34,7 @@ impl CourseReader {
             LessonFigure {
                 scenario: file
                     .scenario
-                    .unwrap_or_else(|| first_scenario(&task.scenarios).unwrap_or_default()),
+                    .unwrap_or_else(|| task.scenario_names().first().copied().unwrap_or_default().to_owned()),
                 seed: file.seed.unwrap_or(protocol::FIRST_SEED),
                 is_starter: file.program == FigureProgram::Starter,
                 picture: file.picture.or_else(|| task.picture.clone()).unwrap_or_default(),
@@ -100,9 +100,4 @@ impl CourseReader {
             self.report(AuthorError::new(LintRule::Lesson, format!("{path}/lesson.md"), message, FIX));
         }
     }
-}
-
-fn first_scenario(scenarios: &str) -> Option<String> {
-    let (_, definition) = scenarios.split_once("\n@scenario")?.1.split_once("def ")?;
-    definition.split('(').next().map(str::to_owned)
 }

@@ -1,8 +1,8 @@
-//! Reads the syllabi of a course, and checks that their tasks and demos exist.
+//! Reads the syllabi of a course, and checks that their tasks, demos and live runs exist.
 
-use super::{CourseReader, FileTree};
+use super::{CourseReader, CourseSource, FileTree};
 use crate::demo::DEMOS_FOLDER;
-use crate::syllabus::Syllabus;
+use crate::syllabus::{Syllabus, UnitRun};
 use crate::{AuthorError, LintRule, Track, split_stage};
 use serde::Deserialize;
 
@@ -50,8 +50,31 @@ impl CourseReader {
                     "correct or remove the name",
                 ));
             }
+            for run in &unit.runs {
+                if let Err(message) = self.check_run(run, tracks) {
+                    self.report(AuthorError::new(
+                        LintRule::TaskList,
+                        &path,
+                        message,
+                        "correct the run's address",
+                    ));
+                }
+            }
         }
         syllabi
+    }
+
+    fn check_run(&self, run: &UnitRun, tracks: &[Track]) -> Result<(), String> {
+        let (id, query) = run.address.split_once('?').unwrap_or((&run.address, ""));
+        let check_in = |tracks: &[Track]| {
+            let task = tracks.iter().flat_map(|track| &track.tasks).find(|task| task.id == id)?;
+            Some(task.check_run_parameters(query))
+        };
+        let check_in_base = || {
+            let base = CourseSource { files: self.source.base.clone()?, base: None };
+            check_in(&base.scan_track(id.split_once('/')?.0).tracks)
+        };
+        check_in(tracks).or_else(check_in_base).unwrap_or_else(|| Err(format!("there is no task {id:?}")))
     }
 }
 

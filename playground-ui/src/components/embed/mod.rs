@@ -10,6 +10,7 @@ use super::controls::form::{FormValues, labelled, select_field, select_option};
 use crate::components::{InMenu, MenuGroup};
 use crate::route::Route;
 use crate::strings::embed as texts;
+use crate::view::parameter;
 use snippet::EmbedSnippet;
 use yew::prelude::*;
 
@@ -41,6 +42,7 @@ pub fn EmbedMenu(props: &EmbedMenuProps) -> Html {
     }
     let (on_open, open, close, set_error) =
         (props.on_open.clone(), starts.setter(), starts.setter(), error.setter());
+    let values = FormValues::read(&form);
     let on_close = move |()| {
         close.set(None);
         set_error.set("");
@@ -54,9 +56,9 @@ pub fn EmbedMenu(props: &EmbedMenuProps) -> Html {
             <Dialog title={texts::TITLE} open={starts.is_some()} {on_close} test_id="embed">
                 if let Some(starts) = &*starts {
                     <form ref={&form} class="form" oninput={move |_| update.force_update()}>
-                        { fields(&props.route, starts) }
+                        { fields(&props.route, starts, values.as_ref()) }
                     </form>
-                    { result(&page, &props.title, starts, FormValues::read(&form).as_ref()) }
+                    { result(&page, &props.title, starts, values.as_ref()) }
                     { picture::picture_buttons(page.rsplit('/').next().unwrap_or_default(), &props.title, &error) }
                 }
             </Dialog>
@@ -64,7 +66,14 @@ pub fn EmbedMenu(props: &EmbedMenuProps) -> Html {
     }
 }
 
-fn fields(route: &Route, starts: &[EmbedStart]) -> Html {
+/// There are no `values` during the first render of the form.
+fn chosen_start(starts: &[EmbedStart], values: Option<&FormValues>) -> Option<String> {
+    let chosen = values.and_then(|values| values.text(texts::START));
+    chosen.or_else(|| starts.first().map(|start| start.parameters.clone()))
+}
+
+fn fields(route: &Route, starts: &[EmbedStart], values: Option<&FormValues>) -> Html {
+    let is_run = chosen_start(starts, values).is_some_and(|start| parameter(&start, "program").is_some());
     let select = |label, options: &[(&str, &str)]| {
         let numbered = options.iter().enumerate();
         select_field(
@@ -74,8 +83,11 @@ fn fields(route: &Route, starts: &[EmbedStart]) -> Html {
     };
     let starts: Vec<_> =
         starts.iter().map(|start| (start.parameters.as_str(), start.label.as_str())).collect();
-    let controls =
-        if matches!(route, Route::Task { .. }) { texts::TASK_CONTROLS } else { texts::SESSION_CONTROLS };
+    let controls = match route {
+        _ if is_run => texts::RUN_CONTROLS,
+        Route::Task { .. } => texts::TASK_CONTROLS,
+        _ => texts::SESSION_CONTROLS,
+    };
     let accent =
         html! { <input class="field" type="color" name={texts::ACCENT} ~defaultValue={DEFAULT_ACCENT} /> };
     Html::from_iter([
@@ -87,13 +99,11 @@ fn fields(route: &Route, starts: &[EmbedStart]) -> Html {
     ])
 }
 
-/// There are no `values` during the first render of the form.
 fn result(page: &str, title: &str, starts: &[EmbedStart], values: Option<&FormValues>) -> Html {
-    let Some(default) = starts.first() else {
+    let Some(mut parameters) = chosen_start(starts, values) else {
         return html! { <p class="form-error">{ texts::NO_START }</p> };
     };
     let value = |name| values?.text(name).filter(|value| value != DEFAULT_ACCENT);
-    let mut parameters = value(texts::START).unwrap_or_else(|| default.parameters.clone());
     for (name, field) in
         [("&controls=", texts::CONTROLS), ("&theme=", texts::THEME), ("&accent=", texts::ACCENT)]
     {

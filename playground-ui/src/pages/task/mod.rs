@@ -3,6 +3,7 @@
 
 mod controller;
 mod debugger_jobs;
+mod embed_starts;
 mod failure_jobs;
 mod figures;
 mod hunt_jobs;

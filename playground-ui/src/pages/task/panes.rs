@@ -1,14 +1,14 @@
 //! Connects the controller to the components. Each pane gets only the state that it shows.
 
 use super::controller::TaskController;
+use super::embed_starts::embed_starts;
 use super::figures::ProjectFigures;
 use super::navigation::Itinerary;
 use crate::components::{
-    DebuggerProps, EarlierCodeSwitch, EditorPane, EditorPaneProps, EmbedMenu, EmbedStart, FilesPane,
-    FocusPane, FunctionList, Hints, Icon, IconKind, InMenu, MenuGroup, ModuleDrop, NodeProgramsSelect,
-    Output, Results, ResultsPane, RunBar, RunOptions, RunProgress, RunView, SearchList, SeedField,
-    SolutionDialogs, ToolContext, debug_button, dom, find_notice, hunt_progress, maximize_button,
-    traced_lines,
+    DebuggerProps, EarlierCodeSwitch, EditorPane, EditorPaneProps, EmbedMenu, FilesPane, FocusPane,
+    FunctionList, Hints, Icon, IconKind, InMenu, MenuGroup, ModuleDrop, NodeProgramsSelect, Output, Results,
+    ResultsPane, RunBar, RunOptions, RunProgress, RunView, SearchList, SeedField, SolutionDialogs,
+    ToolContext, debug_button, dom, find_notice, hunt_progress, maximize_button, traced_lines,
 };
 use crate::editor::{EditorHandle, EditorMark};
 use crate::pages::{AppPart, Lazy};
@@ -99,10 +99,9 @@ impl Panes<'_> {
     pub fn embed_menu(&self) -> Html {
         let seed = self.controller.state.seed().filter(|seed| *seed != FIRST_SEED);
         let stage = self.controller.state.stage.map(|number| format!("&stage={number}")).unwrap_or_default();
-        let on_open = move |()| {
-            let parameters = stage.clone() + &seed.map(|seed| format!("&seed={seed}")).unwrap_or_default();
-            vec![EmbedStart { label: String::new(), parameters }]
-        };
+        let settings = stage + &seed.map(|seed| format!("&seed={seed}")).unwrap_or_default();
+        let task = Rc::clone(self.task);
+        let on_open = move |()| embed_starts(&task, &settings);
         let card = &self.task.card;
         html! { <EmbedMenu route={Route::task(&self.track.slug, &card.slug)} title={card.title.clone()} {on_open} /> }
     }

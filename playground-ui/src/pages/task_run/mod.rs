@@ -6,18 +6,18 @@ mod address;
 mod choices;
 mod opening;
 
-pub use address::{run_source, shared_parameters};
+pub use address::{label, run_source, shared_parameters};
 
 use super::NotFound;
 use super::demo::{loading, session_page, use_session_options};
 use super::task::{TaskPage, TaskPageProps};
-use crate::components::{ScenePair, SessionView, dom, load_failure, third_party_tag};
+use crate::components::{RunPoster, ScenePair, SessionView, dom, load_failure, third_party_tag};
 use crate::hooks::{ExtraWorker, FetchState, HEADING_ID, use_load, use_page, use_track, use_view};
 use crate::route::use_fragment;
 use crate::services::{AppServices, use_services};
 use crate::session::{JudgedStart, LiveSession, SessionOptions};
 use crate::strings::{live_run as texts, not_found, task};
-use crate::view::{document, parameter};
+use crate::view::{PageView, document, parameter};
 use opening::OpenedRuns;
 use std::rc::Rc;
 use tracks::Task;
@@ -38,6 +38,8 @@ fn TaskRunPage(props: &TaskPageProps) -> Html {
         track.as_ref()?.tasks.iter().find(|task| task.card.slug == props.task).cloned().map(Rc::new)
     });
     session_page(match (&*task, track) {
+        // The build of the site has no Python.
+        (Some(task), _) if crate::prerender::IS_ACTIVE => poster(task),
         (Some(task), _) => html! { <TaskRun {task} /> },
         (_, FetchState::Loading) => loading(),
         (_, FetchState::Failed(reason)) => load_failure(task::FAILED, &reason, &retry),
@@ -68,9 +70,7 @@ fn TaskRun(TaskRunProps { task }: &TaskRunProps) -> Html {
         html! { <p><a href={format!("#/{}?program=solution", task.id)}>{ texts::OPEN_SOLUTION }</a></p> };
     match (shown.borrow().clone(), runs) {
         (Some(runs), _) => html! { <RunSessions key={Rc::as_ptr(&runs).addr()} {task} runs={&runs} /> },
-        (_, FetchState::Loading) => {
-            html! { <>{ heading(task) }<p class="quiet" role="status">{ texts::STARTING }</p></> }
-        }
+        (_, FetchState::Loading) => poster(task),
         (_, FetchState::Failed(reason)) => {
             html! { <div class="session">{ heading(task) }{ load_failure(texts::FAILED, &reason, &retry) }{ solution }</div> }
         }
@@ -83,6 +83,11 @@ fn TaskRun(TaskRunProps { task }: &TaskRunProps) -> Html {
 fn use_kept_focus(runs: Option<Rc<OpenedRuns>>) {
     let focused = document().and_then(|document| document.active_element()).map(|element| element.id());
     use_effect_with(runs, move |_| dom::focus(focused.and_then(|id| document()?.get_element_by_id(&id))));
+}
+
+fn poster(task: &Rc<Task>) -> Html {
+    let class = classes!("session", PageView::current().is_embed().then_some("is-embedded"));
+    html! { <div {class}>{ heading(task) }<RunPoster {task} /></div> }
 }
 
 fn heading(task: &Task) -> Html {
