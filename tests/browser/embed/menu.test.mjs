@@ -52,7 +52,7 @@ test("a task's dialog offers its live runs, and the element keeps a run's progra
   const frame = await demoFrame(page);
   await expect(frame.locator(".stage")).toHaveCount(2);
   await says(frame, "session", "A conversation reaches n3 backwards");
-}, { ...CLIPBOARD, ...ARTICLE });
+}, CLIPBOARD);
 
 /** Looks at the left half, which has the cluster. */
 async function shareOfAccent(source) {

@@ -11,7 +11,7 @@ test("the list of demos finds live runs by their topic", async ({ page, open }) 
   await expect(runs).toHaveCount(0);
   await field.fill("paxos");
   await expect(page.locator(".demo-card").first()).toContainText("Paxos");
-  await field.fill("zebra");
+  await field.fill("xyzzy");
   await says(page, "live-runs", "No live run matches");
   await expect(page.locator(".demo-card")).toHaveCount(0);
   await field.fill("byzantine");

@@ -103,12 +103,15 @@ test("a published folder follows its file, and has only what the demo needs", as
   const list = (folder) => readdirSync(join(blog, folder), { recursive: true }).sort();
   expect(netsplit(blog, "site", "same", "--demo", FILE).stderr).toBe("");
   expect(list("netsplit")).toEqual(list("same"));
-  expect(list("netsplit").join()).not.toMatch(/pack|ruff|runtime|live-worker|home-worker/);
+  expect(list("netsplit").join()).not.toMatch(/pack|,parts|ruff|runtime|live-worker|home-worker/);
   await page.goto(`${(await serveSite({ root: blog })).url}example.html`);
   const frame = await demoFrame(page);
   expect(await averageOf(frame)).toBe("30");
   await expect(frame.locator(".session-buttons button:visible")).toHaveText(["Add 100 to n1", "Lose 30% of messages"]);
   await expect(frame.getByRole("img", { name: "estimate of the average" })).toBeVisible();
+  await page.locator("netsplit-demo").evaluate((demo) => demo.setAttribute("controls", "full"));
+  await button(await demoFrame(page), "Timeline").click();
+  await expect(page.frameLocator("iframe").locator(".diagram")).toBeVisible();
 
   const change = (text) => (writeFileSync(join(blog, FILE), text), page.reload());
   await change(EXAMPLE.replace("nodes = 5", "nodes = 7"));

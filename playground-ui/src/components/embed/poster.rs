@@ -33,8 +33,8 @@ pub fn RunPoster(RunPosterProps { task }: &RunPosterProps) -> Html {
     }
 }
 
+/// The title of an incident's scenario could give the cause away, and its summary names only the symptom.
 fn sentence(task: &Task) -> Option<&String> {
-    let of_project = task.card.project.as_ref().map(|project| &project.summary);
-    let of_case = task.card.case.as_ref().map(|case| &case.summary);
-    of_project.or(of_case).or(task.poster.as_ref().map(|poster| &poster.caption))
+    let incident = task.card.case.as_ref().filter(|_| task.is_incident());
+    incident.map(|case| &case.summary).or(task.poster.as_ref().map(|poster| &poster.caption))
 }
