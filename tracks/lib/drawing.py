@@ -2,6 +2,7 @@
 from typing import Any, Callable
 
 RECENT = 12  # this many messages or requests fit into a picture
+NAMES_MAX = 4  # this many names fit into a note
 
 
 class Run:
@@ -17,6 +18,46 @@ class Run:
     files: Callable[[str], dict[str, bytes]]
     clock: Callable[[str], float]
     wall_clock: Callable[[str], float]
+
+
+def crash_note(run: Run) -> str:
+    """Returns a sentence such as "n1 and n2 are down." At least one process must be down."""
+    names = sorted(run.crashed, key=lambda name: (len(name), name))
+    if len(names) == 1:
+        return f"{names[0]} is down."
+    if len(names) > NAMES_MAX:
+        names = names[:NAMES_MAX - 1] + [f"{len(names) - NAMES_MAX + 1} others"]
+    return f"{', '.join(names[:-1])} and {names[-1]} are down."
+
+
+def prepend_note(picture: list | dict | str, sentence: str) -> list | dict | str:
+    """Puts a sentence before the note of the first picture."""
+    if isinstance(picture, list):
+        return [prepend_note(picture[0], sentence)] + picture[1:]
+    if isinstance(picture, str):
+        return f"{sentence} {picture}"
+    note = picture.get("note") or ""
+    if isinstance(note, dict):
+        return {**picture, "note": {**note, "label": f"{sentence} {note['label']}"}}
+    return {**picture, "note": f"{sentence} {note}".strip()}
+
+
+def with_crash_note(draw: Callable[[Run], Any]) -> Callable[[Run], Any]:
+    """Decorates a picture function, so that its note names the processes that are down."""
+
+    def decorated(run: Run) -> Any:
+        return prepend_note(draw(run), crash_note(run)) if run.crashed else draw(run)
+
+    return decorated
+
+
+def unless_down(name: str) -> Callable:
+    """Decorates a picture function that works only while this process is up. Otherwise a sentence replaces the picture."""
+
+    def decorate(draw: Callable[[Run], Any]) -> Callable[[Run], Any]:
+        return lambda run: f"{name} is down." if name in run.crashed else draw(run)
+
+    return decorate
 
 
 def message_type(message: dict) -> str:

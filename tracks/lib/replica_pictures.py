@@ -2,7 +2,6 @@
 from typing import Any, Callable
 
 from lib.drawing import Run
-from lib.run_queries import running_and_crashed
 
 # Older entries would be folded away in any case.
 ENTRIES_MAX = 40
@@ -10,7 +9,9 @@ ENTRIES_MAX = 40
 
 def having(run: Run, variable: str) -> dict:
     """The state of each node that has this variable, in the order of the names, including crashed nodes."""
-    return {name: state for name, state in running_and_crashed(run).items() if variable in state}
+    states = {**run.crashed, **run.nodes}
+    names = sorted(states, key=lambda name: (len(name), name))
+    return {name: states[name] for name in names if variable in states[name]}
 
 
 def run_time(run: Run, name: str, local_ms: float) -> int:

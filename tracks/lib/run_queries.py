@@ -13,7 +13,9 @@ def variables(run: Run, name: str = "n1") -> dict:
 
 def running_and_crashed(run: Run) -> dict:
     """Returns the variables of every node, with n2 before n10."""
-    return {name: variables(run, name) for name in sorted({**run.crashed, **run.nodes}, key=lambda name: (len(name), name))}
+    # `run.crashed` also has the services that are down, and only their names tell them apart.
+    names = list(run.nodes) + [name for name in run.crashed if name[0] == "n" and name[1:].isdigit()]
+    return {name: variables(run, name) for name in sorted(names, key=lambda name: (len(name), name))}
 
 
 def recent_operations(run: Run, types: list[str], count: int = 100) -> list[dict]:

@@ -2,8 +2,8 @@
 import json
 
 from lib.call_pictures import from_json, full_response, is_ok, request_bar, response_type, timeline, waterfall
-from lib.drawing import Run, message_type
-from lib.run_queries import down, lines_of, of_type, recent_operations, running_and_crashed, with_replies
+from lib.drawing import Run, message_type, unless_down, with_crash_note
+from lib.run_queries import down, lines_of, of_type, recent_operations, running_and_crashed, variables, with_replies
 
 
 def silence(messages: list[dict]) -> str:
@@ -13,6 +13,7 @@ def silence(messages: list[dict]) -> str:
     return ""
 
 
+@with_crash_note
 def correlation_ids(run: Run) -> dict:
     """Draws the last messages of client c1, with the number that connects a response to its request."""
 
@@ -47,9 +48,10 @@ def validation(run: Run) -> dict:
     return {**timeline(run, "Good and bad messages", own[-7:], describe, ["c1", "n1"]), "note": note}
 
 
+@with_crash_note
 def sales(run: Run) -> dict:
     """Draws how long each customer of n1 waits, and the stock, which must never be negative."""
-    stock = run.nodes.get("n1", {}).get("stock", {})
+    stock = variables(run).get("stock", {})
     rows = {}
     for op in [op for op in recent_operations(run, ["take"]) if op["node"] == "n1"][-6:]:
         label, tone = response_type(full_response(run, op)), None
@@ -61,6 +63,7 @@ def sales(run: Run) -> dict:
     return waterfall("Customers of n1", rows, note=note)
 
 
+@unless_down("n1")
 def calls(run: Run) -> dict:
     """Draws the last calls that n1 makes for its clients, each until the client has its result."""
     rows: dict = {}
@@ -182,6 +185,7 @@ def charges(run: Run) -> list:
     return [{**timeline(run, title, with_replies(same), describe, names), "notes": notes}, journal(run)]
 
 
+@with_crash_note
 def windows(run: Run) -> dict:
     """Draws the requests whose points were added, and which of them lie in the client's window."""
     state = running_and_crashed(run).get("n1", {})

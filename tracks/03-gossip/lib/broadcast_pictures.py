@@ -1,6 +1,6 @@
 # Pictures of values that spread through a cluster.
 from lib.call_pictures import timeline
-from lib.drawing import Run, message_type
+from lib.drawing import Run, message_type, unless_down, with_crash_note
 from lib.run_queries import recent_operations, running_and_crashed
 
 
@@ -109,6 +109,7 @@ def first_copies(run: Run) -> dict | str:
     return {"kind": "tree", "title": f"From whom each node first got value {value}", "roots": [items[origin]], "note": note}
 
 
+@unless_down("n1")
 def batches(run: Run) -> dict:
     """Draws the last messages from the root to each child, with the values in them."""
     outbox = run.nodes.get("n1", {}).get("outbox", {})
@@ -147,6 +148,7 @@ def known_values(run: Run) -> dict:
     }
 
 
+@with_crash_note
 def buckets(run: Run) -> dict:
     """Draws the number of reviews in eight buckets, among them those that differ."""
     counts = {}
@@ -194,8 +196,10 @@ def eager_links(run: Run) -> dict:
     return {"kind": "graph", "layout": "circle", "title": "Eager and lazy links", "nodes": nodes, "edges": edges, "note": note}
 
 
-def spread_times(run: Run) -> dict:
+def spread_times(run: Run) -> dict | str:
     """Draws the six writes that took longest to reach all nodes, or that are still on their way."""
+    if not run.nodes:
+        return "No node is running."
     arrivals: dict = {}
     for state in run.nodes.values():
         for entry in state.get("heard", []):
@@ -209,7 +213,7 @@ def spread_times(run: Run) -> dict:
     slowest = {key: {"value": ms, "tone": tone} for ms, key, tone in sorted(bars, reverse=True)[:6]}
     return {
         "kind": "chart",
-        "title": "Slowest writes: time to reach all nodes",
+        "title": f"Slowest writes: time to reach all {'running nodes' if run.crashed else 'nodes'}",
         "bars": slowest,
         "unit": "ms",
         "lines": {"goal": 2000},

@@ -1,7 +1,7 @@
 # Pictures of bytes: in segments, frames, varints and records.
 from lib.call_pictures import is_ok, response_type
-from lib.drawing import Run
-from lib.run_queries import recent_operations
+from lib.drawing import Run, with_crash_note
+from lib.run_queries import recent_operations, variables
 
 
 def printable(data: bytes, limit: int = 14) -> str:
@@ -17,6 +17,7 @@ def last_connection(run: Run) -> list[dict]:
     return [segment for segment in segments if segment["connection"] == segments[-1]["connection"]]
 
 
+@with_crash_note
 def echoed(run: Run) -> dict:
     """Draws the last segments of a connection in each direction."""
     rows: dict = {"to n1": [], "back": []}
@@ -78,7 +79,7 @@ def varints(run: Run) -> dict:
     for op in [op for op in recent_operations(run, ["encode"], 8) if is_ok(op)][-3:]:
         digits = op["response"]["hex"]
         data = [int(digits[at : at + 2], 16) for at in range(0, len(digits), 2)]
-        for number in op["request"]["numbers"]:
+        for number in [str(number) for number in op["request"]["numbers"]]:
             cells: list = []
             while data and (not cells or cells[-1]["tone"] == "solid"):
                 byte = data.pop(0)
@@ -130,7 +131,7 @@ def record(run: Run) -> dict | str:
     if not ops:
         return "No record has been updated yet."
     op = ops[-1]
-    schema = run.nodes.get(op["node"], {}).get("SCHEMA", {})
+    schema = variables(run, op["node"]).get("SCHEMA", {})
     before, after = fields_in(op["request"]["hex"]), fields_in(op["response"]["hex"]) if is_ok(op) else {}
     rows, notes = {}, {}
     for number in sorted(set(list(before) + list(after)))[:7]:

@@ -2,8 +2,8 @@
 import json
 
 from lib.call_pictures import full_response, is_ok, request_bar, response_type, waterfall
-from lib.drawing import Run
-from lib.run_queries import recent_operations
+from lib.drawing import Run, unless_down, with_crash_note
+from lib.run_queries import recent_operations, running_and_crashed, variables
 
 BYTES_PER_MS = 100  # as in `linked_cluster`
 
@@ -35,6 +35,7 @@ def open_calls(run: Run) -> dict:
     return waterfall("Calls and their results", rows)
 
 
+@unless_down("n1")
 def silence(run: Run) -> dict:
     """Draws how long ago n1's newest channel has received a frame."""
     channels = run.nodes.get("n1", {}).get("channels", [])
@@ -57,6 +58,7 @@ def interleaving(run: Run) -> dict:
     return waterfall("Frames as they arrive at n1", rows)
 
 
+@unless_down("n1")
 def unread(run: Run) -> dict:
     """Draws how many bytes of a stream wait for their reader at n1."""
     values = {"unread": run.nodes.get("n1", {}).get("buffered", 0)}
@@ -107,17 +109,19 @@ def draining(run: Run) -> dict:
             label, tone = ("result", "solid") if "result" in body else (f"error {body.get('error')}", None)
             rows[answered][0].update({"label": label, "to": frame["arrived"], "tone": tone})
     lines = {"shutdown": message["arrived"] for message in run.messages[-1:] if message["arrived"] is not None}
-    note = " ".join([f"{name} has exited." for name in run.crashed])
+    is_drained = lines and all([row[0]["tone"] != "bad" for row in rows.values()])
+    note = " ".join([f"{name} has exited." if is_drained else f"{name} is down." for name in run.crashed])
     return waterfall("Requests during a shutdown", {name: rows[name] for name in list(rows)[-6:]}, note=note, lines=lines)
 
 
+@with_crash_note
 def versions(run: Run) -> dict | str:
     """Draws the versions of the last call's API that each side supports, and the version that n1 has sent."""
     ops = recent_operations(run, ["call"], 2)
     if not ops:
         return "n1 has made no call yet."
     api, broker = ops[-1]["request"]["api"], ops[-1]["request"]["to"]
-    ours = run.nodes.get("n1", {}).get("SUPPORTED", {}).get(api, [0, -1])
+    ours = variables(run).get("SUPPORTED", {}).get(api, [0, -1])
     theirs = {**run.crashed, **run.nodes}.get(broker, {}).get("versions", {}).get(api, [0, -1])
     sent = [frame["body"] for frame in frames(run) if frame["src"] == "n1" and frame["arrived"] >= ops[-1]["start"]]
     used = [body.get("version") for body in sent if body.get("api") == api]
@@ -159,6 +163,7 @@ def pool(run: Run) -> dict:
     return waterfall("Queries on each connection", {name: rows[name] for name in list(rows)[-7:]})
 
 
+@with_crash_note
 def steps(run: Run) -> dict | str:
     """Draws the steps of the last search at each node, and the client's cancel."""
     ops = recent_operations(run, ["search"], 2)
@@ -179,16 +184,17 @@ def steps(run: Run) -> dict | str:
             {"label": "", "from": at, "to": at + 20, "tone": "marked" if at > cancel else None}
             for at in state.get("steps_at", {}).get(op["request"]["text"], [])
         ]
-        for name, state in run.nodes.items()
+        for name, state in running_and_crashed(run).items()
     }
     late = len([bar for bars in rows.values() for bar in bars if bar["from"] > cancel])
     note = f"Steps that began after the cancel: {late}" if lines else ""
     return waterfall("Steps of one search", rows, note=note, lines=lines)
 
 
+@with_crash_note
 def intercepted(run: Run) -> dict:
     """Draws the last calls with their token and status, and marks those that succeed with a wrong token."""
-    state = run.nodes.get("n1", {})
+    state = variables(run)
     owners = {f"Bearer {token}": user for token, user in state.get("TOKENS", {}).items()}
     rows = {}
     for number, op in list(enumerate(run.operations))[-5:]:

@@ -1,7 +1,7 @@
 # Pictures of counters in a shared store, and of the replicas of CRDTs.
 from lib.call_pictures import is_ok, response_type, timeline
-from lib.drawing import Run
-from lib.run_queries import of_type, recent_operations, running_and_crashed, with_replies
+from lib.drawing import Run, unless_down, with_crash_note
+from lib.run_queries import of_type, recent_operations, running_and_crashed, variables, with_replies
 
 
 def store_label(message: dict) -> str:
@@ -43,6 +43,7 @@ def votes(run: Run) -> dict:
     return {"kind": "table", "title": "Last reads of the votes", "rows": rows, "columns": ["acknowledged before", "read returns"]}
 
 
+@with_crash_note
 def entries(run: Run) -> dict:
     """Draws the entries of each replica of a G-Counter or PN-Counter, with the node's own entries filled."""
     rows, columns = {}, set()
@@ -65,10 +66,11 @@ def entries(run: Run) -> dict:
     }
 
 
+@with_crash_note
 def numbers(run: Run) -> dict:
     """Draws the number of each node over time."""
     values = {name: min(state.get("number", 0), 10**9) for name, state in run.nodes.items()}
-    chosen = run.nodes.get("n1", {}).get("chosen")
+    chosen = variables(run).get("chosen")
     return {
         "kind": "chart",
         "title": "The number at each node",
@@ -77,6 +79,7 @@ def numbers(run: Run) -> dict:
     }
 
 
+@with_crash_note
 def tags(run: Run) -> dict:
     """Draws up to five tags of an OR-Set at each replica, each with its element or its tombstone."""
     states = running_and_crashed(run)
@@ -98,6 +101,7 @@ def tags(run: Run) -> dict:
     return {"kind": "table", "title": "Tags at each replica", "rows": rows, "columns": list(columns), "note": note}
 
 
+@unless_down("n1")
 def delta_buffer(run: Run) -> list:
     """Draws which of n1's last deltas each peer has acknowledged, and how much n1 has last sent to it."""
     state = run.nodes.get("n1", {})
@@ -115,6 +119,7 @@ def delta_buffer(run: Run) -> list:
     ]
 
 
+@with_crash_note
 def tombstones(run: Run) -> dict:
     """Draws the cards and tombstones of each node, and marks cards that are back where they were removed."""
     removals = [(op["node"], op["request"]["element"]) for op in recent_operations(run, ["remove"]) if is_ok(op)]
@@ -132,6 +137,7 @@ def tombstones(run: Run) -> dict:
     return {"kind": "cells", "title": "Tombstones and valid cards", "rows": rows}
 
 
+@with_crash_note
 def characters(run: Run) -> dict:
     """Draws each node's list of characters, with the counter of each ID and a colour for its node."""
     rows, notes = {}, {}
@@ -152,16 +158,18 @@ def characters(run: Run) -> dict:
     return {"kind": "cells", "title": "Characters at each node", "rows": rows, "notes": notes, "note": note, "changes": False}
 
 
+@with_crash_note
 def rights(run: Run) -> dict:
     """Draws each node's rights as that node knows them, and marks a node that has sold more than it may."""
-    rows, total = {}, 0
-    for name, state in run.nodes.items():
+    rows, total, states = {}, 0, running_and_crashed(run)
+    for name, state in states.items():
         granted, sold = state.get("granted", {}), state.get("sold", {}).get(name, 0)
         received, given = sum([row.get(name, 0) for row in granted.values()]), sum(granted.get(name, {}).values())
         left = 10 + received - given - sold
         rows[name] = {"share": 10, "received": received, "given": given, "sold": sold}
         rows[name]["rights"] = {"label": left, "tone": "bad" if left < 0 else "solid"}
-        total += sold
+        # After a restart, only the other offices know what this one has sold.
+        total += max([other.get("sold", {}).get(name, 0) for other in states.values()])
     return {"kind": "table", "title": "Rights of each ticket office", "rows": rows, "note": f"{total} of 30 tickets are sold."}
 
 
@@ -182,7 +190,7 @@ def features(run: Run) -> dict:
     for op in [op for op in recent_operations(run, ["submit"]) if op["response"]]:
         feature, request = op["request"]["feature"], op["request"]["request"]
         row = rows.setdefault(feature, {})
-        row["method"] = run.nodes.get(op["node"], {}).get("method", {}).get(feature, "")
+        row["method"] = variables(run, op["node"]).get("method", {}).get(feature, "")
         row[op["node"]] = {"label": request, "note": "accepted" if is_ok(op) else response_type(op["response"]), "tone": "faded"}
         if is_ok(op):
             row[op["node"]]["tone"] = "solid"
@@ -192,6 +200,6 @@ def features(run: Run) -> dict:
         ("vouchers", ["issue", "redeem", "redeem"]),
         ("show", ["cancel", "sell"]),
     ]:
-        if accepted.get(feature) == conflict:
+        if accepted.get(feature) == conflict and "n1" in rows[feature] and "n2" in rows[feature]:
             rows[feature]["n1"]["tone"] = rows[feature]["n2"]["tone"] = "bad"
     return {"kind": "table", "title": "Last request for each feature", "rows": rows, "columns": ["method", "n1", "n2"]}

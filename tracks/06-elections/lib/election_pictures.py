@@ -1,7 +1,7 @@
 # Pictures of elections: timers, terms, votes, leases and failure detectors.
-from lib.drawing import Run
+from lib.drawing import Run, unless_down
 from lib.replica_pictures import having, newest_leader, recent, role_of, run_time, term_of
-from lib.run_queries import of_type
+from lib.run_queries import of_type, running_and_crashed
 
 RING = ["n1", "n4", "n2", "n3", "n5"]
 PHI_MAX, TIMEOUT_MAX_MS = 12, 300
@@ -87,7 +87,7 @@ def ballots(run: Run) -> tuple[int, dict]:
 def votes(run: Run) -> dict:
     """Draws the votes of the newest term as arrows, and marks a second vote or a second winner."""
     (term, chosen), states = ballots(run), voters(run)
-    names, nodes, edges = sorted(set(run.nodes) | set(states)), [], []
+    names, nodes, edges = sorted(set(running_and_crashed(run)) | set(states)), [], []
     winners = [name for name in states if role_of(run, name) == "leader" and term_of(states[name]) == term]
     for name in names:
         role, count = role_of(run, name), len([voter for voter in chosen if name in chosen[voter]])
@@ -197,6 +197,8 @@ def active_peers(run: Run) -> dict:
     }
     if not name:
         return picture
+    if name in run.crashed:
+        return {**picture, "note": f"The last leader, {name}, is down."}
     if name in run.nodes and not any(rows.values()):
         return {**picture, "note": f"{name} has no times in responded_at."}
     total = len(run.nodes) + len(run.crashed)
@@ -226,7 +228,7 @@ def lease(run: Run) -> dict:
         "rows": rows,
         "notes": roles(run),
         "lines": {"now": int(run.now)},
-        "note": "" if any(rows.values()) else "No node has made a promise.",
+        "note": "" if any(rows.values()) or run.crashed else "No node has made a promise.",
         "changes": False,
     }
 
@@ -269,6 +271,7 @@ def ring(run: Run) -> dict:
     return {"kind": "graph", "title": "Each node's last message", "nodes": nodes, "edges": arrows, "layout": "circle"}
 
 
+@unless_down("n1")
 def suspicion(run: Run) -> dict:
     """Draws each peer's phi over time, as n1 has reported it."""
     reports = recent(run, ["status_ok"], 40)

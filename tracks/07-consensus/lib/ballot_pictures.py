@@ -1,7 +1,8 @@
 # Pictures of Paxos and of the Byzantine protocols: promises, slots, quorums and votes.
 from lib.call_pictures import timeline
-from lib.drawing import Run
+from lib.drawing import Run, with_crash_note
 from lib.replica_pictures import having, recent, role_of
+from lib.run_queries import down, running_and_crashed
 
 ZONES = {"east": ["n1", "n2", "n3"], "west": ["n4", "n5", "n6", "n7"]}
 
@@ -11,6 +12,7 @@ def ballot_text(ballot: list) -> str:
     return f"{ballot[0]}, {ballot[1]}" if ballot[0] else ""
 
 
+@with_crash_note
 def acceptors(run: Run) -> dict:
     """Draws each node's promise, its accepted proposal, and the value that it knows to be chosen."""
     states, rows = having(run, "promised"), {}
@@ -66,7 +68,7 @@ def slots(run: Run) -> dict:
                 ballot = accepted[slot]["ballot"]
                 item.update({"note": ballot_text(ballot), "color": ballot_text(ballot)})
             rows[name].append(item or None)
-        notes[name] = "" if state["role"] == "follower" else role_of(run, name)
+        notes[name] = "" if role_of(run, name) == "follower" else role_of(run, name)
     note = "Each slot has a command, and below it its ballot. Solid ones are chosen."
     return {"kind": "logs", "title": "Accepted commands", "rows": rows, "notes": notes, "unit": "slot", "note": note}
 
@@ -76,6 +78,7 @@ def command_text(command: object) -> str:
     return "no-op" if command is None else str(command)
 
 
+@with_crash_note
 def quorums(run: Run) -> dict:
     """Draws whose promises and whose votes for the last command each leader or candidate has counted."""
     rows = {}
@@ -104,6 +107,7 @@ def quorums(run: Run) -> dict:
     }
 
 
+@with_crash_note
 def broadcast_steps(run: Run) -> dict:
     """Draws the texts that each node got, sent and delivered in the newest broadcast."""
     messages = recent(run, ["initial", "echo", "ready"], 200)
@@ -122,7 +126,7 @@ def broadcast_steps(run: Run) -> dict:
     delivered = {name: {row[2] for row in state["delivered"] if row[:2] == key} for name, state in honest.items()}
     agree = len({text for found in delivered.values() for text in found}) < 2
     rows = {}
-    for name in sorted(set(run.nodes) | set(honest)):
+    for name in running_and_crashed(run):
         rows[name] = {column: text_item(found) for column, found in texts.get(name, {}).items()}
         if delivered.get(name):
             rows[name]["delivered"] = {**text_item(delivered[name]), "tone": "solid" if agree else "bad"}
@@ -139,12 +143,12 @@ def text_item(texts: set) -> dict:
 
 def byzantine(run: Run, honest: dict) -> dict:
     """The notes for the rows of the nodes that the scenario controls."""
-    return {name: "Byzantine" for name in run.nodes if name not in honest}
+    return {name: "Byzantine" for name in running_and_crashed(run) if name not in honest}
 
 
 def certificates(run: Run) -> dict:
     """Draws the request that each node has prepared or run for each number."""
-    states, rows = having(run, "executed"), {name: [] for name in sorted(run.nodes)}
+    states, rows = having(run, "executed"), {name: [] for name in running_and_crashed(run)}
     notes = byzantine(run, states)
     for name, state in states.items():
         executed, prepared, rows[name] = state["executed"], state["certificates"], []
@@ -161,15 +165,17 @@ def certificates(run: Run) -> dict:
         notes[name] = (
             f"view {state['current_view']}" if state["active"] else f"changing to view {state['current_view']}"
         )
+    notes.update(down(run))
     note = "A dashed request is prepared, and a solid one has run."
     return {"kind": "logs", "title": "Requests", "rows": rows, "notes": notes, "unit": "number", "note": note}
 
 
+@with_crash_note
 def locks(run: Run) -> dict:
     """Draws each validator's votes in the last two rounds, its lock and its decision."""
     honest, messages = having(run, "locked_block"), recent(run, ["prevote", "precommit"], 120)
     rounds = sorted({message["body"]["round"] for message in messages if message["src"] in honest})[-2:]
-    names, votes = sorted(run.nodes), {}
+    names, votes = list(running_and_crashed(run)), {}
     for message in messages:
         body = message["body"]
         if body["round"] in rounds:

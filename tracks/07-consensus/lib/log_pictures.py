@@ -1,7 +1,7 @@
 # Pictures of Raft's logs: their entries, commit indexes, snapshots and files, and the leader's progress.
 import json
 
-from lib.drawing import Run
+from lib.drawing import Run, with_crash_note
 from lib.replica_pictures import commit_of, entry_at, having, newest_leader, raft_logs, role_of, term_of
 
 
@@ -105,6 +105,7 @@ def indexed_item(index: int, entry: dict) -> dict:
     return {"label": label, "note": f"#{index}", "color": entry["term"]}
 
 
+@with_crash_note
 def log_files(run: Run) -> dict:
     """Draws each node's log above the records in its file."""
     rows = {}
@@ -116,6 +117,7 @@ def log_files(run: Run) -> dict:
     return {**picture, "note": "#2 is the entry's index. A faded record has been overridden."}
 
 
+@with_crash_note
 def windows(run: Run) -> dict:
     """Draws the leader's log, and for each follower the confirmed entries and the requests in flight."""
     leader, rows, notes = newest_leader(run), {}, {}
@@ -179,8 +181,8 @@ def links(run: Run) -> dict:
                 ""
                 if found is None
                 else {"label": "works", "tone": "solid"}
-                if found
-                else {"label": "cut", "tone": "faded"}
+                if found and name in run.nodes and other in run.nodes
+                else {"label": "down" if name in run.crashed or other in run.crashed else "cut", "tone": "faded"}
             )
         rows[name]["log length"] = state.get("last_index", len(state.get("accepted", [])))
         notes[name] = role_of(run, name)
@@ -200,6 +202,6 @@ def lies(run: Run) -> dict:
         if state.get("role") == "leader" and leaders.setdefault(term_of(state), name) != name:
             text = f"Both {leaders[term_of(state)]} and {name} lead term {term_of(state)}."
             picture["note"] = {"label": text, "tone": "bad"}
-    if "n3" in picture["notes"]:
+    if "n3" in picture["notes"] and "n3" in run.nodes:
         picture["notes"]["n3"] = "Byzantine leader" if role_of(run, "n3") == "leader" else "Byzantine"
     return picture

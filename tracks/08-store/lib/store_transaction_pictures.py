@@ -1,6 +1,6 @@
 # Pictures of transactions in the replicated store: their steps, read sets, versions and stamps.
 from lib.call_pictures import is_ok, result
-from lib.drawing import Run
+from lib.drawing import Run, with_crash_note
 from lib.replica_pictures import commit_of, having, newest_leader
 from lib.run_queries import recent_operations
 from lib.store_pictures import KEYS_MAX, response_text, short, values
@@ -28,10 +28,17 @@ def transactions(run: Run) -> list:
     return [{"kind": "cells", "title": "The last transactions", "rows": rows, "notes": notes}, values(run)]
 
 
+def most_advanced(run: Run, states: dict) -> dict:
+    """The leader's state, or without a leader the one with the highest commit index. Running nodes come first."""
+    names = [name for name in states if name in run.nodes] or list(states)
+    furthest = max(names, key=lambda name: commit_of(states[name]), default=None)
+    return states.get(newest_leader(run) or furthest, {})
+
+
+@with_crash_note
 def validation(run: Run) -> dict:
     """Draws the last commits with their read sets, and marks each version that was out of date."""
-    states = having(run, "log")
-    state = states.get(newest_leader(run) or "n1", {"log": []})
+    state = most_advanced(run, having(run, "log")) or {"log": []}
     versions, rows = {}, {}
     for index, entry in enumerate(state["log"][: commit_of(state)], 1):
         command = entry["command"]
@@ -54,9 +61,10 @@ def validation(run: Run) -> dict:
     return {"kind": "cells", "title": "Commits: first the read set, then the writes", "rows": rows, "note": note}
 
 
+@with_crash_note
 def versions(run: Run) -> dict:
     """Draws the indexes at which each version is visible, and the starts of the open transactions."""
-    state = having(run, "open_txns").get(newest_leader(run) or "n1", {})
+    state = most_advanced(run, having(run, "open_txns"))
     end, rows = state.get("last_applied", 0) + 2, {}
     for key in sorted(state.get("versions", {}))[:KEYS_MAX]:
         history = state["versions"][key][-8:]

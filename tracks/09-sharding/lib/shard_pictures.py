@@ -2,7 +2,7 @@
 import hashlib
 
 from lib.call_pictures import timeline
-from lib.drawing import Run
+from lib.drawing import Run, crash_note, with_crash_note
 from lib.replica_pictures import having, recent
 from lib.run_queries import delivered, variables
 
@@ -30,6 +30,7 @@ def shares(owners: list, names: list[str], title: str) -> dict:
     return {"kind": "chart", "title": title, "bars": bars, "unit": "%"}
 
 
+@with_crash_note
 def owners(run: Run) -> dict:
     """Draws the keys that each node stores, or the shares of the keys that a client has asked about."""
     found = lookups(run, "owners")
@@ -154,6 +155,7 @@ def holders(run: Run) -> list:
     return items
 
 
+@with_crash_note
 def cached_maps(run: Run) -> dict:
     """Draws where the shards are above each node's cached map, and fades what is stale."""
     rows, notes = {"served by": holders(run)}, {}
@@ -169,6 +171,7 @@ def cached_maps(run: Run) -> dict:
     }
 
 
+@with_crash_note
 def move(run: Run) -> dict:
     """Draws each node's record of the shard that has moved last."""
     requests = recent(run, ["freeze", "install", "drop"], 150)
@@ -211,9 +214,12 @@ def plan(run: Run) -> dict:
         "next": owner_items(current.get("next") or []),
         "served by": holders(run),
     }
-    return {**by_shard(f"Map {current['number']} and the shards", rows), "note": "A dashed shard is frozen."}
+    is_unserved = any([item["label"] in run.crashed for item in rows["served by"]])
+    note = f"{crash_note(run)} " if is_unserved else ""
+    return {**by_shard(f"Map {current['number']} and the shards", rows), "note": note + "A dashed shard is frozen."}
 
 
+@with_crash_note
 def scan(run: Run) -> dict:
     """Draws the router's ranges with their keys, and the fetches of the newest scan."""
     states = having(run, "bounds")
@@ -245,6 +251,7 @@ def scan(run: Run) -> dict:
     return {"kind": "ranges", "title": "Ranges, and the fetches of the newest scan", "rows": rows}
 
 
+@with_crash_note
 def range_cache(run: Run) -> dict:
     """Draws n1's range cache, and the last descriptors that n1 has received."""
     cached = variables(run).get("cached", [])

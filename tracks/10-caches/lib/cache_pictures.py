@@ -1,6 +1,6 @@
 # Pictures of caches: their entries, the age of each entry, and the races between a cache and its database.
 from lib.call_pictures import arrows, bar, calls, end_of, is_ok, numbered, operations, records_of, result, state_of, strip, waterfall
-from lib.drawing import Run
+from lib.drawing import Run, unless_down, with_crash_note
 
 
 def own_read(get: dict, reads: list[dict]) -> dict | None:
@@ -53,6 +53,7 @@ def server_entries(run: Run) -> dict:
     return servers
 
 
+@with_crash_note
 def lifetimes(run: Run) -> list:
     """Draws each cached copy from its database read to its expiry."""
     rows = {}
@@ -67,6 +68,7 @@ def lifetimes(run: Run) -> list:
     return [ages if rows else "No node has a cached copy.", last_gets(run, shows_values=True)]
 
 
+@unless_down("n1")
 def entries(run: Run) -> list[dict]:
     """Draws the cache in the order of use."""
     state = state_of(run, "n1")
@@ -76,6 +78,7 @@ def entries(run: Run) -> list[dict]:
     return [{**cache, "slots": capacity, "ends": ["evicted next", "just used"]}, last_gets(run)]
 
 
+@unless_down("n1")
 def segments(run: Run) -> list[dict]:
     """Draws both segments in the order of use."""
     state = state_of(run, "n1")
@@ -86,6 +89,7 @@ def segments(run: Run) -> list[dict]:
     return [{**cache, "ends": ["leaves next", "just used"]}, last_gets(run)]
 
 
+@with_crash_note
 def negative_entries(run: Run) -> list[dict]:
     """Draws the prices and the negative entries of each node."""
     rows, slots = {}, {}
@@ -126,11 +130,13 @@ def race(run: Run, server: str, cached: dict, details: dict) -> dict:
     return order
 
 
+@with_crash_note
 def cache_aside(run: Run) -> dict:
     """Draws the race for the entries of a cache server."""
     return race(run, "cache", server_entries(run).get("cache", {}), {})
 
 
+@with_crash_note
 def lease_race(run: Run) -> dict:
     """Draws the race for the cache server's values and leases, with the last two digits of each token."""
     state = state_of(run, "cache")
@@ -139,6 +145,7 @@ def lease_race(run: Run) -> dict:
     return race(run, "cache", values, leases)
 
 
+@with_crash_note
 def version_race(run: Run) -> dict:
     """Draws the race for the cache server's entries, with their versions."""
     live = {key: entry for key, entry in state_of(run, "n3").get("entries", {}).items() if run.now < entry[2]}
@@ -160,6 +167,7 @@ def shared_reads(run: Run) -> dict:
     return waterfall("Gets and their database reads", rows, notes=notes)
 
 
+@unless_down("n1")
 def cache_servers(run: Run) -> dict:
     """Draws the entries of each cache server under the names that the nodes gave them."""
     members, stored, rows, notes = state_of(run, "n1").get("incarnations", {}), server_entries(run), {}, {}
@@ -177,6 +185,7 @@ def cache_servers(run: Run) -> dict:
     return {"kind": "cells", "title": "Entries of the cache servers", "rows": rows, "notes": notes, "slots": 3, "note": note}
 
 
+@unless_down("n1")
 def freshness(run: Run) -> list:
     """Draws when each entry is fresh and when it is stale."""
     state, reads, rows, notes = state_of(run, "n1"), calls(run, ["read"], 300), {}, {}
@@ -197,6 +206,7 @@ def freshness(run: Run) -> list:
     return [ages if rows else "The cache is empty.", strip("Waits of the last gets", waits)]
 
 
+@with_crash_note
 def dirty_values(run: Run) -> dict:
     """Draws the way of each write: into the log, into memory, and at last to the database."""
     logged = [record for _, content in sorted(run.files("n1").items()) for record in records_of(content)]
@@ -211,6 +221,7 @@ def dirty_values(run: Run) -> dict:
     return {"kind": "cells", "title": "Where the written values are", "rows": rows, "notes": notes, "slots": 1}
 
 
+@unless_down("n1")
 def hot_keys(run: Run) -> list[dict]:
     """Draws n1's counters, and who has served its last gets."""
     state, counters = state_of(run, "n1"), []

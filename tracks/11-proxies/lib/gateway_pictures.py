@@ -2,7 +2,8 @@
 import base64
 
 from lib.call_pictures import bar, calls, end_of, from_json, is_ok, operations, result, state_of, strip, waterfall
-from lib.drawing import Run
+from lib.drawing import Run, unless_down, with_crash_note
+from lib.run_queries import running_and_crashed
 
 
 def header(body: dict | None, name: str, default: str = "") -> str:
@@ -41,9 +42,10 @@ def waits(run: Run) -> dict:
     return waterfall("Requests, until the client has a status", rows, notes=notes)
 
 
+@with_crash_note
 def routes(run: Run) -> dict:
     """Draws the routing table as a tree, with the last requests below the services that got them."""
-    tables = [state.get("config", {}).get("routes") for state in run.nodes.values()]
+    tables = [state.get("config", {}).get("routes") for state in running_and_crashed(run).values()]
     table = next((table for table in tables if table), {})
     nodes = {prefix: {"label": prefix, "note": table[prefix], "tone": "solid", "children": []} for prefix in sorted(table)}
     roots, prefixes = [], {service: prefix for prefix, service in table.items()}
@@ -59,6 +61,7 @@ def routes(run: Run) -> dict:
     return {"kind": "tree", "title": "Prefixes, their services, and the last requests", "roots": roots}
 
 
+@unless_down("n1")
 def instances(run: Run) -> list[dict]:
     """Draws the heartbeats of each instance, and how long its entry in n1's registry lasts."""
     state, rows, notes = state_of(run, "n1"), {"b1": [], "b2": [], "b3": []}, {}
@@ -83,6 +86,7 @@ def instances(run: Run) -> list[dict]:
     return [listed, strip("Instances of the last requests", requests)]
 
 
+@unless_down("n1")
 def outliers(run: Run) -> list:
     """Draws the results of each backend, and its latest ejection."""
     state, sent = state_of(run, "n1"), [call for call in upstream(run, 240) if call["client"] == "n1"]
@@ -228,7 +232,9 @@ def fan_out(run: Run) -> dict:
 def windows(run: Run) -> dict | str:
     """Draws the requests of the last two API keys in their fixed windows, and the sliding window over them."""
     ops = [op for op in operations(run, "request", 60) if is_ok(op)]
-    if not ops or not run.nodes:
+    if not run.nodes:
+        return "No node is running."
+    if not ops:
         return "No request has been decided yet."
     edge, rows = int(run.now) - int(run.wall_clock(list(run.nodes)[0])) % 1000, {}
     for key in sorted(list({header(op["request"], "x-api-key"): True for op in ops})[-2:]):

@@ -3,7 +3,8 @@ import hashlib
 import math
 
 from lib.call_pictures import bar, calls, end_of, is_ok, operations, result, state_of, strip, waterfall
-from lib.drawing import Run
+from lib.drawing import Run, unless_down, with_crash_note
+from lib.run_queries import of_type, variables
 
 TIMEOUT_MS = 500
 
@@ -59,6 +60,7 @@ def weighted_turns(run: Run) -> list[dict]:
     return [queues(run, notes), choices(run, 7)]
 
 
+@unless_down("n1")
 def probes(run: Run) -> list[dict]:
     """Draws the results of n1's last probes, and where it sends requests."""
     state, rows, notes = state_of(run, "n1"), {}, {}
@@ -73,6 +75,7 @@ def probes(run: Run) -> list[dict]:
     return [picture, choices(run)]
 
 
+@unless_down("n1")
 def breaker(run: Run) -> list[dict]:
     """Draws the state of n1's breaker for payments, and the last calls."""
     current = state_of(run, "n1").get("breakers", {}).get("payments", {}).get("state", "closed")
@@ -97,6 +100,7 @@ def queue_lengths(run: Run) -> dict:
     return {"kind": "chart", "title": "Length of each server's queue", "values": values, "unit": "requests", "lines": lines}
 
 
+@unless_down("n1")
 def shedding(run: Run) -> list[dict]:
     """Draws the server's two queues, and what has become of the requests."""
     state, rows, outcomes = state_of(run, "n1"), {}, {"served in time": 0, "refused": 0, "too late": 0}
@@ -132,7 +136,7 @@ def herds(run: Run) -> dict:
     """Draws the queues beside the loads in the stale table, or the result of a dry run."""
     for op in run.operations[-1:]:
         if op["request"]["type"] == "dry_run" and op["response"]:
-            state = state_of(run, op["node"])
+            state = variables(run, op["node"])
             loads = sorted([(state.get("loads", {}).get(server, 0), server) for server in state.get("servers", [])])
             bars = {f"{server}, load {load}": result(op, "picks", {}).get(server, 0) for load, server in loads}
             return {"kind": "chart", "title": "Choices in a dry run", "bars": bars, "unit": "picks"}
@@ -144,6 +148,7 @@ def ring_position(text: str) -> int:
     return int(hashlib.sha256(text.encode()).hexdigest()[:4], 16)
 
 
+@unless_down("n1")
 def bounded_loads(run: Run) -> dict:
     """Draws n1's running requests at each server, in the ring order of the most wanted key."""
     ops = {op["request"]["id"]: op for op in operations(run, "request", 30) if op["node"] == "n1"}
@@ -162,6 +167,7 @@ def bounded_loads(run: Run) -> dict:
     return {**picture, "slots": limit, "note": f"The load limit for the next request is {limit}."}
 
 
+@unless_down("n1")
 def sessions(run: Run) -> dict:
     """Draws the last requests at each server with their cookies, and marks the sessions that have moved."""
     state, rows, notes, issued = state_of(run, "n1"), {"s1": [], "s2": [], "s3": []}, {}, []
@@ -178,15 +184,18 @@ def sessions(run: Run) -> dict:
     return {"kind": "cells", "title": "Requests that each server got", "rows": rows, "notes": notes, "slots": 3}
 
 
+@with_crash_note
 def token_levels(run: Run) -> dict:
     """Draws the tokens that the accepted requests leave in each bucket. A level below 0 means too many of them."""
     series: dict = {}
+    forwarded = {message["body"].get("id") for message in of_type(run, "work")}
     for op in run.operations:
         key = op["request"].get("api_key")
         if key is not None and op["start"] < run.now:
             points = series.setdefault(key, [[op["start"], 5]])
             refill(points, op["start"])
-            if result(op, "code") != 429:
+            has_arrived = op["response"] is not None or op["request"].get("id") in forwarded
+            if has_arrived and result(op, "code") != 429:
                 points.append([op["start"], round(points[-1][1] - 1, 2)])
     for points in series.values():
         refill(points, run.now)

@@ -1,8 +1,9 @@
 # Pictures of queues and logs: where each message is, and how far its consumers have come.
 from lib.call_pictures import arrows, bar, calls, end_of, is_ok, numbered, operations, records_of, result, state_of, strip, waterfall
-from lib.drawing import Run
+from lib.drawing import Run, unless_down, with_crash_note
 
 
+@with_crash_note
 def journal(run: Run) -> list[dict]:
     """Draws the queue in memory above the journal from which a restart rebuilds it."""
     records = []
@@ -42,12 +43,14 @@ def deliveries(run: Run) -> dict:
     return waterfall("Deliveries and their timeouts", rows, lines={"now": run.now})
 
 
+@unless_down("n1")
 def visibility(run: Run) -> list[dict]:
     """Draws the queue with its hidden messages, and the last deliveries."""
     row = [message_item(run, message) for message in state_of(run, "n1").get("messages", {}).values()]
     return [{"kind": "cells", "title": "Messages at the broker", "rows": {"queue": row}, "slots": 4}, deliveries(run)]
 
 
+@unless_down("n1")
 def dead_letters(run: Run) -> list[dict]:
     """Draws the queue and the dead letters with their counts of deliveries."""
     rows: dict = {"queue": [], "dead letters": []}
@@ -86,6 +89,7 @@ def payments(run: Run) -> dict:
     return {**arrows(run, "Order of the messages", ["broker", "n1", "n2", "db"], payment_label, 7), "note": note}
 
 
+@with_crash_note
 def outbox(run: Run) -> dict:
     """Draws the way of each order's event. An order is wrong if its event is nowhere."""
     state = run.nodes.get("n2") or run.crashed.get("n2") or {}
@@ -108,6 +112,7 @@ def offset_logs(title: str, rows: dict) -> dict:
     return {"kind": "logs", "title": title, "rows": rows, "first": 0, "unit": "offset"}
 
 
+@unless_down("n1")
 def partitions(run: Run) -> dict:
     """Draws each log with the groups' committed offsets, and what each consumer's last poll returned."""
     state, rows, first = state_of(run, "n1"), {}, {}
@@ -152,6 +157,7 @@ def emails(run: Run) -> dict:
     return {**offset_logs("Messages, and the emails sent for each", rows), "first": first, "note": commit_note(committed)}
 
 
+@unless_down("n1")
 def assignments(run: Run) -> dict:
     """Draws the partitions of each member. A partition with two owners in a group is wrong."""
     rows, notes = {}, {}
@@ -167,6 +173,7 @@ def assignments(run: Run) -> dict:
     return {"kind": "cells", "title": "Partitions of each member", "rows": rows, "notes": notes}
 
 
+@with_crash_note
 def long_polls(run: Run) -> dict:
     """Draws how long each request waits at the broker, and when messages arrive."""
     polls, rows = operations(run, "dequeue", 8), {}
@@ -180,6 +187,7 @@ def long_polls(run: Run) -> dict:
     return waterfall("Requests that wait for a message", rows)
 
 
+@with_crash_note
 def congestion_windows(run: Run) -> dict:
     """Draws the window of each producer over time."""
     values = {name: round(state["window"], 1) for name, state in run.nodes.items() if "window" in state}
@@ -210,6 +218,7 @@ def workers(run: Run) -> list[dict]:
     return [{**offset_logs("Messages of the partition", {"p0": log}), "note": commit_note(committed)}, updates]
 
 
+@unless_down("n1")
 def transactions(run: Run) -> dict:
     """Draws the records of each log with the states of their transactions."""
     rows, stable = {}, []

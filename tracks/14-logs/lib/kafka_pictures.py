@@ -1,6 +1,7 @@
 # Pictures of a Kafka-style broker: segments, batches, replicas and the owners of partitions.
 from lib.call_pictures import calls, is_ok, lines_of, operations, records_of, result, state_of, strip
-from lib.drawing import Run
+from lib.drawing import Run, unless_down, with_crash_note
+from lib.run_queries import down, running_and_crashed, variables
 
 
 def offset_logs(title: str, rows: dict, notes: dict) -> dict:
@@ -8,6 +9,7 @@ def offset_logs(title: str, rows: dict, notes: dict) -> dict:
     return {"kind": "logs", "title": title, "rows": rows, "notes": notes, "first": 0, "unit": "offset"}
 
 
+@with_crash_note
 def segment_files(run: Run) -> dict:
     """Draws the records of each segment with their sizes, and fades the expired ones."""
     files, rows, first, notes = sorted(run.files("n1").items()), {}, {}, {}
@@ -27,6 +29,7 @@ def segment_files(run: Run) -> dict:
     return {**offset_logs("Records in each file, with their sizes", rows, notes), "first": first, "note": note}
 
 
+@with_crash_note
 def batches(run: Run) -> list[dict]:
     """Draws each record with its sequence number, which is wrong after a gap or a repeat, and the last responses."""
     rows, expected, responses = {}, {}, []
@@ -46,20 +49,21 @@ def batches(run: Run) -> list[dict]:
 
 def in_sync(run: Run) -> dict:
     """Draws the replicas up to the leader's high watermark. A committed record that the ISR lacks is wrong."""
-    leader, rows, notes = state_of(run, "n1"), {}, {}
+    leader, rows, notes = variables(run), {}, {}
     isr, proposed, watermark = leader.get("isr", []), leader.get("proposed", []), leader.get("high_watermark", 0)
-    safe = min([len(state.get("log", [])) for name, state in run.nodes.items() if name in isr], default=0)
-    for name, state in sorted(run.nodes.items()):
+    safe = min([len(state.get("log", [])) for name, state in run.nodes.items() if name in isr], default=watermark)
+    for name, state in running_and_crashed(run).items():
         tones = ["bad" if safe <= at < watermark else "solid" if at < watermark else "dashed" for at in range(len(state.get("log", [])))]
         rows[name] = [{"label": value, "tone": tone} for value, tone in zip(state.get("log", []), tones)]
         roles = {(True, True): "in sync", (True, False): "leaving", (False, True): "joining", (False, False): "out of sync"}
         notes[name] = "leader" if name == "n1" else roles[(name in isr, name in proposed)]
+    notes.update(down(run))
     return {**offset_logs("Replicas of the partition", rows, notes), "note": f"The high watermark is {watermark}."}
 
 
 def leader_epochs(run: Run) -> dict:
     """Draws each replica's records in the colours of their leader epochs."""
-    states, rows, notes = {**run.crashed, **run.nodes}, {}, {}
+    states, rows, notes = running_and_crashed(run), {}, {}
     newest = max([state.get("leader_epoch", 0) for state in states.values()], default=0)
     for name, state in sorted(states.items()):
         rows[name] = []
@@ -75,7 +79,7 @@ def lost_records(run: Run) -> dict:
     """Draws the replicas beside the confirmed records. A confirmed record that the leader lacks is lost."""
     reports = [call["response"] for call in calls(run, ["heartbeat"], 60) if call["response"]]
     report = reports[-1] if reports else {"leader": "n1", "isr": ["n1", "n2", "n3"]}
-    states, rows, notes = {**run.crashed, **run.nodes}, {}, {}
+    states, rows, notes = running_and_crashed(run), {}, {}
     confirmed = [op["request"]["value"] for op in run.operations if op["request"]["type"] == "produce" and is_ok(op)]
     kept = states.get(report["leader"], {}).get("log", confirmed)
     lost = [value for value in confirmed if value not in kept]
@@ -89,6 +93,7 @@ def lost_records(run: Run) -> dict:
     return {**offset_logs("Replicas of the partition", rows, notes), "note": note if report["leader"] else "There is no leader."}
 
 
+@unless_down("n1")
 def handover(run: Run) -> dict:
     """Draws who should own each partition, who does, and who may still be working on it."""
     state, working = state_of(run, "n1"), {}

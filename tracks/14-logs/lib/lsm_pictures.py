@@ -2,7 +2,8 @@
 import hashlib
 
 from lib.call_pictures import bar, from_json, is_ok, lines_of, numbered, operations, records_of, result, state_of, waterfall
-from lib.drawing import Run
+from lib.drawing import Run, unless_down, with_crash_note
+from lib.run_queries import variables
 
 
 def log_and_data(run: Run, records: list, note: str = "") -> list[dict]:
@@ -45,6 +46,7 @@ def checksums(run: Run) -> list[dict]:
     return log_and_data(run, items, "The store refuses all requests." if state == "damaged" else "")
 
 
+@with_crash_note
 def layers(run: Run) -> dict:
     """Draws the places that a get searches, from the newest to the oldest, and fades the entries that newer ones hide."""
     state, files = state_of(run, "n1"), run.files("n1")
@@ -69,6 +71,7 @@ def layers(run: Run) -> dict:
     return {**picture, "columns": sorted(seen), "note": note}
 
 
+@unless_down("n1")
 def blocks(run: Run) -> dict | str:
     """Draws each table's sparse index, and the block to which the latest get leads."""
     keys, rows = [op["request"]["key"] for op in operations(run, "get", 1)], {}
@@ -85,6 +88,7 @@ def blocks(run: Run) -> dict | str:
     return {"kind": "cells", "title": "Blocks: first key, position + length in bytes", "rows": rows, "note": note}
 
 
+@unless_down("n1")
 def filter_bits(run: Run) -> dict | str:
     """Draws the beginning of the newest table's filter."""
     for table in state_of(run, "n1").get("tables", [])[:1]:
@@ -110,6 +114,7 @@ def filter_tests(run: Run) -> list:
     return [filter_bits(run), tests]
 
 
+@with_crash_note
 def groups(run: Run) -> dict:
     """Draws each put until its confirmation. Puts that are confirmed together have the same colour."""
     alike: dict = {}
@@ -124,10 +129,11 @@ def groups(run: Run) -> dict:
     return waterfall("Puts, until their sync has ended", rows)
 
 
+@with_crash_note
 def loss_window(run: Run) -> dict:
     """Draws the puts in the log with their waiting times, of which a power failure would erase the dashed ones."""
     state, puts = state_of(run, "n1"), {op["request"]["key"]: op for op in operations(run, "put", 40)}
-    keys, policy = [record[0] for record in records_of(run.files("n1").get("wal", b""))], state.get("policy", "everysec")
+    keys, policy = [record[0] for record in records_of(run.files("n1").get("wal", b""))], variables(run).get("policy", "everysec")
     synced = 0 if policy == "no" else len(keys) - len(state.get("unsynced", []))
     rows: dict = {"log": [], "held back": []}
     for key, op in puts.items():
@@ -143,6 +149,7 @@ def loss_window(run: Run) -> dict:
     return {"kind": "cells", "title": f"Puts by time of arrival, with the policy {policy}", "rows": rows, "slots": 1, "note": note}
 
 
+@with_crash_note
 def key_ranges(run: Run) -> dict:
     """Draws the key range of each table by level. An overlap below level 0 is wrong."""
     tables = from_json(run.files("n1").get("manifest", b"[]").decode()) or []
@@ -168,6 +175,7 @@ def next_compaction(run: Run) -> dict:
     return {**picture, "changes": False}
 
 
+@unless_down("n1")
 def page_costs(run: Run) -> dict | str:
     """Draws the measured cost of each operation in both stores, or the cost of the workload that n1 last chose for."""
     for op in [op for op in operations(run, "choose", 2) if is_ok(op)][-1:]:

@@ -1,5 +1,5 @@
 """Pictures of queues, and of which worker runs which job when."""
-from lib.drawing import Run, sequence
+from lib.drawing import Run, sequence, unless_down, with_crash_note
 from lib.run_queries import delivered, down, of_type, response_to, variables
 
 AGING_MS, LEASE_MS, MACHINES = 200, 400, 8
@@ -11,6 +11,7 @@ def kind_of(job: str) -> str:
     return job.split("-")[0]
 
 
+@unless_down("n1")
 def aging(run: Run) -> dict:
     """Draws the waiting jobs with the highest effective priorities."""
     now = run.clock("n1")
@@ -22,6 +23,7 @@ def aging(run: Run) -> dict:
     return {**picture, "note": f"Started last: {started}", "changes": False}
 
 
+@with_crash_note
 def feedback_queues(run: Run) -> dict:
     """Draws the running jobs and the three queues."""
     state = variables(run)
@@ -53,6 +55,7 @@ def leases(run: Run) -> dict:
     return {"kind": "intervals", "title": "Leases, with their tokens", "rows": rows, "notes": down(run), "lines": {"now": run.now}}
 
 
+@with_crash_note
 def shares(run: Run) -> dict:
     """Draws each tenant's share of both resources, with its dominant share solid."""
     rows: dict = {"CPU": [], "memory": []}
@@ -117,6 +120,7 @@ def cron_slots(run: Run) -> dict:
     return {"kind": "table", "title": "Runs per slot", "rows": rows, "columns": list(columns.values()), "note": "Solid: saved. Dashed: started, but not saved."}
 
 
+@with_crash_note
 def claims(run: Run) -> dict:
     """Draws each job's claim piece by piece, in red if all jobs wait for each other."""
     state = variables(run)
@@ -136,7 +140,8 @@ def claims(run: Run) -> dict:
     return {"kind": "cells", "title": "Claims", "rows": rows, "notes": {job: "waits" for job in waiting}, "note": note}
 
 
-def build_schedule(run: Run) -> dict:
+@with_crash_note
+def build_schedule(run: Run) -> dict | str:
     """Draws when each worker ran each job of the latest workflow, with jobs that belong to a chain solid."""
     jobs, since = variables(run).get("jobs", {}), max([0] + [message["sent"] for message in of_type(run, "submit")])
     chained = {each for name, job in jobs.items() for child in job["children"] for each in (name, child)}
@@ -144,6 +149,8 @@ def build_schedule(run: Run) -> dict:
     rows: dict = {"w1": [], "w2": [], "w3": []}
     for message in [message for message in of_type(run, "run") if message["sent"] >= since]:
         name = message["body"]["job"]
+        if name not in jobs:
+            return "n1 no longer knows the workflow whose jobs it has started."
         end = ends.get(name, message["sent"] + jobs[name]["estimate_ms"])
         rows[message["dest"]].append({"label": name, "from": message["sent"], "to": end, "tone": "solid" if name in chained else None})
     return {"kind": "intervals", "title": "Jobs on three workers", "rows": rows, "note": "Solid: part of a chain of dependent jobs."}
@@ -161,6 +168,7 @@ def ranks(run: Run) -> dict:
     return {"kind": "graph", "title": "Estimates and ranks", "nodes": nodes, "edges": edges, "changes": False}
 
 
+@with_crash_note
 def machine_plan(run: Run) -> dict:
     """Draws the jobs on each machine until their limits, and the head of the queue at its reservation."""
     sizes = {job["name"]: job for message in of_type(run, "submit") for job in message["body"]["jobs"]}
@@ -177,13 +185,14 @@ def machine_plan(run: Run) -> dict:
 
     for name, start in starts:
         add(name, start, ends.get(name, start + sizes[name]["limit_ms"]), None if name in ends else "solid")
-    for head in variables(run).get("queue", [])[:1]:
+    for head in [job for job in variables(run).get("queue", [])[:1] if job["machines"] <= MACHINES]:
         start = max(run.now, sorted(free_from(row) for row in rows.values())[head["machines"] - 1])
         add(head["name"], start, start + head["limit_ms"], "dashed")
     rows = {machine: [bar for bar in row if bar["to"] > run.now - 600] for machine, row in rows.items()}
     return {"kind": "intervals", "title": "Eight machines, with the reservation dashed", "rows": rows, "lines": {"now": run.now}}
 
 
+@with_crash_note
 def deques(run: Run) -> dict:
     """Draws each node's deque, with the jobs that it has stolen last solid."""
     stolen = {message["dest"]: message["body"]["jobs"] for message in of_type(run, "steal_ok")[-20:] if message["body"]["jobs"]}
@@ -195,6 +204,7 @@ def deques(run: Run) -> dict:
     return {**picture, "heads": ["oldest"], "note": "Solid: stolen from another node."}
 
 
+@with_crash_note
 def task_attempts(run: Run) -> dict:
     """Draws each worker's attempts, with the winning ones solid and the killed ones faded."""
     bars: dict = {}
@@ -216,6 +226,7 @@ def task_attempts(run: Run) -> dict:
     return {"kind": "intervals", "title": "Attempts on each worker", "rows": rows, "changes": False}
 
 
+@with_crash_note
 def locality(run: Run) -> dict:
     """Draws how long each job has been skipped, and how close to its data each of its tasks has started."""
     rows: dict = {}

@@ -1,6 +1,6 @@
 """Pictures of data and servers in the middle of a migration."""
-from lib.drawing import Run
-from lib.run_queries import counted, delivered, last_body, of_type, response_to, variables
+from lib.drawing import Run, with_crash_note
+from lib.run_queries import counted, delivered, last_body, of_type, response_to, running_and_crashed, variables
 
 STORES = ["old-store", "new-store"]
 PHASE_COLORS = {"dual": "blue", "hold": "orange", "hold-new": "purple", "new": "green"}
@@ -15,9 +15,10 @@ def call_bar(run: Run, request: dict, label: object = "") -> dict:
     return {"id": id, "label": label, "from": request["sent"], "to": end, "tone": None if reply else "dashed"}
 
 
+@with_crash_note
 def applied_migrations(run: Run) -> dict:
     """Draws the result of each server's attempt at each migration, with a second application in red."""
-    rows: dict = {name: {} for name in sorted([*run.nodes, *run.crashed])}
+    rows: dict = {name: {} for name in running_and_crashed(run)}
     applied = []
     for request in delivered(run, "transaction"):
         number, result = request["body"]["migration"], response_to(request).get("result", "lost")
@@ -29,6 +30,7 @@ def applied_migrations(run: Run) -> dict:
     return {"kind": "table", "title": "Migrations 1 to 5", "rows": rows, "columns": [1, 2, 3, 4, 5], "notes": notes}
 
 
+@with_crash_note
 def two_columns(run: Run) -> dict:
     """Draws both columns of the table as the database's responses show them, with a `full_name` that differs dashed."""
     table: list[dict] = []
@@ -45,7 +47,7 @@ def two_columns(run: Run) -> dict:
             cells["full_name"] = {"label": row["full_name"] or "empty", "tone": None if row["full_name"] == row.get("name", row["full_name"]) else "dashed"}
         rows[f"row {row['id']}"] = cells
     phases = ", ".join(f'{name} in "{state.get("current_phase")}"' for name, state in sorted(run.nodes.items()))
-    return {"kind": "table", "title": f"Users, with {phases}", "rows": rows, "columns": ["name", "full_name"]}
+    return {"kind": "table", "title": f"Users, with {phases or 'no running server'}", "rows": rows, "columns": ["name", "full_name"]}
 
 
 def batches(run: Run) -> list[dict]:
@@ -101,6 +103,7 @@ def overtaking_copies(run: Run) -> dict:
     return {"kind": "intervals", "title": "Writes of k1, with their versions", "rows": rows, "changes": False}
 
 
+@with_crash_note
 def proxy_phases(run: Run) -> dict:
     """Draws each proxy's latest phases, in red while the proxies are more than one phase apart."""
     rows: dict = {proxy: [{"label": "dual", "from": 0}] for proxy in ["n2", "n3"]}
@@ -163,6 +166,7 @@ def schemas(run: Run) -> dict:
     return {"kind": "table", "title": title, "rows": rows, "notes": notes, "note": "Dashed fields have a default."}
 
 
+@with_crash_note
 def releases(run: Run) -> dict:
     """Draws each node's release and numbers, with a release that can't read another node's format in red."""
     states = {name: variables(run, name) for name in ["n1", "n2", "n3"]}
@@ -216,6 +220,7 @@ def shadow_calls(run: Run) -> list[dict]:
     return pictures + ([{"kind": "table", "title": "Differences from the primary", "rows": counts}] if keys else [])
 
 
+@with_crash_note
 def flag_copies(run: Run) -> dict:
     """Draws for how long each node's copy of the flags is usable, and what the node has returned last."""
     rows, notes = {}, {}

@@ -1,6 +1,6 @@
 # Pictures of ZooKeeper and its recipes: znodes, sessions, watches, locks and barriers.
 from lib.call_pictures import timeline
-from lib.drawing import Run
+from lib.drawing import Run, with_crash_note
 from lib.replica_pictures import having, recent, run_time
 from lib.run_queries import down
 
@@ -42,6 +42,7 @@ def tree_of(items: dict, title: str) -> dict:
     return {"kind": "tree", "title": title, "roots": roots}
 
 
+@with_crash_note
 def children(run: Run) -> dict:
     """Draws the znodes, and the response to the newest request if it has asked for children."""
     items = {path: {"label": short_name(path)} for path in owners(server(run))}
@@ -55,6 +56,7 @@ def children(run: Run) -> dict:
     return {**tree_of(items, "Znodes"), "note": note}
 
 
+@with_crash_note
 def ephemerals(run: Run) -> dict:
     """Draws the znodes with their owners, and marks one whose session has ended."""
     state, items = server(run), {}
@@ -89,7 +91,8 @@ def versions(run: Run) -> dict:
     """Draws the last responses to reads and the last writes, with their versions."""
     messages = recent(run, ["get_data_ok", "set_data", "set_data_ok", "error"], 40)
     if "zk" in run.nodes or "zk" in run.crashed:
-        messages = [m for m in messages if m["src"] in run.nodes and m["dest"] in run.nodes]
+        servers = [*run.nodes, *run.crashed]
+        messages = [m for m in messages if m["src"] in servers and m["dest"] in servers]
     names = ["n1", "zk"] if "zk" in run.nodes else []
     return {
         **timeline(run, "Reads and writes", messages[-9:], version_label, names),

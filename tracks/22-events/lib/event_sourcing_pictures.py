@@ -1,7 +1,7 @@
 """Pictures of event streams, and of the models that nodes compute from them."""
 import json
 
-from lib.drawing import Run, sequence
+from lib.drawing import Run, sequence, with_crash_note
 from lib.run_queries import counted, last_body, last_exchange, lines_of, of_type, response_to, variables
 
 SIGNS = {"Deposited": 1, "Withdrawn": -1, "FeeCharged": -1}
@@ -102,10 +102,12 @@ def racing_appends(run: Run) -> dict:
     return {**picture, "rows": {"n1": [], "store": [], "n2": []}}
 
 
+@with_crash_note
 def streams(run: Run) -> dict:
     """Draws the store's streams, and the revision that each batch expected."""
     state, rows, first, commit = variables(run), {}, {}, {}
-    expected = {message["body"]["events"][0]["id"]: message["body"].get("expected", -2) for message in of_type(run, "append")[-60:]}
+    appends = [message for message in of_type(run, "append")[-60:] if message["body"]["events"]]
+    expected = {message["body"]["events"][0]["id"]: message["body"].get("expected", -2) for message in appends}
     for name, events in state.get("streams", {}).items():
         rows[name], first[name] = [], max(len(events) - 20, 0)
         commit[name] = len([event for event in events if event["position"] <= state.get("durable", 0)]) - 1
@@ -136,6 +138,7 @@ def projection(run: Run) -> dict:
     return {**progress("Positions in the log", positions), "note": note if state else "n1 is down."}
 
 
+@with_crash_note
 def rebuild(run: Run) -> dict:
     """Draws the positions of the live model, and of the model that a rebuild fills."""
     live, calls = variables(run).get("live", {}), of_type(run, "rebuild")[-1:]
@@ -150,6 +153,7 @@ def rebuild(run: Run) -> dict:
     return {**progress("Positions in the log", positions), "notes": notes, "note": note}
 
 
+@with_crash_note
 def lagging_models(run: Run) -> dict:
     """Draws the events that each read model includes, and the positions for which queries wait."""
     log, queries = event_log(run), of_type(run, "query")[-20:]
@@ -211,6 +215,8 @@ def shop(run: Run) -> dict:
         totals.append({"label": free, "tone": "bad" if free < 0 else None})
     available = run.nodes.get("n3", {}).get("available", {}).get(name)
     note = f"The read side on n3 shows {'nothing' if available is None else counted(available, 'free piece')}."
+    if "n3" in run.crashed:
+        note = "The read side on n3 is down."
     return {**stream_with_totals(name, events, "free", totals), "note": pending_note(run) or note}
 
 

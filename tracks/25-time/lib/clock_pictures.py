@@ -1,11 +1,12 @@
 """Pictures of physical and logical clocks."""
 from typing import Any, Callable
 
-from lib.drawing import Run, bars, sequence
+from lib.drawing import Run, bars, sequence, unless_down, with_crash_note
+from lib.run_queries import down, running_and_crashed
 
-# The true time at which each event was first seen, by node and position in its history.
+# The true time at which each event was first seen, by node, position in its history and ID. A restart reuses positions.
 # The position adds a microsecond each, so that events of one instant stay apart.
-EVENT_TIMES: dict[tuple[str, int], float] = {}
+EVENT_TIMES: dict[tuple[str, int, str], float] = {}
 
 
 def vector_text(vector: Any, names: list[str]) -> str:
@@ -18,12 +19,12 @@ def vector_text(vector: Any, names: list[str]) -> str:
 def stamped_events(run: Run, title: str, label: Callable[[Any], str], is_later: Callable[[Any, Any], bool]) -> dict:
     """Draws the nodes' events with their timestamps. A receipt is wrong unless it is later than its sending."""
     events = [
-        (name, EVENT_TIMES.setdefault((name, index), round(run.now + index / 1000, 3)), index, event)
-        for name, state in run.nodes.items()
+        (name, EVENT_TIMES.setdefault((name, index, str(event.get("id"))), round(run.now + index / 1000, 3)), index, event)
+        for name, state in running_and_crashed(run).items()
         for index, event in list(enumerate(state.get("history", [])))[-6:]
     ]
     sent = {event["id"]: (name, at, event["stamp"]) for name, at, _, event in events if event["kind"] == "send"}
-    rows, arrows = {name: [] for name in run.nodes}, []
+    rows, arrows = {name: [] for name in running_and_crashed(run)}, []
     for name, at, index, event in events:
         point = {"id": f"{name} {index}", "at": at, "label": "refused" if event["kind"] == "refuse" else label(event["stamp"])}
         if event["kind"] in ("receive", "refuse") and event["id"] in sent:
@@ -43,19 +44,22 @@ def is_larger(later: Any, earlier: Any) -> bool:
         return False
 
 
+@with_crash_note
 def lamport(run: Run) -> dict:
     """Draws each event with its Lamport timestamp."""
     return stamped_events(run, "Events and their Lamport timestamps", str, is_larger)
 
 
+@with_crash_note
 def hybrid(run: Run) -> dict:
     """Draws each event with its hybrid timestamp."""
     return stamped_events(run, "Events and their timestamps [ms, count]", str, is_larger)
 
 
+@with_crash_note
 def vectors(run: Run) -> dict:
     """Draws each event with its vector timestamp."""
-    names = list(run.nodes)
+    names = list(running_and_crashed(run))
 
     def covers(later: Any, earlier: Any) -> bool:
         is_vector = isinstance(later, dict) and isinstance(earlier, dict)
@@ -65,6 +69,7 @@ def vectors(run: Run) -> dict:
     return stamped_events(run, title, lambda stamp: vector_text(stamp, names), covers)
 
 
+@with_crash_note
 def job_durations(run: Run) -> dict:
     """Draws each job as long as it really took, with the duration that its node reported."""
 
@@ -78,6 +83,7 @@ def job_durations(run: Run) -> dict:
     return bars(run, run.operations[-6:], label, "Jobs, and the durations that nodes report")
 
 
+@with_crash_note
 def clock_offsets(run: Run) -> list[dict]:
     """Draws how far each wall clock is ahead of its monotonic clock, and the dates of the stored readings."""
     offsets = {name: round(run.wall_clock(name) - run.clock(name)) for name in run.nodes}
@@ -91,9 +97,10 @@ def clock_offsets(run: Run) -> list[dict]:
     ]
 
 
+@unless_down("n1")
 def time_samples(run: Run) -> dict:
-    """Draws the times that each of the first node's samples allows now, measured from the true time."""
-    rows, name = {}, next(iter(run.nodes), "")
+    """Draws the times that each of n1's samples allows now, measured from the true time."""
+    rows, name = {}, "n1"
     samples, true_ms = run.nodes.get(name, {}).get("samples", []), 60_000 + run.now
     errors = [sample["error"] + 0.0002 * (run.clock(name) - sample["received"]) for sample in samples]
     for sample, error in list(zip(samples, errors))[-8:]:
@@ -139,16 +146,19 @@ def chat(run: Run) -> dict:
     def items(posts: list[dict], tone: str | None) -> list[dict]:
         return [{"label": post["text"], "note": post["author"], "color": post["author"], "tone": tone} for post in posts[-5:]]
 
-    rows = {name: items(state.get("timeline", []), None) + items(state.get("held", []), "dashed") for name, state in run.nodes.items()}
-    timelines = {name: [(post["author"], str(post["text"])) for post in state.get("timeline", [])] for name, state in run.nodes.items()}
+    states = running_and_crashed(run)
+    rows = {name: items(state.get("timeline", []), None) + items(state.get("held", []), "dashed") for name, state in states.items()}
+    timelines = {name: [(post["author"], str(post["text"])) for post in state.get("timeline", [])] for name, state in states.items()}
     for name, posts in timelines.items():
         for item, place in zip(rows[name], range(max(0, len(posts) - 5), len(posts))):
             if is_misplaced(posts[:place + 1], timelines):
                 item["tone"] = "bad"
-    note = "Dashed posts are held back." if any(state.get("held") for state in run.nodes.values()) else None
-    return {"kind": "cells", "title": "Posts in the order of delivery", "rows": rows, "note": note}
+    note = "Dashed posts are held back." if any(state.get("held") for state in states.values()) else None
+    picture = {"kind": "cells", "title": "Posts in the order of delivery", "rows": rows, "note": note}
+    return {**picture, "notes": down(run)} if run.crashed else picture
 
 
+@with_crash_note
 def accesses(run: Run) -> dict:
     """Draws each access with its vector timestamp, and marks those for which the store reported a race."""
     chosen = [operation for operation in run.operations[-12:] if "stamp" in operation["request"]][-7:]
@@ -162,6 +172,7 @@ def accesses(run: Run) -> dict:
     return {"kind": "timeline", "title": f"Accesses and their timestamps [{' '.join(names)}]", "rows": rows}
 
 
+@with_crash_note
 def lock_requests(run: Run) -> dict:
     """Draws who asks for the lock, whose replies it lacks, and whom it makes wait."""
     holders = [name for name, state in run.nodes.items() if state.get("holding")]
@@ -184,6 +195,7 @@ def lock_messages(run: Run) -> dict:
     return sequence(run, chosen[-6:], lambda message: f"{message['body']['type']} {message['body'].get('stamp', '')}".strip())
 
 
+@with_crash_note
 def markers(run: Run) -> dict:
     """Draws the markers and transfers between the banks, and what the banks have recorded for the latest snapshot."""
 
@@ -193,7 +205,7 @@ def markers(run: Run) -> dict:
 
     chosen = [message for message in run.messages[-60:] if message["body"].get("type") in ("marker", "transfer")][-9:]
     picture, in_flight = sequence(run, chosen, label, "Transfers with their amounts, and markers"), []
-    for name, state in run.nodes.items():
+    for name, state in running_and_crashed(run).items():
         for id, recording in list(state.get("recordings", {}).items())[-1:]:
             sent = [message["sent"] for message in chosen if message["src"] == name and message["body"].get("id") == id]
             picture["rows"][name] = [{"label": f"records {recording['balance']}", "at": at, "color": "purple"} for at in sent[:1]]
@@ -201,22 +213,25 @@ def markers(run: Run) -> dict:
     return {**picture, "note": "Recorded in flight: " + (", ".join(in_flight[-6:]) or "nothing")}
 
 
+@with_crash_note
 def siblings(run: Run) -> dict:
     """Draws each replica's siblings of the first key with their dots, and its context."""
-    key = min([key for state in run.nodes.values() for key in state.get("entries", {})], default="")
+    states = running_and_crashed(run)
+    key = min([key for state in states.values() for key in state.get("entries", {})], default="")
     rows, notes = {}, {}
-    for name, state in run.nodes.items():
+    for name, state in states.items():
         entry = state.get("entries", {}).get(key, {"siblings": {}, "context": {}})
         rows[name] = [{"label": value, "note": f"({dot[0]}, {dot[1]})", "color": dot[0]} for dot, value in sorted(entry["siblings"].items())]
-        notes[name] = vector_text(entry["context"], list(run.nodes))
-    note = f"Beside each replica stands its context [{' '.join(run.nodes)}]."
+        notes[name] = vector_text(entry["context"], list(states))
+    note = f"Beside each replica stands its context [{' '.join(states)}]."
     return {"kind": "cells", "title": f"Siblings of {key or 'a key'}, with their dots", "rows": rows, "notes": notes, "slots": 2, "note": note}
 
 
+@with_crash_note
 def key_versions(run: Run) -> dict:
     """Draws the versions of each key at their timestamps, and the timestamp of the latest snapshot."""
     rows = {}
-    for state in run.nodes.values():
+    for state in running_and_crashed(run).values():
         for key, versions in state.get("versions", {}).items():
             rows[key] = [{"label": value, "from": stamp[0]} for stamp, value in versions[-4:]]
         for key, stamp in state.get("pending", []):

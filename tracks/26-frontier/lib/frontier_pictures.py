@@ -1,20 +1,28 @@
 """Pictures of the protocols for replication, consensus and rescaling in this track."""
-from lib.drawing import Run
+from lib.drawing import Run, unless_down, with_crash_note
+from lib.run_queries import down, running_and_crashed
 
 
 def chain_versions(run: Run) -> dict:
     """Draws the clean and the dirty versions of the latest key along the chain."""
     key = ([operation["request"]["key"] for operation in run.operations[-10:] if "key" in operation["request"]] or ["a key"])[-1]
-    rows = {}
+    rows, notes = {}, {}
     for name, state in run.nodes.items():
         version, value = state.get("clean", {}).get(key, (0, None))
         rows[name] = [{"label": value, "note": f"version {version}", "tone": "solid"}] if version else []
         dirty = sorted(state.get("dirty", {}).get(key, {}).items())
         rows[name] += [{"label": value, "note": f"version {version}", "tone": "dashed"} for version, value in dirty]
-    notes = {name: role for name, role in zip(list(rows)[:1] + list(rows)[-1:], ["head", "tail"])}
+        # A node takes over a role only when it has learned of the new chain.
+        chain = state.get("chain", [])
+        roles = [role for role, end in [("head", chain[:1]), ("tail", chain[-1:])] if name in end]
+        if roles:
+            notes[name] = " and ".join(roles)
+    rows = {name: rows.get(name, []) for name in running_and_crashed(run)}
+    notes.update(down(run))
     return {"kind": "cells", "title": f"The versions of {key}", "rows": rows, "notes": notes, "slots": 3, "note": "Solid is clean, and dashed is dirty."}
 
 
+@unless_down("n1")
 def dependencies(run: Run) -> dict:
     """Draws the latest commands that n1 knows, with an arrow to each of their dependencies."""
     instances = dict(list(run.nodes.get("n1", {}).get("instances", {}).items())[-6:])
@@ -25,6 +33,7 @@ def dependencies(run: Run) -> dict:
     return {"kind": "graph", "title": "n1's commands and their dependencies", "nodes": nodes, "edges": edges, "note": note}
 
 
+@unless_down("n1")
 def block_tree(run: Run) -> dict:
     """Draws the latest certified blocks that n1 knows, each with an arrow from its parent."""
     state = run.nodes.get("n1", {})
@@ -42,6 +51,7 @@ def block_tree(run: Run) -> dict:
     return {"kind": "graph", "title": "The certified blocks that n1 knows", "nodes": nodes, "edges": edges}
 
 
+@with_crash_note
 def spanning_tree(run: Run) -> dict:
     """Draws an arrow from each node to its parent, and the root that it believes in."""
     numbers = [int(name[1:]) for name in run.nodes]
@@ -53,6 +63,7 @@ def spanning_tree(run: Run) -> dict:
     return {"kind": "graph", "title": "Each node points to its parent", "nodes": nodes, "edges": edges, "layout": "circle"}
 
 
+@with_crash_note
 def key_groups(run: Run) -> dict:
     """Draws which worker holds each key group, and where events wait for one."""
     rows = {}

@@ -1,7 +1,8 @@
 """Pictures of peer-to-peer rings, and of stores without a leader."""
 import hashlib
 
-from lib.drawing import Run, sequence
+from lib.drawing import Run, sequence, with_crash_note
+from lib.run_queries import variables
 
 RING_SIZE = 2**16
 
@@ -45,11 +46,13 @@ def chord_successors(run: Run) -> dict:
     return {"kind": "ring", "title": "Each node points to its successor", "size": RING_SIZE, "nodes": nodes, "arrows": arrows}
 
 
-def kademlia_lookup(run: Run) -> dict:
+def kademlia_lookup(run: Run) -> dict | str:
     """Draws how close each node that the latest lookup has asked is to the target."""
     lookups = [operation for operation in run.operations[-8:] if operation["request"].get("type") == "lookup"]
     # A client sends its next request at once, which would hide the result.
     lookups = [operation for operation in lookups if operation["start"] < run.now]
+    if not lookups and "n1" in run.crashed:
+        return "n1 is down."
     if not lookups:
         buckets = run.nodes.get("n1", {}).get("buckets", [])
         rows = {f"bucket {index}": list(bucket) for index, bucket in enumerate(buckets) if bucket}
@@ -89,13 +92,14 @@ def quorum_messages(run: Run) -> dict:
     return sequence(run, recent(run, "put", "put_ok", "write", "write_ok")[:8], title="A write with W = 2")
 
 
+@with_crash_note
 def merkle_comparison(run: Run) -> dict:
     """Draws the hashes that the latest repair has compared, and marks those that differ."""
     requests = recent(run, "hashes")
     starts = [index for index, message in enumerate(requests) if message["body"]["indexes"] == [0]]
     requests = requests[starts[-1] :] if starts else []
     asked = {index for message in requests for index in message["body"]["indexes"]}
-    trees = [run.nodes.get(requests[0][end], {}).get("cached_tree") for end in ("src", "dest")] if requests else []
+    trees = [variables(run, requests[0][end]).get("cached_tree") for end in ("src", "dest")] if requests else []
 
     def subtree(index: int) -> dict:
         hashes = {tree[index] for tree in trees if tree and index < len(tree)}

@@ -2,7 +2,7 @@
 import base64
 
 from lib.call_pictures import from_json, is_ok, records_of, result, strip
-from lib.drawing import Run, sequence
+from lib.drawing import Run, crash_note, sequence
 from lib.run_queries import of_type, running_and_crashed, variables
 from lib.security import MEANINGS
 
@@ -76,6 +76,8 @@ def accounts_file(run: Run) -> list[dict] | str:
 
 def sessions(run: Run) -> list[dict] | str:
     """Draws the latest sessions in the store with their ages, and the last requests."""
+    if not run.nodes:
+        return "No node is running."
     records, time, rows, requests = store_records(run), run.wall_clock(min(run.nodes, default="n1")), {}, {}
     for key, record in list(records.items())[-4:]:
         row = {"user": {"label": record.get("user")}}
@@ -112,10 +114,14 @@ def store_race(run: Run) -> dict:
 
 
 def token_part(token: str, position: int) -> dict:
-    """The header or the claims of a token, without any verification."""
+    """The header or the claims of a token, without any verification. A malformed part has no fields."""
     parts = token.split(".")
     text = parts[position] if position < len(parts) else ""
-    return from_json(base64.urlsafe_b64decode(text + "=" * (-len(text) % 4)).decode()) or {}
+    try:
+        fields = from_json(base64.urlsafe_b64decode(text + "=" * (-len(text) % 4)).decode())
+    except ValueError:
+        return {}
+    return fields if isinstance(fields, dict) else {}
 
 
 def token_fields(run: Run) -> dict | str:
@@ -123,6 +129,8 @@ def token_fields(run: Run) -> dict | str:
     ops = finished(run, "userinfo")
     if not ops:
         return "No node has judged a token yet."
+    if ops[-1]["node"] in run.crashed:
+        return crash_note(run)
     op = ops[-1]
     state, fields = variables(run, op["node"]), {**token_part(op["request"]["token"], 0), **token_part(op["request"]["token"], 1)}
     accepted = {"alg": state.get("ALGORITHMS", []), "typ": state.get("ACCESS_TYPES", []), "kid": list(state.get("public_keys", {}))}
@@ -173,6 +181,8 @@ def permissions(run: Run) -> list[dict] | str:
 
 def token_families(run: Run) -> list[dict] | str:
     """Draws the latest token families, with r1 for the first token of each, and the last refreshes."""
+    if not run.nodes:
+        return "No node is running."
     families, time, rows, names = store_records(run), run.wall_clock(min(run.nodes, default="n1")), {}, {}
     for number, family in enumerate(families.values(), 1):
         tokens, row = family.get("tokens", []), []
@@ -219,6 +229,8 @@ def replay_cache(run: Run) -> list[dict] | str:
     ops, rows, requests = finished(run, "request"), {}, {}
     if not ops:
         return "No node has judged a request yet."
+    if ops[-1]["node"] in run.crashed:
+        return crash_note(run)
     name = ops[-1]["node"]
     began_ms = run.wall_clock(name) - run.now
     seen = variables(run, name).get("seen", {})
@@ -232,5 +244,7 @@ def replay_cache(run: Run) -> list[dict] | str:
         age = (run.wall_clock(op["node"]) - run.now + op["end"]) / 1000 - op["request"]["created"]
         outcome = {"label": verdict(op), "tone": "bad" if op["client"] == "mallory" and is_ok(op) else None}
         requests[index] = {"to": op["node"], "nonce": str(op["request"]["nonce"])[:4], "age": f"{round(age * 10) / 10} s", "outcome": outcome}
+        if op["node"] in run.crashed:
+            requests[index]["age"] = "unknown"
     windows = {"kind": "intervals", "title": f"Nonces at {name}, and when their requests are fresh", "rows": rows, "unit": "s"}
     return ([{**windows, "lines": {"now": round(run.now / 1000, 1)}, "changes": False}] if rows else []) + [request_table(requests, ops)]
