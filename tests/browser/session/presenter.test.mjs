@@ -23,7 +23,7 @@ function measure(presenter) {
   const size = (text) => (Number.parseFloat(getComputedStyle(text).fontSize) * (text.getScreenCTM?.().a ?? 1) * 600) / innerHeight;
   return {
     text: size(presenter.querySelector(".cluster-caption")),
-    labels: Math.min(...[...presenter.querySelectorAll(".glyph-row")].map(size)),
+    labels: Math.min(...[...presenter.querySelectorAll(".glyph-row, .glyph-name")].map(size)),
     data: Math.min(...[...presenter.querySelectorAll(".d-label")].map(size)),
     overflow: presenter.scrollHeight - innerHeight + presenter.scrollWidth - innerWidth,
   };
