@@ -20,9 +20,11 @@ test.always("Play and Space lead from a scene to its answer, and on to the next 
   await expect(page.getByText("Do the other three elect")).toBeVisible();
   await keys(page, "Space");
   await phase(page, 4, "ready");
-  await expect(part(page, "wall")).toHaveCount(0);
   await keys(page, "PageDown");
   await phase(page, 4, "reached");
+  await button(page, "Play").click();
+  await phase(page, 5, "ready");
+  await expect(crashed(page)).toHaveCount(3);
 }, MOVING);
 
 test("the actions after a scene wait through undo, a link and the viewer's own action", async ({ page, open }) => {
@@ -50,6 +52,8 @@ test("a link from before scenes opens at its result, and goes on to the next sce
   await phase(page, 4, "ready");
   await playStep(page);
   await says(page, "step-result", "stepped down");
+  await part(page, "proceed").click();
+  await expect(crashed(page)).toHaveCount(3);
 });
 
 test("a slider replaces the question by its own run, which links and undo restore", async ({ page, open }) => {

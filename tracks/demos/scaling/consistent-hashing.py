@@ -181,9 +181,11 @@ def picture() -> dict:
             "kind": "cells",
             "title": "Keys placed by hash modulo the number of servers",
             "rows": {node.id: items},
+            "notes": {} if node.id in members() else {node.id: "not in use"},
             "note": note(),
         }
     me = {"label": node.id, "at": point(node.id), "color": node.id}
+    me["note"] = f"at {point(node.id)}" if keys else "no keys"
     return {
         "kind": "ring",
         "title": "Keys and servers on a hash ring",

@@ -289,9 +289,12 @@ impl DurableProtocol for HashRing {
         let (layout, me) = (self.layout(context), context.my_name());
         let held = (0..KEYS.len()).filter(|index| self.has(*index));
         let keys = held.map(|index| self.draw_key(index, &layout, context));
+        let is_member = layout.members.contains(&context.me());
         let picture = if layout.is_ring {
-            let is_member = layout.members.contains(&context.me());
-            let server = is_member.then(|| Item::new(me).with("at", point(me)).with("color", me));
+            let has_keys = (0..KEYS.len()).any(|index| self.has(index));
+            let note = if has_keys { format!("at {}", point(me)) } else { "no keys".to_owned() };
+            let server =
+                is_member.then(|| Item::new(me).with("at", point(me)).with("color", me).with("note", note));
             let arrow = self.located.as_ref().filter(|key| KEYS.contains(&key.as_str()));
             Picture::new("ring", "Keys and servers on a hash ring")
                 .with("size", RING_SIZE)
@@ -299,7 +302,11 @@ impl DurableProtocol for HashRing {
                 .with("keys", keys.collect::<Vec<_>>())
                 .with("arrows", arrow.map(|key| [[key.as_str(), context.name(layout.owner(key, context))]]))
         } else {
-            Picture::new("cells", "Keys placed by hash modulo the number of servers").row(me, keys)
+            Picture::new("cells", "Keys placed by hash modulo the number of servers").row(me, keys).entry(
+                "notes",
+                me,
+                (!is_member).then_some("not in use"),
+            )
         };
         Some(picture.with("note", self.note(&layout, context)).into_value())
     }
