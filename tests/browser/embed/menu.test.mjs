@@ -65,7 +65,7 @@ async function shareOfAccent(source) {
 }
 
 test("both pictures show the leader without the site's styles", async ({ page, open }) => {
-  await openSession({ page, open }, `${RAFT}?step=4`);
+  await openSession({ page, open }, `${RAFT}?step=3`);
   await button(page, "Embed").click();
   const [svg, png] = [await savePicture(page, "SVG"), await savePicture(page, "PNG")];
   for (const text of [">leader<", ">partition<", ">Votes for a leader", "font/woff2"]) assert.ok(svg.includes(text), text);

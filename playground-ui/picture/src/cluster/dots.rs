@@ -151,7 +151,9 @@ pub fn readable_labels(
             .iter()
             .any(|(other, text)| is_near(other.x, half_width(text)) && (other.y - at.y).abs() < ROW_HEIGHT);
         let covers_process = layout.seats.iter().filter(|seat| seat.is_taken()).any(|seat| {
-            let half_row = if seat.has_rows_above { seat.reach[0].max(seat.reach[1]) } else { 52.0 };
+            // The rows of clients are often as wide as they may be, and those of nodes rarely.
+            let is_wide = seat.has_rows_above || !layout.node_area.contains(seat.centre);
+            let half_row = if is_wide { seat.reach[0].max(seat.reach[1]) } else { 52.0 };
             let covers_rows = seat.has_rows_in((at.y - 10.0, at.y + 3.0)) && is_near(seat.centre.x, half_row);
             covers_rows
                 || (is_near(seat.centre.x, seat.half_width)

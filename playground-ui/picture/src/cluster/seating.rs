@@ -20,7 +20,7 @@ use trace::{ProcessId, ProcessKind};
 const ROW_WIDTHS: (f64, f64) = (56.0, 88.0);
 const SIDES_MAX: usize = 4;
 /// A side that is wider than this per column of nodes keeps away from the wall, so that messages visibly hit it.
-const SIDE_WIDTH_MIN: f64 = 140.0;
+const SIDE_WIDTH_MIN: f64 = 115.0;
 /// On a low stage, the text of the upper nodes would cover the name of the wall.
 const WALL_NAME_HEIGHT: f64 = 12.0;
 const WALL_GAP_MAX: f64 = 70.0;
@@ -319,5 +319,12 @@ fn are_apart(one: &Seat, other: &Seat, NodeFormat { radius, rows, row_width }: N
     }
     // Nodes grow only if that leaves room for their votes and for the messages between them.
     let air = 12.0 + (radius - NAMED_BADGE_RADIUS_MIN).max(0.0) * 6.0;
-    gap >= air && one.reach_towards(other).min(other.reach_towards(one)) >= row_width / 2.0 - 2.0
+    let covers_votes = |upper: &Seat, lower: &Seat| {
+        let is_above = (upper.centre.x - lower.centre.x).abs() < radius * 2.0;
+        rows > 1 && is_above && upper.has_rows_in((lower.centre.y - radius - 12.0, lower.centre.y))
+    };
+    gap >= air
+        && !covers_votes(one, other)
+        && !covers_votes(other, one)
+        && one.reach_towards(other).min(other.reach_towards(one)) >= row_width / 2.0 - 2.0
 }
