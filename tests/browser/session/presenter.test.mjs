@@ -21,9 +21,10 @@ async function press(page, ...names) {
 // Sizes are in pixels of a screen that is 600 high.
 function measure(presenter) {
   const size = (text) => (Number.parseFloat(getComputedStyle(text).fontSize) * (text.getScreenCTM?.().a ?? 1) * 600) / innerHeight;
+  const label = presenter.querySelector(".glyph-row") ? ".glyph-row" : ".glyph-name";
   return {
     text: size(presenter.querySelector(".cluster-caption")),
-    labels: Math.min(...[...presenter.querySelectorAll(".glyph-row, .glyph-name")].map(size)),
+    labels: Math.min(...[...presenter.querySelectorAll(label)].map(size)),
     data: Math.min(...[...presenter.querySelectorAll(".d-label")].map(size)),
     overflow: presenter.scrollHeight - innerHeight + presenter.scrollWidth - innerWidth,
   };

@@ -85,7 +85,7 @@ test("a presenter moves the slider by keys, and plays its run", async ({ page, o
 }, MOVING);
 
 test("a scene names the roles, and hides the client that controls it", async ({ page, open }) => {
-  await openSession({ page, open }, "#/demo/retry-storm?step=3");
+  await openSession({ page, open }, "#/demo/retry-storm");
   await expect(node(page, "n1")).toContainText("client");
   await expect(node(page, "s1")).toContainText("server");
   await expect(node(page, "c1")).toHaveCount(0);

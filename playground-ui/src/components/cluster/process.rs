@@ -83,7 +83,9 @@ fn inscription(props: &ProcessGlyphProps) -> Html {
     let ProcessGlyphProps { process, seat, .. } = props;
     let (badge, room) = (inner_badge(props), seat.half_width * 2.0);
     let name = fitted(&process.name, &|text| text_width(text, FONT_MIN) <= room);
-    let size = (seat.radius * 0.3 + 6.5).min((room - 10.0) / text_width(&name, 1.0)).max(FONT_MIN);
+    // A name that stands alone is at least as large as a row on a projector.
+    let wanted = (seat.radius * 0.3 + 6.5).max(if badge.is_none() { 13.0 } else { FONT_MIN });
+    let size = wanted.min((room - 10.0) / text_width(&name, 1.0)).max(FONT_MIN);
     let (name_y, badge_y) = (-seat.radius * 0.1, seat.radius * 0.1 + 8.0);
     html! {
         <>
