@@ -27,13 +27,16 @@ fn a_module_that_reports_only_changes_keeps_its_picture_up_to_date() {
 #[test]
 fn a_sentence_replaces_a_picture_that_has_changed_too_often_and_the_run_goes_on() {
     // The picture counts the copies of a rumor, so each one changes it.
-    let mut viewer = TestViewer::new(LiveSetup { latency_ms: (10, 10), ..LiveSetup::new("push-gossip", 50) });
+    // Every node hears 12 rounds from 49 peers, and only n1 gets further copies from the client.
+    let mut setup = LiveSetup { latency_ms: (10, 10), ..LiveSetup::new("push-gossip", 50) };
+    setup.nodes.iter_mut().for_each(|node| node.options = r#"{"fanout": 49}"#.to_owned());
+    let mut viewer = TestViewer::new(setup);
     for copy in 1..=990 {
         let body = r#"{"type": "spread", "rumor": 1}"#.to_owned();
         let action = LiveAction::Request { client: ProcessId(50), node: N1, body };
-        viewer.act(copy / 10, action);
+        viewer.act(copy / 100, action);
     }
-    viewer.watch(110);
+    viewer.watch(300);
     assert!(picture_of(&viewer, N1).as_text().unwrap().contains("too long to draw"));
     assert_eq!(picture_of(&viewer, N2).get("kind"), Some(&Value::text("chart")));
     assert_eq!(viewer.run.end, None);
