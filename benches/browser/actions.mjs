@@ -10,13 +10,25 @@ const GOLDEN_RATIO = (Math.sqrt(5) - 1) / 2;
 async function timeKey([key, selector]) {
   const start = performance.now();
   document.activeElement.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true, cancelable: true }));
-  do await new Promise(requestAnimationFrame);
-  while (!document.querySelector(selector));
+  do {
+    if (performance.now() - start > 60_000) throw new Error(`${location.hash}: no ${selector}`);
+    await new Promise(requestAnimationFrame);
+  } while (!document.querySelector(selector));
   await new Promise((resolve) => setTimeout(resolve));
   return performance.now() - start;
 }
 
-// Returns the times of a crash or restart of the first process, and of opening its menu, which needs no worker.
+// The first processes can be clients, which can't crash.
+async function openFirstServer(page) {
+  for (const key of "123456789") {
+    await keys(page, "Escape");
+    const menuMs = await page.evaluate(timeKey, [key, "[data-test=menu]"]);
+    if (await page.locator("[role=menuitem][aria-keyshortcuts=C]").count()) return menuMs;
+  }
+  throw new Error(`${page.url()} has no server with a key`);
+}
+
+// Returns the times of a crash or restart of the first server, and of opening its menu, which needs no worker.
 export async function actionTimes(page, open, ids = tasks) {
   await withoutOfflineCopy(page.context());
   const times = [];
@@ -26,8 +38,7 @@ export async function actionTimes(page, open, ids = tasks) {
     await settled(page);
     await seek(page, ((index + 1) * GOLDEN_RATIO) % 1);
     await page.locator("[data-test=run-picture] .drawing").waitFor({ timeout: 120_000 });
-    await keys(page);
-    const menuMs = await page.evaluate(timeKey, ["1", "[data-test=menu]"]);
+    const menuMs = await openFirstServer(page);
     const actionMs = await page.evaluate(timeKey, ["c", "[data-settled=true] [data-test=unjudged]"]);
     times.push({ task, menuMs, actionMs });
   }

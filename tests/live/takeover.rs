@@ -248,14 +248,20 @@ fn the_picture_of_every_task_survives_a_request_and_crashes() {
 }
 
 #[test]
-fn a_picture_knows_the_last_variables_of_a_node_that_crashed_before_the_action() {
-    let library =
-        vec![("last".to_owned(), "def draw(run):\n    return run.crashed['n1']['answer']\n".to_owned())];
+fn a_picture_names_crashed_nodes_and_knows_their_last_variables() {
+    let library = vec![(
+        "last".to_owned(),
+        "def draw(run):\n    return {'note': run.crashed['n1']['words']}\n".to_owned(),
+    )];
     let judged = proxy().run;
     let picture = Some(protocol::PictureSpec { name: "last.draw".to_owned(), library });
     let scenario = ScenarioSetup { picture, ..judged.record().setup.scenario.as_deref().unwrap().clone() };
-    let setup = LiveSetup::of_scenario(scenario, &format!("{PROXY}answer = 42\n"), 1);
+    let setup = LiveSetup::of_scenario(scenario, &format!("{PROXY}words = 'Bye.'\n"), 1);
     let mut viewer = branching(judged.trace, SessionRecord::new(setup));
-    assert_eq!(picture_after(&mut viewer, 100, LiveAction::Crash(N1)), Some(Value::Int(42)));
-    assert_eq!(picture_after(&mut viewer, 120, LiveAction::Crash(ProcessId(1))), Some(Value::Int(42)));
+    let noted = |text| Some(Value::map([("note", Value::text(text))]));
+    assert_eq!(picture_after(&mut viewer, 100, LiveAction::Crash(N1)), noted("n1 is down. Bye."));
+    assert_eq!(
+        picture_after(&mut viewer, 120, LiveAction::Crash(ProcessId(1))),
+        noted("n1 and n2 are down. Bye.")
+    );
 }

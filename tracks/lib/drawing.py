@@ -30,27 +30,6 @@ def crash_note(run: Run) -> str:
     return f"{', '.join(names[:-1])} and {names[-1]} are down."
 
 
-def prepend_note(picture: list | dict | str, sentence: str) -> list | dict | str:
-    """Puts a sentence before the note of the first picture."""
-    if isinstance(picture, list):
-        return [prepend_note(picture[0], sentence)] + picture[1:]
-    if isinstance(picture, str):
-        return f"{sentence} {picture}"
-    note = picture.get("note") or ""
-    if isinstance(note, dict):
-        return {**picture, "note": {**note, "label": f"{sentence} {note['label']}"}}
-    return {**picture, "note": f"{sentence} {note}".strip()}
-
-
-def with_crash_note(draw: Callable[[Run], Any]) -> Callable[[Run], Any]:
-    """Decorates a picture function, so that its note names the processes that are down."""
-
-    def decorated(run: Run) -> Any:
-        return prepend_note(draw(run), crash_note(run)) if run.crashed else draw(run)
-
-    return decorated
-
-
 def unless_down(name: str) -> Callable:
     """Decorates a picture function that works only while this process is up. Otherwise a sentence replaces the picture."""
 

@@ -20,7 +20,7 @@ pub struct MessageDifference {
 }
 
 #[derive(Clone, Copy, PartialEq)]
-enum Traffic<'a> {
+enum LinkTraffic<'a> {
     Sent(ProcessId, ProcessId, &'a Payload),
     /// A trace records only the arrival of a connection's bytes.
     Received(ProcessId, &'a [u8]),
@@ -29,7 +29,7 @@ enum Traffic<'a> {
 #[derive(Clone, Copy)]
 struct TimedTraffic<'a> {
     cursor: RunCursor,
-    traffic: Traffic<'a>,
+    traffic: LinkTraffic<'a>,
 }
 
 /// Returns the traffic of each link in both runs.
@@ -39,10 +39,10 @@ fn links(traces: [&Trace; 2]) -> impl Iterator<Item = [Vec<TimedTraffic<'_>>; 2]
         for (index, event) in trace.events.iter().enumerate() {
             let (link, traffic) = match &event.kind {
                 EventKind::Send { from, to, payload, .. } => {
-                    ((Some(from), to), Traffic::Sent(*from, *to, payload))
+                    ((Some(from), to), LinkTraffic::Sent(*from, *to, payload))
                 }
                 EventKind::Stream { detail: StreamEvent::Arrive { to, data }, .. } => {
-                    ((None, to), Traffic::Received(*to, data))
+                    ((None, to), LinkTraffic::Received(*to, data))
                 }
                 _ => continue,
             };
@@ -68,7 +68,7 @@ pub fn first_difference(traces: [&Trace; 2]) -> Option<MessageDifference> {
         links(traces).filter_map(first_mismatch).min_by_key(|(cursor, _)| *cursor)?;
     let own = pair[0].map(|item| item.cursor).filter(|cursor| cursor.at == at);
     let traffic = pair.map(|item| item.map(|item| item.traffic));
-    let (Traffic::Sent(process, ..) | Traffic::Received(process, _)) = traffic[0].or(traffic[1])?;
+    let (LinkTraffic::Sent(process, ..) | LinkTraffic::Received(process, _)) = traffic[0].or(traffic[1])?;
     let sentences = [0, 1].map(|side| {
         let sentence = sentence(traces[side], traffic[side], traffic[1 - side]);
         match pair[side] {
@@ -79,29 +79,29 @@ pub fn first_difference(traces: [&Trace; 2]) -> Option<MessageDifference> {
     Some(MessageDifference { cursor: own.unwrap_or(RunCursor::at_time(traces[0], at)), process, sentences })
 }
 
-fn sentence(trace: &Trace, own: Option<Traffic<'_>>, other: Option<Traffic<'_>>) -> String {
+fn sentence(trace: &Trace, own: Option<LinkTraffic<'_>>, other: Option<LinkTraffic<'_>>) -> String {
     let name = |process| trace.process_name(process);
     match own {
         None => texts::NOT_SENT.to_owned(),
-        Some(Traffic::Received(to, bytes)) => {
+        Some(LinkTraffic::Received(to, bytes)) => {
             texts::receives(name(to), &shorten(&format_bytes(bytes), CONTENT_CHARS_MAX))
         }
-        Some(Traffic::Sent(from, to, Payload::Text(line))) => {
+        Some(LinkTraffic::Sent(from, to, Payload::Text(line))) => {
             texts::sends(name(from), &shorten(line, 2 * CONTENT_CHARS_MAX), name(to))
         }
-        Some(Traffic::Sent(from, to, Payload::Body(body))) => {
+        Some(LinkTraffic::Sent(from, to, Payload::Body(body))) => {
             texts::sends(name(from), &content(body, other), name(to))
         }
     }
 }
 
 /// Returns the type of a message, and the fields in which it differs from another one of that type.
-fn content(body: &Value, other: Option<Traffic<'_>>) -> String {
+fn content(body: &Value, other: Option<LinkTraffic<'_>>) -> String {
     let (Value::Map(fields), Some(kind)) = (body, body.get("type").and_then(Value::as_text)) else {
         return shorten(&body.to_json(), CONTENT_CHARS_MAX);
     };
     let mut own = Vec::new();
-    if let Some(Traffic::Sent(_, _, Payload::Body(other))) = other
+    if let Some(LinkTraffic::Sent(_, _, Payload::Body(other))) = other
         && other.get("type") == body.get("type")
     {
         let differing = fields.iter().filter(|(name, value)| other.get(name) != Some(value));

@@ -18,6 +18,8 @@ pub const OPEN_PAGE: &str = "Compare or embed this run";
 pub const FAILED: &str = "Couldn't start this run.";
 pub const NO_OWN: &str =
     "This browser has no program of yours for this task. Write one first, or choose another program.";
+pub const NOT_OFFERED: &str =
+    "Your assignment offers no solutions, so your program can't run beside this one.";
 pub const NO_MOVES: &str = "This link has a list of moves, which only the task's page can show.";
 pub const OPEN_SOLUTION: &str = "Watch the solution run";
 pub const ABOUT_MISTAKE: &str = "The course tells a learner who makes this mistake:";

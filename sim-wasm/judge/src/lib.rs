@@ -8,6 +8,7 @@
 //! a diagnostic, so a panic is a bug in Netsplit. This crate renders nothing and measures no time.
 
 mod badges;
+mod crash_note;
 mod debug;
 mod disk_crashes;
 mod external;

@@ -70,6 +70,8 @@ pub struct PictureSampler {
     function: Option<Result<PictureFunction, String>>,
     /// Most programs draw nothing, and then their views aren't evaluated.
     reads_views: bool,
+    /// A viewer has taken the run over.
+    is_live: bool,
     stale: StaleProcesses,
     /// The number of events at the last frame.
     drawn_events: usize,
@@ -93,6 +95,7 @@ impl PictureSampler {
                     program.spec.given.iter().any(|file| file.text.contains(PICTURE_FIELD))
                 }
             },
+            is_live: false,
             stale: StaleProcesses::default(),
             drawn_events: 0,
             spent: 0,
@@ -108,8 +111,9 @@ impl PictureSampler {
         }
     }
 
-    /// Leaves the run so far undrawn, and gives up its share of the frames.
+    /// Begins where a viewer takes over. The run so far stays undrawn, and gives up its share of the frames.
     pub fn skip(&mut self, world: &World) {
+        self.is_live = true;
         self.drawn_events = self.stale.follow(world).end;
         self.spent = self.budget * self.drawn_events as u64 / self.events;
     }
@@ -145,7 +149,11 @@ impl PictureSampler {
             if let (Err(reason), None) = (&picture, &self.error) {
                 self.error = Some(format!("at {}: {reason}", world.now()));
             }
-            parts.push((None, Some(picture.unwrap_or_else(|_| Value::text(CANT_DRAW)))));
+            let mut picture = picture.unwrap_or_else(|_| Value::text(CANT_DRAW));
+            if self.is_live {
+                crate::crash_note::add(&mut picture, world);
+            }
+            parts.push((None, Some(picture)));
         }
         self.spent += VALUES_PER_FRAME;
         for (source, part) in parts {

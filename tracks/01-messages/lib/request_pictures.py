@@ -2,7 +2,7 @@
 import json
 
 from lib.call_pictures import from_json, full_response, is_ok, request_bar, response_type, timeline, waterfall
-from lib.drawing import Run, message_type, unless_down, with_crash_note
+from lib.drawing import Run, message_type, unless_down
 from lib.run_queries import down, lines_of, of_type, recent_operations, running_and_crashed, variables, with_replies
 
 
@@ -13,7 +13,6 @@ def silence(messages: list[dict]) -> str:
     return ""
 
 
-@with_crash_note
 def correlation_ids(run: Run) -> dict:
     """Draws the last messages of client c1, with the number that connects a response to its request."""
 
@@ -48,7 +47,6 @@ def validation(run: Run) -> dict:
     return {**timeline(run, "Good and bad messages", own[-7:], describe, ["c1", "n1"]), "note": note}
 
 
-@with_crash_note
 def sales(run: Run) -> dict:
     """Draws how long each customer of n1 waits, and the stock, which must never be negative."""
     stock = variables(run).get("stock", {})
@@ -185,7 +183,6 @@ def charges(run: Run) -> list:
     return [{**timeline(run, title, with_replies(same), describe, names), "notes": notes}, journal(run)]
 
 
-@with_crash_note
 def windows(run: Run) -> dict:
     """Draws the requests whose points were added, and which of them lie in the client's window."""
     state = running_and_crashed(run).get("n1", {})

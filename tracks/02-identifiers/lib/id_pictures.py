@@ -1,6 +1,6 @@
 # Pictures of IDs, their parts, and the worker IDs and leases behind them.
 from lib.call_pictures import is_ok, waterfall
-from lib.drawing import Run, with_crash_note
+from lib.drawing import Run
 from lib.run_queries import of_type, response_to, running_and_crashed
 
 EPOCH = 1_704_067_200_000  # 2024-01-01
@@ -36,7 +36,6 @@ def mark_overlaps(bars: list[dict]) -> None:
                 bar["tone"] = other["tone"] = "bad"
 
 
-@with_crash_note
 def last_ids(run: Run) -> dict:
     """Draws the last IDs of each node, or its duplicates if it has any."""
     own: dict = {name: [] for name in running_and_crashed(run)}
@@ -72,7 +71,6 @@ def bits(run: Run) -> dict:
     return {"kind": "table", "title": "The parts of each ID", "rows": rows, "notes": notes, "changes": False}
 
 
-@with_crash_note
 def sequence_numbers(run: Run) -> dict:
     """Draws which request has used which sequence numbers of each millisecond."""
     used: dict = {}
@@ -95,7 +93,6 @@ def sequence_numbers(run: Run) -> dict:
     return waterfall("Sequence numbers of the requests A, B, …", rows, span=[0, 4096], unit="")
 
 
-@with_crash_note
 def high_water_mark(run: Run) -> dict:
     """Draws the timestamp of n1's last ID, and the mark that it must stay below."""
     values = {}
@@ -108,7 +105,6 @@ def high_water_mark(run: Run) -> dict:
     return {"kind": "chart", "title": "Timestamps of n1", "values": values, "unit": "ms"}
 
 
-@with_crash_note
 def claims(run: Run) -> dict:
     """Draws the owner of each worker ID in the store, beside the nodes that use it."""
     rows: dict = {}
@@ -165,7 +161,6 @@ def reserved_time(run: Run) -> dict:
     return waterfall("Timestamps in IDs", rows)
 
 
-@with_crash_note
 def uuids(run: Run) -> dict:
     """Draws the parts of n1's last UUIDs, and marks those that are smaller than the one before."""
     ids = [id for op, batch in issued(run, 20, str) if op["node"] == "n1" for id in batch]
@@ -178,7 +173,6 @@ def uuids(run: Run) -> dict:
     return {"kind": "table", "title": "Last UUIDs of n1", "rows": rows, "changes": False}
 
 
-@with_crash_note
 def blocks(run: Run) -> dict:
     """Draws how many numbers each node has issued from each of the last blocks."""
     states = running_and_crashed(run)

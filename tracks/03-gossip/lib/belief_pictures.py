@@ -1,6 +1,6 @@
 # Pictures of what each node believes: about the other members, and about replicated data.
 from lib.call_pictures import is_ok, timeline
-from lib.drawing import Run, message_type, with_crash_note
+from lib.drawing import Run, message_type
 from lib.run_queries import of_type, recent_operations, running_and_crashed, with_replies
 
 
@@ -45,7 +45,6 @@ def membership(run: Run) -> dict:
     return {"kind": "table", "title": "Each row is one server's membership list", "rows": rows, "note": note}
 
 
-@with_crash_note
 def tokens(run: Run) -> dict:
     """Draws each token at each server, and marks tokens that are valid where they were removed."""
     revoked = [(op["node"], op["request"]["element"]) for op in recent_operations(run, ["remove"]) if is_ok(op)]
@@ -63,7 +62,6 @@ def tokens(run: Run) -> dict:
     }
 
 
-@with_crash_note
 def settings(run: Run) -> dict:
     """Draws each node's entries with their timestamps, and the last change that a client made."""
     rows: dict = {}

@@ -1,6 +1,6 @@
 # Pictures of values that spread through a cluster.
 from lib.call_pictures import timeline
-from lib.drawing import Run, message_type, unless_down, with_crash_note
+from lib.drawing import Run, message_type, unless_down
 from lib.run_queries import recent_operations, running_and_crashed
 
 
@@ -148,7 +148,6 @@ def known_values(run: Run) -> dict:
     }
 
 
-@with_crash_note
 def buckets(run: Run) -> dict:
     """Draws the number of reviews in eight buckets, among them those that differ."""
     counts = {}

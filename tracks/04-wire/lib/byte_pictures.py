@@ -1,6 +1,6 @@
 # Pictures of bytes: in segments, frames, varints and records.
 from lib.call_pictures import is_ok, response_type
-from lib.drawing import Run, with_crash_note
+from lib.drawing import Run
 from lib.run_queries import recent_operations, variables
 
 
@@ -17,7 +17,6 @@ def last_connection(run: Run) -> list[dict]:
     return [segment for segment in segments if segment["connection"] == segments[-1]["connection"]]
 
 
-@with_crash_note
 def echoed(run: Run) -> dict:
     """Draws the last segments of a connection in each direction."""
     rows: dict = {"to n1": [], "back": []}

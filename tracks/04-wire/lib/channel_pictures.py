@@ -2,7 +2,7 @@
 import json
 
 from lib.call_pictures import full_response, is_ok, request_bar, response_type, waterfall
-from lib.drawing import Run, unless_down, with_crash_note
+from lib.drawing import Run, unless_down
 from lib.run_queries import recent_operations, running_and_crashed, variables
 
 BYTES_PER_MS = 100  # as in `linked_cluster`
@@ -114,7 +114,6 @@ def draining(run: Run) -> dict:
     return waterfall("Requests during a shutdown", {name: rows[name] for name in list(rows)[-6:]}, note=note, lines=lines)
 
 
-@with_crash_note
 def versions(run: Run) -> dict | str:
     """Draws the versions of the last call's API that each side supports, and the version that n1 has sent."""
     ops = recent_operations(run, ["call"], 2)
@@ -163,7 +162,6 @@ def pool(run: Run) -> dict:
     return waterfall("Queries on each connection", {name: rows[name] for name in list(rows)[-7:]})
 
 
-@with_crash_note
 def steps(run: Run) -> dict | str:
     """Draws the steps of the last search at each node, and the client's cancel."""
     ops = recent_operations(run, ["search"], 2)
@@ -191,7 +189,6 @@ def steps(run: Run) -> dict | str:
     return waterfall("Steps of one search", rows, note=note, lines=lines)
 
 
-@with_crash_note
 def intercepted(run: Run) -> dict:
     """Draws the last calls with their token and status, and marks those that succeed with a wrong token."""
     state = variables(run)

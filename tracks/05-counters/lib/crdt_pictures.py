@@ -1,6 +1,6 @@
 # Pictures of counters in a shared store, and of the replicas of CRDTs.
 from lib.call_pictures import is_ok, response_type, timeline
-from lib.drawing import Run, unless_down, with_crash_note
+from lib.drawing import Run, unless_down
 from lib.run_queries import of_type, recent_operations, running_and_crashed, variables, with_replies
 
 
@@ -43,7 +43,6 @@ def votes(run: Run) -> dict:
     return {"kind": "table", "title": "Last reads of the votes", "rows": rows, "columns": ["acknowledged before", "read returns"]}
 
 
-@with_crash_note
 def entries(run: Run) -> dict:
     """Draws the entries of each replica of a G-Counter or PN-Counter, with the node's own entries filled."""
     rows, columns = {}, set()
@@ -66,7 +65,6 @@ def entries(run: Run) -> dict:
     }
 
 
-@with_crash_note
 def numbers(run: Run) -> dict:
     """Draws the number of each node over time."""
     values = {name: min(state.get("number", 0), 10**9) for name, state in run.nodes.items()}
@@ -79,7 +77,6 @@ def numbers(run: Run) -> dict:
     }
 
 
-@with_crash_note
 def tags(run: Run) -> dict:
     """Draws up to five tags of an OR-Set at each replica, each with its element or its tombstone."""
     states = running_and_crashed(run)
@@ -119,7 +116,6 @@ def delta_buffer(run: Run) -> list:
     ]
 
 
-@with_crash_note
 def tombstones(run: Run) -> dict:
     """Draws the cards and tombstones of each node, and marks cards that are back where they were removed."""
     removals = [(op["node"], op["request"]["element"]) for op in recent_operations(run, ["remove"]) if is_ok(op)]
@@ -137,7 +133,6 @@ def tombstones(run: Run) -> dict:
     return {"kind": "cells", "title": "Tombstones and valid cards", "rows": rows}
 
 
-@with_crash_note
 def characters(run: Run) -> dict:
     """Draws each node's list of characters, with the counter of each ID and a colour for its node."""
     rows, notes = {}, {}
@@ -158,7 +153,6 @@ def characters(run: Run) -> dict:
     return {"kind": "cells", "title": "Characters at each node", "rows": rows, "notes": notes, "note": note, "changes": False}
 
 
-@with_crash_note
 def rights(run: Run) -> dict:
     """Draws each node's rights as that node knows them, and marks a node that has sold more than it may."""
     rows, total, states = {}, 0, running_and_crashed(run)

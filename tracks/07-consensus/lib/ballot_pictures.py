@@ -1,6 +1,6 @@
 # Pictures of Paxos and of the Byzantine protocols: promises, slots, quorums and votes.
 from lib.call_pictures import timeline
-from lib.drawing import Run, with_crash_note
+from lib.drawing import Run
 from lib.replica_pictures import having, recent, role_of
 from lib.run_queries import down, running_and_crashed
 
@@ -12,7 +12,6 @@ def ballot_text(ballot: list) -> str:
     return f"{ballot[0]}, {ballot[1]}" if ballot[0] else ""
 
 
-@with_crash_note
 def acceptors(run: Run) -> dict:
     """Draws each node's promise, its accepted proposal, and the value that it knows to be chosen."""
     states, rows = having(run, "promised"), {}
@@ -78,7 +77,6 @@ def command_text(command: object) -> str:
     return "no-op" if command is None else str(command)
 
 
-@with_crash_note
 def quorums(run: Run) -> dict:
     """Draws whose promises and whose votes for the last command each leader or candidate has counted."""
     rows = {}
@@ -107,7 +105,6 @@ def quorums(run: Run) -> dict:
     }
 
 
-@with_crash_note
 def broadcast_steps(run: Run) -> dict:
     """Draws the texts that each node got, sent and delivered in the newest broadcast."""
     messages = recent(run, ["initial", "echo", "ready"], 200)
@@ -170,7 +167,6 @@ def certificates(run: Run) -> dict:
     return {"kind": "logs", "title": "Requests", "rows": rows, "notes": notes, "unit": "number", "note": note}
 
 
-@with_crash_note
 def locks(run: Run) -> dict:
     """Draws each validator's votes in the last two rounds, its lock and its decision."""
     honest, messages = having(run, "locked_block"), recent(run, ["prevote", "precommit"], 120)

@@ -1,7 +1,7 @@
 # Pictures of Raft's logs: their entries, commit indexes, snapshots and files, and the leader's progress.
 import json
 
-from lib.drawing import Run, with_crash_note
+from lib.drawing import Run
 from lib.replica_pictures import commit_of, entry_at, having, newest_leader, raft_logs, role_of, term_of
 
 
@@ -105,7 +105,6 @@ def indexed_item(index: int, entry: dict) -> dict:
     return {"label": label, "note": f"#{index}", "color": entry["term"]}
 
 
-@with_crash_note
 def log_files(run: Run) -> dict:
     """Draws each node's log above the records in its file."""
     rows = {}
@@ -117,7 +116,6 @@ def log_files(run: Run) -> dict:
     return {**picture, "note": "#2 is the entry's index. A faded record has been overridden."}
 
 
-@with_crash_note
 def windows(run: Run) -> dict:
     """Draws the leader's log, and for each follower the confirmed entries and the requests in flight."""
     leader, rows, notes = newest_leader(run), {}, {}

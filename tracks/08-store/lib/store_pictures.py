@@ -1,7 +1,7 @@
 # Pictures of the replicated store: its logs, values, sessions, reads and regions.
 from typing import Any
 
-from lib.drawing import Run, sequence, with_crash_note
+from lib.drawing import Run, sequence
 from lib.replica_pictures import having, newest_leader, raft_logs, role_of, run_time, term_of
 from lib.run_queries import down
 
@@ -216,7 +216,6 @@ def staleness(run: Run) -> dict:
     }
 
 
-@with_crash_note
 def regions(run: Run) -> dict:
     """Draws each node's regions with their epochs, and its values."""
     rows = {}

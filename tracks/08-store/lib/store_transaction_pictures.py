@@ -1,6 +1,6 @@
 # Pictures of transactions in the replicated store: their steps, read sets, versions and stamps.
 from lib.call_pictures import is_ok, result
-from lib.drawing import Run, with_crash_note
+from lib.drawing import Run
 from lib.replica_pictures import commit_of, having, newest_leader
 from lib.run_queries import recent_operations
 from lib.store_pictures import KEYS_MAX, response_text, short, values
@@ -35,7 +35,6 @@ def most_advanced(run: Run, states: dict) -> dict:
     return states.get(newest_leader(run) or furthest, {})
 
 
-@with_crash_note
 def validation(run: Run) -> dict:
     """Draws the last commits with their read sets, and marks each version that was out of date."""
     state = most_advanced(run, having(run, "log")) or {"log": []}
@@ -61,7 +60,6 @@ def validation(run: Run) -> dict:
     return {"kind": "cells", "title": "Commits: first the read set, then the writes", "rows": rows, "note": note}
 
 
-@with_crash_note
 def versions(run: Run) -> dict:
     """Draws the indexes at which each version is visible, and the starts of the open transactions."""
     state = most_advanced(run, having(run, "open_txns"))

@@ -1,5 +1,5 @@
 # Pictures of queries that need several shards: merged results, sketches, indexes and joins.
-from lib.drawing import Run, with_crash_note
+from lib.drawing import Run
 from lib.replica_pictures import having, recent
 from lib.run_queries import of_type, recent_operations, response_to
 
@@ -10,7 +10,6 @@ def newest(run: Run, kind: str) -> dict:
     return found[-1] if found else {}
 
 
-@with_crash_note
 def gathered(run: Run) -> dict:
     """Draws each node's largest orders above the newest result. An order that the result should have is marked."""
     op, rows, notes = newest(run, "query"), {}, {}

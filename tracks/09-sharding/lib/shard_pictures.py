@@ -2,7 +2,7 @@
 import hashlib
 
 from lib.call_pictures import timeline
-from lib.drawing import Run, crash_note, with_crash_note
+from lib.drawing import Run, crash_note
 from lib.replica_pictures import having, recent
 from lib.run_queries import delivered, variables
 
@@ -30,7 +30,6 @@ def shares(owners: list, names: list[str], title: str) -> dict:
     return {"kind": "chart", "title": title, "bars": bars, "unit": "%"}
 
 
-@with_crash_note
 def owners(run: Run) -> dict:
     """Draws the keys that each node stores, or the shares of the keys that a client has asked about."""
     found = lookups(run, "owners")
@@ -155,7 +154,6 @@ def holders(run: Run) -> list:
     return items
 
 
-@with_crash_note
 def cached_maps(run: Run) -> dict:
     """Draws where the shards are above each node's cached map, and fades what is stale."""
     rows, notes = {"served by": holders(run)}, {}
@@ -171,7 +169,6 @@ def cached_maps(run: Run) -> dict:
     }
 
 
-@with_crash_note
 def move(run: Run) -> dict:
     """Draws each node's record of the shard that has moved last."""
     requests = recent(run, ["freeze", "install", "drop"], 150)
@@ -219,7 +216,6 @@ def plan(run: Run) -> dict:
     return {**by_shard(f"Map {current['number']} and the shards", rows), "note": note + "A dashed shard is frozen."}
 
 
-@with_crash_note
 def scan(run: Run) -> dict:
     """Draws the router's ranges with their keys, and the fetches of the newest scan."""
     states = having(run, "bounds")
@@ -251,7 +247,6 @@ def scan(run: Run) -> dict:
     return {"kind": "ranges", "title": "Ranges, and the fetches of the newest scan", "rows": rows}
 
 
-@with_crash_note
 def range_cache(run: Run) -> dict:
     """Draws n1's range cache, and the last descriptors that n1 has received."""
     cached = variables(run).get("cached", [])

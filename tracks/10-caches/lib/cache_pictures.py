@@ -1,6 +1,6 @@
 # Pictures of caches: their entries, the age of each entry, and the races between a cache and its database.
 from lib.call_pictures import arrows, bar, calls, end_of, is_ok, numbered, operations, records_of, result, state_of, strip, waterfall
-from lib.drawing import Run, unless_down, with_crash_note
+from lib.drawing import Run, unless_down
 
 
 def own_read(get: dict, reads: list[dict]) -> dict | None:
@@ -53,7 +53,6 @@ def server_entries(run: Run) -> dict:
     return servers
 
 
-@with_crash_note
 def lifetimes(run: Run) -> list:
     """Draws each cached copy from its database read to its expiry."""
     rows = {}
@@ -89,7 +88,6 @@ def segments(run: Run) -> list[dict]:
     return [{**cache, "ends": ["leaves next", "just used"]}, last_gets(run)]
 
 
-@with_crash_note
 def negative_entries(run: Run) -> list[dict]:
     """Draws the prices and the negative entries of each node."""
     rows, slots = {}, {}
@@ -130,13 +128,11 @@ def race(run: Run, server: str, cached: dict, details: dict) -> dict:
     return order
 
 
-@with_crash_note
 def cache_aside(run: Run) -> dict:
     """Draws the race for the entries of a cache server."""
     return race(run, "cache", server_entries(run).get("cache", {}), {})
 
 
-@with_crash_note
 def lease_race(run: Run) -> dict:
     """Draws the race for the cache server's values and leases, with the last two digits of each token."""
     state = state_of(run, "cache")
@@ -145,7 +141,6 @@ def lease_race(run: Run) -> dict:
     return race(run, "cache", values, leases)
 
 
-@with_crash_note
 def version_race(run: Run) -> dict:
     """Draws the race for the cache server's entries, with their versions."""
     live = {key: entry for key, entry in state_of(run, "n3").get("entries", {}).items() if run.now < entry[2]}
@@ -206,7 +201,6 @@ def freshness(run: Run) -> list:
     return [ages if rows else "The cache is empty.", strip("Waits of the last gets", waits)]
 
 
-@with_crash_note
 def dirty_values(run: Run) -> dict:
     """Draws the way of each write: into the log, into memory, and at last to the database."""
     logged = [record for _, content in sorted(run.files("n1").items()) for record in records_of(content)]

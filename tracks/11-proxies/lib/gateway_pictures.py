@@ -2,7 +2,7 @@
 import base64
 
 from lib.call_pictures import bar, calls, end_of, from_json, is_ok, operations, result, state_of, strip, waterfall
-from lib.drawing import Run, unless_down, with_crash_note
+from lib.drawing import Run, unless_down
 from lib.run_queries import running_and_crashed
 
 
@@ -42,7 +42,6 @@ def waits(run: Run) -> dict:
     return waterfall("Requests, until the client has a status", rows, notes=notes)
 
 
-@with_crash_note
 def routes(run: Run) -> dict:
     """Draws the routing table as a tree, with the last requests below the services that got them."""
     tables = [state.get("config", {}).get("routes") for state in running_and_crashed(run).values()]

@@ -3,7 +3,7 @@ import hashlib
 import math
 
 from lib.call_pictures import bar, calls, end_of, is_ok, operations, result, state_of, strip, waterfall
-from lib.drawing import Run, unless_down, with_crash_note
+from lib.drawing import Run, unless_down
 from lib.run_queries import of_type, variables
 
 TIMEOUT_MS = 500
@@ -184,7 +184,6 @@ def sessions(run: Run) -> dict:
     return {"kind": "cells", "title": "Requests that each server got", "rows": rows, "notes": notes, "slots": 3}
 
 
-@with_crash_note
 def token_levels(run: Run) -> dict:
     """Draws the tokens that the accepted requests leave in each bucket. A level below 0 means too many of them."""
     series: dict = {}

@@ -1,9 +1,8 @@
 # Pictures of queues and logs: where each message is, and how far its consumers have come.
 from lib.call_pictures import arrows, bar, calls, end_of, is_ok, numbered, operations, records_of, result, state_of, strip, waterfall
-from lib.drawing import Run, unless_down, with_crash_note
+from lib.drawing import Run, unless_down
 
 
-@with_crash_note
 def journal(run: Run) -> list[dict]:
     """Draws the queue in memory above the journal from which a restart rebuilds it."""
     records = []
@@ -89,7 +88,6 @@ def payments(run: Run) -> dict:
     return {**arrows(run, "Order of the messages", ["broker", "n1", "n2", "db"], payment_label, 7), "note": note}
 
 
-@with_crash_note
 def outbox(run: Run) -> dict:
     """Draws the way of each order's event. An order is wrong if its event is nowhere."""
     state = run.nodes.get("n2") or run.crashed.get("n2") or {}
@@ -173,7 +171,6 @@ def assignments(run: Run) -> dict:
     return {"kind": "cells", "title": "Partitions of each member", "rows": rows, "notes": notes}
 
 
-@with_crash_note
 def long_polls(run: Run) -> dict:
     """Draws how long each request waits at the broker, and when messages arrive."""
     polls, rows = operations(run, "dequeue", 8), {}
@@ -187,7 +184,6 @@ def long_polls(run: Run) -> dict:
     return waterfall("Requests that wait for a message", rows)
 
 
-@with_crash_note
 def congestion_windows(run: Run) -> dict:
     """Draws the window of each producer over time."""
     values = {name: round(state["window"], 1) for name, state in run.nodes.items() if "window" in state}

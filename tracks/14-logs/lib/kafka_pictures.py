@@ -1,6 +1,6 @@
 # Pictures of a Kafka-style broker: segments, batches, replicas and the owners of partitions.
 from lib.call_pictures import calls, is_ok, lines_of, operations, records_of, result, state_of, strip
-from lib.drawing import Run, unless_down, with_crash_note
+from lib.drawing import Run, unless_down
 from lib.run_queries import down, running_and_crashed, variables
 
 
@@ -9,7 +9,6 @@ def offset_logs(title: str, rows: dict, notes: dict) -> dict:
     return {"kind": "logs", "title": title, "rows": rows, "notes": notes, "first": 0, "unit": "offset"}
 
 
-@with_crash_note
 def segment_files(run: Run) -> dict:
     """Draws the records of each segment with their sizes, and fades the expired ones."""
     files, rows, first, notes = sorted(run.files("n1").items()), {}, {}, {}
@@ -29,7 +28,6 @@ def segment_files(run: Run) -> dict:
     return {**offset_logs("Records in each file, with their sizes", rows, notes), "first": first, "note": note}
 
 
-@with_crash_note
 def batches(run: Run) -> list[dict]:
     """Draws each record with its sequence number, which is wrong after a gap or a repeat, and the last responses."""
     rows, expected, responses = {}, {}, []

@@ -2,7 +2,7 @@
 import hashlib
 
 from lib.call_pictures import bar, from_json, is_ok, lines_of, numbered, operations, records_of, result, state_of, waterfall
-from lib.drawing import Run, unless_down, with_crash_note
+from lib.drawing import Run, unless_down
 from lib.run_queries import variables
 
 
@@ -46,7 +46,6 @@ def checksums(run: Run) -> list[dict]:
     return log_and_data(run, items, "The store refuses all requests." if state == "damaged" else "")
 
 
-@with_crash_note
 def layers(run: Run) -> dict:
     """Draws the places that a get searches, from the newest to the oldest, and fades the entries that newer ones hide."""
     state, files = state_of(run, "n1"), run.files("n1")
@@ -114,7 +113,6 @@ def filter_tests(run: Run) -> list:
     return [filter_bits(run), tests]
 
 
-@with_crash_note
 def groups(run: Run) -> dict:
     """Draws each put until its confirmation. Puts that are confirmed together have the same colour."""
     alike: dict = {}
@@ -129,7 +127,6 @@ def groups(run: Run) -> dict:
     return waterfall("Puts, until their sync has ended", rows)
 
 
-@with_crash_note
 def loss_window(run: Run) -> dict:
     """Draws the puts in the log with their waiting times, of which a power failure would erase the dashed ones."""
     state, puts = state_of(run, "n1"), {op["request"]["key"]: op for op in operations(run, "put", 40)}
@@ -149,7 +146,6 @@ def loss_window(run: Run) -> dict:
     return {"kind": "cells", "title": f"Puts by time of arrival, with the policy {policy}", "rows": rows, "slots": 1, "note": note}
 
 
-@with_crash_note
 def key_ranges(run: Run) -> dict:
     """Draws the key range of each table by level. An overlap below level 0 is wrong."""
     tables = from_json(run.files("n1").get("manifest", b"[]").decode()) or []

@@ -1,7 +1,7 @@
 """Pictures of a distributed file system: its names, chunks and copies."""
 import hashlib
 
-from lib.drawing import Run, sequence, unless_down, with_crash_note
+from lib.drawing import Run, sequence, unless_down
 from lib.run_queries import counted, delivered, down, last_body, of_type, running_and_crashed, variables
 
 BLOCK_BYTES, PACKET_BYTES, THRESHOLD = 16, 1000, 10
@@ -24,7 +24,6 @@ def chunk_copies(run: Run) -> dict:
     return {"kind": "table", "title": "Copies of each chunk", "rows": rows, "columns": columns, "notes": down(run)}
 
 
-@with_crash_note
 def namespace(run: Run) -> dict:
     """Draws the directory tree, with a path whose directory is missing in red."""
     paths = variables(run).get("tree", {})
@@ -43,7 +42,6 @@ def namespace(run: Run) -> dict:
     return {"kind": "tree", "title": "Namespace", "roots": roots}
 
 
-@with_crash_note
 def placement(run: Run) -> dict:
     """Draws the load of each server, and where the latest chunk went."""
     state, chosen = variables(run), last_body(run, "allocate_ok").get("servers") or []
@@ -57,7 +55,6 @@ def placement(run: Run) -> dict:
     return {"kind": "table", "title": "Chunk servers", "rows": rows, "columns": ["rack", "chunks", "recent", "latest chunk"]}
 
 
-@with_crash_note
 def reports(run: Run) -> dict:
     """Draws each server's chunks beside what the master believes about that server."""
     master, rows = variables(run), {}
@@ -94,7 +91,6 @@ def repair_queue(run: Run) -> dict:
     return {"kind": "cells", "title": "Chunks by number of copies", "rows": rows, "note": note}
 
 
-@with_crash_note
 def records(run: Run) -> dict:
     """Draws the last records in each copy of the chunk, with those that differ from the primary's in red."""
     contents = {name: run.files(name).get("chunk", b"") for name in ["n1", "n2", "n3"]}
@@ -162,7 +158,6 @@ def blocks(run: Run) -> dict:
     return {"kind": "table", "title": "Blocks on each disk", "rows": rows, "note": "A red block doesn't match its checksum."}
 
 
-@with_crash_note
 def references(run: Run) -> dict:
     """Draws which files refer to which chunks, and which chunks the master has declared garbage."""
     state = variables(run)
@@ -184,7 +179,6 @@ def references(run: Run) -> dict:
     return {"kind": "graph", "title": "Files and their chunks" if state.get("ready") else "Safe mode", "nodes": nodes, "edges": edges}
 
 
-@with_crash_note
 def utilization(run: Run) -> dict:
     """Draws how full each server is, and the threshold on both sides of the average."""
     state = variables(run)

@@ -1,7 +1,7 @@
 """Pictures of B-trees and their pages on disk."""
 import json
 
-from lib.drawing import Run, with_crash_note
+from lib.drawing import Run
 from lib.run_queries import last_answered, variables
 
 MIN_KEYS, MAX_KEYS = 2, 4
@@ -45,7 +45,6 @@ def subtree(number: int, pages: dict, seen: list) -> dict:
     return {**item, "children": [subtree(child, pages, seen) for child in page.get("children", [])]}
 
 
-@with_crash_note
 def tree(run: Run) -> dict:
     """Draws the tree, with the pages that have too many or too few keys in red."""
     pages = current_pages(run)
@@ -97,7 +96,6 @@ def searched(number: int, content: bytes, request: dict) -> dict:
     return {**item, "children": children}
 
 
-@with_crash_note
 def search_path(run: Run) -> dict | str:
     """Draws the pages that the latest get or scan needs."""
     request = last_answered(run)["request"]
@@ -108,7 +106,6 @@ def search_path(run: Run) -> dict | str:
     return {"kind": "tree", "title": f"The pages that {goal} needs", "roots": [root]}
 
 
-@with_crash_note
 def row_entries(run: Run) -> dict:
     """Draws the last rows beside their index entries, with those that don't match in red."""
     leaves = [page for page in current_pages(run).values() if page and "values" in page]

@@ -2,14 +2,13 @@
 import hashlib
 import json
 
-from lib.drawing import Run, unless_down, with_crash_note
+from lib.drawing import Run, unless_down
 from lib.run_queries import delivered, last_answered, lines_of, of_type, variables
 
 STATES = ["ABSENT", "DELETE_ONLY", "WRITE_ONLY", "PUBLIC"]
 FIRST_ROWS = {1: "Oslo", 2: "Lima", 3: "Oslo", 4: "Lima"}  # The store of online-index-build begins with these.
 
 
-@with_crash_note
 def hash_index(run: Run) -> dict:
     """Draws the latest records of the log, each beside the index entry that leads to it."""
     index, rows, position = variables(run).get("index", {}), [], 0
@@ -25,7 +24,6 @@ def hash_index(run: Run) -> dict:
     return {"kind": "table", "title": "The log and its index", "rows": dict(rows[-7:]), "columns": ["record on disk", "index in memory"]}
 
 
-@with_crash_note
 def buffer_pool(run: Run) -> list[dict]:
     """Draws the frames and the pages on disk, with a page that is ahead of the synced log in red."""
     state, files = variables(run), run.files("n1")
@@ -86,7 +84,6 @@ def stored_index(run: Run) -> tuple[dict, set]:
     return cities, entries
 
 
-@with_crash_note
 def index_build(run: Run) -> list[dict]:
     """Draws each server's state, and the newest rows with their index entries."""
     states = {name: variables(run, name).get("state", "ABSENT") for name in ["n1", "n2"]}
@@ -110,7 +107,6 @@ def positions(key: str) -> list[int]:
     return sorted({byte % 64 for byte in hashlib.sha256(key.encode()).digest()[:3]})
 
 
-@with_crash_note
 def counting_filter(run: Run) -> dict:
     """Draws the keys and counters of the shard that was changed last, with a bit that the router lacks in red."""
     changes = [message for message in of_type(run, "put", "delete")[-4:] if message["arrived"] is not None]

@@ -1,7 +1,7 @@
 """Pictures of locks and of sagas."""
 import json
 
-from lib.drawing import Run, bars, with_crash_note
+from lib.drawing import Run, bars
 from lib.run_queries import delivered, last_body, lines_of, of_type, response_to, variables
 
 UNDONE_BY = {"reserve": "release", "charge": "refund"}
@@ -13,7 +13,6 @@ def owner(txn: str) -> str:
     return txn.split("/")[0].split("-")[-1]
 
 
-@with_crash_note
 def lock_table(run: Run) -> dict:
     """Draws who holds the lock of each key, and who waits for it."""
     rows: dict = {0: [], 1: []}
@@ -39,7 +38,6 @@ def reads_and_appends(operation: dict) -> str:
     return ", ".join(words[:2] + ["…"] * (len(words) > 2))
 
 
-@with_crash_note
 def transactions(run: Run) -> dict:
     """Draws the latest transactions with what they have read, and names the locks that they hold."""
     started = [operation for operation in run.operations[-4:] if operation["start"] < run.now][-3:]
@@ -92,7 +90,6 @@ def saga_log(run: Run) -> list[dict]:
     return [sagas(run, 2), {"kind": "logs", "title": "Saga log", "rows": {"n1": items}, "first": len(lines) - len(items) + 1, "unit": "record"}]
 
 
-@with_crash_note
 def reservations(run: Run) -> dict:
     """Draws each order's requests in the order of handling, with a reserve that succeeds after an empty compensation in red."""
     handled = sorted([request for request in of_type(run, "reserve", "release") if request["reply"]], key=lambda request: request["reply"]["sent"])

@@ -1,5 +1,5 @@
 """Pictures of instances on machines, and of the calls and jobs that an orchestrator watches."""
-from lib.drawing import Run, sequence, with_crash_note
+from lib.drawing import Run, sequence
 from lib.run_queries import delivered, last_body, of_type, response_to, variables
 
 CAPACITIES = {"cpu": 10_000, "memory": 32_000}
@@ -27,7 +27,6 @@ def desired_state(run: Run) -> dict:
     return {"kind": "cells", "title": "Running instances", "rows": rows, "slots": wanted, "notes": notes}
 
 
-@with_crash_note
 def machine_records(run: Run) -> dict:
     """Draws the controller's record of each machine beside what really runs there."""
     def services(names: list[str]) -> str:
@@ -56,7 +55,6 @@ def stack(row: list[dict], item: dict, size: float, capacity: float) -> None:
     row.append({**item, "from": start, "to": start + size, **({"tone": "bad"} if start + size > capacity + 1e-6 else {})})
 
 
-@with_crash_note
 def bins(run: Run) -> dict:
     """Draws how the instances fill the machines, in the resource that is scarcer."""
     state = variables(run)
@@ -96,7 +94,6 @@ def competing_writes(run: Run) -> dict:
     return {**picture, "rows": {"n1": [], "lin-kv": [], "n2": []}}
 
 
-@with_crash_note
 def attempts(run: Run) -> dict:
     """Draws the attempts of the latest calls."""
     recent = of_type(run, "call")[-20:]
@@ -129,7 +126,6 @@ def rollout(run: Run) -> list[dict]:
     return [picture, {"kind": "table", "title": "Latest report", "rows": rows}] if rows else [picture]
 
 
-@with_crash_note
 def quotas(run: Run) -> dict:
     """Draws each tenant's GPUs, with a slot for each GPU of its quota."""
     state = variables(run)
@@ -145,7 +141,6 @@ def quotas(run: Run) -> dict:
     return {**picture, "note": f"Light GPUs are borrowed. Waiting: {waiting}"}
 
 
-@with_crash_note
 def workflow(run: Run) -> dict:
     """Draws the tasks with their states, and an arrow from each upstream task."""
     state = variables(run)
@@ -154,7 +149,6 @@ def workflow(run: Run) -> dict:
     return {"kind": "graph", "title": "Workflow", "nodes": nodes, "edges": edges}
 
 
-@with_crash_note
 def watched_jobs(run: Run) -> dict:
     """Draws how long each job has made progress, has been stuck, and has outlived its SIGTERM."""
     jobs: dict = {}

@@ -1,5 +1,5 @@
 """Pictures of queues, and of which worker runs which job when."""
-from lib.drawing import Run, sequence, unless_down, with_crash_note
+from lib.drawing import Run, sequence, unless_down
 from lib.run_queries import delivered, down, of_type, response_to, variables
 
 AGING_MS, LEASE_MS, MACHINES = 200, 400, 8
@@ -23,7 +23,6 @@ def aging(run: Run) -> dict:
     return {**picture, "note": f"Started last: {started}", "changes": False}
 
 
-@with_crash_note
 def feedback_queues(run: Run) -> dict:
     """Draws the running jobs and the three queues."""
     state = variables(run)
@@ -55,7 +54,6 @@ def leases(run: Run) -> dict:
     return {"kind": "intervals", "title": "Leases, with their tokens", "rows": rows, "notes": down(run), "lines": {"now": run.now}}
 
 
-@with_crash_note
 def shares(run: Run) -> dict:
     """Draws each tenant's share of both resources, with its dominant share solid."""
     rows: dict = {"CPU": [], "memory": []}
@@ -120,7 +118,6 @@ def cron_slots(run: Run) -> dict:
     return {"kind": "table", "title": "Runs per slot", "rows": rows, "columns": list(columns.values()), "note": "Solid: saved. Dashed: started, but not saved."}
 
 
-@with_crash_note
 def claims(run: Run) -> dict:
     """Draws each job's claim piece by piece, in red if all jobs wait for each other."""
     state = variables(run)
@@ -140,7 +137,6 @@ def claims(run: Run) -> dict:
     return {"kind": "cells", "title": "Claims", "rows": rows, "notes": {job: "waits" for job in waiting}, "note": note}
 
 
-@with_crash_note
 def build_schedule(run: Run) -> dict | str:
     """Draws when each worker ran each job of the latest workflow, with jobs that belong to a chain solid."""
     jobs, since = variables(run).get("jobs", {}), max([0] + [message["sent"] for message in of_type(run, "submit")])
@@ -168,7 +164,6 @@ def ranks(run: Run) -> dict:
     return {"kind": "graph", "title": "Estimates and ranks", "nodes": nodes, "edges": edges, "changes": False}
 
 
-@with_crash_note
 def machine_plan(run: Run) -> dict:
     """Draws the jobs on each machine until their limits, and the head of the queue at its reservation."""
     sizes = {job["name"]: job for message in of_type(run, "submit") for job in message["body"]["jobs"]}
@@ -192,7 +187,6 @@ def machine_plan(run: Run) -> dict:
     return {"kind": "intervals", "title": "Eight machines, with the reservation dashed", "rows": rows, "lines": {"now": run.now}}
 
 
-@with_crash_note
 def deques(run: Run) -> dict:
     """Draws each node's deque, with the jobs that it has stolen last solid."""
     stolen = {message["dest"]: message["body"]["jobs"] for message in of_type(run, "steal_ok")[-20:] if message["body"]["jobs"]}
@@ -204,7 +198,6 @@ def deques(run: Run) -> dict:
     return {**picture, "heads": ["oldest"], "note": "Solid: stolen from another node."}
 
 
-@with_crash_note
 def task_attempts(run: Run) -> dict:
     """Draws each worker's attempts, with the winning ones solid and the killed ones faded."""
     bars: dict = {}
@@ -226,7 +219,6 @@ def task_attempts(run: Run) -> dict:
     return {"kind": "intervals", "title": "Attempts on each worker", "rows": rows, "changes": False}
 
 
-@with_crash_note
 def locality(run: Run) -> dict:
     """Draws how long each job has been skipped, and how close to its data each of its tasks has started."""
     rows: dict = {}

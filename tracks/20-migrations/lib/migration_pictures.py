@@ -1,5 +1,5 @@
 """Pictures of data and servers in the middle of a migration."""
-from lib.drawing import Run, with_crash_note
+from lib.drawing import Run
 from lib.run_queries import counted, delivered, last_body, of_type, response_to, running_and_crashed, variables
 
 STORES = ["old-store", "new-store"]
@@ -15,7 +15,6 @@ def call_bar(run: Run, request: dict, label: object = "") -> dict:
     return {"id": id, "label": label, "from": request["sent"], "to": end, "tone": None if reply else "dashed"}
 
 
-@with_crash_note
 def applied_migrations(run: Run) -> dict:
     """Draws the result of each server's attempt at each migration, with a second application in red."""
     rows: dict = {name: {} for name in running_and_crashed(run)}
@@ -30,7 +29,6 @@ def applied_migrations(run: Run) -> dict:
     return {"kind": "table", "title": "Migrations 1 to 5", "rows": rows, "columns": [1, 2, 3, 4, 5], "notes": notes}
 
 
-@with_crash_note
 def two_columns(run: Run) -> dict:
     """Draws both columns of the table as the database's responses show them, with a `full_name` that differs dashed."""
     table: list[dict] = []
@@ -103,7 +101,6 @@ def overtaking_copies(run: Run) -> dict:
     return {"kind": "intervals", "title": "Writes of k1, with their versions", "rows": rows, "changes": False}
 
 
-@with_crash_note
 def proxy_phases(run: Run) -> dict:
     """Draws each proxy's latest phases, in red while the proxies are more than one phase apart."""
     rows: dict = {proxy: [{"label": "dual", "from": 0}] for proxy in ["n2", "n3"]}
@@ -166,7 +163,6 @@ def schemas(run: Run) -> dict:
     return {"kind": "table", "title": title, "rows": rows, "notes": notes, "note": "Dashed fields have a default."}
 
 
-@with_crash_note
 def releases(run: Run) -> dict:
     """Draws each node's release and numbers, with a release that can't read another node's format in red."""
     states = {name: variables(run, name) for name in ["n1", "n2", "n3"]}
@@ -220,7 +216,6 @@ def shadow_calls(run: Run) -> list[dict]:
     return pictures + ([{"kind": "table", "title": "Differences from the primary", "rows": counts}] if keys else [])
 
 
-@with_crash_note
 def flag_copies(run: Run) -> dict:
     """Draws for how long each node's copy of the flags is usable, and what the node has returned last."""
     rows, notes = {}, {}

@@ -1,5 +1,5 @@
 # Pictures of the histories of Zab and etcd: state changes, epochs, revisions and leases.
-from lib.drawing import Run, with_crash_note
+from lib.drawing import Run
 from lib.replica_pictures import having, run_time
 from lib.run_queries import down
 
@@ -45,7 +45,6 @@ def epochs(run: Run) -> dict:
     }
 
 
-@with_crash_note
 def revisions(run: Run) -> dict:
     """Draws n1's keys with their three numbers. Keys that changed in one revision share a colour."""
     state, rows = having(run, "revision").get("n1", {"store": {}, "revision": 1}), {}
@@ -58,7 +57,6 @@ def revisions(run: Run) -> dict:
     return {"kind": "table", "title": f"n1's store at revision {state['revision']}", "rows": rows, "columns": columns}
 
 
-@with_crash_note
 def leases(run: Run) -> list:
     """Draws the leader's deadlines, and the keys that each server still has."""
     states = having(run, "ttls")
@@ -87,7 +85,6 @@ def event_text(events: list[dict]) -> str:
     return " ".join([("+" if event["type"] == "PUT" else "−") + event["key"].replace("pods/", "") for event in events])
 
 
-@with_crash_note
 def stream(run: Run) -> dict:
     """Draws the revisions that the servers keep and the controller has seen, and marks a cache that is behind."""
     states = having(run, "compact_revision")

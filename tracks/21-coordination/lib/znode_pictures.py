@@ -1,6 +1,6 @@
 # Pictures of ZooKeeper and its recipes: znodes, sessions, watches, locks and barriers.
 from lib.call_pictures import timeline
-from lib.drawing import Run, with_crash_note
+from lib.drawing import Run
 from lib.replica_pictures import having, recent, run_time
 from lib.run_queries import down
 
@@ -42,7 +42,6 @@ def tree_of(items: dict, title: str) -> dict:
     return {"kind": "tree", "title": title, "roots": roots}
 
 
-@with_crash_note
 def children(run: Run) -> dict:
     """Draws the znodes, and the response to the newest request if it has asked for children."""
     items = {path: {"label": short_name(path)} for path in owners(server(run))}
@@ -56,7 +55,6 @@ def children(run: Run) -> dict:
     return {**tree_of(items, "Znodes"), "note": note}
 
 
-@with_crash_note
 def ephemerals(run: Run) -> dict:
     """Draws the znodes with their owners, and marks one whose session has ended."""
     state, items = server(run), {}

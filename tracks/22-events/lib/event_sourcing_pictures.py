@@ -1,7 +1,7 @@
 """Pictures of event streams, and of the models that nodes compute from them."""
 import json
 
-from lib.drawing import Run, sequence, with_crash_note
+from lib.drawing import Run, sequence
 from lib.run_queries import counted, last_body, last_exchange, lines_of, of_type, response_to, variables
 
 SIGNS = {"Deposited": 1, "Withdrawn": -1, "FeeCharged": -1}
@@ -102,7 +102,6 @@ def racing_appends(run: Run) -> dict:
     return {**picture, "rows": {"n1": [], "store": [], "n2": []}}
 
 
-@with_crash_note
 def streams(run: Run) -> dict:
     """Draws the store's streams, and the revision that each batch expected."""
     state, rows, first, commit = variables(run), {}, {}, {}
@@ -138,7 +137,6 @@ def projection(run: Run) -> dict:
     return {**progress("Positions in the log", positions), "note": note if state else "n1 is down."}
 
 
-@with_crash_note
 def rebuild(run: Run) -> dict:
     """Draws the positions of the live model, and of the model that a rebuild fills."""
     live, calls = variables(run).get("live", {}), of_type(run, "rebuild")[-1:]
@@ -153,7 +151,6 @@ def rebuild(run: Run) -> dict:
     return {**progress("Positions in the log", positions), "notes": notes, "note": note}
 
 
-@with_crash_note
 def lagging_models(run: Run) -> dict:
     """Draws the events that each read model includes, and the positions for which queries wait."""
     log, queries = event_log(run), of_type(run, "query")[-20:]

@@ -1,7 +1,7 @@
 """Pictures of MapReduce jobs: their pairs, partitions, tasks and output files."""
 import json
 
-from lib.drawing import Run, with_crash_note
+from lib.drawing import Run
 from lib.run_queries import counted, delivered, of_type, response_to, variables
 
 
@@ -37,7 +37,6 @@ def runs(run: Run) -> dict:
     return {"kind": "table", "title": "The keys in each mapper's runs", "rows": rows, "notes": notes}
 
 
-@with_crash_note
 def task_states(run: Run) -> dict:
     """Draws the coordinator's tasks with their states and workers."""
     rows = {"map": [], "reduce": []}
@@ -69,7 +68,6 @@ def tasks_and_files(run: Run) -> list[dict]:
     return [task_states(run)] + ([{"kind": "cells", "title": "Shared files", "rows": rows}] if lines else [])
 
 
-@with_crash_note
 def partition_sizes(run: Run) -> dict:
     """Draws how many records each reducer has got, and the split points between them."""
     bars = {name: state.get("size", 0) for name, state in run.nodes.items() if name != "n1"}

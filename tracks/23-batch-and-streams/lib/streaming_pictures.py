@@ -1,7 +1,7 @@
 """Pictures of stream jobs: their queues, windows, barriers and transactions."""
 import json
 
-from lib.drawing import Run, with_crash_note
+from lib.drawing import Run
 from lib.run_queries import counted, delivered, of_type, variables
 
 SOURCES = ["s1", "s2", "s3"]
@@ -9,7 +9,6 @@ CREDITS = 10
 WINDOW_MS = 1000
 
 
-@with_crash_note
 def queues(run: Run) -> dict:
     """Draws the words for which n1 has no ack yet, in one slot per credit."""
     words = {name: [] for name in ["n2", "n3", "n4"]}
@@ -43,7 +42,6 @@ def window_sums(run: Run, source_times: dict[str, int], source_note: str, waterm
     }
 
 
-@with_crash_note
 def tumbling(run: Run) -> dict:
     """Draws n1's windows, and the latest watermark of each source."""
     times = {source: -1 for source in SOURCES}
@@ -53,7 +51,6 @@ def tumbling(run: Run) -> dict:
     return window_sums(run, times, "watermark", min(times.values()))
 
 
-@with_crash_note
 def estimated(run: Run) -> dict:
     """Draws n1's windows, the newest event of each source, and the watermark that n1 derives from them."""
     state = variables(run)
@@ -64,7 +61,6 @@ def estimated(run: Run) -> dict:
     return {**picture, "note": f"Solid windows have fired. n1 has dropped {counted(state.get('dropped', 0), 'event')}."}
 
 
-@with_crash_note
 def panes(run: Run) -> dict:
     """Draws the panes in memory, and under them the next windows that will fire."""
     state, rows = variables(run), {}
@@ -86,7 +82,6 @@ def listed(counts: dict[str, int]) -> str:
     return ", ".join([f"{key} {count}" for key, count in counts.items()]) or "none"
 
 
-@with_crash_note
 def alignment(run: Run) -> dict:
     """Draws what n1 has received from each source, where an event that was counted behind an unaligned barrier is wrong."""
     state = variables(run)

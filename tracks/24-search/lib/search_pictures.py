@@ -3,7 +3,7 @@ import json
 import math
 from typing import Any
 
-from lib.drawing import Run, with_crash_note
+from lib.drawing import Run
 from lib.run_queries import counted, down, last_exchange, lines_of, of_type, response_to, running_and_crashed, variables
 
 
@@ -15,7 +15,6 @@ def query_note(run: Run) -> str | None:
     return f"The last query, \"{request['text']}\", found {found}." if request else None
 
 
-@with_crash_note
 def postings_lists(run: Run) -> dict:
     """Draws each word's postings list, where a document that no longer has the word is wrong."""
     state, rows = variables(run), {}
@@ -29,7 +28,6 @@ def postings_lists(run: Run) -> dict:
     return {"kind": "cells", "title": "Postings lists", "rows": rows, "note": query_note(run)}
 
 
-@with_crash_note
 def tokens(run: Run) -> dict:
     """Draws the terms that the index has for each document, at their positions."""
     terms = {}
@@ -45,7 +43,6 @@ def tokens(run: Run) -> dict:
     return {"kind": "table", "title": "Each document's terms, by position", "rows": rows, "note": note}
 
 
-@with_crash_note
 def scores(run: Run) -> dict:
     """Draws the scores of the latest query's hits, in the order of the response."""
     request, response = last_exchange(run, "query")
@@ -168,7 +165,6 @@ def copies(run: Run) -> dict:
     return {"kind": "table", "title": "The copies of the shard", "rows": rows, "columns": ["in sync"] + ids, "notes": {**notes, **down(run)}, "note": note}
 
 
-@with_crash_note
 def segment_contents(run: Run) -> dict:
     """Draws the segments and the buffer, where a document that is live in two segments is wrong."""
     state, rows = variables(run), {}

@@ -1,7 +1,7 @@
 """Pictures of physical and logical clocks."""
 from typing import Any, Callable
 
-from lib.drawing import Run, bars, sequence, unless_down, with_crash_note
+from lib.drawing import Run, bars, sequence, unless_down
 from lib.run_queries import down, running_and_crashed
 
 # The true time at which each event was first seen, by node, position in its history and ID. A restart reuses positions.
@@ -44,19 +44,16 @@ def is_larger(later: Any, earlier: Any) -> bool:
         return False
 
 
-@with_crash_note
 def lamport(run: Run) -> dict:
     """Draws each event with its Lamport timestamp."""
     return stamped_events(run, "Events and their Lamport timestamps", str, is_larger)
 
 
-@with_crash_note
 def hybrid(run: Run) -> dict:
     """Draws each event with its hybrid timestamp."""
     return stamped_events(run, "Events and their timestamps [ms, count]", str, is_larger)
 
 
-@with_crash_note
 def vectors(run: Run) -> dict:
     """Draws each event with its vector timestamp."""
     names = list(running_and_crashed(run))
@@ -69,7 +66,6 @@ def vectors(run: Run) -> dict:
     return stamped_events(run, title, lambda stamp: vector_text(stamp, names), covers)
 
 
-@with_crash_note
 def job_durations(run: Run) -> dict:
     """Draws each job as long as it really took, with the duration that its node reported."""
 
@@ -83,7 +79,6 @@ def job_durations(run: Run) -> dict:
     return bars(run, run.operations[-6:], label, "Jobs, and the durations that nodes report")
 
 
-@with_crash_note
 def clock_offsets(run: Run) -> list[dict]:
     """Draws how far each wall clock is ahead of its monotonic clock, and the dates of the stored readings."""
     offsets = {name: round(run.wall_clock(name) - run.clock(name)) for name in run.nodes}
@@ -158,7 +153,6 @@ def chat(run: Run) -> dict:
     return {**picture, "notes": down(run)} if run.crashed else picture
 
 
-@with_crash_note
 def accesses(run: Run) -> dict:
     """Draws each access with its vector timestamp, and marks those for which the store reported a race."""
     chosen = [operation for operation in run.operations[-12:] if "stamp" in operation["request"]][-7:]
@@ -172,7 +166,6 @@ def accesses(run: Run) -> dict:
     return {"kind": "timeline", "title": f"Accesses and their timestamps [{' '.join(names)}]", "rows": rows}
 
 
-@with_crash_note
 def lock_requests(run: Run) -> dict:
     """Draws who asks for the lock, whose replies it lacks, and whom it makes wait."""
     holders = [name for name, state in run.nodes.items() if state.get("holding")]
@@ -195,7 +188,6 @@ def lock_messages(run: Run) -> dict:
     return sequence(run, chosen[-6:], lambda message: f"{message['body']['type']} {message['body'].get('stamp', '')}".strip())
 
 
-@with_crash_note
 def markers(run: Run) -> dict:
     """Draws the markers and transfers between the banks, and what the banks have recorded for the latest snapshot."""
 
@@ -213,7 +205,6 @@ def markers(run: Run) -> dict:
     return {**picture, "note": "Recorded in flight: " + (", ".join(in_flight[-6:]) or "nothing")}
 
 
-@with_crash_note
 def siblings(run: Run) -> dict:
     """Draws each replica's siblings of the first key with their dots, and its context."""
     states = running_and_crashed(run)
@@ -227,7 +218,6 @@ def siblings(run: Run) -> dict:
     return {"kind": "cells", "title": f"Siblings of {key or 'a key'}, with their dots", "rows": rows, "notes": notes, "slots": 2, "note": note}
 
 
-@with_crash_note
 def key_versions(run: Run) -> dict:
     """Draws the versions of each key at their timestamps, and the timestamp of the latest snapshot."""
     rows = {}

@@ -1,5 +1,5 @@
 """Pictures of the protocols for replication, consensus and rescaling in this track."""
-from lib.drawing import Run, unless_down, with_crash_note
+from lib.drawing import Run, unless_down
 from lib.run_queries import down, running_and_crashed
 
 
@@ -51,7 +51,6 @@ def block_tree(run: Run) -> dict:
     return {"kind": "graph", "title": "The certified blocks that n1 knows", "nodes": nodes, "edges": edges}
 
 
-@with_crash_note
 def spanning_tree(run: Run) -> dict:
     """Draws an arrow from each node to its parent, and the root that it believes in."""
     numbers = [int(name[1:]) for name in run.nodes]
@@ -63,7 +62,6 @@ def spanning_tree(run: Run) -> dict:
     return {"kind": "graph", "title": "Each node points to its parent", "nodes": nodes, "edges": edges, "layout": "circle"}
 
 
-@with_crash_note
 def key_groups(run: Run) -> dict:
     """Draws which worker holds each key group, and where events wait for one."""
     rows = {}

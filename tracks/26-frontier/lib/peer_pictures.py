@@ -1,7 +1,7 @@
 """Pictures of peer-to-peer rings, and of stores without a leader."""
 import hashlib
 
-from lib.drawing import Run, sequence, with_crash_note
+from lib.drawing import Run, sequence
 from lib.run_queries import variables
 
 RING_SIZE = 2**16
@@ -92,7 +92,6 @@ def quorum_messages(run: Run) -> dict:
     return sequence(run, recent(run, "put", "put_ok", "write", "write_ok")[:8], title="A write with W = 2")
 
 
-@with_crash_note
 def merkle_comparison(run: Run) -> dict:
     """Draws the hashes that the latest repair has compared, and marks those that differ."""
     requests = recent(run, "hashes")

@@ -2,7 +2,7 @@
 from typing import Any
 
 from lib.call_pictures import is_ok, result, strip, waterfall
-from lib.drawing import Run, with_crash_note
+from lib.drawing import Run
 from lib.run_queries import counted, delivered, down, of_type, response_to, running_and_crashed, variables
 
 
@@ -27,7 +27,6 @@ def periods(values: list[tuple]) -> list[dict]:
     return found
 
 
-@with_crash_note
 def counter_samples(run: Run) -> list[dict] | str:
     """Draws the stored samples with the resets of the queried target, and the results of the last queries."""
     stored = variables(run).get("series", {})
@@ -47,7 +46,6 @@ def counter_samples(run: Run) -> list[dict] | str:
     return [chart, strip(f"Results for {target}", results)] if results else [chart]
 
 
-@with_crash_note
 def merged_histogram(run: Run) -> dict | str:
     """Draws the collected histograms and their sum, and marks the bucket that holds the rank of the last query."""
     state, collects = variables(run), of_type(run, "collect")
@@ -73,7 +71,6 @@ def merged_histogram(run: Run) -> dict | str:
     return picture
 
 
-@with_crash_note
 def archive_slots(run: Run) -> dict | str:
     """Draws the ring buffers of the latest metric, with the buckets that the last query has read in solid."""
     done = [op for op in run.operations[-2:] if op["response"]]
@@ -95,7 +92,6 @@ def archive_slots(run: Run) -> dict | str:
     return picture
 
 
-@with_crash_note
 def alert_states(run: Run) -> dict | str:
     """Draws for each rule when its condition held, and below that the state of its alert."""
     reports = answered(run, "alerts")[-15:]
@@ -118,7 +114,6 @@ def alert_states(run: Run) -> dict | str:
     return waterfall("Conditions and their alerts", rows, unit="s", span=span, note=note)
 
 
-@with_crash_note
 def burn_rates(run: Run) -> dict | str:
     """Draws both windows of the rule that is closest to paging, and the minutes in which n1 paged."""
     state, sums = variables(run), [(0, 0)]
@@ -187,7 +182,6 @@ def notifications(run: Run) -> dict | str:
     return waterfall("Arriving alerts (pale) and notifications", rows, unit="s", span=[0, max(15, 5 * (int(run.now // 5000) + 1))])
 
 
-@with_crash_note
 def grouping(run: Run) -> list:
     """Draws the groups and their notifications."""
     return [alert_groups(run), notifications(run)]

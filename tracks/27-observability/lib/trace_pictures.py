@@ -1,6 +1,6 @@
 # Pictures of traces: their trees, their spans over time, and the way of each span to its store.
 from lib.call_pictures import calls, end_of, numbered, result, strip, waterfall
-from lib.drawing import Run, with_crash_note
+from lib.drawing import Run
 from lib.run_queries import counted, delivered, last_answered, last_body, of_type, variables
 
 # The service behind each type of request, and its depth in the tree of calls.
@@ -37,7 +37,6 @@ def trace_tree(run: Run) -> dict | str:
     return {"kind": "tree", "title": f"Spans of order {order}", "roots": roots, "note": note}
 
 
-@with_crash_note
 def span_durations(run: Run) -> dict | str:
     """Draws the latest order's spans from the arrival of each request, with their recorded durations and errors."""
     requests = delivered(run, "order", "place", "reserve", "charge", "confirm")
@@ -64,7 +63,6 @@ def span_durations(run: Run) -> dict | str:
     return waterfall(f"Spans of order {last.get('order')}", rows, notes=notes, depths=dict(SERVICES.values()))
 
 
-@with_crash_note
 def export_queue(run: Run) -> list[dict]:
     """Draws the queue of spans, the results of the last batches, and how long the last orders waited."""
     state, batches, sending = variables(run), [], []
@@ -88,7 +86,6 @@ def export_queue(run: Run) -> list[dict]:
     return [picture, strip("Last batches", batches), strip("Waits of the last orders", waits)]
 
 
-@with_crash_note
 def sampled_traces(run: Run) -> dict | str:
     """Draws the spans of the latest traces as waiting, stored or dropped. A stored trace with a hole is wrong."""
     stored = [span for message in of_type(run, "export") for span in message["body"].get("spans", [])]

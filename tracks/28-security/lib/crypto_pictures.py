@@ -1,7 +1,7 @@
 # Pictures of encrypted records, certificates, channels, keys and Merkle proofs.
 from lib.access_pictures import finished, last_positions, store_records, verdict_note
 from lib.call_pictures import is_ok
-from lib.drawing import Run, crash_note, with_crash_note
+from lib.drawing import Run, crash_note
 from lib.run_queries import of_type, response_to, variables
 
 
@@ -77,7 +77,6 @@ def handshake_arrows(chosen: list[dict], earlier: list[dict]) -> list[dict]:
     return arrows
 
 
-@with_crash_note
 def handshake(run: Run) -> list[dict] | str:
     """Draws the messages of the latest handshake, and the keys of each node's latest channel."""
     found = of_type(run, "hello", "hello_ok", "finish", "finish_ok", "error")
@@ -101,7 +100,6 @@ def handshake(run: Run) -> list[dict] | str:
     return [order, keys] if rows else [{**order, "note": "No node has a channel."}]
 
 
-@with_crash_note
 def records_in_order(run: Run) -> list[dict] | str:
     """Draws the records of one direction of the latest channel as sent and as delivered, and the texts that were read."""
     messages = of_type(run, "record", "eof")

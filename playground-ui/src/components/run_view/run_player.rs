@@ -8,6 +8,7 @@ use crate::session::{JudgedStart, LiveSession, SessionCommand, SessionOptions};
 use crate::state::{RunViewAction, RunViewTab, SharedReport};
 use crate::view::PageView;
 use std::rc::Rc;
+use trace::Time;
 use tracks::demo::DemoCard;
 use yew::prelude::*;
 
@@ -48,8 +49,9 @@ fn use_shared_selection(session: &LiveSession, view: &RunViewProps) {
             return;
         }
         let plays = *seeks == 0 && is_shown && !prefers_reduced_motion();
-        if let Some(event) = selected {
-            player.seek_event(event);
+        match selected {
+            Some(event) => player.seek_event(event),
+            None => player.seek(Time::ZERO),
         }
         match (plays, selected) {
             (true, Some(event)) => player.play_up_to(event),

@@ -4,6 +4,7 @@ use crate::hooks::ProgramSlot;
 use crate::route::Route;
 use crate::session::{RunSource, SessionOptions};
 use crate::state::RunConfig;
+use crate::store::assignment;
 use crate::strings::live_run as texts;
 use crate::view::parameter;
 use links::FailureLink;
@@ -85,6 +86,11 @@ impl RunAddress {
             (complete.scenario, complete.seed) = (Some(scenario.clone()), Some(*seed));
         }
         if self.programs.contains(&ProgramName::Own) {
+            let has_solution =
+                |name: &ProgramName| *name == ProgramName::Solution || task.mistake(name).is_some();
+            if self.programs.iter().any(has_solution) && !assignment::offers_solution(&task.id) {
+                return Err(texts::NOT_OFFERED.to_owned());
+            }
             complete.shared = Some(self.own_link(task, &plan)?);
         }
         let source = |name: &ProgramName| {

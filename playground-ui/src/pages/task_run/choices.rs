@@ -4,6 +4,7 @@ use super::address::{RunAddress, label, saved_program};
 use crate::components::form::{labelled, select_option};
 use crate::components::render_code_spans;
 use crate::route::{Link, Route};
+use crate::store::assignment;
 use crate::strings::live_run as texts;
 use crate::strings::session::guide;
 use crate::view::go_to;
@@ -34,7 +35,11 @@ pub fn choices(
     };
     let nothing = select_option("", texts::NOTHING, address.programs.len() == 1);
     let second = Html::from_iter([nothing, program_options(task, address, 1)]);
-    let mistakes = address.programs.iter().filter_map(|name| task.mistake(name));
+    let mistakes = address
+        .programs
+        .iter()
+        .filter_map(|name| task.mistake(name))
+        .filter(|_| assignment::offers_hints(&task.id));
     html! {
         <form class="run-choices" aria-label={texts::CHOICES}>
             { select(texts::SCENARIO, scenario_options(scenarios, shown), |address, name| (address.scenario, address.seed) = (Some(name), None)) }

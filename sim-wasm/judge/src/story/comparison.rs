@@ -45,7 +45,7 @@ pub fn compare(
                 limits: limits_beyond(&before.report.statistics),
                 ..Trial::new(&scenario, seed, parts)
             };
-            let repeated = RepeatedRun::new(trial, programs, &task, &failing.check)?;
+            let repeated = ComparedRun::new(trial, programs, &task, &failing.check)?;
             let plan = repeated.plan();
             let mut after = SteppedRun::record(&task, &plan, repeated.trial.limits, end)?;
             after.report.checks = repeated.meaningful_checks(&failing.check);
@@ -60,7 +60,7 @@ pub fn compare(
 }
 
 /// The runs of the old program, the edited program and the reference with the same faults.
-struct RepeatedRun {
+struct ComparedRun {
     /// The trial of the edited program.
     trial: Trial,
     old: SeededRun,
@@ -68,7 +68,7 @@ struct RepeatedRun {
     reference: SeededRun,
 }
 
-impl RepeatedRun {
+impl ComparedRun {
     /// In a project, an edit may change the design, so the new run gets everything that the old one didn't leave out.
     fn new(
         mut trial: Trial,
