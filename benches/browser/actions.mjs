@@ -36,8 +36,9 @@ export async function actionTimes(page, open, ids = tasks) {
     await open(`#/${task}?program=solution`);
     await page.locator(`.run-choices a[href$="${task}"]`).waitFor();
     await settled(page);
-    await seek(page, ((index + 1) * GOLDEN_RATIO) % 1);
+    await keys(page, "End");
     await page.locator("[data-test=run-picture] .drawing").waitFor({ timeout: 120_000 });
+    await seek(page, ((index + 1) * GOLDEN_RATIO) % 1);
     const menuMs = await openFirstServer(page);
     const actionMs = await page.evaluate(timeKey, ["c", "[data-settled=true] [data-test=unjudged]"]);
     times.push({ task, menuMs, actionMs });

@@ -264,7 +264,11 @@ impl SessionState {
             && digest != Some(self.run.digest(place))
             && self.module_error().is_none()
         {
-            let warning = if digest.is_some() { problems::OTHER_VERSION } else { problems::PROGRAM_OMITTED };
+            let warning = match digest {
+                _ if self.judged.is_some() => live_run::OTHER_RUN,
+                Some(_) => problems::OTHER_VERSION,
+                None => problems::PROGRAM_OMITTED,
+            };
             self.warning = Some(warning.to_owned());
         }
         if is_action && self.run.results.last().is_some_and(|result| result.is_skipped) {

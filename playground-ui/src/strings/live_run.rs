@@ -20,6 +20,8 @@ pub const NO_OWN: &str =
     "This browser has no program of yours for this task. Write one first, or choose another program.";
 pub const NOT_OFFERED: &str =
     "Your assignment offers no solutions, so your program can't run beside this one.";
+pub const OTHER_RUN: &str = "This run differs from the one that was shared. The link may be from another version of Netsplit, \
+    or its author may have used their own code from earlier tasks.";
 pub const NO_MOVES: &str = "This link has a list of moves, which only the task's page can show.";
 pub const OPEN_SOLUTION: &str = "Watch the solution run";
 pub const ABOUT_MISTAKE: &str = "The course tells a learner who makes this mistake:";

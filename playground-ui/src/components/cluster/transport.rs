@@ -7,7 +7,7 @@ use crate::components::{InMenu, MenuGroup};
 use crate::hooks::use_player;
 use crate::player::{MomentTone, Player};
 use crate::strings::cluster as texts;
-use picture::SLOWDOWNS;
+use picture::{RunCursor, SLOWDOWNS};
 use std::collections::BTreeSet;
 use trace::Time;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
@@ -41,8 +41,23 @@ pub fn TransportBar(props: &PlayerProps) -> Html {
     }
 }
 
-fn slider_position(player: &Player, at: Time) -> u64 {
-    at.0.saturating_mul(SLIDER_STEPS) / player.playback().slider_end().0.max(1)
+/// Some scenarios take no simulated time. Their slider moves through the events instead.
+fn slider_position(player: &Player, cursor: RunCursor) -> u64 {
+    let playback = player.playback();
+    match playback.slider_end() {
+        Time::ZERO => cursor.events as u64 * SLIDER_STEPS / playback.trace().events.len().max(1) as u64,
+        end => cursor.at.0.saturating_mul(SLIDER_STEPS) / end.0,
+    }
+}
+
+fn seek_position(player: &Player, position: u64) {
+    let end = player.playback().slider_end();
+    if end == Time::ZERO {
+        let events = player.read(|trace, _| trace.events.len() as u64 * position / SLIDER_STEPS);
+        player.seek_cursor(RunCursor { at: end, events: events as usize }, true);
+    } else {
+        player.seek(Time(end.0.saturating_mul(position) / SLIDER_STEPS));
+    }
 }
 
 fn percent(position: u64) -> String {
@@ -53,13 +68,12 @@ fn percent(position: u64) -> String {
 fn Scrubber(props: &PlayerProps) -> Html {
     let player = &props.player;
     let (position, ms) = use_player(player, |player| {
-        let at = player.cursor().at;
-        (slider_position(player, at), at.as_ms())
+        let cursor = player.cursor();
+        (slider_position(player, cursor), cursor.at.as_ms())
     });
     let on_input = player.callback(|player, event: InputEvent| {
         let position = event.target_unchecked_into::<HtmlInputElement>().value_as_number() as u64;
-        let limit = player.playback().slider_end();
-        player.seek(Time(limit.0.saturating_mul(position) / SLIDER_STEPS));
+        seek_position(player, position);
         if player.is_playing() {
             player.pause();
         }
@@ -92,7 +106,7 @@ fn MomentMarks(props: &PlayerProps) -> Html {
     let marks: BTreeSet<_> = playback
         .moment_marks()
         .filter(|(cursor, _)| cursor.at <= playback.slider_end())
-        .map(|(cursor, tone)| (tone, slider_position(player, cursor.at)))
+        .map(|(cursor, tone)| (tone, slider_position(player, cursor)))
         .collect();
     let mark = |(tone, position): (MomentTone, u64)| {
         let (y1, y2) = if tone == MomentTone::Failure { ("5", "27") } else { ("11", "21") };
