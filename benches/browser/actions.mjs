@@ -18,17 +18,7 @@ async function timeKey([key, selector]) {
   return performance.now() - start;
 }
 
-// The first processes can be clients, which can't crash.
-async function openFirstServer(page) {
-  for (const key of "123456789") {
-    await keys(page, "Escape");
-    const menuMs = await page.evaluate(timeKey, [key, "[data-test=menu]"]);
-    if (await page.locator("[role=menuitem][aria-keyshortcuts=C]").count()) return menuMs;
-  }
-  throw new Error(`${page.url()} has no server with a key`);
-}
-
-// Returns the times of a crash or restart of the first server, and of opening its menu, which needs no worker.
+// Returns the times of a crash or restart of the first node, and of opening its menu, which needs no worker.
 export async function actionTimes(page, open, ids = tasks) {
   await withoutOfflineCopy(page.context());
   const times = [];
@@ -39,7 +29,8 @@ export async function actionTimes(page, open, ids = tasks) {
     await keys(page, "End");
     await page.locator("[data-test=run-picture] .drawing").waitFor({ timeout: 120_000 });
     await seek(page, ((index + 1) * GOLDEN_RATIO) % 1);
-    const menuMs = await openFirstServer(page);
+    await keys(page);
+    const menuMs = await page.evaluate(timeKey, ["1", "[data-test=menu]"]);
     const actionMs = await page.evaluate(timeKey, ["c", "[data-settled=true] [data-test=unjudged]"]);
     times.push({ task, menuMs, actionMs });
   }

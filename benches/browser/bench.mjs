@@ -167,7 +167,7 @@ async function measureEmbed() {
   const rounds = [];
   for (let round = 0; round < ROUNDS; round += 1) rounds.push(await inNewPage((page) => firstFrameOfEmbed(page, site)));
   return [
-    atMost("embedded demo, all files, brotli", brotliKb(rounds[0].files), "KB", 1000),
+    atMost("embedded demo, all files, brotli", brotliKb(rounds[0].files), "KB", 973),
     atMost("its first frame, CPU 4x slower", Math.min(...rounds.map(({ seconds }) => seconds)), "s", 4.5),
   ];
 }

@@ -1,4 +1,4 @@
-//! What a live session needs from the scenario of a task. `judge` provides it, so this crate needs no Python.
+//! The interface between a live session and the scenario of a task. `judge` implements it, so this crate needs no Python.
 
 use engine::{DirectorInput, World};
 use protocol::RunBadges;

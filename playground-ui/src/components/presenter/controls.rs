@@ -23,7 +23,7 @@ extern "C" {
     fn request_full_screen(this: &FullScreenElement) -> Result<js_sys::Promise, JsValue>;
 }
 
-/// An input whose meaning differs between live sessions and recorded runs.
+/// An input whose meaning depends on the session.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum PresenterMove {
     Next,

@@ -22,7 +22,7 @@ pub struct PresenterProps {
     pub slider: Option<Html>,
     /// Says what the next press does.
     pub next: AttrValue,
-    /// The keys that only this kind of run has.
+    /// The keys that act on the session.
     pub keys: &'static [(&'static str, &'static str)],
     pub on_move: Callback<PresenterMove>,
     pub on_exit: Callback<()>,

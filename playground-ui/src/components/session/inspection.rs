@@ -27,7 +27,7 @@ pub struct SessionToolProps {
     pub on_trace: Callback<Vec<TracedLine>>,
 }
 
-/// The timeline shares this state with the debugger, but needs none of its code.
+/// An action is a function, so that the timeline needs none of the code of the debugger.
 #[derive(Clone, Default)]
 struct InspectedRun {
     run_view: RunViewState,

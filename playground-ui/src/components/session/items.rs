@@ -71,11 +71,11 @@ impl MenuKind {
             let kind = Self::Target(target);
             item(digit(index), &kind.title(&session.state().run.trace), ViewerIntent::Menu(kind))
         };
-        let (processes, flights) = (cluster.processes.iter(), session.player.in_flight());
+        let (processes, flights) = (numbered(&cluster), session.player.in_flight());
         match self {
             Self::All => main_items(controls),
             Self::Processes => {
-                processes.map(|one| choice(one.id.index(), ClusterTarget::Process(one.id))).collect()
+                processes.map(|(index, one)| choice(index, ClusterTarget::Process(one.id))).collect()
             }
             Self::Messages if flights.is_empty() => vec![item("", texts::NO_MESSAGES, ViewerIntent::Close)],
             Self::Messages => {
@@ -83,15 +83,11 @@ impl MenuKind {
                 numbered.map(|(index, flight)| choice(index, ClusterTarget::Message(flight))).collect()
             }
             Self::LinksOf(process) => {
-                let to_peer = |peer: &ProcessPicture| {
+                let to_peer = |(index, peer): (usize, &ProcessPicture)| {
                     let link = link_item(&cluster, process, peer.id);
-                    MenuItem {
-                        key: digit(peer.id.index()),
-                        label: texts::link_to(&link.label, &peer.name),
-                        ..link
-                    }
+                    MenuItem { key: digit(index), label: texts::link_to(&link.label, &peer.name), ..link }
                 };
-                processes.filter(|peer| peer.id != process).map(to_peer).collect()
+                processes.filter(|(_, peer)| peer.id != process).map(to_peer).collect()
             }
             Self::Target(ClusterTarget::Process(id)) => cluster
                 .processes
@@ -118,6 +114,12 @@ pub fn intent_of_key(controls: &SessionControls, key: &str) -> Option<ViewerInte
         (None, "E") if controls.can_edit.get() => Some(ViewerIntent::Edit(None)),
         (None, _) => search(MenuKind::All).or_else(|| search(MenuKind::Processes)),
     }
+}
+
+/// The nodes get the first numbers, even if a scenario has created other processes before them.
+fn numbered(cluster: &ClusterState) -> impl Iterator<Item = (usize, &ProcessPicture)> {
+    let others = cluster.processes.iter().filter(|process| process.kind != ProcessKind::Node);
+    cluster.nodes().chain(others).enumerate()
 }
 
 fn digit(index: usize) -> &'static str {

@@ -1,5 +1,5 @@
-//! Presents a live session. Large type leaves room for a few lines only, so a slide has one thing in full size:
-//! first the question under its text, and then the result under its question.
+//! Presents a live session. Large type leaves room for a few lines only, so a slide has one thing in full size.
+//! First that is the question under its text, and then the result under its question.
 
 use super::guide::{inline, main_button};
 use super::slider::{nudge, slider};
