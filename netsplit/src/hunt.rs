@@ -95,6 +95,7 @@ pub fn as_json(report: &HuntReport) -> Json {
     json!({
         "runs": report.runs, "discarded": report.discarded, "events": report.events, "requests": report.requests,
         "crashes": report.crashes, "cuts": report.cuts, "pauses": report.pauses,
+        "unjudged_events": report.unjudged_events, "survived": report.find.is_none() && report.summary().is_ok(),
         "undecided": report.undecided.iter().map(run).collect::<Json>(),
         "find": report.find.as_ref().map(run),
     })

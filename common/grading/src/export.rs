@@ -49,11 +49,8 @@ impl Gradebook {
             };
             json!({ "name": graded.title, "score": score, "max_score": 1, "status": status, "output": output })
         };
-        let notes: Vec<String> = row
-            .iter()
-            .flat_map(|row| [row.hand_in.file_lines(), row.hand_in.notes.clone()])
-            .flatten()
-            .collect();
+        let notes: Vec<String> =
+            row.iter().flat_map(|row| [row.hand_in.file_lines(), row.own_notes()]).flatten().collect();
         let results = json!({
             "output": notes.join("\n"),
             "output_format": "text",

@@ -1,6 +1,6 @@
 //! The result of one program for one task.
 
-use protocol::failure::{FailingRun, HuntReport, RunPlan};
+use protocol::failure::{FailingRun, RunPlan};
 use serde::{Deserialize, Serialize};
 use std::time::Duration;
 use trace::{Diagnostic, Origin, Outcome, ScenarioReport, Severity};
@@ -74,13 +74,6 @@ impl GradeFailure {
             has_verdict: failed().next().is_some() || report.diagnostics.iter().any(is_program_error),
             ..Self::without_run(&fatal.or(error).map(describe).or(of_check).unwrap_or_default())
         })
-    }
-
-    /// A program hasn't survived a hunt in which no run has a verdict.
-    #[must_use]
-    pub fn of_undecided(hunt: &HuntReport) -> Option<Self> {
-        let reason = hunt.summary().err()?;
-        Some(Self { run: hunt.undecided.first().cloned(), ..Self::without_run(&reason) })
     }
 
     #[must_use]

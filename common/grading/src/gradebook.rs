@@ -3,6 +3,7 @@
 use crate::hand_in::read_hand_ins;
 use crate::matching::{self, RosterMatch};
 use crate::{Grade, HandIn, Roster, Upload};
+use protocol::failure::HuntReport;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use tracks::{Task, stage_id};
@@ -44,9 +45,17 @@ pub struct StudentRow {
     pub grades: Vec<Grade>,
     /// This is `None` without a [`Roster`].
     pub(crate) roster_match: Option<RosterMatch>,
+    /// For each column whose hunt couldn't tell, a note for the teacher.
+    hunt_notes: BTreeMap<usize, String>,
 }
 
 impl StudentRow {
+    /// Returns the notes about the files and the hunts.
+    #[must_use]
+    pub fn own_notes(&self) -> Vec<String> {
+        self.hand_in.notes.iter().chain(self.hunt_notes.values()).cloned().collect()
+    }
+
     #[must_use]
     pub fn passed(&self) -> usize {
         self.grades.iter().filter(|grade| grade.has_passed()).count()
@@ -86,7 +95,7 @@ impl Gradebook {
                 .iter()
                 .map(|graded| if has(graded) { Grade::Waiting } else { Grade::Missing })
                 .collect();
-            StudentRow { hand_in, grades, roster_match }
+            StudentRow { hand_in, grades, roster_match, hunt_notes: BTreeMap::new() }
         };
         let mut rows: Vec<StudentRow> = hand_ins.into_iter().map(row).collect();
         let student = |row: &StudentRow| (row.hand_in.student.to_lowercase(), row.hand_in.id.clone());
@@ -98,7 +107,15 @@ impl Gradebook {
     /// Returns all sentences for the teacher about a row.
     #[must_use]
     pub fn notes(&self, row: &StudentRow) -> Vec<String> {
-        row.hand_in.notes.iter().cloned().chain(self.left_out_note(row)).collect()
+        row.own_notes().into_iter().chain(self.left_out_note(row)).collect()
+    }
+
+    /// Adds a note if a finished hunt couldn't tell. The grade stays as it is.
+    pub fn note_hunt(&mut self, (row, column): (usize, usize), hunt: &HuntReport) {
+        if let Err(reason) = hunt.summary() {
+            let note = format!("{} counts as passed. {reason}", self.tasks[column].label());
+            self.rows[row].hunt_notes.insert(column, note);
+        }
     }
 
     /// Returns the row and the column of each program that has yet to run.

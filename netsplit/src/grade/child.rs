@@ -27,7 +27,14 @@ pub struct ProgramJob {
     pub hunt: Option<HuntPlan>,
 }
 
-/// Reads a job from standard input. After each run, it prints the failure or `null` as JSON.
+#[derive(Serialize, Deserialize)]
+enum GradingUpdate {
+    /// A run has ended, perhaps with a failure.
+    Ran(Option<GradeFailure>),
+    Hunted(HuntReport),
+}
+
+/// Reads a job from standard input, and prints each update as JSON.
 pub fn command() -> Result<bool, String> {
     let job: ProgramJob = serde_json::from_reader(io::stdin().lock()).map_err(|error| error.to_string())?;
     judging::on_judge_thread(|| job.run());
@@ -35,8 +42,8 @@ pub fn command() -> Result<bool, String> {
 }
 
 impl ProgramJob {
-    /// `timeout` applies to each run.
-    pub fn grade(&self, timeout: Duration) -> io::Result<Grade> {
+    /// `timeout` applies to each run. Also returns the report of the hunt, if one has ended.
+    pub fn grade(&self, timeout: Duration) -> io::Result<(Grade, Option<HuntReport>)> {
         let mut child = Command::new(std::env::current_exe()?)
             .arg(COMMAND)
             .stdin(Stdio::piped())
@@ -46,15 +53,19 @@ impl ProgramJob {
         let output = serde_json::Deserializer::from_reader(BufReader::new(
             child.stdout.take().expect("the output is a pipe"),
         ));
-        let ((sender, results), mut failures) = (mpsc::channel::<Option<GradeFailure>>(), Vec::new());
+        let (sender, results) = mpsc::channel();
+        let (mut failures, mut hunted) = (Vec::new(), None);
         std::thread::Builder::new().spawn(move || {
             output.into_iter().map_while(Result::ok).for_each(|result| _ = sender.send(result))
         })?;
         let reason = loop {
             let stopwatch = Stopwatch::start();
             match results.recv_timeout(timeout) {
-                Ok(Some(failure)) => failures.push(failure.after_wall_time(stopwatch.elapsed())),
-                Ok(None) => {}
+                Ok(GradingUpdate::Ran(Some(failure))) => {
+                    failures.push(failure.after_wall_time(stopwatch.elapsed()))
+                }
+                Ok(GradingUpdate::Ran(None)) => {}
+                Ok(GradingUpdate::Hunted(report)) => hunted = Some(report),
                 Err(RecvTimeoutError::Disconnected) => {
                     break "The program made the simulator crash.".to_owned();
                 }
@@ -67,7 +78,7 @@ impl ProgramJob {
         if !child.wait()?.success() {
             failures.push(GradeFailure::without_run(&reason));
         }
-        Ok(Grade::Judged(failures))
+        Ok((Grade::Judged(failures), hunted))
     }
 
     /// Keeps the order of the page's worker: all scenarios on the first seed, and then each one on the others.
@@ -83,7 +94,7 @@ impl ProgramJob {
                     Ok(report) => GradeFailure::of_report(&report),
                     Err(diagnostics) => Some(GradeFailure::of_load(&diagnostics)),
                 };
-            terminal::print_json(&failure);
+            terminal::print_json(&GradingUpdate::Ran(failure.clone()));
             match failure {
                 Some(failure) if failure.is_final => return,
                 Some(_) => failed.push(name),
@@ -91,9 +102,8 @@ impl ProgramJob {
             }
         }
         if let Some(plan) = self.hunt.filter(|_| failed.is_empty()) {
-            terminal::print_json(
-                &self.hunt(plan).unwrap_or_else(|errors| Some(GradeFailure::of_load(&errors))),
-            );
+            let failure = self.hunt(plan).unwrap_or_else(|errors| Some(GradeFailure::of_load(&errors)));
+            terminal::print_json(&GradingUpdate::Ran(failure));
         }
     }
 
@@ -105,9 +115,10 @@ impl ProgramJob {
         while !total.is_over(plan.budget) {
             let seed = plan.first_seed.wrapping_add(total.runs);
             total.add(judging::guarded(|| Ok(hunter.run(seed)))?);
-            terminal::print_json(&None::<GradeFailure>);
+            terminal::print_json(&GradingUpdate::Ran(None));
         }
-        let Some((scenario, seed)) = total.find else { return Ok(GradeFailure::of_undecided(&total)) };
+        terminal::print_json(&GradingUpdate::Hunted(total.clone()));
+        let Some((scenario, seed)) = total.find else { return Ok(None) };
         Ok(GradeFailure::of_report(&judging::run(&self.spec, &self.program, &scenario, seed)?))
     }
 }

@@ -156,10 +156,12 @@ fn grade_all(
         let scenarios = scenarios[column].clone();
         let job =
             child::ProgramJob { spec, scenarios, program, hunt, seed: options.seed, seeds: options.seeds };
-        let grade = job.grade(Duration::from_secs(options.timeout.into()));
+        let (grade, hunted) = job
+            .grade(Duration::from_secs(options.timeout.into()))
+            .map_err(|error| format!("A process for grading can't be started: {error}"))?;
         let mut book = lock();
-        book.rows[row].grades[column] =
-            grade.map_err(|error| format!("A process for grading can't be started: {error}"))?;
+        book.rows[row].grades[column] = grade;
+        hunted.iter().for_each(|hunted| book.note_hunt((row, column), hunted));
         write(&book)
     });
     results.into_iter().collect()
@@ -174,7 +176,7 @@ fn summary(book: &Gradebook, has_import: bool) -> String {
         let student = row.hand_in.label();
         let grades = row.grades.iter().map(|grade| grade.word().to_owned());
         rows.push([student.clone()].into_iter().chain(grades).collect());
-        let own_notes = if has_import { row.hand_in.notes.clone() } else { book.notes(row) };
+        let own_notes = if has_import { row.own_notes() } else { book.notes(row) };
         notes.extend(own_notes.iter().map(|note| format!("note: {student}: {note}\n")));
     }
     let total = book.rows.len();

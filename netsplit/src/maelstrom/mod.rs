@@ -210,7 +210,7 @@ fn present(
         tell_story(&programs, &failing, &program.paths)
     });
     let told = told.transpose().map_err(|errors| format_diagnostics_in(&program.paths, &errors, None))?;
-    print(options, &program.paths, outcome, told.as_ref())?;
+    print(options, &program.paths, outcome, told.as_ref());
     if !options.open {
         return Ok(());
     }
@@ -220,15 +220,10 @@ fn present(
     page::show_finished(FinishedRun { program, is_real_time: outcome.is_real_time, report, story })
 }
 
-fn print(
-    options: &TestOptions,
-    paths: &ProgramPaths,
-    outcome: &SeedsOutcome,
-    told: Option<&ToldStory>,
-) -> Result<(), String> {
+fn print(options: &TestOptions, paths: &ProgramPaths, outcome: &SeedsOutcome, told: Option<&ToldStory>) {
     let SeedsOutcome { report, failed_seeds, .. } = outcome;
     let verdict = match &outcome.hunt {
-        Some(hunted) => hunted.summary()?,
+        Some(hunted) => hunted.summary().unwrap_or_else(|reason| reason),
         None => verdict(options.seeds, failed_seeds, is_undecided(report)),
     };
     if options.json {
@@ -240,12 +235,11 @@ fn print(
             fields["hunt"] = hunt::as_json(hunted);
         }
         terminal::print_json(&fields);
-        return Ok(());
+        return;
     }
     let events = if options.trace { report::transcript(&report.trace) } else { String::new() };
     let story = told.map(|told| format!("\n{}", told.text)).unwrap_or_default();
     terminal::print(&format!("{events}{}{story}\n{verdict}", report::format_report(paths, report)));
-    Ok(())
 }
 
 fn verdict(seeds: u32, failed: &[u64], is_undecided: bool) -> String {

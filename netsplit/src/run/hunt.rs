@@ -26,7 +26,7 @@ pub(super) fn run(job: &RunJob<'_>, plan: HuntPlan) -> Result<RunResult, RunErro
             "\nThere is no hunt here. A fault schedule has none, and neither has a stage without faults.";
         return Ok(result);
     }
-    result.text += &format!("\n\n{}", report.summary()?);
+    result.text += &format!("\n\n{}", report.summary().unwrap_or_else(|reason| reason));
     let Some((scenario, seed)) = report.find else { return Ok(result) };
     if let Some(file) = FindsFile::open(job)? {
         file.keep(&(scenario.clone(), seed));

@@ -22,24 +22,24 @@ fn files_in(folder: &str) -> Vec<(&'static Task, String, String)> {
     files
 }
 
-fn assert_right_programs_pass(test: &str, flags: &str) {
+fn assert_right_programs_pass(test: &str, flags: &str, expected: &str) {
     let folder = UserFolder::empty(test);
     for (task, path, text) in files_in("tests/right_programs") {
         folder.write(&path, text);
-        folder.run(&format!("run {} {path} {flags}", task.id), 0);
+        folder.expect(&format!("run {} {path} {flags}", task.id), 0, expected);
     }
 }
 
 #[test]
 fn right_programs_pass_a_run() {
-    assert_right_programs_pass("right-run", "--seed 1");
+    assert_right_programs_pass("right-run", "--seed 1", " 0 failed");
 }
 
 #[test]
 #[ignore = "slow: ./dev test --all runs it"]
 fn right_programs_pass_more_seeds_and_the_hunt() {
-    assert_right_programs_pass("right-seeds", "--seeds 12");
-    assert_right_programs_pass("right-hunt", "--hunt");
+    assert_right_programs_pass("right-seeds", "--seeds 12", " 0 checks failed");
+    assert_right_programs_pass("right-hunt", "--hunt", "Survived ");
 }
 
 #[test]

@@ -64,6 +64,41 @@ fn grading_fails_only_the_program_in_which_the_hunt_has_a_find() {
     folder.expect(&format!("{grade} --hunt --budget 50k"), 1, "1 of 2 fail the check unique");
 }
 
+/// Stays right, but floods the network at its 90th ID.
+const FLOODS: &str = r#"
+from sim import node, reply, send
+sent = []
+
+@node.on("generate")
+def generate(msg):
+    sent.append(1)
+    reply(msg, {"type": "generate_ok", "id": f"{node.id}-{len(sent)}"})
+    if len(sent) == 90:
+        flood(msg)
+
+@node.on("flood")
+def flood(msg):
+    for _ in range(50):
+        send(node.id, {"type": "flood"})
+"#;
+
+#[test]
+fn a_hunt_that_cannot_tell_counts_nothing_against_the_program() {
+    let folder = UserFolder::empty("hunt-unjudged");
+    folder.write("floods.py", FLOODS);
+    let hunt = &folder.json(&format!("{RUN} floods.py --hunt --budget 50k --json"), 0)["hunt"];
+    assert!(hunt["survived"] == false && hunt["find"].is_null(), "{hunt}");
+    let grade = "grade floods.py --task projects/unique-ids:2 --hunt --budget 50k --csv -";
+    folder.expect(grade, 0, "unique-ids 2 counts as passed. The hunt couldn't tell");
+}
+
+#[test]
+fn a_right_program_survives_although_it_cannot_be_compared_with_the_solution() {
+    let (folder, id) = (UserFolder::empty("hunt-own-design"), "11-proxies/reverse-proxy");
+    folder.write("own.py", checkout_file(&format!("tests/right_programs/{id}/hashes_client.py")));
+    folder.expect(&format!("run {id} own.py --hunt --budget 20k"), 0, "Survived ");
+}
+
 #[test]
 fn a_test_hunts_with_partitions_unless_it_names_other_faults() {
     let folder = UserFolder::empty("hunt-test");

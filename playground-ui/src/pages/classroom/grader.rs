@@ -89,7 +89,8 @@ impl Grader {
                     Response::Report(report) => GradeFailure::of_report(&report),
                     Response::LoadFailed { diagnostics } => Some(GradeFailure::of_load(&diagnostics)),
                     Response::Hunted(total) if total.is_over(grader.budget(job.cell.1)) => {
-                        GradeFailure::of_undecided(&total)
+                        grader.book.borrow_mut().note_hunt(job.cell, &total);
+                        None
                     }
                     _ => None,
                 };

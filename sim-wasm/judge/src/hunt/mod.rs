@@ -43,6 +43,7 @@ fn count(report: &ScenarioReport, stop_reason: &StopReason) -> HuntReport {
         result.find = Some(run);
     } else if !outcomes().all(|outcome| outcome.is_pass()) {
         result.undecided.push(run);
+        result.unjudged_events = events;
     }
     result
 }

@@ -21,6 +21,9 @@ const SECOND_FAILURE_EVENTS: u64 = 40_000;
 /// The start of a run takes about as long as this many events, and so many bytes of a message as long as one.
 const START_EVENTS: u64 = 100;
 const BYTES_PER_EVENT: usize = 300;
+/// With a design of its own, a program can fail other requests only by an error, and most such runs are discarded. So
+/// only one in this many seeds may go to them, which leaves most of the budget to runs that can be judged.
+const OWN_DESIGN_SEEDS: u64 = 10;
 
 struct HuntedRun {
     report: ScenarioReport,
@@ -92,7 +95,7 @@ impl VariedHunts {
         const GOLDEN_RATIO: u64 = 0x9E37_79B9_7F4A_7C15;
         let (mut total, mut ends) = (0, Vec::new());
         for hunt in hunts {
-            total += self.weight(task, hunt);
+            total += self.weight(task, hunt, seed);
             ends.push(total);
         }
         let point = ((seed.wrapping_mul(GOLDEN_RATIO) >> 32) * total) >> 32;
@@ -100,7 +103,7 @@ impl VariedHunts {
     }
 
     /// A short scenario gets more runs than a long one, and other requests find more than other seeds.
-    fn weight(&self, task: &PreparedTask, hunt: &str) -> u64 {
+    fn weight(&self, task: &PreparedTask, hunt: &str, seed: u64) -> u64 {
         let (scenario, variation) = Variation::parse(hunt).unwrap_or((hunt, Variation::Times));
         let survey = || {
             let run = HuntedRun::new(task, &self.solution, scenario, FIRST_SEED);
@@ -109,10 +112,11 @@ impl VariedHunts {
         };
         let (cost, has_requests) =
             *self.surveys.borrow_mut().entry(scenario.to_owned()).or_insert_with(survey);
+        let is_its_turn = || seed.is_multiple_of(OWN_DESIGN_SEEDS) || !self.has_own_design(task);
         let share = match variation {
             Variation::Seeds => 1,
             Variation::Times => 2,
-            Variation::Requests | Variation::Nudged => 3 * u64::from(has_requests),
+            Variation::Requests | Variation::Nudged => 3 * u64::from(has_requests && is_its_turn()),
         };
         1 + share * 1_000_000 / (cost + 2 * START_EVENTS)
     }
@@ -145,7 +149,8 @@ impl VariedHunts {
         if is_sound {
             result
         } else {
-            HuntReport { runs: 1, events: result.events, discarded: 1, ..HuntReport::default() }
+            let events = result.events;
+            HuntReport { runs: 1, events, unjudged_events: events, discarded: 1, ..HuntReport::default() }
         }
     }
 
@@ -189,12 +194,13 @@ impl VariedHunts {
         [&task.programs, &self.solution].map(|programs| HuntedRun::new(task, programs, name, seed))
     }
 
+    fn has_own_design(&self, task: &PreparedTask) -> bool {
+        let differs = |scenario: &String| self.has_accepted_difference(task, scenario, FIRST_SEED);
+        *self.has_own_design.get_or_init(|| self.scenarios.iter().any(differs))
+    }
+
     fn confirms(&self, task: &PreparedTask, scenario: &str, seed: u64, difference: &Mismatch) -> bool {
-        let differs_anywhere =
-            || self.scenarios.iter().any(|other| self.has_accepted_difference(task, other, FIRST_SEED));
-        if *self.has_own_design.get_or_init(differs_anywhere)
-            || self.has_accepted_difference(task, scenario, seed)
-        {
+        if self.has_own_design(task) || self.has_accepted_difference(task, scenario, seed) {
             return false;
         }
         let [own, solution] = self.run_both(task, &Variation::Nudged.hunt_name(scenario), seed);

@@ -38,6 +38,8 @@ pub struct HuntReport {
     pub runs: u64,
     /// The part of the budget that is used.
     pub events: u64,
+    /// The part of `events` that discarded and undecided runs have used.
+    pub unjudged_events: u64,
     pub requests: u64,
     pub crashes: u64,
     pub cuts: u64,
@@ -59,6 +61,7 @@ impl HuntReport {
     pub fn add(&mut self, later: Self) {
         self.runs += later.runs;
         self.events += later.events;
+        self.unjudged_events += later.unjudged_events;
         self.requests += later.requests;
         self.crashes += later.crashes;
         self.cuts += later.cuts;
@@ -68,7 +71,8 @@ impl HuntReport {
         self.find = self.find.take().or(later.find);
     }
 
-    /// Fails if no run has a verdict, because the program has then survived nothing.
+    /// Fails if the hunt couldn't tell, which is no fault of the program. To survive, a program needs more than half of the
+    /// events in runs with a verdict.
     pub fn summary(&self) -> Result<String, String> {
         let runs = |count| counted(count, "run", "runs");
         if self.find.is_some() {
@@ -80,8 +84,8 @@ impl HuntReport {
             format!(" {} had no verdict, first {scenario} with seed {seed}.", runs(undecided))
         });
         let survived = self.runs - undecided - self.discarded;
-        if survived == 0 {
-            return Err(format!("The hunt couldn't judge the program.{note}"));
+        if survived == 0 || 2 * self.unjudged_events >= self.events {
+            return Err(self.why_it_cannot_tell() + &note);
         }
         let tried = [
             (self.requests, "request", "requests"),
@@ -95,6 +99,18 @@ impl HuntReport {
         let list =
             if parts.is_empty() { String::new() } else { format!(" with {}", join_with(&parts, "and", "")) };
         Ok(format!("Survived {}{list}.{note}", runs(survived)))
+    }
+
+    fn why_it_cannot_tell(&self) -> String {
+        let percent = 100 * (self.events - self.unjudged_events) / self.events.max(1);
+        let mut text = format!(
+            "The hunt couldn't tell whether the program survives. It found no failure, but could judge only {percent}% of its events."
+        );
+        if self.discarded > 0 {
+            let runs = counted(self.discarded, "run", "runs");
+            text += &format!(" {runs} reached a limit or couldn't be compared with the solution.");
+        }
+        text
     }
 }
 
@@ -141,11 +157,21 @@ mod tests {
     }
 
     #[test]
+    fn surviving_needs_most_events_in_judged_runs_however_many_runs_those_are() {
+        let summary = |discarded, unjudged_events| {
+            HuntReport { runs: 100, events: 1_000, discarded, unjudged_events, ..HuntReport::default() }
+                .summary()
+        };
+        assert_eq!(summary(99, 499).unwrap(), "Survived 1 run.");
+        assert!(summary(1, 500).unwrap_err().contains("only 50% of its events. 1 run reached a limit"));
+    }
+
+    #[test]
     fn a_run_without_a_verdict_is_not_survived() {
         let report = HuntReport { runs: 1, undecided: vec![("h".to_owned(), 7)], ..HuntReport::default() };
         assert!(report.summary().is_err());
         assert_eq!(
-            HuntReport { runs: 3, requests: 1_200, crashes: 1, ..report }.summary().unwrap(),
+            HuntReport { runs: 3, events: 900, requests: 1_200, crashes: 1, ..report }.summary().unwrap(),
             "Survived 2 runs with 1,200 requests and 1 crash. 1 run had no verdict, first h with seed 7."
         );
     }
