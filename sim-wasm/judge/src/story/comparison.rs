@@ -147,6 +147,7 @@ fn keyed_steps<'a>(run: &'a SteppedRun, shared: &SharedVariables<'_>) -> Vec<Key
         variables: &shared.names,
         is_detailed: false,
         shows_ids: false,
+        outlines: false,
     };
     let steps = run.steps.iter().enumerate().filter(|(index, _)| is_eventful(run, *index));
     steps.map(|(_, step)| (step, teller.opening(step), shared.effects(run, step))).collect()
@@ -166,8 +167,14 @@ fn align(before: &SteppedRun, after: &SteppedRun, source: &str) -> (Vec<AlignedS
         first_difference.into_iter().flat_map(|(a, b)| differing_variables(&a.0.changes, &b.0.changes));
     let variables: BTreeSet<&str> = variables_in(before, source).chain(differing).collect();
     let tell = |run: &SteppedRun, (step, ..): &KeyedStep<'_>| {
-        StepTeller { trace: &run.report.trace, variables: &variables, is_detailed: false, shows_ids: false }
-            .step(step)
+        StepTeller {
+            trace: &run.report.trace,
+            variables: &variables,
+            is_detailed: false,
+            shows_ids: false,
+            outlines: false,
+        }
+        .step(step)
     };
     let rows = pair_up(old, new).into_iter().enumerate().map(|(row, (a, b))| AlignedSteps {
         differs: skipped + row == equal || !a.zip(b).is_some_and(|(a, b)| is_same(a, b)),

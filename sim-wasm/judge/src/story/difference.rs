@@ -156,6 +156,7 @@ impl StepDifference {
                 variables: &shared.names,
                 is_detailed: true,
                 shows_ids,
+                outlines: false,
             };
             [teller.changes(&run.steps[index]), teller.outputs(&run.steps[index])].concat()
         };

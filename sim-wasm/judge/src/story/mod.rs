@@ -10,6 +10,7 @@ mod comparison;
 mod contrast;
 mod difference;
 mod lines;
+mod outline;
 mod outside;
 mod recorder;
 mod selection;
@@ -99,8 +100,13 @@ impl ExplainedFailure<'_> {
             _ => variables_in(own, source).chain(differing).collect(),
         };
         let shows_ids = difference.is_some_and(|(difference, other)| difference.is_only_in_ids(own, other));
-        let teller =
-            StepTeller { trace: &own.report.trace, variables: &variables, is_detailed: true, shows_ids };
+        let teller = StepTeller {
+            trace: &own.report.trace,
+            variables: &variables,
+            is_detailed: true,
+            shows_ids,
+            outlines: true,
+        };
         let suspect = cause.as_ref().map(|cause| cause.step);
         let detailed = Vec::from_iter(suspect.into_iter().chain(difference.map(|(first, _)| first.own)));
         let chosen = self.select(own, life.as_ref(), &detailed);

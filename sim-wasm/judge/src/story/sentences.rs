@@ -1,6 +1,7 @@
 //! Puts a step into one or two sentences. Names of variables and messages stand between backticks.
 
 use super::changes::{python_text, shorten};
+use super::outline::outline;
 use super::steps::RunStep;
 use protocol::failure::{StoryGap, StoryStep};
 use std::cmp::Reverse;
@@ -19,16 +20,20 @@ const ID_FIELDS: [&str; 2] = ["msg_id", "in_reply_to"];
 
 /// Returns a message in the form of a call: `vote(term=1, granted=True)`.
 pub fn describe_message(payload: &Payload, shows_ids: bool) -> String {
+    message_as_call(payload, shows_ids, python_text)
+}
+
+fn message_as_call(payload: &Payload, shows_ids: bool, show: fn(&Value) -> String) -> String {
     let text = match payload {
         Payload::Body(body @ Value::Map(pairs)) => {
             let fields = pairs
                 .iter()
                 .filter(|(key, _)| key != "type" && (shows_ids || !ID_FIELDS.contains(&key.as_str())));
-            let fields: Vec<_> = fields.map(|(key, value)| format!("{key}={}", python_text(value))).collect();
+            let fields: Vec<_> = fields.map(|(key, value)| format!("{key}={}", show(value))).collect();
             let kind = body.get("type").and_then(Value::as_text).unwrap_or("message");
             if fields.is_empty() { kind.to_owned() } else { format!("{kind}({})", fields.join(", ")) }
         }
-        Payload::Body(other) => python_text(other),
+        Payload::Body(other) => show(other),
         Payload::Text(text) => text.clone(),
     };
     shorten(text.replace('`', "'"), MESSAGE_CHARS_MAX)
@@ -40,6 +45,8 @@ pub struct StepTeller<'a> {
     pub variables: &'a BTreeSet<&'a str>,
     pub is_detailed: bool,
     pub shows_ids: bool,
+    /// Long fields of messages are outlined. That is wrong for texts that are compared, because it can hide their difference.
+    pub outlines: bool,
 }
 
 impl StepTeller<'_> {
@@ -73,6 +80,10 @@ impl StepTeller<'_> {
         shown.map(|change| change.text.clone()).collect()
     }
 
+    fn message(&self, payload: &Payload) -> String {
+        message_as_call(payload, self.shows_ids, if self.outlines { outline } else { python_text })
+    }
+
     fn name(&self, process: ProcessId) -> &str {
         &self.trace.processes[process.index()].name
     }
@@ -82,10 +93,9 @@ impl StepTeller<'_> {
         let mut phrases: Vec<(String, Vec<String>)> = Vec::new();
         for output in &step.outputs {
             let (text, receiver) = match &self.trace.events[output.index()].kind {
-                EventKind::Send { to, payload, .. } => (
-                    format!("sends `{}` to ", describe_message(payload, self.shows_ids)),
-                    Some(self.name(*to).to_owned()),
-                ),
+                EventKind::Send { to, payload, .. } => {
+                    (format!("sends `{}` to ", self.message(payload)), Some(self.name(*to).to_owned()))
+                }
                 EventKind::Disk { op: DiskOp::Append, file, bytes: 0, .. } => {
                     (format!("makes sure that `{file}` exists"), None)
                 }
@@ -174,8 +184,7 @@ impl StepTeller<'_> {
         let event = &self.trace.events[step.event];
         let send = &self.trace.events[event.cause?.index()];
         let EventKind::Send { from, to, payload, .. } = &send.kind else { return None };
-        let (from, to, message) =
-            (self.name(*from), self.name(*to), describe_message(payload, self.shows_ids));
+        let (from, to, message) = (self.name(*from), self.name(*to), self.message(payload));
         Some(match &event.kind {
             EventKind::Deliver { altered: Some(altered), .. } => {
                 format!(
