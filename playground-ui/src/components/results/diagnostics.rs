@@ -32,7 +32,7 @@ fn row(props: &DiagnosticsProps, lines: &FileLines, diagnostic: &Diagnostic) -> 
     let line = diagnostic.line().filter(|_| diagnostic.origin == Origin::Program);
     html! {
         <li {class} data-test="diagnostic" data-severity={slug} data-line={line.map(|line| line.to_string())}>
-            <p class="diagnostic-message">{ diagnostic.message.clone() }
+            <p class="diagnostic-message">{ heading(&diagnostic.message) }
                 if diagnostic.count > 1 {
                     { " " }<span class="quiet">{ format!("({})", texts::times(diagnostic.count)) }</span>
                 }
@@ -44,6 +44,18 @@ fn row(props: &DiagnosticsProps, lines: &FileLines, diagnostic: &Diagnostic) -> 
             }
         </li>
     }
+}
+
+/// Messages start in lower case, because a terminal prints them after a colon. A name such as `n1` keeps its case.
+fn heading(message: &str) -> Html {
+    let mut text = message.to_owned();
+    let starts_with_word =
+        text.split_once(' ').is_some_and(|(word, _)| word.bytes().all(|byte| byte.is_ascii_lowercase()));
+    if starts_with_word {
+        text[..1].make_ascii_uppercase();
+    }
+    // The text of a program's own exception can have a single backtick.
+    if text.matches('`').count().is_multiple_of(2) { render_code_spans(&text) } else { text.into() }
 }
 
 fn location(props: &DiagnosticsProps, lines: &FileLines, frame: &TracebackFrame) -> Html {

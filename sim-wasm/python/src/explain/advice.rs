@@ -28,6 +28,7 @@ const MISUSES: &[(&str, &str)] = &[
         "a view can only read",
         "Do this in a handler, store the result in a variable, and return the variable from the view.",
     ),
+    ("emit takes one line", "Turn the message into text first: `emit(json.dumps(message))`."),
     ("things at once", TOO_MANY_EFFECTS_ADVICE),
     ("a message cannot hold more than", "Send only what the receiver doesn't have yet."),
     ("a message cannot hold that much", "Send only what the receiver doesn't have yet."),
@@ -190,8 +191,12 @@ fn general_advice(kind: ExcType, text: &str) -> Option<&'static str> {
         ExcType::IndexError if text.contains("assignment") => "To make a list longer, use `.append(item)`.",
         ExcType::IndexError => "Positions go from 0 to `len(items) - 1`. Check the length first.",
         ExcType::ZeroDivisionError => "Check that the divisor isn't 0 first.",
+        // `str` puts the keys of a dict between single quotes.
+        ExcType::JsonDecodeError if text.contains("double quotes") => {
+            "If your program made this text, write it with `json.dumps`, not `str`. If the text comes from outside, catch `ValueError`."
+        }
         ExcType::JsonDecodeError => {
-            "Write JSON with `json.dumps`, not `str`. If the text can be empty or cut off, catch `ValueError`."
+            "This text isn't JSON. A message or a file can be malformed, empty or cut off, so catch `ValueError`."
         }
         ExcType::TimeoutError if text.starts_with("no answer") || text.contains("mailbox") => {
             "Waiting can time out. Catch the error with `try:` ... `except TimeoutError:`."
