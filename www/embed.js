@@ -17,12 +17,15 @@ if (!customElements.get("netsplit-demo")) {
   const FILE_BYTES_MAX = 65536;
   // The first message of a frame can arrive this long after its `load` event.
   const GREETING_MS_MAX = 1000;
+  // In CIELAB, from 0 to 100. Pale grey text on white, such as #888, has 57.
+  const DARK_TEXT_LIGHTNESS_MAX = 58;
 
   // Unlike a <style> element, a constructed sheet needs no permission from the host's Content-Security-Policy.
   const sheet = new CSSStyleSheet();
   sheet.replaceSync(`
     :host(:not([hidden])) { display: grid; grid-template-columns: minmax(0, 1fr); box-sizing: border-box; width: 100% }
     slot:not([hidden]), iframe { display: block; grid-area: 1 / 1 }
+    slot { color: color-mix(in lab, currentcolor, currentcolor) } /* The same colour, in a notation with its lightness. */
     iframe { width: 100%; border: 0 }
     iframe[inert] { opacity: 0 }`);
 
@@ -49,18 +52,27 @@ if (!customElements.get("netsplit-demo")) {
     return `1${base64.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "")}`;
   }
 
+  // Light text means a dark page. The background tells less, because it can be an image or belong to any other element.
+  function themeOfHost(slot) {
+    const lightness = /^lab\(([\d.]+)/.exec(getComputedStyle(slot).color)?.[1];
+    if (lightness === undefined) return "auto";
+    return Number(lightness) > DARK_TEXT_LIGHTNESS_MAX ? "dark" : "light";
+  }
+
   class NetsplitDemo extends HTMLElement {
     static observedAttributes = ["demo", "task", "src", "sandbox", "theme", "title", "height", ...PARAMETERS];
     static #connected = new Set();
 
     #fallback = document.createElement("slot");
     #frame;
+    #postedTheme;
     #hasResponded = false;
     #preferredHeight = HEIGHT_DEFAULT;
 
     constructor() {
       super();
       this.attachShadow({ mode: "open" }).adoptedStyleSheets = [sheet];
+      this.shadowRoot.append(this.#fallback);
     }
 
     // A sandboxed frame has no origin, so senders are recognised by their windows.
@@ -76,8 +88,13 @@ if (!customElements.get("netsplit-demo")) {
       }
     }
 
+    static followHost() {
+      for (const demo of NetsplitDemo.#connected) if (demo.#theme() !== demo.#postedTheme) demo.#update();
+    }
+
     connectedCallback() {
       NetsplitDemo.#connected.add(this);
+      for (const root of document.querySelectorAll("html, body")) themeSwitches.observe(root, { attributes: true });
       this.#load();
     }
 
@@ -91,6 +108,10 @@ if (!customElements.get("netsplit-demo")) {
       else this.#load();
     }
 
+    #theme() {
+      return this.getAttribute("theme") ?? themeOfHost(this.#fallback);
+    }
+
     #path() {
       const [demo, task] = [this.getAttribute("demo") ?? "", this.getAttribute("task")];
       if (this.hasAttribute("src") || this.hasAttribute("file")) return "demo";
@@ -100,8 +121,8 @@ if (!customElements.get("netsplit-demo")) {
 
     // Changing the address of an existing frame would add an entry to the host's history.
     async #load(startPage = "") {
-      const given = [...PARAMETERS, "theme"].filter((name) => this.hasAttribute(name));
-      const query = new URLSearchParams([["view", "embed"], ...given.map((name) => [name, this.getAttribute(name)])]);
+      const given = PARAMETERS.filter((name) => this.hasAttribute(name));
+      const query = new URLSearchParams([["view", "embed"], ...given.map((name) => [name, this.getAttribute(name)]), ["theme", this.#theme()]]);
       const frame = Object.assign(document.createElement("iframe"), {
         loading: "lazy",
         allow: "fullscreen *; clipboard-write *",
@@ -144,7 +165,8 @@ if (!customElements.get("netsplit-demo")) {
       const height = Number.parseInt(this.getAttribute("height"), 10) || this.#preferredHeight;
       this.#frame.height = Math.round(Math.min(Math.max(height, HEIGHT_MIN), HEIGHT_MAX));
       this.#frame.title = this.title || `Netsplit: ${this.getAttribute("task") ?? this.getAttribute("demo") ?? this.getAttribute("src") ?? "a demo"}`;
-      this.#post({ type: "netsplit:theme", theme: this.getAttribute("theme") ?? "auto" });
+      this.#postedTheme = this.#theme();
+      this.#post({ type: "netsplit:theme", theme: this.#postedTheme });
     }
 
     #post(message) {
@@ -152,6 +174,10 @@ if (!customElements.get("netsplit-demo")) {
     }
   }
 
+  // A site's dark mode follows the reader's setting, or an attribute of <html> or <body>. Its colours may fade, or load late.
+  const themeSwitches = new MutationObserver(NetsplitDemo.followHost);
+  matchMedia("(prefers-color-scheme: dark)").addEventListener("change", NetsplitDemo.followHost);
+  for (const type of ["transitionend", "load"]) addEventListener(type, NetsplitDemo.followHost);
   addEventListener("message", NetsplitDemo.receive);
   customElements.define("netsplit-demo", NetsplitDemo);
 }

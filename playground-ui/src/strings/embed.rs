@@ -19,7 +19,7 @@ pub const RUN_CONTROLS: [(&str, &str); 3] = [
     ("none", "Only play and pause"),
 ];
 pub const THEME: &str = "Theme";
-pub const THEMES: [(&str, &str); 3] = [("", "The reader's setting"), ("light", "Light"), ("dark", "Dark")];
+pub const THEMES: [(&str, &str); 3] = [("", "Automatic"), ("light", "Light"), ("dark", "Dark")];
 pub const ACCENT: &str = "Accent colour";
 pub const FORMAT: &str = "Format";
 pub const FORMATS: [(&str, &str); 3] =
