@@ -264,6 +264,7 @@ pub mod output {
     pub const LINES: &str = "Lines of output. Select a line to show its moment in the run.";
     pub const NODE: &str = "Show the output of this node";
     pub const ALL_NODES: &str = "All nodes";
+    pub const COLUMNS: &str = "One column per node";
     pub const SEARCH: &str = "Search the output";
     pub const NO_MATCH: &str = "No lines match this filter.";
     pub const EARLIER: &str = "Show earlier lines";

@@ -15,6 +15,8 @@ use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 const PAGE_LINES: usize = 200;
+/// The value of the option for columns. It has a space, so that it differs from the names of processes.
+const COLUMNS: &str = "all columns";
 
 #[derive(Properties, PartialEq)]
 pub struct OutputProps {
@@ -61,10 +63,14 @@ struct OutputFilter {
 }
 
 impl OutputFilter {
+    fn has_columns(&self) -> bool {
+        self.process == COLUMNS
+    }
+
     fn rows(&self, report: &SharedReport) -> Vec<EventId> {
         let needle = self.text.to_lowercase();
         let matches = |line: &OutputLine<'_>| {
-            (self.process.is_empty() || line.process == self.process)
+            (self.process.is_empty() || self.has_columns() || line.process == self.process)
                 && (needle.is_empty() || line.text.to_lowercase().contains(&needle))
         };
         OutputLine::all(report).filter(matches).map(|line| line.event).collect()
@@ -75,6 +81,8 @@ impl OutputFilter {
 fn OutputList(props: &OutputListProps) -> Html {
     let (filter, page, list) = (use_state(OutputFilter::default), use_state_eq(|| 0), use_node_ref());
     let rows = use_memo((props.report.clone(), (*filter).clone()), |(report, filter)| filter.rows(report));
+    let names = use_memo(props.report.clone(), printing_processes);
+    let columns = if filter.has_columns() { names.as_slice() } else { &[] };
     let position = props.selected.and_then(|event| rows.binary_search(&event).ok());
     use_effect_with((position, page.setter()), |(position, page)| {
         position.iter().for_each(|position| page.set(position / PAGE_LINES));
@@ -83,7 +91,9 @@ fn OutputList(props: &OutputListProps) -> Html {
     let shown = first..rows.len().min(first + PAGE_LINES);
     let active = props.selected.filter(|_| position.is_some_and(|position| shown.contains(&position)));
     use_effect_with((list.clone(), first), |(list, _)| reveal(list, "[role=option]"));
-    use_effect_with((list.clone(), first, active), |(list, ..)| reveal(list, "[aria-selected=true]"));
+    use_effect_with((list.clone(), first, active, columns.len()), |(list, ..)| {
+        reveal(list, "[aria-selected=true] code")
+    });
     let (on_action, all) = (props.on_select(), Rc::clone(&rows));
     let on_key_down = move |event: KeyboardEvent| {
         if let Some(offset) = row_offset(&event.key()) {
@@ -92,15 +102,16 @@ fn OutputList(props: &OutputListProps) -> Html {
         }
     };
     html! {
-        <div class="output" data-test="output">
+        <div class={classes!("output", filter.has_columns().then_some("has-columns"))} data-test="output">
             <div class="output-tools">
                 <span class="output-run">{ &props.report.title }</span>
-                { filter_fields(&props.report, &filter) }{ pager(&shown, rows.len(), &page.setter()) }
+                { filter_fields(&names, &filter) }{ pager(&shown, rows.len(), &page.setter()) }
             </div>
             <p class="results-body quiet" hidden={!rows.is_empty()}>{ texts::NO_MATCH }</p>
             <div ref={list} class="output-lines" role="listbox" tabindex="0" aria-label={texts::LINES}
                 hidden={rows.is_empty()} aria-activedescendant={active.map(row_id)} onkeydown={on_key_down}>
-                { for rows[shown].iter().filter_map(|event| row(props, *event)) }
+                { column_heads(columns) }
+                <>{ for rows[shown].iter().filter_map(|event| row(props, columns, *event)) }</>
             </div>
         </div>
     }
@@ -110,23 +121,43 @@ fn row_id(event: EventId) -> String {
     format!("output-{}", event.0)
 }
 
-fn row(props: &OutputListProps, event: EventId) -> Option<Html> {
+/// A screen reader gets the node's name in each line instead.
+fn column_heads(columns: &[String]) -> Option<Html> {
+    let heads = columns.iter().map(|name| html! { <span>{ name }</span> });
+    (!columns.is_empty()).then(|| html! { <div class="output-heads" aria-hidden="true"><span class="output-time" />{ for heads }</div> })
+}
+
+fn row(props: &OutputListProps, columns: &[String], event: EventId) -> Option<Html> {
     let line = OutputLine::of(&props.report, event)?;
+    let text = html! { <code>{ line.text }</code> };
+    let cell = |name: &String| {
+        if name == line.process {
+            text.clone()
+        } else {
+            html! { <span /> }
+        }
+    };
     Some(html! {
         <div key={event.0} id={row_id(event)} class={classes!("output-line", line.is_error.then_some("is-error"))}
             role="option" aria-selected={(props.selected == Some(event)).to_string()}
             onclick={props.on_select().reform(move |_| RunViewAction::Select(event))}>
             <span class="output-time">{ line.at.to_string() }</span>
-            <span class="event-process">{ line.process }</span>
-            <code>{ line.text }</code>
+            if columns.is_empty() {
+                <span class="event-process">{ line.process }</span>{ text.clone() }
+            } else {
+                <span class="visually-hidden">{ line.process }</span>{ for columns.iter().map(cell) }
+            }
         </div>
     })
 }
 
-fn filter_fields(report: &SharedReport, filter: &UseStateHandle<OutputFilter>) -> Html {
+fn printing_processes(report: &SharedReport) -> Vec<String> {
     let printing: BTreeSet<_> = OutputLine::all(report).map(|line| line.process).collect();
-    let names =
-        report.trace.processes.iter().map(|info| info.name.as_str()).filter(|name| printing.contains(name));
+    let names = report.trace.processes.iter().map(|info| &info.name);
+    names.filter(|name| printing.contains(name.as_str())).cloned().collect()
+}
+
+fn filter_fields(names: &[String], filter: &UseStateHandle<OutputFilter>) -> Html {
     let (for_process, for_text) = (filter.clone(), filter.clone());
     let on_process = move |event: Event| {
         let process = event.target_unchecked_into::<HtmlSelectElement>().value();
@@ -140,7 +171,8 @@ fn filter_fields(report: &SharedReport, filter: &UseStateHandle<OutputFilter>) -
         <>
             <select class="field" aria-label={texts::NODE} onchange={on_process}>
                 { select_option("", texts::ALL_NODES, filter.process.is_empty()) }
-                { for names.map(|name| select_option(name, name, name == filter.process)) }
+                if names.len() > 1 { { select_option(COLUMNS, texts::COLUMNS, filter.has_columns()) } }
+                { for names.iter().map(|name| select_option(name, name, *name == filter.process)) }
             </select>
             <input class="field" type="search" aria-label={texts::SEARCH} placeholder={texts::SEARCH} oninput={on_text} />
         </>
