@@ -16,7 +16,7 @@ pub enum Axis {
 impl Axis {
     /// Returns the position of an event, in the unit of the axis.
     #[must_use]
-    pub fn position(self, trace: &Trace, event: EventId) -> f64 {
+    pub(crate) fn position(self, trace: &Trace, event: EventId) -> f64 {
         match self {
             Self::Time => trace.events.get(event.index()).map_or(0.0, |event| event.at.0 as f64),
             Self::Order => f64::from(event.0),
@@ -25,7 +25,7 @@ impl Axis {
 
     /// Returns the position of any time, even if no event happened then.
     #[must_use]
-    pub fn position_at(self, trace: &Trace, at: Time) -> f64 {
+    pub(crate) fn position_at(self, trace: &Trace, at: Time) -> f64 {
         match self {
             Self::Time => at.0 as f64,
             Self::Order => trace.events.partition_point(|event| event.at < at) as f64,
@@ -41,7 +41,7 @@ impl Axis {
 
     /// Returns the index of the first event at or after `position`, or the number of events if there is none.
     #[must_use]
-    pub fn first_at(self, trace: &Trace, position: f64) -> usize {
+    pub(crate) fn first_at(self, trace: &Trace, position: f64) -> usize {
         match self {
             Self::Time => trace.events.partition_point(|event| (event.at.0 as f64) < position),
             Self::Order => (position.max(0.0).ceil() as usize).min(trace.events.len()),

@@ -6,6 +6,7 @@
 //! grow with the run. The labels of `operations` and `data` are the exceptions, because their lengths decide the
 //! layout. `data` also embeds the page's style sheet in the SVG files that it exports.
 
+mod activity;
 mod axis;
 mod builder;
 mod bytes;
@@ -22,13 +23,17 @@ mod marks;
 mod operations;
 mod overview;
 mod path;
+mod polling;
 mod renderer;
 mod scene;
 mod shape;
+mod ticks;
+mod time_scale;
 mod tradeoff;
 mod transmissions;
 mod viewport;
 
+pub use activity::TimeRange;
 pub use axis::Axis;
 pub use bytes::{printable_text, to_hex};
 pub use cluster::*;
@@ -47,9 +52,10 @@ pub use labels::{Label, LabelKind};
 pub use operations::{ChartBar, ChartRow, OperationChart, OrderTick};
 pub use overview::{Overview, overview};
 pub use scene::{
-    AxisTick, BarKind, BarShape, FaultShape, LaneShape, PhaseShape, RenderOptions, Scene, Stroke, StrokeKind,
-    draw,
+    AxisTick, BarKind, BarShape, FaultShape, FoldShape, LaneShape, PhaseShape, RenderOptions, Scene, Stroke,
+    StrokeKind, draw,
 };
 pub use shape::network_shape;
+pub use time_scale::TimeScale;
 pub use tradeoff::FigureAxis;
 pub use viewport::Viewport;

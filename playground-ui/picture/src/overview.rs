@@ -1,7 +1,8 @@
 //! A minimap of the whole run. It shows event density, faults, failed checks and the current viewport.
 
 use crate::path::SvgPath;
-use crate::{Axis, DowntimeReason, FaultExtent, TraceIndex, Viewport};
+use crate::ticks::fold_shapes;
+use crate::{DowntimeReason, FaultExtent, FoldShape, TraceIndex, Viewport};
 use trace::{EventId, Trace};
 
 /// The shapes of the minimap. Positions are x coordinates in pixels.
@@ -9,6 +10,7 @@ use trace::{EventId, Trace};
 pub struct Overview {
     /// SVG path data for a histogram of the events.
     pub density: String,
+    pub folds: Vec<FoldShape>,
     /// The (left, right) edges of each fault and downtime. They are equal for an instantaneous fault.
     pub faults: Vec<(f64, f64)>,
     /// The positions of failed checks and program errors.
@@ -30,10 +32,10 @@ pub fn overview(
     witness: &[EventId],
     (width, height): (f64, f64),
 ) -> Overview {
-    let full_run = Viewport::full_run(trace, viewport.axis);
-    let x = |event: EventId| full_run.fraction(viewport.axis.position(trace, event)) * width;
+    let full_run = viewport.zoomed_out();
+    let x = |event: EventId| full_run.fraction_of(trace, event) * width;
     let span = |from: EventId, to: Option<EventId>| (x(from), to.map_or(width, x));
-    let x_at = |at| full_run.fraction(viewport.axis.position_at(trace, at)) * width;
+    let x_at = |at| full_run.fraction_at(trace, at) * width;
     let faults = trace_index.faults.iter().map(|fault| {
         let right = match fault.extent {
             FaultExtent::Open => width,
@@ -49,6 +51,7 @@ pub fn overview(
     let edge = |position| (full_run.fraction(position) * width).clamp(0.0, width);
     Overview {
         density: density(trace, &full_run, (width, height)),
+        folds: fold_shapes(trace, &full_run, width, (0.0, height)),
         faults: faults.chain(downtimes).collect(),
         errors: errors(trace, trace_index).map(x).collect(),
         witness: witness.iter().map(|event| x(*event)).collect(),
@@ -66,12 +69,9 @@ fn errors<'a>(trace: &'a Trace, trace_index: &'a TraceIndex) -> impl Iterator<It
 
 fn density(trace: &Trace, full_run: &Viewport, (width, height): (f64, f64)) -> String {
     let columns = (width / COLUMN_WIDTH).ceil().max(1.0) as usize;
-    let mut counts = vec![0_u32; columns];
-    for (index, event) in trace.events.iter().enumerate() {
-        let position = if full_run.axis == Axis::Time { event.at.0 as f64 } else { index as f64 };
-        let column = (full_run.fraction(position) * columns as f64) as usize;
-        counts[column.min(columns - 1)] += 1;
-    }
+    let first = |column: usize| full_run.first_at(trace, full_run.position(column as f64 / columns as f64));
+    let counts: Vec<u32> =
+        (0..columns).map(|column| first(column + 1).saturating_sub(first(column)) as u32).collect();
     // The square root keeps quiet periods visible next to bursts.
     let peak = f64::from(counts.iter().copied().max().unwrap_or(1).max(1)).sqrt();
     let level = |count: &u32| height - (height - 2.0) * f64::from(*count).sqrt() / peak;

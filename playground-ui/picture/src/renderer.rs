@@ -6,8 +6,9 @@ use crate::hit::HitTarget;
 use crate::labels::Labels;
 use crate::path::SvgPath;
 use crate::scene::{
-    AxisTick, BarKind, BarShape, FaultShape, LaneShape, PhaseShape, RenderOptions, Scene, Stroke, StrokeKind,
+    BarKind, BarShape, FaultShape, LaneShape, PhaseShape, RenderOptions, Scene, Stroke, StrokeKind,
 };
+use crate::ticks::{fold_shapes, ticks};
 use crate::{DowntimeReason, FaultExtent, TraceIndex};
 use std::collections::BTreeMap;
 use trace::{EventId, Time, Trace};
@@ -24,8 +25,8 @@ pub(crate) struct Renderer<'a> {
     pub hits: Vec<HitTarget>,
 }
 
-/// The minimum distance between two ticks of the axis, in pixels.
-const TICK_GAP_MIN: f64 = 96.0;
+/// Folds start below the labels of the ticks, in pixels.
+const FOLD_TOP: f64 = 18.0;
 
 impl<'a> Renderer<'a> {
     pub fn new(trace: &'a Trace, trace_index: &'a TraceIndex, options: &'a RenderOptions<'a>) -> Self {
@@ -45,13 +46,11 @@ impl<'a> Renderer<'a> {
 
     /// Returns the x coordinate in pixels. It is outside `0..width` if the event is not visible.
     pub fn x(&self, event: EventId) -> f64 {
-        let viewport = &self.options.viewport;
-        viewport.fraction(viewport.axis.position(self.trace, event)) * self.options.width
+        self.options.viewport.fraction_of(self.trace, event) * self.options.width
     }
 
     fn x_at(&self, at: Time) -> f64 {
-        let viewport = &self.options.viewport;
-        viewport.fraction(viewport.axis.position_at(self.trace, at)) * self.options.width
+        self.options.viewport.fraction_at(self.trace, at) * self.options.width
     }
 
     pub fn point(&self, event: EventId) -> (f64, f64) {
@@ -78,22 +77,10 @@ impl<'a> Renderer<'a> {
         is_visible.then(|| (left.max(-4.0), right.max(left + 2.0).min(self.options.width + 4.0)))
     }
 
-    pub fn draw_ticks(&mut self) {
-        let (viewport, count) = (self.options.viewport, (self.options.width / TICK_GAP_MIN).floor().max(1.0));
-        let x = |position| viewport.fraction(position) * self.options.width;
-        if viewport.axis == crate::Axis::Time {
-            let step = round_step(viewport.span() / count);
-            let first = (viewport.from.max(0.0) / step).ceil();
-            let steps = (0..=count as u32 + 1).map(|index| (first + f64::from(index)) * step);
-            let visible = steps.filter(|at| *at <= viewport.to);
-            self.scene.ticks = visible.map(|at| AxisTick { x: x(at), at: Time(at.round() as u64) }).collect();
-        } else {
-            let step = (viewport.span() / count).ceil().max(1.0) as usize;
-            let first = viewport.axis.first_at(self.trace, viewport.from).next_multiple_of(step);
-            let end = viewport.axis.first_at(self.trace, viewport.to);
-            let tick = |index: usize| AxisTick { x: x(index as f64), at: self.trace.events[index].at };
-            self.scene.ticks = (first..end).step_by(step).map(tick).collect();
-        }
+    pub fn draw_axis(&mut self) {
+        let RenderOptions { viewport, width, .. } = self.options;
+        self.scene.ticks = ticks(self.trace, viewport, *width);
+        self.scene.folds = fold_shapes(self.trace, viewport, *width, (FOLD_TOP, self.grid.height));
     }
 
     pub fn draw_phases(&mut self) {
@@ -219,18 +206,4 @@ impl<'a> Renderer<'a> {
         self.scene.strokes = non_empty.map(|(kind, path)| Stroke { kind, data: path.into_data() }).collect();
         self.scene
     }
-}
-
-/// Rounds `span` up to the next of 1, 2, 5, 10, 20, and so on.
-fn round_step(span: f64) -> f64 {
-    let mut step = 1.0;
-    while step < 1e15 {
-        for factor in [1.0, 2.0, 5.0] {
-            if step * factor >= span {
-                return step * factor;
-            }
-        }
-        step *= 10.0;
-    }
-    step
 }

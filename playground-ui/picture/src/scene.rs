@@ -27,6 +27,7 @@ pub struct Scene {
     /// The top edge of the area that contains the lanes, in pixels.
     pub top: f64,
     pub ticks: Vec<AxisTick>,
+    pub folds: Vec<FoldShape>,
     pub phases: Vec<PhaseShape>,
     /// The faults that have a duration. Instantaneous faults are in `strokes`.
     pub faults: Vec<FaultShape>,
@@ -47,6 +48,17 @@ pub struct Scene {
 pub struct AxisTick {
     pub x: f64,
     pub at: Time,
+}
+
+/// The visible part of a range of idle time that takes less room.
+#[derive(Debug, Clone, PartialEq)]
+pub struct FoldShape {
+    pub left: f64,
+    pub right: f64,
+    /// The time in the whole fold.
+    pub duration: Time,
+    /// SVG path data.
+    pub outline: String,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -160,7 +172,7 @@ impl Scene {
 #[must_use]
 pub fn draw(trace: &Trace, trace_index: &TraceIndex, options: &RenderOptions<'_>) -> Scene {
     let mut renderer = Renderer::new(trace, trace_index, options);
-    renderer.draw_ticks();
+    renderer.draw_axis();
     renderer.draw_phases();
     renderer.draw_faults();
     renderer.draw_lanes();

@@ -168,6 +168,11 @@ impl Player {
         self.change(|playback| playback.seek(RunCursor::after(playback.trace(), event.index() + 1)));
     }
 
+    /// Gives the time around an event more room on the slider.
+    pub fn magnify(&self, event: EventId) {
+        self.change(|playback| playback.scale = playback.scale.magnified_at(playback.trace(), event));
+    }
+
     /// Pauses at the next or the previous event that changes the picture.
     pub fn step(&self, forward: bool) {
         self.change(|playback| {

@@ -3,7 +3,7 @@
 use super::pictures::LatestPicture;
 use super::{KeyMoment, MomentTone, PictureBox};
 use crate::state::SharedReport;
-use picture::{ClusterIndex, Playhead, RunCursor};
+use picture::{ClusterIndex, Playhead, RunCursor, TimeScale};
 use std::cell::RefCell;
 use trace::{Time, Trace};
 
@@ -23,6 +23,8 @@ pub struct Playback {
     pub stops_at_moments: bool,
     /// The run is known up to this time.
     pub limit: Time,
+    /// The slider's scale. Only a judged run has folds, because those of a growing run would move. It keeps them when it is taken over.
+    pub scale: TimeScale,
     /// Counts the changes of the run, so that components know when to read it again.
     pub revision: u32,
     pub(super) is_final: bool,
@@ -47,6 +49,7 @@ impl Playback {
         let limit = RunCursor::after(&report.trace, usize::MAX).at;
         let kept_span = Some(limit.max(Time::from_ms(1)));
         Self {
+            scale: TimeScale::folded(&report.trace),
             report: Some(report),
             limit,
             kept_span,

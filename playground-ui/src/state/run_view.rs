@@ -24,6 +24,8 @@ pub struct RunViewState {
     /// The failed check whose witness the learner is stepping through.
     pub witness: Option<WitnessCursor>,
     pub viewport: Option<Viewport>,
+    /// The viewer has moved the viewport since it last zoomed to a selected event.
+    pub has_own_zoom: bool,
     pub axis: Axis,
     pub filter: EventFilter,
     pub inspection: Inspection,
@@ -126,7 +128,10 @@ pub enum RunViewAction {
     /// Selects the next witness event if true, otherwise the previous one.
     StepWitness(bool),
     CloseWitness,
+    /// Selects an event, and zooms to it.
     Select(EventId),
+    /// Selects an event from the diagram, which keeps its zoom.
+    Pick(EventId),
     /// Selects an event from the cluster view, which stays where it is.
     Follow(EventId),
     Tab(RunViewTab),
@@ -146,9 +151,13 @@ impl RunViewState {
         match action {
             RunViewAction::StepWitness(forward) => self.step_witness(forward),
             RunViewAction::CloseWitness => self.witness = None,
-            RunViewAction::Select(event) => self.select(event),
+            RunViewAction::Select(event) => {
+                self.select(event);
+                self.zoom_to_selection();
+            }
+            RunViewAction::Pick(event) => self.select(event),
             RunViewAction::Follow(event) => self.follow(event),
-            RunViewAction::Tab(tab) => self.tab = tab,
+            RunViewAction::Tab(tab) => self.open_tab(tab),
             RunViewAction::Live(live) => self.show_live(live),
             RunViewAction::Step(rows, delta) => self.step(&rows, delta),
             RunViewAction::Inspect(event) => self.inspection = Inspection::Pending(event),
@@ -168,7 +177,7 @@ impl RunViewState {
         let is_same_scenario = self.run.as_ref().is_some_and(|old| old.report.scenario == report.scenario);
         let filter = if is_same_scenario { std::mem::take(&mut self.filter) } else { EventFilter::default() };
         let witness = first_witness(report);
-        let viewport = Viewport::fit_events(&report.trace, self.axis, witness);
+        let viewport = Viewport::folded_run(&report.trace, self.axis).fit_events(&report.trace, witness);
         let selected = report.exception().and_then(|(_, event)| event).or_else(|| failure_event(witness));
         let viewport = selected.map_or(viewport, |event| viewport.scrolled_to(&report.trace, event));
         *self = Self {
@@ -184,21 +193,36 @@ impl RunViewState {
         };
     }
 
-    /// The viewport stays where it is.
+    /// The viewport stays where it is. A live run has no folds, because they would move as it grows.
     fn show_live(&mut self, live: Option<(SharedReport, Rc<SessionRecord>)>) {
         let (report, record) = live.unzip();
         let is_new = |report: &SharedReport| self.run.as_ref().is_none_or(|run| run.report != *report);
         let Some(report) = report.or_else(|| self.judged.clone()).filter(is_new) else { return };
-        let mut viewport = Viewport::full_run(&report.trace, self.axis);
-        if let Some(old) = self.viewport {
-            (viewport.from, viewport.to) = (old.from, old.to);
-        }
+        let whole = match record {
+            Some(_) => Viewport::full_run(&report.trace, self.axis),
+            None => Viewport::folded_run(&report.trace, self.axis),
+        };
+        let viewport = self.viewport.map_or(whole, |old| whole.at_range_of(&old));
         if record != self.record {
             self.inspection = Inspection::NotRequested;
         }
         self.selected = self.selected.filter(|event| event.index() < report.trace.events.len());
         let run = IndexedRun::with_client_lanes(report, self.client_lanes_max.unwrap_or(usize::MAX));
         (self.run, self.record, self.viewport, self.witness) = (Some(run), record, Some(viewport), None);
+    }
+
+    /// An open witness has fitted all its events into the viewport.
+    fn open_tab(&mut self, tab: RunViewTab) {
+        if tab == RunViewTab::Timeline && self.tab != tab && !self.has_own_zoom && self.witness.is_none() {
+            self.zoom_to_selection();
+        }
+        self.tab = tab;
+    }
+
+    fn zoom_to_selection(&mut self) {
+        let (Some(run), Some(event)) = (&self.run, self.selected) else { return };
+        self.viewport = self.viewport.map(|viewport| viewport.zoomed_to(&run.report.trace, event));
+        self.has_own_zoom = false;
     }
 
     fn select(&mut self, event: EventId) {
@@ -223,7 +247,7 @@ impl RunViewState {
     pub fn show_witness(&mut self, check: &str) {
         let events = self.run.as_ref().and_then(|run| witness_of(&run.report.checks, check));
         let (Some(events), Some(run)) = (events, &self.run) else { return };
-        self.viewport = Some(Viewport::fit_events(&run.report.trace, self.axis, &events));
+        self.viewport = self.viewport.map(|viewport| viewport.fit_events(&run.report.trace, &events));
         let failure = failure_event(&events);
         let position = events.iter().position(|event| Some(*event) == failure).unwrap_or(0);
         self.witness = Some(WitnessCursor { check: check.to_owned(), events, position });
@@ -259,15 +283,15 @@ impl RunViewState {
     }
 
     fn move_viewport(&mut self, change: ViewportChange) {
-        let (Some(viewport), Some(run)) = (self.viewport, &self.run) else { return };
-        let trace = &run.report.trace;
+        let Some(viewport) = self.viewport else { return };
+        self.has_own_zoom = true;
         self.viewport = Some(match change {
             ViewportChange::Zoom(factor, fraction) => viewport.zoomed(factor, fraction),
             ViewportChange::Pan(widths) => viewport.panned(widths),
             ViewportChange::Edge(at_end) => viewport.at_edge(at_end),
-            ViewportChange::FitAll => Viewport::full_run(trace, self.axis),
+            ViewportChange::FitAll => viewport.zoomed_out(),
             ViewportChange::Centre(fraction) => {
-                let position = Viewport::full_run(trace, self.axis).position(fraction);
+                let position = viewport.zoomed_out().position(fraction);
                 viewport.panned(viewport.fraction(position) - 0.5)
             }
         });

@@ -32,7 +32,7 @@ fn run_view(witness: Vec<u32>) -> RunViewState {
 
 fn is_visible(run_view: &RunViewState, event: u32) -> bool {
     let (Some(viewport), Some(run)) = (run_view.viewport, &run_view.run) else { return false };
-    (0.0..=1.0).contains(&viewport.fraction(run_view.axis.position(&run.report.trace, EventId(event))))
+    (0.0..=1.0).contains(&viewport.fraction_of(&run.report.trace, EventId(event)))
 }
 
 #[test]
@@ -120,4 +120,24 @@ fn selecting_another_event_clears_the_variables() {
     assert!(matches!(run_view.inspection, Inspection::Loaded(..)));
     run_view.select(EventId(5));
     assert_eq!(run_view.inspection, Inspection::NotRequested);
+}
+
+#[test]
+fn the_timeline_zooms_to_a_selection_from_elsewhere_and_otherwise_keeps_the_viewers_zoom() {
+    let mut run_view = run_view(vec![300, 500]);
+    let mut is_zoomed_after = |action| {
+        run_view.apply(action);
+        is_visible(&run_view, 500) && !is_visible(&run_view, 490)
+    };
+    assert!(is_zoomed_after(RunViewAction::Tab(RunViewTab::Timeline)));
+    for action in [
+        RunViewAction::Move(ViewportChange::FitAll),
+        RunViewAction::Pick(EventId(499)),
+        RunViewAction::Step(Rc::new(vec![EventId(500)]), 1),
+        RunViewAction::Tab(RunViewTab::Events),
+        RunViewAction::Tab(RunViewTab::Timeline),
+    ] {
+        assert!(!is_zoomed_after(action));
+    }
+    assert!(is_zoomed_after(RunViewAction::Select(EventId(500))));
 }

@@ -4,6 +4,7 @@ mod cast;
 mod cluster;
 mod connections;
 mod faults;
+mod folds;
 mod operations;
 mod processes;
 mod stage;
@@ -251,7 +252,7 @@ fn only_the_viewport_is_drawn() {
     });
     let trace = trace_of(events.collect());
     let trace_index = TraceIndex::new(&trace);
-    let viewport = Viewport::around(&trace, Axis::Time, EventId(2_000));
+    let viewport = Viewport::full_run(&trace, Axis::Time).around(&trace, EventId(2_000));
     let options =
         RenderOptions { width: 1_000.0, height_max: f64::MAX, viewport, selected: None, witness: &[] };
     let scene = draw(&trace, &trace_index, &options);

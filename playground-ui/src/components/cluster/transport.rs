@@ -7,7 +7,7 @@ use crate::components::{InMenu, MenuGroup};
 use crate::hooks::use_player;
 use crate::player::{MomentTone, Player};
 use crate::strings::cluster as texts;
-use picture::{RunCursor, SLOWDOWNS};
+use picture::{RunCursor, SLOWDOWNS, TimeRange, TimeScale};
 use std::collections::BTreeSet;
 use trace::Time;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
@@ -42,21 +42,21 @@ pub fn TransportBar(props: &PlayerProps) -> Html {
 }
 
 /// Some scenarios take no simulated time. Their slider moves through the events instead.
-fn slider_position(player: &Player, cursor: RunCursor) -> u64 {
+fn slider_position(player: &Player, scale: &TimeScale, cursor: RunCursor) -> u64 {
     let playback = player.playback();
     match playback.slider_end() {
         Time::ZERO => cursor.events as u64 * SLIDER_STEPS / playback.trace().events.len().max(1) as u64,
-        end => cursor.at.0.saturating_mul(SLIDER_STEPS) / end.0,
+        end => (scale.position(cursor.at) * SLIDER_STEPS as f64 / scale.position(end)) as u64,
     }
 }
 
-fn seek_position(player: &Player, position: u64) {
+fn seek_position(player: &Player, scale: &TimeScale, position: u64) {
     let end = player.playback().slider_end();
     if end == Time::ZERO {
         let events = player.read(|trace, _| trace.events.len() as u64 * position / SLIDER_STEPS);
         player.seek_cursor(RunCursor { at: end, events: events as usize }, true);
     } else {
-        player.seek(Time(end.0.saturating_mul(position) / SLIDER_STEPS));
+        player.seek(scale.time_at(scale.position(end) * position as f64 / SLIDER_STEPS as f64));
     }
 }
 
@@ -64,16 +64,24 @@ fn percent(position: u64) -> String {
     format!("{}%", position as f64 * 100.0 / SLIDER_STEPS as f64)
 }
 
+/// Returns the slider's scale, and a callback that holds it during a drag.
+#[hook]
+fn use_scale(player: &Player) -> (TimeScale, Callback<bool>) {
+    let (current, held) = (use_player(player, |player| player.playback().scale), use_state_eq(|| None));
+    (held.unwrap_or(current), Callback::from(move |is_held: bool| held.set(is_held.then_some(current))))
+}
+
 #[component]
 fn Scrubber(props: &PlayerProps) -> Html {
     let player = &props.player;
-    let (position, ms) = use_player(player, |player| {
+    let (scale, hold) = use_scale(player);
+    let (position, ms) = use_player(player, move |player| {
         let cursor = player.cursor();
-        (slider_position(player, cursor), cursor.at.as_ms())
+        (slider_position(player, &scale, cursor), cursor.at.as_ms())
     });
-    let on_input = player.callback(|player, event: InputEvent| {
+    let on_input = player.callback(move |player, event: InputEvent| {
         let position = event.target_unchecked_into::<HtmlInputElement>().value_as_number() as u64;
-        seek_position(player, position);
+        seek_position(player, &scale, position);
         if player.is_playing() {
             player.pause();
         }
@@ -85,10 +93,12 @@ fn Scrubber(props: &PlayerProps) -> Html {
                 <svg aria-hidden="true">
                     <rect class="scrubber-track" y="14" width="100%" height="4" rx="2" />
                     <rect class="scrubber-past" y="14" width={percent(position)} height="4" rx="2" />
-                    <MomentMarks player={player.clone()} />
+                    <SliderMarks player={player.clone()} {scale} />
                 </svg>
                 <input class="scrubber-input" type="range" max={SLIDER_STEPS.to_string()} value={position.to_string()}
                     aria-label={texts::TIME} aria-valuetext={time.clone()} oninput={on_input}
+                    onpointerdown={hold.reform(|_| true)} onpointerup={hold.reform(|_| false)}
+                    onpointercancel={hold.reform(|_| false)} onblur={hold.reform(|_| false)}
                     onchange={player.callback(|player, _| player.pause())} />
             </div></div>
             <span class="transport-time numeric" data-test="clock" data-ms={ms.to_string()}>
@@ -98,15 +108,40 @@ fn Scrubber(props: &PlayerProps) -> Html {
     }
 }
 
+#[derive(Properties, PartialEq)]
+struct SliderMarksProps {
+    player: Player,
+    scale: TimeScale,
+}
+
+/// The clock doesn't render this again.
 #[component]
-fn MomentMarks(props: &PlayerProps) -> Html {
-    let player = &props.player;
+fn SliderMarks(SliderMarksProps { player, scale }: &SliderMarksProps) -> Html {
     use_player(player, |player| player.playback().revision);
+    let edges = |range: TimeRange| {
+        [range.from, range.to]
+            .map(|at| slider_position(player, scale, RunCursor { at, events: 0 }).min(SLIDER_STEPS))
+    };
+    let fold = |[from, to]: [u64; 2]| {
+        html! { <line class="scrubber-fold" x1={percent(from)} x2={percent(to)} y1="16" y2="16" /> }
+    };
+    html! {
+        <>
+            <g>{ for scale.folds().map(edges).map(fold) }</g>
+            if let Some([from, to]) = scale.magnified().map(edges) {
+                <rect class="scrubber-magnified" x={percent(from)} y="8" width={percent(to - from)} height="16" rx="4" />
+            }
+            { moment_marks(player, scale) }
+        </>
+    }
+}
+
+fn moment_marks(player: &Player, scale: &TimeScale) -> Html {
     let playback = player.playback();
     let marks: BTreeSet<_> = playback
         .moment_marks()
         .filter(|(cursor, _)| cursor.at <= playback.slider_end())
-        .map(|(cursor, tone)| (tone, slider_position(player, cursor)))
+        .map(|(cursor, tone)| (tone, slider_position(player, scale, cursor)))
         .collect();
     let mark = |(tone, position): (MomentTone, u64)| {
         let (y1, y2) = if tone == MomentTone::Failure { ("5", "27") } else { ("11", "21") };

@@ -175,7 +175,7 @@ impl PointerHandler {
         let is_click = drag.is_pressed && !drag.has_moved;
         let (x, y) = pointer_position(&self.frame, event);
         if is_click && let Some(nearest) = self.scene.nearest(x, y, HIT_RADIUS) {
-            self.on_action.emit(RunViewAction::Select(nearest));
+            self.on_action.emit(RunViewAction::Pick(nearest));
         }
     }
 

@@ -67,7 +67,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                 }
             </p>
             { for run_view.run.as_ref().and_then(shape_note) }
-            <Legend key="legend" run={run_view.run.clone()} />
+            <Legend key="legend" run={run_view.run.clone()} has_folds={has_folds(run_view)} />
         </div>
     }
 }
@@ -80,8 +80,12 @@ fn projected_scale((width, height): (f64, f64), lanes: usize) -> f64 {
 
 /// Returns the share of the viewport that lies before the selected event.
 fn past_share(run_view: &RunViewState) -> Option<f64> {
-    let position = run_view.axis.position(&run_view.run.as_ref()?.report.trace, run_view.selected?);
-    Some(run_view.viewport?.fraction(position).max(0.0))
+    let trace = &run_view.run.as_ref()?.report.trace;
+    Some(run_view.viewport?.fraction_of(trace, run_view.selected?).max(0.0))
+}
+
+fn has_folds(run_view: &RunViewState) -> bool {
+    run_view.viewport.is_some_and(|viewport| viewport.folds().next().is_some())
 }
 
 fn shape_note(run: &IndexedRun) -> Option<Html> {

@@ -68,6 +68,7 @@ fn shapes(strip: &Overview) -> Html {
     };
     html! {
         <>
+            <g>{ for strip.folds.iter().map(|fold| html! { <path class="time-fold" d={fold.outline.clone()} /> }) }</g>
             <g>{ for strip.faults.iter().map(|at| span("overview-fault", *at, 5.0)) }</g>
             <path class="overview-density" d={strip.density.clone()} />
             <g>{ for strip.errors.iter().map(|x| line("overview-error", *x)) }</g>

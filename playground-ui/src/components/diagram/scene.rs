@@ -2,8 +2,10 @@
 
 use crate::state::IndexedRun;
 use crate::strings::events as texts;
+use crate::strings::task::view::fold_duration;
 use picture::{
-    AxisTick, BarKind, BarShape, FaultShape, LabelKind, LaneShape, PhaseShape, Scene, Stroke, StrokeKind,
+    AxisTick, BarKind, BarShape, FaultShape, FoldShape, LabelKind, LaneShape, PhaseShape, Scene, Stroke,
+    StrokeKind,
 };
 use std::rc::Rc;
 use trace::{FaultKind, Phase, ProcessKind, Time};
@@ -32,6 +34,7 @@ pub fn SceneView(props: &SceneProps) -> Html {
              viewBox={format!("0 0 {} {}", px(GUTTER_WIDTH + width), px(height))} aria-hidden="true" focusable="false">
             <g class="lane-names">{ for scene.lanes.iter().map(lane_name) }</g>
             <svg x={px(GUTTER_WIDTH)} y="0" width={px(*width)} height={px(height)}>
+                <g>{ for scene.folds.iter().map(|shape| fold(shape, scene, *width)) }</g>
                 <g>{ for scene.faults.iter().filter(|shape| is_cut(props, shape)).map(|shape| shade(shape, scene)) }</g>
                 <g class="axis">{ for scene.ticks.iter().map(|tick| axis_tick(tick, scene, *width)) }</g>
                 <g>{ for scene.phases.iter().map(phase) }</g>
@@ -80,11 +83,26 @@ fn lane_line(lane: &LaneShape, width: f64) -> Html {
 fn axis_tick(tick: &AxisTick, scene: &Scene, width: f64) -> Html {
     let x = px(tick.x);
     // Omit the label if the right edge would clip it.
-    let has_label = tick.x < width - 48.0;
+    let has_label = tick.x < width - 60.0;
     html! {
         <g>
             <line x1={x.clone()} x2={x.clone()} y1="18" y2={px(scene.height)} />
             if has_label { <text x={px(tick.x + 4.0)} y="13">{ short_time(tick.at) }</text> }
+        </g>
+    }
+}
+
+fn fold(shape: &FoldShape, scene: &Scene, width: f64) -> Html {
+    // The duration would be wrong for a part of the fold.
+    let is_whole = shape.left >= 0.0 && shape.right <= width;
+    html! {
+        <g>
+            <path class="time-fold" d={shape.outline.clone()} />
+            if is_whole {
+                <text class="time-fold-label" x={px(f64::midpoint(shape.left, shape.right))} y={px(scene.height - 4.0)}>
+                    { fold_duration(shape.duration.as_ms()) }
+                </text>
+            }
         </g>
     }
 }

@@ -47,6 +47,7 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
 pub struct LegendProps {
     /// The legend omits optional symbols that don't occur in this run.
     pub run: Option<IndexedRun>,
+    pub has_folds: bool,
 }
 
 #[component]
@@ -56,6 +57,7 @@ pub fn Legend(props: &LegendProps) -> Html {
     html! {
         <ul class="legend scene" aria-label={texts::LEGEND}>
             { common_entries() }
+            if props.has_folds { { legend_entry(texts::LEGEND_FOLD, stroke("time-fold", "M4 0l3 4-3 4 3 4h15l-3-4 3-4-3-4z")) } }
             if has(|trace_index| !trace_index.connections.is_empty()) { { connection_entries() } }
             if has(|trace_index| trace_index.uses_disks) { { disk_entries() } }
             if has(|trace_index| trace_index.downtimes.iter().any(|downtime| downtime.reason == DowntimeReason::Left)) {

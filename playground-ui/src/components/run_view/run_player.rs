@@ -48,6 +48,9 @@ fn use_shared_selection(session: &LiveSession, view: &RunViewProps) {
         if *seeks == 0 && PageView::current() == PageView::Presenter {
             return;
         }
+        if let Some(event) = selected.filter(|_| *seeks > 0) {
+            player.magnify(event);
+        }
         let plays = *seeks == 0 && is_shown && !prefers_reduced_motion();
         match selected {
             Some(event) => player.seek_event(event),

@@ -62,6 +62,7 @@ pub const LEGEND_SEGMENT: &str = "data on a connection";
 pub const LEGEND_CONNECTED: &str = "open connection";
 pub const LEGEND_REFUSED: &str = "refused or lost connection";
 pub const LEGEND_DISK: &str = "disk operation";
+pub const LEGEND_FOLD: &str = "folded idle time";
 pub const LEGEND_SYNCED: &str = "disk sync";
 pub const LEGEND_FAULT: &str = "fault";
 pub const LEGEND_INSTANT_FAULT: &str = "one-time fault";
@@ -82,4 +83,8 @@ pub fn witness(position: usize, total: usize) -> String {
 
 pub fn event_number(number: u32) -> String {
     format!("event {number}")
+}
+
+pub fn fold_duration(ms: u64) -> String {
+    if ms < 1_000 { format!("{ms} ms") } else { format!("{}.{} s", ms / 1_000, ms % 1_000 / 100) }
 }
