@@ -1,37 +1,48 @@
 //! Describes how a handler changed the variables of its node, in Python's notation.
 
+use super::outline::whole_outline;
 use std::mem::replace;
 use trace::{Value, Variable};
 
 const VALUE_CHARS_MAX: usize = 70;
 const CONTEXT_CHARS: usize = 15;
 
+type Notation = fn(&Value) -> String;
+
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct VariableChange {
     pub variable: String,
     /// A phrase without a subject, such as "sets `term` to 2".
     pub text: String,
+    /// The same phrase with its dicts in the notation of messages.
+    pub outlined: String,
 }
 
 pub fn changes_between(before: &[Variable], after: &[Variable]) -> Vec<VariableChange> {
     let mut changes = Vec::new();
     for (old, new) in changed_pairs(before, after) {
-        let mut texts = Vec::new();
-        match (&old.value, &new.value, old.size.or(new.size)) {
-            (Value::Text(_), _, Some(_)) | (_, Value::Text(_), Some(_)) => {
-                describe_text_change(&new.name, &variable_text(old), &variable_text(new), &mut texts)
-            }
-            _ => describe_change(&new.name, &old.value, &new.value, &mut texts),
-        }
-        changes.extend(texts.into_iter().map(|text| VariableChange { variable: new.name.clone(), text }));
+        let [texts, outlines] = [python_text, whole_outline].map(|notation| phrases(old, new, notation));
+        let change = |(text, outlined)| VariableChange { variable: new.name.clone(), text, outlined };
+        changes.extend(texts.into_iter().zip(outlines).map(change));
     }
     changes
 }
 
+fn phrases(old: &Variable, new: &Variable, notation: Notation) -> Vec<String> {
+    let mut texts = Vec::new();
+    match (&old.value, &new.value, old.size.or(new.size)) {
+        (Value::Text(_), _, Some(_)) | (_, Value::Text(_), Some(_)) => {
+            describe_text_change(&new.name, &variable_text(old), &variable_text(new), &mut texts)
+        }
+        _ => describe_change(&new.name, &old.value, &new.value, notation, &mut texts),
+    }
+    texts
+}
+
 pub fn differences_after_restart(before: &[Variable], after: &[Variable]) -> Vec<VariableChange> {
-    let describe = |(old, new): (&Variable, &Variable)| VariableChange {
-        variable: new.name.clone(),
-        text: format!("has `{}` = {} instead of {}", new.name, show_variable(new), show_variable(old)),
+    let describe = |(old, new): (&Variable, &Variable)| {
+        let text = format!("has `{}` = {} instead of {}", new.name, show_variable(new), show_variable(old));
+        VariableChange { variable: new.name.clone(), outlined: text.clone(), text }
     };
     changed_pairs(before, after).map(describe).collect()
 }
@@ -116,25 +127,27 @@ fn describe_text_change(path: &str, old: &str, new: &str, texts: &mut Vec<String
     }
 }
 
-fn describe_change(path: &str, old: &Value, new: &Value, texts: &mut Vec<String>) {
+fn describe_change(path: &str, old: &Value, new: &Value, notation: Notation, texts: &mut Vec<String>) {
     match (old, new) {
         _ if old == new => {}
         (Value::Map(old_pairs), Value::Map(new_pairs)) => {
             for (key, value) in new_pairs {
                 let path = format!("{path}[{key:?}]");
                 match old.get(key) {
-                    Some(old_value) => describe_change(&path, old_value, value, texts),
-                    None => texts.push(format!("sets `{path}` to {}", show(value))),
+                    Some(old_value) => describe_change(&path, old_value, value, notation, texts),
+                    None => {
+                        texts.push(format!("sets `{path}` to {}", shorten(notation(value), VALUE_CHARS_MAX)))
+                    }
                 }
             }
             let removed = old_pairs.iter().filter(|(key, _)| new.get(key).is_none());
             texts.extend(removed.map(|(key, _)| format!("deletes `{path}[{key:?}]`")));
         }
         (Value::List(old_items), Value::List(new_items)) if new_items.starts_with(old_items) => {
-            let added: Vec<_> = new_items[old_items.len()..].iter().map(python_text).collect();
+            let added: Vec<_> = new_items[old_items.len()..].iter().map(notation).collect();
             texts.push(format!("appends {} to `{path}`", shorten(added.join(", "), VALUE_CHARS_MAX)));
         }
-        _ => texts.push(describe_replacement(path, python_text(old), python_text(new))),
+        _ => texts.push(describe_replacement(path, notation(old), notation(new))),
     }
 }
 
@@ -207,4 +220,17 @@ pub fn shorten(mut text: String, chars_max: usize) -> String {
         text.push('…');
     }
     text
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_outlined_change_shows_a_stored_message_as_a_call() {
+        let response = Value::map([("type", Value::text("error")), ("text", Value::text("busy"))]);
+        let mut texts = Vec::new();
+        describe_change("last", &Value::Null, &response, whole_outline, &mut texts);
+        assert_eq!(texts, [r#"changes `last` from None to error(text="busy")"#]);
+    }
 }

@@ -10,6 +10,11 @@ pub fn outline(value: &Value) -> String {
     outline_within(value, OUTLINE_CHARS)
 }
 
+/// Leaves nothing out, so that a change still shows where two values differ.
+pub fn whole_outline(value: &Value) -> String {
+    outline_within(value, usize::MAX)
+}
+
 /// A dict with a `type` is a message inside a message, and gets the same form: `cas(key=1)`.
 fn outline_within(value: &Value, room: usize) -> String {
     match value {
@@ -26,7 +31,7 @@ fn outline_within(value: &Value, room: usize) -> String {
                 None => format!("{{{fields}}}"),
             }
         }
-        Value::Text(text) => python_text(&Value::Text(shorten(text.clone(), OUTLINE_CHARS))),
+        Value::Text(text) => python_text(&Value::Text(shorten(text.clone(), room.max(OUTLINE_CHARS)))),
         _ => python_text(value),
     }
 }

@@ -77,7 +77,7 @@ impl StepTeller<'_> {
 
     pub fn changes(&self, step: &RunStep) -> Vec<String> {
         let shown = step.changes.iter().filter(|change| self.variables.contains(change.variable.as_str()));
-        shown.map(|change| change.text.clone()).collect()
+        shown.map(|change| if self.outlines { &change.outlined } else { &change.text }).cloned().collect()
     }
 
     fn message(&self, payload: &Payload) -> String {
