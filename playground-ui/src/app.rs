@@ -2,6 +2,7 @@
 
 use crate::content::CourseLoader;
 use crate::hooks::{Theme, use_theme_root, use_unload_warning};
+use crate::pages::task::BackgroundHunts;
 use crate::pages::{
     AppPart, AssignmentPage, CasesPage, CoursePage, DemoPage, DemosPage, FinishedRunPage, GlossaryPage, Home,
     Lazy, NotFound, ProjectsPage, TaskOrRunPage, TrackPage, lazy,
@@ -97,6 +98,10 @@ fn player_page(route: Route) -> Html {
 }
 
 fn site_page(route: Route) -> Html {
+    html! { <BackgroundHunts>{ routed_page(route) }</BackgroundHunts> }
+}
+
+fn routed_page(route: Route) -> Html {
     match route {
         Route::Demo { .. } | Route::SharedDemo => player_page(route),
         _ if view::is_player() => player_page(route),

@@ -78,6 +78,8 @@ pub struct EditorConfig<'a> {
     pub file: Option<usize>,
     /// This decides which names `sim` has.
     pub submission: Submission,
+    /// The first and the last line that should be in view when the editor opens.
+    pub opens_at: Option<(usize, usize)>,
     #[serde(skip)]
     pub on_event: Callback<EditorEvent>,
 }
@@ -227,10 +229,12 @@ impl EditorHandle {
     }
 
     pub fn focus(&self) {
-        if let Some(EditorBackend::Files(on_command)) = self.backend.borrow().as_ref() {
-            on_command.emit(EditorCommand::Focus);
+        match self.backend.borrow().as_ref() {
+            Some(EditorBackend::CodeMirror { view, .. }) => ignore_error(view.focus()),
+            Some(EditorBackend::TextArea { area, .. }) => ignore_error(area.focus()),
+            Some(EditorBackend::Files(on_command)) => on_command.emit(EditorCommand::Focus),
+            None => {}
         }
-        self.with_view(|view| ignore_error(view.focus()));
     }
 
     fn with_view(&self, action: impl FnOnce(&View)) {
@@ -298,6 +302,8 @@ pub struct EditorMark {
     pub column_end: u32,
     pub severity: &'static str,
     pub message: String,
+    /// Whether the message stands under its line, instead of waiting for the pointer.
+    pub is_inline: bool,
 }
 
 impl EditorMark {
@@ -314,6 +320,13 @@ impl EditorMark {
         };
         let advice = diagnostic.advice.as_ref().map_or(String::new(), |advice| format!("\n{advice}"));
         let message = format!("{}{advice}", diagnostic.message);
-        Some(Self { line: frame.line, column: frame.column, column_end: frame.column_end, severity, message })
+        Some(Self {
+            line: frame.line,
+            column: frame.column,
+            column_end: frame.column_end,
+            severity,
+            message,
+            is_inline: false,
+        })
     }
 }

@@ -69,7 +69,12 @@ export const site = {
     await pressRun(tab);
     await tab.see("[data-test=run-progress].is-failed");
     await tab.see("[data-check][data-outcome=fail] [data-test=reason]");
+    await tab.read(".lesson-column", (lesson) => (lesson.scrollTop = 300));
+    await tab.click("[data-column=code] > .column-strip");
     await solveEcho(tab);
+    await tab.click("[data-column=lesson] > .column-strip");
+    // The lesson's head now has a mark, which can move the text a little.
+    await tab.read(".lesson-column", (lesson) => Math.abs(lesson.scrollTop - 300) < 5);
   },
 
   async "a demo elects a new leader"({ tab, site }) {

@@ -59,6 +59,8 @@ pub struct TaskCard {
     pub minutes: u16,
     /// A sentence about the milestone that a learner reaches by solving the task.
     pub achievement: Option<String>,
+    /// Without a hunt, passing the task earns its achievement.
+    pub has_hunt: bool,
     pub project: Option<ProjectCard>,
     pub case: Option<CaseCard>,
     /// The task is about one machine, so a learner can skip it.

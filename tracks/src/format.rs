@@ -85,6 +85,7 @@ pub struct IncidentFile {
 impl TaskFile {
     pub fn card(&self, slug: &str) -> TaskCard {
         TaskCard {
+            has_hunt: self.submission == Submission::Node,
             slug: slug.to_owned(),
             title: self.title.clone(),
             level: self.level,

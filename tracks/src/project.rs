@@ -20,6 +20,8 @@ pub struct ProjectCard {
     pub stages: Vec<String>,
     /// The slugs of the tracks that lead to the project.
     pub tracks: Vec<String>,
+    /// The name of each hunt, and the stage that adds it.
+    pub hunts: Vec<(String, usize)>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
@@ -40,6 +42,8 @@ pub struct Stage {
     pub hints: Vec<String>,
     /// The names of the functions in the stage's part of `scenarios.py`.
     pub scenarios: Vec<String>,
+    /// Those of the names that are hunts.
+    pub hunts: Vec<String>,
     /// The number of bytes of `scenarios.py` up to the end of that part.
     pub scenarios_end: usize,
 }
@@ -60,6 +64,19 @@ pub struct ProjectSession {
 }
 
 impl TaskCard {
+    /// A task counts as one stage.
+    #[must_use]
+    pub fn last_stage(&self) -> usize {
+        self.project.as_ref().map_or(1, |project| project.stages.len())
+    }
+
+    /// Returns the first stage that has this hunt. A hunt that no stage names belongs to all of them.
+    #[must_use]
+    pub fn stage_of_hunt(&self, hunt: &str) -> usize {
+        let mut hunts = self.project.iter().flat_map(|project| &project.hunts);
+        hunts.find(|(name, _)| name == hunt).map_or(1, |(_, stage)| *stage)
+    }
+
     /// Returns the title of the task or of one of its stages, or `None` if it has no such stage.
     #[must_use]
     pub fn title_at(&self, stage: Option<usize>) -> Option<String> {

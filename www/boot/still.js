@@ -2,7 +2,7 @@
 
 import { build, fileUrl, folderOf, fragment, ownRoute, parameter, root, routeOf } from "./address.js";
 
-var PANE_SIZES = ["lesson-width", "run-width", "results-height"];
+var PANE_SIZES = ["lesson-width", "run-width"];
 // With these parameters, the app shows something else than the still does.
 var OTHER_CONTENT = /[?&](failure|session|term)=|[?&](view=present|controls=none)/;
 // A task's page also has the still of its live run.

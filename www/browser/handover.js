@@ -49,12 +49,12 @@ function glideCluster(still) {
   for (const lines of app.querySelectorAll(".stage > svg > path")) lines.animate([{ opacity: 0 }, { opacity: 0, offset: 0.8 }], GLIDE);
 }
 
-// The cluster is drawn one frame after its data has arrived.
+// The cluster and a lesson's figures get their sizes one frame after their data has arrived.
 function handOver(deadline, wasComplete) {
   const still = document.getElementById("still");
   if (still && "still" in html.dataset) {
     const complete = isComplete();
-    const isReady = complete && (wasComplete || !app.querySelector(".stage"));
+    const isReady = complete && (wasComplete || !app.querySelector(".stage, .lesson-figure"));
     if (!isReady && performance.now() < deadline) return requestAnimationFrame(() => handOver(deadline, complete));
     copyPlace(still);
     if (!matchMedia("(prefers-reduced-motion: reduce)").matches) glideCluster(still);

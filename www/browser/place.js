@@ -11,7 +11,13 @@ const STEADY_FRAMES = 10;
 let timer;
 let frame;
 
-const currentPlace = () => SCROLLED.map((selector) => Math.round(document.querySelector(selector)?.scrollTop ?? 0));
+// A hidden column reports no position, so it keeps the saved one.
+function topOf(selector, index) {
+  const element = document.querySelector(selector);
+  return element?.clientHeight === 0 ? (history.state?.place?.[index] ?? 0) : Math.round(element?.scrollTop ?? 0);
+}
+
+const currentPlace = () => SCROLLED.map(topOf);
 const isAt = (place) => currentPlace().every((top, index) => Math.abs(top - place[index]) <= 1);
 const isLoading = () => document.querySelector("#still, .boot") || !document.querySelector("#app h1");
 

@@ -3,13 +3,13 @@
 // This bundle only edits text and reports events. The Rust code saves and runs the program.
 
 import { acceptCompletion, autocompletion, closeBrackets, closeBracketsKeymap, completionKeymap } from "@codemirror/autocomplete";
-import { defaultKeymap, history, historyKeymap, indentWithTab } from "@codemirror/commands";
+import { defaultKeymap, history, historyKeymap } from "@codemirror/commands";
 import { pythonLanguage } from "@codemirror/lang-python";
 import { StreamLanguage, bracketMatching, codeFolding, foldGutter, foldKeymap, indentOnInput, indentUnit } from "@codemirror/language";
 import { toml } from "@codemirror/legacy-modes/mode/toml";
 import { lintKeymap } from "@codemirror/lint";
 import { highlightSelectionMatches, search, searchKeymap } from "@codemirror/search";
-import { Compartment, EditorState, Prec } from "@codemirror/state";
+import { Compartment, EditorSelection, EditorState, Prec } from "@codemirror/state";
 import {
   EditorView,
   drawSelection,
@@ -32,6 +32,7 @@ import { navigation, ownText } from "./navigation.js";
 import { Project, projectFacet } from "./project.js";
 import { createReference } from "./reference.js";
 import { signatureHelp } from "./signature.js";
+import { tabKey } from "./tab.js";
 import { appearance } from "./theme.js";
 import { tools } from "./tools.js";
 import { wrapping } from "./wrapping.js";
@@ -60,7 +61,6 @@ const display = [
   appearance,
 ];
 
-// Tab indents, so keyboard users leave the editor with Escape and then Tab, which CodeMirror supports by default.
 function keyBindings(onEvent) {
   const run = { key: "Mod-Enter", run: () => (onEvent("run"), true) };
   return [
@@ -74,8 +74,8 @@ function keyBindings(onEvent) {
       ...lintKeymap,
       ...foldKeymap,
       { key: "Tab", run: acceptCompletion },
-      indentWithTab,
     ]),
+    tabKey,
   ];
 }
 
@@ -120,6 +120,12 @@ function onceNotEmpty(set) {
   return (items) => (isNeeded ||= items.length > 0) && set(items);
 }
 
+// Scrolls as little as is needed. If the lines don't all fit, the first ones show.
+function openAt(view, [first, last]) {
+  const [start, end] = [view.state.doc.line(first).from, view.state.doc.line(last).to];
+  view.dispatch({ selection: { anchor: start }, effects: EditorView.scrollIntoView(EditorSelection.range(end, start)) });
+}
+
 // See `EditorConfig` and `EditorEvent` in playground-ui/src/editor.rs for the shapes of `config` and the events.
 function create(host, config, onEvent) {
   const options = { ...config, onEvent };
@@ -130,6 +136,7 @@ function create(host, config, onEvent) {
     parent: root,
     root,
   });
+  if (options.opensAt) openAt(view, options.opensAt);
   return {
     // Replaces the whole text as a single undo step.
     replace(text) {

@@ -1,9 +1,36 @@
 // Shows the diagnostics of the last run, and the problems found while typing, with a gutter marker, an underline and a tooltip.
 
 import { forEachDiagnostic, lintGutter, setDiagnostics } from "@codemirror/lint";
+import { StateEffect, StateField } from "@codemirror/state";
+import { Decoration, EditorView, WidgetType } from "@codemirror/view";
 import { element, withCode } from "./dom.js";
 
-export const errorMarks = lintGutter();
+class InlineMessage extends WidgetType {
+  constructor(text) {
+    super();
+    this.text = text;
+  }
+
+  toDOM() {
+    return element("div", { class: "cm-inline-error", role: "alert" }, withCode(this.text));
+  }
+}
+
+const setInline = StateEffect.define();
+
+// An error that keeps the program from running stands under its line, until the next edit.
+const inlineMessages = StateField.define({
+  create: () => Decoration.none,
+  update: (old, change) => change.effects.find((effect) => effect.is(setInline))?.value ?? (change.docChanged ? Decoration.none : old),
+  provide: (field) => EditorView.decorations.from(field),
+});
+
+function showInline(doc, marks) {
+  const widget = ({ line, message }) => Decoration.widget({ widget: new InlineMessage(message), block: true, side: 1 }).range(doc.line(line).to);
+  return { effects: setInline.of(Decoration.set(marks.filter(({ isInline }) => isInline).map(widget), true)) };
+}
+
+export const errorMarks = [lintGutter(), inlineMessages];
 
 // Lines and columns count from 1. If the column range is empty, the whole line is marked.
 function toRange(doc, { line: number, column, columnEnd }) {
@@ -22,7 +49,8 @@ export function showMarks(state, marks) {
     severity: mark.severity,
     message: mark.message,
   }));
-  return combine(state, diagnostics, shown(state).filter(({ isTyped }) => isTyped));
+  const typed = shown(state).filter(({ isTyped }) => isTyped);
+  return state.update(combine(state, diagnostics, typed), showInline(state.doc, inRange));
 }
 
 function shown(state) {

@@ -8,7 +8,7 @@ import { tags } from "@lezer/highlight";
 const base = {
   "&": { height: "100%", color: "var(--ink)", backgroundColor: "var(--code-surface)", fontSize: "var(--code-size)" },
   "&.cm-focused": { outline: "none" },
-  ".cm-scroller": { fontFamily: "var(--font-mono)", lineHeight: "1.6", overflow: "auto" },
+  ".cm-scroller": { fontFamily: "var(--font-mono)", lineHeight: "1.5", overflow: "auto" },
   ".cm-content": { padding: "12px 0 36px", caretColor: "var(--ink)" },
   ".cm-line": { padding: "0 8px 0 calc(8px + var(--indent, 0px))", textIndent: "calc(-1 * var(--indent, 0px))" },
   ".cm-line *": { textIndent: "0" },
@@ -41,7 +41,7 @@ const gutters = {
   ".cm-foldGutter .cm-gutterElement": { padding: "0 2px", cursor: "pointer" },
   ".cm-gutter-lint": { width: "16px" },
   ".cm-gutter-lint .cm-gutterElement": { padding: "0 2px" },
-  ".cm-lint-marker": { content: "normal", width: "9px", height: "9px", marginTop: "calc(0.8em - 4.5px)" },
+  ".cm-lint-marker": { content: "normal", width: "9px", height: "9px", marginTop: "calc(0.75em - 4.5px)" },
   ".cm-lint-marker-error": { borderRadius: "50%", backgroundColor: "var(--fail)" },
   ".cm-lint-marker-warning": { clipPath: "polygon(50% 0, 100% 100%, 0 100%)", backgroundColor: "var(--unknown)" },
 };
@@ -83,6 +83,13 @@ const tooltips = {
   ".cm-diagnostic code": { padding: "1px 4px", borderRadius: "3px", backgroundColor: "var(--code-sunken)" },
   ".cm-diagnostic-error": { borderLeft: "3px solid var(--fail)" },
   ".cm-diagnostic-warning": { borderLeft: "3px solid var(--unknown)" },
+  ".cm-inline-error": {
+    padding: "6px 12px",
+    borderLeft: "3px solid var(--fail)",
+    backgroundColor: "var(--fail-soft)",
+    fontFamily: "var(--font-text)",
+    whiteSpace: "pre-wrap",
+  },
   ".cm-lintRange-error": {
     backgroundImage: "none",
     textDecoration: "underline wavy var(--fail)",
@@ -142,9 +149,11 @@ const tools = {
   ".cm-corner > span": { borderColor: "var(--line-strong)", fontSize: "13px" },
   ".cm-corner button": { display: "none", flex: "none", minHeight: "24px", color: "var(--ink-soft)", font: "inherit", cursor: "pointer" },
   "&.cm-focused .cm-corner > :empty ~ button, .cm-scroller:hover + .cm-corner > :empty ~ button, .cm-corner:hover > :empty ~ button": { display: "block" },
+  ".cm-corner small": { display: "none", flex: "none", color: "var(--ink-soft)", font: "inherit" },
+  "&.cm-editing.cm-focused .cm-corner > :empty ~ small": { display: "block" },
   ".cm-corner button:hover": { color: "var(--ink)", borderColor: "var(--accent)" },
   ".cm-corner kbd": { marginLeft: "6px", color: "var(--ink-faint)", font: "inherit" },
-  "@media (pointer: coarse)": { ".cm-corner kbd": { display: "none" } },
+  "@media (pointer: coarse)": { ".cm-corner kbd, .cm-corner small": { display: "none !important" } },
   ".cm-panels-bottom:has(.cm-reference-panel)": { display: "flex", flexDirection: "column", flex: "0 0 55%", minHeight: "0" },
   ".cm-reference-panel": { flex: "1", minHeight: "0" },
 };

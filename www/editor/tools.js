@@ -82,7 +82,8 @@ function cornerButton(view, { label, keys, click }) {
 const corner = (commands) =>
   ViewPlugin.define((view) => {
     const status = element("span", { role: "status" });
-    const dom = element("div", { class: "cm-corner" }, status, commands.map((command) => cornerButton(view, command)));
+    const wayOut = element("small", {}, "Leave", element("kbd", {}, "Esc, Tab"));
+    const dom = element("div", { class: "cm-corner" }, status, wayOut, commands.map((command) => cornerButton(view, command)));
     view.scrollDOM.after(dom);
     return {
       update({ startState, state }) {

@@ -17,17 +17,18 @@ mod presenter;
 mod results;
 mod run_view;
 mod session;
+mod standing;
 
 pub use cluster::{ClusterPick, ClusterStill};
 pub use controls::code::CodeBlock;
 pub use controls::dialog::Dialog;
 pub use controls::download::{file_stem, save_bytes, save_or_alert};
 pub use controls::file_button::FileButton;
-pub use controls::icon::{Icon, IconKind};
+pub use controls::icon::{Icon, IconKind, icon_button};
 pub use controls::markdown::render_code_spans;
 pub use controls::more::{InMenu, MenuGroup, with_menu};
 pub use controls::notice::{Notice, NoticeLevel, elective_tag, load_failure, third_party_tag};
-pub use controls::pane::{maximize_button, pane_tab};
+pub use controls::pane::pane_tab;
 pub use controls::splitter::{PaneEdge, Splitter};
 pub use controls::{dom, form, markdown};
 pub use debugger::{Debugger, DebuggerProps, debug_button, traced_lines};
@@ -41,11 +42,12 @@ pub use editor::versions::SavedVersions;
 pub use editor::widgets::{ApiReference, SolutionDiff};
 pub use embed::poster::RunPoster;
 pub use embed::{EmbedMenu, EmbedStart, link_box};
-pub use failures::{FocusPane, SearchList, StorySteps, ToolContext, find_notice, hunt_mark, hunt_progress};
+pub use failures::{
+    FocusPane, SearchList, StorySteps, ToolContext, find_notice, hunt_progress, story_reason,
+};
 pub use header::Header;
 pub use header::footer::Footer;
 pub use lesson::Lesson;
-pub use lesson::achievement::achievement;
 pub use lesson::figure::FigureContext;
 pub use lesson::hints::Hints;
 pub use lesson::solution::SolutionDialogs;
@@ -66,4 +68,7 @@ pub use run_view::RunView;
 pub use session::{
     GuidePanel, PrintedLines, ScenePair, SessionDebugger, SessionProps, SessionTimeline, SessionToolProps,
     SessionView, latency_fields,
+};
+pub use standing::{
+    achievement, open_bug_notice, standing_bar, standing_counts, standing_icon, standing_label,
 };

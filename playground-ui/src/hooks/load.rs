@@ -5,7 +5,7 @@ use crate::content::{self, ContentError};
 use crate::fetch;
 use crate::services::use_services;
 use crate::state::CourseProgress;
-use crate::store::TaskProgress;
+use crate::store::{HuntRecord, TaskProgress};
 use grading::GradedTask;
 use protocol::FinishedRun;
 use serde::de::DeserializeOwned;
@@ -90,7 +90,7 @@ pub fn use_course_progress() -> (FetchState<CourseProgress>, Callback<()>) {
     let revision = use_storage_revision();
     let progress = use_memo((course, revision), |(course, _)| match course.clone() {
         FetchState::Ready(course) => {
-            FetchState::Ready(Rc::new(CourseProgress::new(course, TaskProgress::load)))
+            FetchState::Ready(Rc::new(CourseProgress::new(course, TaskProgress::load, HuntRecord::load)))
         }
         FetchState::Failed(reason) => FetchState::Failed(reason),
         FetchState::NotFound => FetchState::NotFound,

@@ -30,7 +30,9 @@ pub use page::{HEADING_ID, has_navigated, use_page};
 pub use player::{prefers_reduced_motion, use_clock, use_frames, use_player};
 pub use session::{use_new_session, use_session, use_trace_copies};
 pub use size::{AssumedSize, use_media_query, use_size, use_width, with_assumed_size};
-pub use storage::{announce_import, use_import_count, use_storage_revision, use_unload_warning};
+pub use storage::{
+    announce_hunt, announce_import, use_import_count, use_storage_revision, use_unload_warning,
+};
 pub use theme::{Theme, ThemeChoice, use_theme_root};
 pub use view::use_view;
 pub use visibility::use_is_on_screen;

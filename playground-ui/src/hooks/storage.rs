@@ -6,11 +6,21 @@ use gloo::events::{EventListener, EventListenerOptions};
 use yew::prelude::*;
 
 const IMPORT_EVENT: &str = "netsplit-imported";
+const HUNT_EVENT: &str = "netsplit-hunted";
 
 /// Tells the components of this tab that a backup was imported. The browser tells only the other tabs.
 pub fn announce_import() {
-    if let (Some(window), Ok(event)) = (crate::view::window(), Event::new(IMPORT_EVENT)) {
-        // If this fails, the imported work appears after the next navigation.
+    announce(IMPORT_EVENT);
+}
+
+/// Tells the components of this tab that the result of a hunt was stored.
+pub fn announce_hunt() {
+    announce(HUNT_EVENT);
+}
+
+fn announce(event: &str) {
+    if let (Some(window), Ok(event)) = (crate::view::window(), Event::new(event)) {
+        // If this fails, the change appears after the next navigation.
         let _ = window.dispatch_event(&event);
     }
 }
@@ -19,7 +29,7 @@ pub fn announce_import() {
 /// data fires no event, but the window gets the focus back afterwards.
 #[hook]
 pub fn use_storage_revision() -> u32 {
-    use_event_count(&["storage", "focus", IMPORT_EVENT])
+    use_event_count(&["storage", "focus", IMPORT_EVENT, HUNT_EVENT])
 }
 
 #[hook]

@@ -1,7 +1,7 @@
 //! The home page, which begins with a live demo and goes on with the course.
 
 use super::course::course_overview;
-use super::course::tasks::task_route;
+use super::course::tasks::{choose_list, task_route};
 use super::inline_demo::InlineDemo;
 use crate::components::{Footer, Header, Notice, NoticeLevel};
 use crate::hooks::{HEADING_ID, use_course_progress, use_page};
@@ -48,9 +48,11 @@ fn next_step(progress: &CourseProgress) -> Html {
         return html! { <p class="lead">{ texts::ALL_DONE }</p> };
     };
     let label = if has_begun { texts::resume(&task.card.title) } else { texts::START.to_owned() };
+    let path = progress.entrance().filter(|_| !has_begun).map(|(path, _)| path);
+    let onclick = path.map(|path| choose_list(Some(path.slug.clone())));
     html! {
         <>
-            <p class="next-step">
+            <p class="next-step" {onclick}>
                 <Link to={task_route(task)} classes="button is-primary is-big">
                     <span data-test="start">{ label }</span>
                 </Link>

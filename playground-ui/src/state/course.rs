@@ -1,6 +1,7 @@
 //! The course together with the learner's progress, which decides what to offer next.
 
-use crate::store::TaskProgress;
+use super::Standing;
+use crate::store::{HuntRecord, TaskProgress};
 use std::rc::Rc;
 use tracks::{Course, LearningPath, PROJECTS, TaskCard, TrackCard, is_lesson_track, split_stage, stage_id};
 
@@ -21,11 +22,15 @@ pub struct CourseTask {
     pub track_title: String,
     pub card: TaskCard,
     pub progress: TaskProgress,
-    /// This is 0 unless the task is a project.
-    pub stages_passed: usize,
+    /// The standing of each stage. A task is one stage.
+    pub stages: Vec<Standing>,
 }
 
 impl CourseTask {
+    pub fn standing(&self) -> Standing {
+        Standing::of_whole(&self.stages)
+    }
+
     /// Returns whether this is a project or a case that the track leads to.
     pub fn follows(&self, track: &str) -> bool {
         let of_case = self.card.case.iter().flat_map(|case| &case.tracks);
@@ -33,44 +38,29 @@ impl CourseTask {
     }
 }
 
-/// The place of the learner in the project that is open.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct StageProgress {
-    /// The stage that is shown, from 1.
-    pub number: usize,
-    pub passed: usize,
-    /// The highest stage that has survived a hunt.
-    pub survived: usize,
-    pub count: usize,
-}
-
-impl StageProgress {
-    pub const fn is_finished(self) -> bool {
-        self.passed == self.count
+/// A stage also runs the earlier ones, so passing it passes them too. A task is one stage.
+pub fn stages_passed(id: &str, card: &TaskCard, progress_of: impl Fn(&str) -> Option<TaskProgress>) -> usize {
+    let is_passed = |id: &str| progress_of(id).is_some_and(TaskProgress::is_solved);
+    if card.project.is_none() {
+        return usize::from(is_passed(id));
     }
-}
-
-/// A stage also runs the earlier ones, so passing it passes them too.
-pub fn stages_passed(
-    project: &str,
-    count: usize,
-    progress_of: impl Fn(&str) -> Option<TaskProgress>,
-) -> usize {
-    let is_passed =
-        |number: &usize| progress_of(&stage_id(project, *number)).is_some_and(TaskProgress::is_solved);
-    (1..=count).rfind(is_passed).unwrap_or(0)
+    (1..=card.last_stage()).rfind(|number| is_passed(&stage_id(id, *number))).unwrap_or(0)
 }
 
 impl CourseProgress {
-    pub fn new(course: Rc<Course>, progress_of: impl Fn(&str) -> Option<TaskProgress>) -> Self {
+    pub fn new(
+        course: Rc<Course>,
+        progress_of: impl Fn(&str) -> Option<TaskProgress>,
+        hunts_of: impl Fn(&str) -> HuntRecord,
+    ) -> Self {
         let mut tasks = Vec::new();
         for TrackCard { slug, title, tasks: cards, .. } in &course.tracks {
             for card in cards.iter().cloned() {
                 let id = format!("{slug}/{}", card.slug);
                 let progress = progress_of(&id).unwrap_or_default();
-                let stages = card.project.as_ref().map_or(0, |project| project.stages.len());
+                let passed = stages_passed(&id, &card, &progress_of);
                 tasks.push(CourseTask {
-                    stages_passed: stages_passed(&id, stages, &progress_of),
+                    stages: Standing::of_stages(&card, passed, &hunts_of(&id)),
                     id,
                     track: slug.clone(),
                     track_title: title.clone(),
@@ -109,7 +99,9 @@ impl CourseProgress {
         (task.id, task.card.title) = (id.to_owned(), task.card.title_at(stage)?);
         if let (Some(number), Some(project)) = (stage, &task.card.project) {
             task.card.minutes /= project.stages.len() as u16;
-            task.progress.seeds = if number <= task.stages_passed { protocol::SEEDS_PER_RUN } else { 0 };
+            task.stages.truncate(number);
+            task.progress.seeds =
+                if task.stages[number - 1].is_passed() { protocol::SEEDS_PER_RUN } else { 0 };
         }
         Some(task)
     }
@@ -131,6 +123,12 @@ impl CourseProgress {
         self.course.paths.iter().find(|path| path.slug == slug && path.tasks.iter().any(|task| task == id))
     }
 
+    /// Returns the path on which a newcomer starts, and its first task.
+    pub fn entrance(&self) -> Option<(&LearningPath, &CourseTask)> {
+        let path = self.course.paths.first()?;
+        Some((path, *self.on_path(path).first()?))
+    }
+
     /// Returns the first unsolved task from the last opened one on, and whether the learner has begun. In a
     /// browser that only has a backup, the furthest tried task counts as the last opened one. A learner who
     /// follows a path stays on it, and one who works on a project returns to it.
@@ -149,6 +147,11 @@ impl CourseProgress {
             .iter()
             .position(is_last)
             .or_else(|| self.tasks.iter().rposition(|task| task.progress.tried));
+        if start.is_none()
+            && let Some((_, task)) = self.entrance()
+        {
+            return Some((task, false));
+        }
         let (earlier, later) = self.tasks.split_at(start.unwrap_or_default());
         Some((later.iter().chain(earlier).find(is_open)?, start.is_some()))
     }
@@ -173,7 +176,7 @@ mod tests {
             ("t/a t/b t/c", None, None),
         ] {
             let progress_of = |id: &str| solved.contains(id).then(|| TaskProgress::default().with_run(3));
-            let progress = CourseProgress::new(Rc::clone(&course), progress_of);
+            let progress = CourseProgress::new(Rc::clone(&course), progress_of, |_| HuntRecord::default());
             assert_eq!(
                 progress.resume(last, None).map(|(task, has_begun)| (task.id.as_str(), has_begun)),
                 expected

@@ -2,7 +2,7 @@
 //! and the progress, and the debugger doesn't show its code.
 
 use super::failures::PlannedReport;
-use super::{Pane, RunConfig, RunViewAction, RunViewTab, SharedReport, TaskState};
+use super::{Column, RunConfig, RunViewAction, RunViewTab, SharedReport, TaskState};
 use crate::supervisor::JobUpdate;
 use protocol::Response;
 use protocol::failure::RunPlan;
@@ -56,9 +56,9 @@ impl TaskState {
 
     fn show_figure(&mut self, report: SharedReport, plan: Rc<FigurePlan>) {
         self.run_view.show(&report);
-        self.run_view.apply(RunViewAction::Tab(RunViewTab::Cluster));
+        self.apply_to_run_view(RunViewAction::Tab(RunViewTab::Cluster));
         self.run_view.apply(RunViewAction::Select(plan.figure.event));
-        self.workbench.reveal(Pane::Run);
+        self.workbench.show_pair(Column::Run, Column::Lesson);
         let whole = RunPlan::whole(&report.scenario, report.seed);
         self.planned =
             Some(PlannedReport { report: report.clone(), config: plan.config.clone(), plan: whole });

@@ -1,6 +1,6 @@
 //! The hunt that follows a green Run. Its find becomes one more failed scenario of that Run, and is shrunk at once.
 
-use super::{FailureAction, ResultsTab, SharedReport, TaskState, ToolProblem};
+use super::{FailureAction, RunViewTab, SharedReport, TaskState, ToolProblem};
 use crate::supervisor::JobUpdate;
 use protocol::failure::{FailingRun, OrderedRuns, RunPlan, hunt_budget};
 use protocol::{Response, UNCAUGHT_ERROR};
@@ -43,6 +43,21 @@ impl HuntState {
         *self = Self { job: self.job, ..Self::default() };
     }
 
+    pub fn has_survived(&self) -> bool {
+        let total = &self.runs.total;
+        self.phase == HuntPhase::Ended && total.find.is_none() && total.summary().is_ok()
+    }
+
+    pub fn apply(&mut self, action: HuntAction) {
+        match action {
+            HuntAction::Resume => (self.phase, self.job) = (HuntPhase::Running, self.job + 1),
+            _ if !self.is_running() => {}
+            HuntAction::Stop => self.phase = HuntPhase::Stopped,
+            HuntAction::Update(job, position, update) if job == self.job => self.handle(position, update),
+            HuntAction::Update(..) => {}
+        }
+    }
+
     fn handle(&mut self, position: u32, update: JobUpdate) {
         if let Some(problem) = ToolProblem::of(&update) {
             self.phase = HuntPhase::Broken(problem);
@@ -53,25 +68,23 @@ impl HuntState {
             Response::Hunted(run) => self.runs.finish(position.into(), run, self.budget),
             _ => {}
         }
+        if self.runs.total.is_over(self.budget) {
+            self.phase = HuntPhase::Ended;
+        }
     }
 }
 
 impl TaskState {
+    pub(super) fn start_hunt(&mut self) {
+        self.hunt.budget = hunt_budget(self.stage.is_some());
+        self.hunt.apply(HuntAction::Resume);
+    }
+
     pub(super) fn apply_to_hunt(&mut self, action: HuntAction) {
-        match action {
-            HuntAction::Resume => {
-                (self.hunt.phase, self.hunt.job) = (HuntPhase::Running, self.hunt.job + 1);
-                self.hunt.budget = hunt_budget(self.stage.is_some());
-            }
-            _ if !self.hunt.is_running() => {}
-            HuntAction::Stop => self.hunt.phase = HuntPhase::Stopped,
-            HuntAction::Update(job, position, update) if job == self.hunt.job => {
-                self.hunt.handle(position, update);
-                if self.hunt.runs.total.is_over(self.hunt.budget) {
-                    self.end_hunt();
-                }
-            }
-            HuntAction::Update(..) => {}
+        self.hunt.apply(action);
+        if let Some((_, seed)) = self.hunt.runs.total.find {
+            let reports = std::mem::take(&mut self.hunt.reports);
+            reports.iter().filter(|report| report.seed == seed).for_each(|report| self.show_find(report));
         }
     }
 
@@ -81,22 +94,11 @@ impl TaskState {
         }
     }
 
-    fn end_hunt(&mut self) {
-        self.hunt.phase = HuntPhase::Ended;
-        let reports = std::mem::take(&mut self.hunt.reports);
-        if let Some((name, seed)) = self.hunt.runs.total.find.clone() {
-            self.hunt_record.finds.insert((name, seed));
-            reports.iter().filter(|report| report.seed == seed).for_each(|report| self.show_find(report));
-        } else if self.hunt.runs.total.summary().is_ok() {
-            self.hunt_record.survived = self.hunt_record.survived.max(self.stage.unwrap_or(1));
-        }
-    }
-
-    /// The panes stay as they are, because the learner may be reading.
+    /// The columns stay as they are, because the learner may be reading.
     fn show_find(&mut self, report: &SharedReport) {
         self.runs.add_find(report.clone());
         self.run_view.show(report);
-        self.workbench.results_tab = ResultsTab::Results;
+        self.workbench.shows_all_results = false;
         let failed =
             report.checks.iter().find(|check| check.outcome.is_fail() && check.name != UNCAUGHT_ERROR);
         if let (Some(check), Some(config)) = (failed, self.runs.config.clone()) {
@@ -104,6 +106,7 @@ impl TaskState {
                 FailingRun { plan: RunPlan::whole(&report.scenario, report.seed), check: check.name.clone() };
             self.failures.apply(FailureAction::Explain(config, run));
             self.failures.is_unasked = true;
+            self.run_view.tab = RunViewTab::Story;
         }
     }
 }

@@ -10,11 +10,13 @@ mod hunt;
 mod report;
 mod run_view;
 mod runs;
+mod standing;
 mod task;
 mod task_runs;
+mod task_tools;
 mod workbench;
 
-pub use course::{CourseProgress, CourseTask, StageProgress, stages_passed};
+pub use course::{CourseProgress, CourseTask, stages_passed};
 pub use culprit::CulpritSearch;
 pub use debugger::{
     DebugOutcome, DebugSearch, DebuggerAction, DebuggerState, RunHandlers, StepAnchor, StepTarget,
@@ -32,5 +34,6 @@ pub use run_view::{
     WitnessCursor, failure_event,
 };
 pub use runs::{RunConfig, RunFigures, RunResults, RunStatus, ScenarioResult, ScenarioStatus};
+pub use standing::Standing;
 pub use task::{LineJump, SolutionVisibility, TaskAction, TaskState};
-pub use workbench::{Pane, Panel, Reading, ResultsTab, Workbench, WorkbenchAction};
+pub use workbench::{Column, Reading, Screen, Workbench, WorkbenchAction};

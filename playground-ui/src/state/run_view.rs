@@ -39,13 +39,30 @@ pub enum RunViewTab {
     #[default]
     Cluster,
     Timeline,
+    Story,
+    Variables,
+    Output,
     Events,
     Details,
     Disk,
 }
 
 impl RunViewTab {
-    pub const ALL: [Self; 5] = [Self::Cluster, Self::Timeline, Self::Events, Self::Details, Self::Disk];
+    pub const ALL: [Self; 8] = [
+        Self::Cluster,
+        Self::Timeline,
+        Self::Story,
+        Self::Variables,
+        Self::Output,
+        Self::Events,
+        Self::Details,
+        Self::Disk,
+    ];
+
+    /// These tabs keep the cluster's slider, and also its picture if the screen has room for both.
+    pub const fn borrows_picture(self) -> bool {
+        matches!(self, Self::Story | Self::Variables | Self::Output)
+    }
 }
 
 /// The cluster view doesn't need this index, so a long run opens without waiting for it.

@@ -173,8 +173,7 @@ impl RunResults {
     /// The scenarios keep their order during a run.
     pub fn by_urgency(&self) -> Vec<&ScenarioResult> {
         let mut results: Vec<_> = self.scenarios.iter().collect();
-        let is_starter = self.config.as_ref().map(|config| config.program.trim())
-            == self.starter.as_deref().map(str::trim);
+        let is_starter = self.is_of_starter();
         if !self.is_busy() {
             results.sort_by_cached_key(|result| match &result.report {
                 Some(report) if report.passed() => 3,
@@ -319,8 +318,24 @@ impl RunResults {
         self.status = RunStatus::Finished { outcome: JobOutcome::Completed, passed: false };
     }
 
-    pub fn has_find(&self) -> bool {
-        self.scenarios.iter().any(|result| self.hunts.contains(&result.info.name))
+    /// Returns the run of a hunt that fails although all scenarios pass.
+    pub fn find(&self) -> Option<&SharedReport> {
+        let is_hunt = |result: &&ScenarioResult| self.hunts.contains(&result.info.name);
+        let (hunts, scenarios): (Vec<_>, Vec<_>) = self.scenarios.iter().partition(is_hunt);
+        let all_pass =
+            !self.is_busy() && scenarios.iter().all(|result| result.status == ScenarioStatus::Passed);
+        hunts.into_iter().find_map(|result| result.report.as_ref()).filter(|_| all_pass)
+    }
+
+    /// Returns the line of the learner's program that keeps it from loading.
+    pub fn unloadable_line(&self) -> Option<u32> {
+        let error = self.load_errors.first().filter(|error| error.origin == Origin::Program)?;
+        Some(error.own_frame()?.line)
+    }
+
+    pub fn is_of_starter(&self) -> bool {
+        let both = self.config.as_ref().zip(self.starter.as_ref());
+        both.is_some_and(|(config, starter)| config.program.trim() == starter.trim())
     }
 
     fn record_figures(&mut self, report: &SharedReport) {

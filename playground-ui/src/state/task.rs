@@ -7,11 +7,11 @@ use super::hunt::{HuntAction, HuntState};
 use super::report::SharedReport;
 use super::run_view::{Inspection, RunViewAction, RunViewState};
 use super::runs::{RunConfig, RunResults};
-use super::workbench::{Pane, Reading, ResultsTab, Workbench, WorkbenchAction};
-use crate::store::{BestResults, Draft, HuntRecord, TaskProgress};
+use super::workbench::{Column, Reading, Workbench, WorkbenchAction};
+use crate::store::{BestResults, Draft, TaskProgress};
 use crate::supervisor::JobUpdate;
-use protocol::debug::{CodeLine, DebugQuery, RepeatedRun};
-use protocol::failure::{FailingRun, RunPlan};
+use protocol::debug::{CodeLine, RepeatedRun};
+use protocol::failure::RunPlan;
 use protocol::{ExternalFile, NodePrograms, Response};
 use std::rc::Rc;
 use trace::EventId;
@@ -56,8 +56,8 @@ pub struct TaskState {
     /// The best results of the runs that solved the task since the page was opened.
     pub best: BestResults,
     pub hunt: HuntState,
-    /// The results of the hunts since the page was opened.
-    pub hunt_record: HuntRecord,
+    /// Whether the Run under way has yet to bring its column into view.
+    pub(super) is_run_unseen: bool,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -158,7 +158,7 @@ impl TaskState {
             progress,
             best: BestResults::default(),
             hunt: HuntState::default(),
-            hunt_record: HuntRecord::default(),
+            is_run_unseen: false,
         }
     }
 
@@ -194,6 +194,7 @@ impl TaskState {
         self.route(action);
         self.stop_outdated_hunt();
         self.update_debugger();
+        self.leave_closed_tab();
     }
 
     fn route(&mut self, action: TaskAction) {
@@ -212,9 +213,9 @@ impl TaskState {
             TaskAction::SetNodePrograms(node_programs) => self.node_programs = node_programs,
             TaskAction::RunRequested(config) => self.start_run(config),
             TaskAction::KeepWaiting => self.runs.is_slow = false,
-            TaskAction::ListUpdate(update) => self.runs.handle_list_update(update),
+            TaskAction::ListUpdate(update) => self.handle_list_update(update),
             TaskAction::RunUpdate(update) => self.handle_run_update(update),
-            TaskAction::WorkerResponse(worker, response) => self.runs.handle_response(worker, *response),
+            TaskAction::WorkerResponse(worker, response) => self.handle_response(worker, *response),
             TaskAction::InspectUpdate(event, update) => self.handle_inspect_update(event, update),
             TaskAction::Workbench(action) => self.workbench.apply(action),
             TaskAction::OpenStage(number, progress) => self.open_stage(number, progress),
@@ -226,43 +227,19 @@ impl TaskState {
             TaskAction::FigureUpdate(plan, update) => self.handle_figure_update(plan, update),
             TaskAction::ShowRun(report) => _ = self.show(&report),
             TaskAction::ShowInRun(report, action) => self.show(&report).apply(action),
-            TaskAction::ShowWitness(report, check) => self.show(&report).show_witness(&check),
+            TaskAction::ShowWitness(report, check) => self.show_witness(&report, &check),
             TaskAction::Explain(report, check) => self.explain(&report, check),
             TaskAction::Failure(action) => self.apply_to_tools(action),
             TaskAction::Hunt(action) => self.apply_to_hunt(action),
-            TaskAction::RunView(action) => self.run_view.apply(action),
-            TaskAction::Debugger(action) => self.debugger.apply(action, &mut self.run_view),
+            TaskAction::RunView(action) => self.apply_to_run_view(action),
+            TaskAction::Debugger(action) => self.apply_to_debugger(action),
             TaskAction::ListVisits(line) => self.list_visits(line),
         }
     }
 
-    /// The debugger would show the code of the solution in a figure's run, and a WASI module has no lines.
-    pub fn can_debug(&self) -> bool {
-        self.shown_figure().is_none() && self.shown_run().is_none_or(|(config, _)| !config.is_external())
-    }
-
-    fn update_debugger(&mut self) {
-        if self.debugger.is_open && !self.can_debug() {
-            self.debugger.apply(DebuggerAction::Close, &mut self.run_view);
-        }
-        self.debugger.follow(&self.run_view);
-    }
-
-    /// The line numbers of an edited program say nothing about the run, and the debugger explains that.
-    fn list_visits(&mut self, line: CodeLine) {
-        if self.run_view.run.is_none() {
-            return;
-        }
-        let is_stale = line.file.is_none() && self.is_shown_run_edited();
-        let action =
-            if is_stale { DebuggerAction::Open } else { DebuggerAction::Search(DebugQuery::Line(line)) };
-        self.debugger.apply(action, &mut self.run_view);
-        self.workbench.reveal(Pane::Run);
-    }
-
-    fn show_file(&mut self, file: Option<usize>, line: Option<u32>) {
+    pub(super) fn show_file(&mut self, file: Option<usize>, line: Option<u32>) {
         (self.file, self.jump) = (file, line.map(|line| LineJump::after(self.jump, line)));
-        self.workbench.reveal(Pane::Code);
+        self.workbench.show(Column::Code);
     }
 
     /// The editor and the options stay. All results go, because the stage has other scenarios.
@@ -272,40 +249,8 @@ impl TaskState {
         (self.runs, self.run_view, self.planned, self.awaited_figure) = Default::default();
         (self.failures.focus, self.failures.search) = (None, None);
         self.hunt.reset();
-        self.workbench.results_tab = ResultsTab::Results;
-        self.workbench.apply(WorkbenchAction::ShowReading(Reading::Lesson));
-    }
-
-    fn show(&mut self, report: &SharedReport) -> &mut RunViewState {
-        self.run_view.show(report);
-        self.workbench.reveal(Pane::Run);
-        &mut self.run_view
-    }
-
-    fn explain(&mut self, report: &SharedReport, check: String) {
-        let run = FailingRun { plan: RunPlan::whole(&report.scenario, report.seed), check };
-        if let Some(config) = self.runs.config.clone() {
-            self.apply_to_tools(FailureAction::Explain(config, run));
-        }
-    }
-
-    fn apply_to_tools(&mut self, action: FailureAction) {
-        let had_focus = self.failures.focus.is_some();
-        let is_link = matches!(action, FailureAction::OpenLink(..));
-        let run = self.failures.apply(action);
-        if is_link || (!had_focus && self.failures.focus.is_some()) {
-            self.workbench.apply(WorkbenchAction::ShowResults(ResultsTab::Results));
-            self.workbench.reveal(Pane::Run);
-        }
-        let Some((planned, event)) = run else { return };
-        if event.is_some() {
-            self.workbench.reveal(Pane::Run);
-        }
-        self.run_view.show(&planned.report);
-        if let Some(event) = event {
-            self.run_view.apply(RunViewAction::Select(event));
-        }
-        self.planned = Some(planned);
+        (self.workbench.reading, self.workbench.shows_all_results) = (Reading::Lesson, false);
+        self.workbench.show_pair(Column::Lesson, Column::Code);
     }
 
     /// Returns what a worker needs to repeat the run of the run view.

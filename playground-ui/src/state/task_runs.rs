@@ -1,21 +1,56 @@
 //! How the start and the end of a Run change the rest of the task page.
 
-use super::{DebuggerAction, HuntAction, ResultsTab, RunConfig, RunStatus, RunViewState, TaskState};
+use super::{Column, DebuggerAction, RunConfig, RunStatus, RunViewState, TaskState};
 use crate::supervisor::JobUpdate;
-use protocol::SEEDS_PER_RUN;
+use protocol::{Response, SEEDS_PER_RUN};
 
 impl TaskState {
-    /// The story of an earlier failure would stand above the new results, so it closes.
+    /// The story of an earlier failure would cover the new run, so it closes.
     pub(super) fn start_run(&mut self, config: RunConfig) {
         self.runs.start(config);
         self.hunt.reset();
         (self.failures.focus, self.awaited_figure) = (None, None);
-        self.workbench.start_run();
+        self.is_run_unseen = true;
+        if self.runs.is_of_starter() {
+            self.show_outcome();
+        }
+    }
+
+    /// The columns change only once the learner's program has loaded, because a syntax error shows at its line.
+    pub(super) fn handle_response(&mut self, worker: usize, response: Response) {
+        if matches!(response, Response::Report(_)) {
+            self.show_outcome();
+        }
+        self.runs.handle_response(worker, response);
+    }
+
+    /// If the simulator or the scenarios can't load, the learner should know before they write a program.
+    pub(super) fn handle_list_update(&mut self, update: JobUpdate) {
+        let was_idle = self.runs.status == RunStatus::Idle;
+        self.runs.handle_list_update(update);
+        let has_failed = self.runs.status != RunStatus::Idle || !self.runs.load_errors.is_empty();
+        if was_idle && has_failed {
+            self.workbench.show(Column::Run);
+        }
+    }
+
+    fn show_outcome(&mut self) {
+        if !std::mem::take(&mut self.is_run_unseen) {
+            return;
+        }
+        if let Some(line) = self.runs.unloadable_line() {
+            return self.show_file(None, Some(line));
+        }
+        // The lesson says what to look for in the starter's run.
+        let is_reading =
+            self.runs.is_of_starter() && !self.workbench.is_lesson_hidden && !self.debugger.is_open;
+        self.workbench.show_pair(Column::Run, if is_reading { Column::Lesson } else { Column::Code });
     }
 
     pub(super) fn handle_run_update(&mut self, update: JobUpdate) {
         let is_finished = matches!(update, JobUpdate::Finished(_));
         self.runs.handle_run_update(update);
+        self.show_outcome();
         if !is_finished {
             return;
         }
@@ -30,11 +65,8 @@ impl TaskState {
         let is_unassisted = self.runs.config.as_ref().is_some_and(RunConfig::is_unassisted);
         let solved = is_unassisted && has_passed;
         self.progress = self.progress.with_run(if solved { SEEDS_PER_RUN } else { 0 });
-        if solved || self.run_view.run.is_none() {
-            self.workbench.results_tab = ResultsTab::Results;
-        }
         if solved && !self.runs.hunts.is_empty() {
-            self.apply_to_hunt(HuntAction::Resume);
+            self.start_hunt();
         }
         if solved {
             self.forget_failures_of_other_programs();

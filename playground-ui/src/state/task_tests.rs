@@ -1,7 +1,8 @@
 //! Tests the reducer of the task page.
 
 use super::*;
-use crate::state::{HuntPhase, Panel, ScenarioStatus};
+use crate::state::report::sample_report;
+use crate::state::{HuntPhase, RunViewTab, ScenarioStatus, Screen};
 use crate::supervisor::JobOutcome;
 use protocol::ScenarioInfo;
 use protocol::failure::{HUNT_EVENTS, HuntReport};
@@ -97,12 +98,15 @@ fn progress_survives_a_later_failure() {
     assert!(state.progress.is_solved());
 }
 
-#[test]
-fn running_shows_the_results_on_a_narrow_screen() {
-    let mut state = state();
-    state.apply(TaskAction::RunRequested(config(&state)));
-    assert_eq!(state.workbench.panel, Panel::Results);
+fn run_until_first_report(state: &mut TaskState) {
+    state.apply(TaskAction::RunRequested(config(state)));
     assert_eq!(state.runs.scenarios[0].status, ScenarioStatus::Waiting);
+    let report = sample_report(trace::Trace::default(), Vec::new());
+    state.apply(TaskAction::WorkerResponse(0, Box::new(Response::Report(Box::new(report)))));
+}
+
+fn columns(state: &TaskState, screen: Screen) -> Vec<Column> {
+    Column::ALL.into_iter().filter(|column| state.workbench.shows(*column, screen)).collect()
 }
 
 #[test]
@@ -120,22 +124,54 @@ fn a_stale_inspection_response_is_ignored() {
 fn a_link_to_a_line_brings_the_editor_into_view() {
     let mut state = state();
     state.apply(TaskAction::RunRequested(config(&state)));
-    state.apply(TaskAction::Workbench(WorkbenchAction::ToggleMaximized(Pane::Results)));
+    state.apply(TaskAction::Workbench(WorkbenchAction::Maximize(Column::Run)));
     state.apply(TaskAction::ShowLine(Some(1), 7));
-    assert_eq!((state.workbench.panel, state.workbench.maximized, state.file), (Panel::Code, None, Some(1)));
+    assert_eq!(
+        (state.workbench.current, state.workbench.is_maximized, state.file),
+        (Column::Code, false, Some(1))
+    );
     let first = state.jump;
     state.apply(TaskAction::ShowLine(Some(1), 7));
     assert_ne!(state.jump, first, "a second click moves the cursor again");
 }
 
 #[test]
-fn a_run_docks_the_lesson_unless_it_has_its_own_column() {
+fn the_starter_runs_beside_the_lesson_and_own_code_beside_the_editor() {
     let mut state = state();
-    state.apply(TaskAction::ShowFile(Some(0)));
-    assert!(state.workbench.shows_lesson(false));
-    state.apply(TaskAction::RunRequested(config(&state)));
-    assert!(!state.workbench.shows_lesson(false) && state.workbench.shows_lesson(true));
-    assert!(state.workbench.docks_lesson(false) && !state.workbench.docks_lesson(true));
+    state.runs.starter = Some("pass".into());
+    assert_eq!(columns(&state, Screen::Laptop), [Column::Lesson, Column::Code]);
+    run_until_first_report(&mut state);
+    assert_eq!(columns(&state, Screen::Laptop), [Column::Lesson, Column::Run]);
+    state.apply(TaskAction::Edited("x = 1".to_owned()));
+    run_until_first_report(&mut state);
+    assert_eq!(columns(&state, Screen::Laptop), [Column::Code, Column::Run]);
+    assert_eq!(columns(&state, Screen::Phone), [Column::Run]);
+    assert_eq!(columns(&state, Screen::Wide), Column::ALL);
+}
+
+#[test]
+fn the_end_of_a_long_run_leaves_a_reader_in_the_lesson() {
+    let mut state = state();
+    run_until_first_report(&mut state);
+    state.apply(TaskAction::Workbench(WorkbenchAction::Show(Column::Lesson)));
+    state.apply(TaskAction::RunUpdate(JobUpdate::Finished(JobOutcome::Completed)));
+    assert_eq!(columns(&state, Screen::Laptop), [Column::Lesson, Column::Code]);
+}
+
+#[test]
+fn closing_the_debugger_and_the_story_leads_back_to_the_cluster() {
+    let mut state = state();
+    run_until_first_report(&mut state);
+    state.apply(TaskAction::RunUpdate(JobUpdate::Finished(JobOutcome::Completed)));
+    for (action, tab) in [
+        (TaskAction::Explain(state.run_view.judged.clone().unwrap(), "check".to_owned()), RunViewTab::Story),
+        (TaskAction::Debugger(DebuggerAction::Open), RunViewTab::Variables),
+        (TaskAction::Debugger(DebuggerAction::Close), RunViewTab::Story),
+        (TaskAction::Failure(FailureAction::CloseFocus), RunViewTab::Cluster),
+    ] {
+        state.apply(action);
+        assert_eq!(state.run_view.tab, tab);
+    }
 }
 
 fn hunting() -> TaskState {
@@ -156,13 +192,13 @@ fn use_up_budget(state: &mut TaskState, job: u32, run: HuntReport) {
 fn only_a_hunt_with_verdicts_and_no_find_is_survived_but_the_task_stays_solved() {
     let run = || ("hunt".to_owned(), 7);
     for (report, expected) in [
-        (HuntReport::default(), (1, 0)),
-        (HuntReport { find: Some(run()), ..HuntReport::default() }, (0, 1)),
-        (HuntReport { undecided: vec![run()], ..HuntReport::default() }, (0, 0)),
+        (HuntReport::default(), (true, false)),
+        (HuntReport { find: Some(run()), ..HuntReport::default() }, (false, true)),
+        (HuntReport { undecided: vec![run()], ..HuntReport::default() }, (false, false)),
     ] {
         let mut state = hunting();
         use_up_budget(&mut state, 1, report);
-        assert_eq!((state.hunt_record.survived, state.hunt_record.finds.len()), expected);
+        assert_eq!((state.hunt.has_survived(), state.hunt.runs.total.find.is_some()), expected);
         assert!(state.progress.is_solved());
     }
 }
@@ -174,5 +210,5 @@ fn a_hunt_ignores_the_runs_of_an_older_job_and_those_after_an_edit() {
     assert!(state.hunt.is_running());
     state.apply(TaskAction::Edited("x = 1".to_owned()));
     use_up_budget(&mut state, 1, HuntReport::default());
-    assert_eq!((state.hunt.phase, state.hunt_record.survived), (HuntPhase::Stopped, 0));
+    assert_eq!((state.hunt.has_survived(), state.hunt.phase), (false, HuntPhase::Stopped));
 }

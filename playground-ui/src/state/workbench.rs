@@ -1,142 +1,131 @@
-//! Which panes and tabs of the task page are in view.
+//! Which columns and tabs of the task page are in view. The state is the same on all screens, so a prerendered page
+//! fits each of them.
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Workbench {
-    pub panel: Panel,
-    /// Unless this is set, a laptop and a wide screen show the lesson whatever the panel is.
+    /// The column that came into view last. A phone shows only this one.
+    pub current: Column,
+    /// The column that a laptop shows beside it.
+    partner: Column,
+    /// Whether the learner has hidden the lesson on a wide screen.
     pub is_lesson_hidden: bool,
+    /// Whether every screen shows only the current column.
+    pub is_maximized: bool,
     pub reading: Reading,
-    pub results_tab: ResultsTab,
-    pub maximized: Option<Pane>,
-}
-
-/// A phone shows one panel at a time. On a laptop, the lesson covers the run while it is the panel.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub enum Panel {
-    #[default]
-    Lesson,
-    Code,
-    Results,
-}
-
-impl Panel {
-    /// The tabs show the panels in this order.
-    pub const ALL: [Self; 3] = [Self::Lesson, Self::Code, Self::Results];
-
-    /// Returns the identifier for HTML attributes.
-    pub const fn slug(self) -> &'static str {
-        match self {
-            Self::Lesson => "lesson",
-            Self::Code => "code",
-            Self::Results => "results",
-        }
-    }
+    /// Whether the verdict has unfolded into all scenarios and checks.
+    pub shows_all_results: bool,
+    /// Counts the requests to move the focus into the current column.
+    pub entries: u32,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Pane {
+pub enum Column {
     Lesson,
     Code,
-    Results,
     Run,
 }
 
-impl Pane {
+impl Column {
+    /// From left to right.
+    pub const ALL: [Self; 3] = [Self::Lesson, Self::Code, Self::Run];
+
     /// Returns the identifier for HTML attributes.
     pub const fn slug(self) -> &'static str {
         match self {
             Self::Lesson => "lesson",
             Self::Code => "code",
-            Self::Results => "results",
             Self::Run => "run",
         }
     }
 }
 
-/// The tabs of the lesson's pane.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub enum Reading {
-    #[default]
-    Lesson,
-    Reference,
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Screen {
+    Phone,
+    Laptop,
+    Wide,
 }
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub enum ResultsTab {
-    #[default]
-    Results,
-    Output,
+/// The tabs of the lesson's column.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Reading {
+    Lesson,
     Hints,
+    Reference,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum WorkbenchAction {
-    ShowPanel(Panel),
+    Show(Column),
+    /// Shows a column, and moves the focus into it.
+    Enter(Column),
     ShowReading(Reading),
-    /// The flag says whether to hide it altogether. Otherwise a laptop docks it.
-    CloseLesson(bool),
-    ShowResults(ResultsTab),
-    ToggleMaximized(Pane),
+    HideLesson,
+    Maximize(Column),
+    ShowAllResults(bool),
+}
+
+impl Default for Workbench {
+    fn default() -> Self {
+        Self {
+            current: Column::Lesson,
+            partner: Column::Code,
+            is_lesson_hidden: false,
+            is_maximized: false,
+            reading: Reading::Lesson,
+            shows_all_results: false,
+            entries: 0,
+        }
+    }
 }
 
 impl Workbench {
     pub fn apply(&mut self, action: WorkbenchAction) {
         match action {
-            WorkbenchAction::ShowPanel(panel) => self.panel = panel,
+            WorkbenchAction::Show(column) => self.show(column),
+            WorkbenchAction::Enter(column) => {
+                self.show(column);
+                self.entries += 1;
+            }
             WorkbenchAction::ShowReading(reading) => {
                 self.reading = reading;
-                self.reveal(Pane::Lesson);
+                self.show(Column::Lesson);
             }
-            WorkbenchAction::CloseLesson(hides) => {
-                (self.panel, self.maximized) = (Panel::Code, None);
-                self.is_lesson_hidden |= hides;
+            WorkbenchAction::HideLesson => {
+                self.show_pair(Column::Code, Column::Run);
+                self.is_lesson_hidden = true;
             }
-            WorkbenchAction::ShowResults(tab) => {
-                self.results_tab = tab;
-                self.reveal(Pane::Results);
+            WorkbenchAction::Maximize(column) => {
+                self.show(column);
+                self.is_maximized = true;
             }
-            WorkbenchAction::ToggleMaximized(pane) => {
-                self.maximized = (self.maximized != Some(pane)).then_some(pane);
-            }
+            WorkbenchAction::ShowAllResults(shows_all) => self.shows_all_results = shows_all,
         }
     }
 
-    /// A docked lesson is small, and shares the room under the editor with the results.
-    pub fn docks_lesson(self, is_wide: bool) -> bool {
-        !self.is_lesson_hidden && self.maximized.is_none() && !self.shows_lesson(is_wide)
-    }
-
-    pub fn shows_run(self, is_wide: bool) -> bool {
-        self.maximized.map_or(is_wide || self.panel != Panel::Lesson, |pane| pane == Pane::Run)
-    }
-
-    /// Returns whether the lesson is in view at its full height.
-    pub fn shows_lesson(self, is_wide: bool) -> bool {
-        match self.maximized {
-            Some(pane) => pane == Pane::Lesson,
-            None if is_wide => !self.is_lesson_hidden,
-            None => self.panel == Panel::Lesson,
+    pub fn shows(self, column: Column, screen: Screen) -> bool {
+        match screen {
+            Screen::Laptop if !self.is_maximized => column == self.current || column == self.partner,
+            Screen::Wide if !self.is_maximized => column != Column::Lesson || !self.is_lesson_hidden,
+            _ => column == self.current,
         }
     }
 
-    /// Brings a pane into view, on a screen of any size.
-    pub fn reveal(&mut self, pane: Pane) {
-        self.maximized.take_if(|maximized| *maximized != pane);
-        match (pane, self.panel) {
-            (Pane::Lesson, _) => (self.panel, self.is_lesson_hidden) = (Panel::Lesson, false),
-            // The lesson can only be open here on a screen that shows these panes beside it.
-            (Pane::Code | Pane::Results, Panel::Lesson) => {}
-            (Pane::Code, _) => self.panel = Panel::Code,
-            (Pane::Results | Pane::Run, _) => self.panel = Panel::Results,
-        }
+    /// Brings a column into view. On a laptop, the code stays, or else it joins the lesson.
+    pub fn show(&mut self, column: Column) {
+        let partner = match column {
+            _ if column == self.current => self.partner,
+            _ if column == self.partner => self.current,
+            Column::Code => Column::Lesson,
+            Column::Lesson | Column::Run => Column::Code,
+        };
+        self.show_pair(column, partner);
     }
 
-    /// Makes room for the outcome of a run. A learner who watches the output keeps that tab.
-    pub fn start_run(&mut self) {
-        self.panel = Panel::Results;
-        self.maximized.take_if(|pane| *pane == Pane::Lesson);
-        if self.results_tab == ResultsTab::Hints {
-            self.results_tab = ResultsTab::Results;
-        }
+    pub fn show_pair(&mut self, current: Column, partner: Column) {
+        assert_ne!(current, partner, "a laptop shows two columns");
+        self.is_maximized &= current == self.current;
+        self.is_lesson_hidden &= current != Column::Lesson;
+        (self.current, self.partner) = (current, partner);
     }
 }

@@ -9,6 +9,7 @@ use tracks::split_stage;
 /// A file has the lowest version that holds its content, so that older copies of Netsplit can still load it.
 const VERSION_WITHOUT_BEST: u32 = 1;
 const VERSION_WITHOUT_HUNTS: u32 = 2;
+const VERSION_WITHOUT_BUGS: u32 = 3;
 
 #[derive(Serialize, Deserialize)]
 pub struct Backup {
@@ -72,6 +73,7 @@ impl TaskBackup {
         match (self.best.is_empty(), self.hunts.is_empty()) {
             (true, true) => VERSION_WITHOUT_BEST,
             (false, true) => VERSION_WITHOUT_HUNTS,
+            (_, false) if self.hunts.bugs.is_empty() => VERSION_WITHOUT_BUGS,
             (_, false) => VERSION,
         }
     }

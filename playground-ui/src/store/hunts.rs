@@ -1,16 +1,21 @@
-//! The finds of a project's hunts, and the highest stage that has survived. The field names are part of the saved
-//! JSON format.
+//! The finds of a task's hunts, which of them are open bugs, and the highest stage that has survived. The field names
+//! are part of the saved JSON format.
 
 use super::local;
 use protocol::failure::HuntRun;
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+use tracks::TaskCard;
 
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct HuntRecord {
     pub finds: BTreeSet<HuntRun>,
     /// The highest stage that has survived, or 0. Its hunt includes those of the earlier stages. A task is one stage.
     pub survived: usize,
+    /// A revision for each hunt with a find, which is odd while its bug is open. Revisions only grow, so the records of
+    /// tabs and backups can merge in any order.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(super) bugs: BTreeMap<String, u32>,
 }
 
 impl HuntRecord {
@@ -24,20 +29,99 @@ impl HuntRecord {
         local::read(&key).iter().chain(&local::read_shadowed(&key)).fold(Self::default(), Self::merge)
     }
 
-    /// Adds to the stored record, because another tab may have hunted too. Returns the whole record.
-    pub fn save(&self, task: &str) -> Self {
-        let all = Self::load(task).merge(self);
+    /// Adds to the stored record, because another tab may have hunted too.
+    pub fn save(&self, task: &str) {
         if !self.is_empty() {
-            local::write(&Self::key(task), &all);
+            local::write(&Self::key(task), &Self::load(task).merge(self));
         }
-        all
     }
 
     pub fn is_empty(&self) -> bool {
         *self == Self::default()
     }
 
-    fn merge(self, other: &Self) -> Self {
-        Self { finds: &self.finds | &other.finds, survived: self.survived.max(other.survived) }
+    /// A stage also runs the hunts of the earlier stages, so it has their bugs too.
+    pub fn has_open_bug(&self, card: &TaskCard, stage: usize) -> bool {
+        self.open_hunts(card, stage).next().is_some()
+    }
+
+    /// The revision grows even if the bug is open, so that a hunt of an older program can't close it.
+    pub fn with_find(mut self, find: HuntRun) -> Self {
+        let revision = self.bugs.entry(find.0.clone()).or_insert(1);
+        *revision = revision.saturating_add(1) | 1;
+        self.finds.insert(find);
+        self
+    }
+
+    /// `self` must be the record from the start of the hunt, because the hunt says nothing about later finds.
+    pub fn with_survival(&self, card: &TaskCard, stage: usize) -> Self {
+        let mut next = Self { survived: self.survived.max(stage), ..self.clone() };
+        for hunt in self.open_hunts(card, stage) {
+            next.bugs.insert(hunt.clone(), self.revision(card, hunt).saturating_add(1));
+        }
+        next
+    }
+
+    fn open_hunts(&self, card: &TaskCard, stage: usize) -> impl Iterator<Item = &String> {
+        let hunts = self.finds.iter().map(|(hunt, _)| hunt);
+        hunts.filter(move |hunt| card.stage_of_hunt(hunt) <= stage && self.revision(card, hunt) % 2 == 1)
+    }
+
+    /// Format 4 has no revisions. Its find is open unless the find's stage has survived.
+    fn revision(&self, card: &TaskCard, hunt: &str) -> u32 {
+        let has_survived = self.survived >= card.stage_of_hunt(hunt);
+        self.bugs.get(hunt).copied().unwrap_or(u32::from(!has_survived))
+    }
+
+    fn merge(mut self, other: &Self) -> Self {
+        self.finds.extend(other.finds.iter().cloned());
+        self.survived = self.survived.max(other.survived);
+        for (hunt, revision) in &other.bugs {
+            let own = self.bugs.entry(hunt.clone()).or_default();
+            *own = (*own).max(*revision);
+        }
+        self
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use tracks::ProjectCard;
+
+    fn card() -> TaskCard {
+        let project = ProjectCard { hunts: vec![("crashes".to_owned(), 3)], ..ProjectCard::default() };
+        TaskCard { project: Some(project), ..TaskCard::default() }
+    }
+
+    fn find() -> HuntRun {
+        ("crashes".to_owned(), 7)
+    }
+
+    #[test]
+    fn only_a_hunt_that_includes_the_finds_stage_closes_its_bug() {
+        let (card, found) = (card(), HuntRecord::default().with_find(find()));
+        assert_eq!([2, 3, 4].map(|stage| found.has_open_bug(&card, stage)), [false, true, true]);
+        assert!(found.with_survival(&card, 2).has_open_bug(&card, 3));
+        assert!(!found.with_survival(&card, 4).has_open_bug(&card, 3));
+    }
+
+    #[test]
+    fn the_later_record_wins_in_either_order_and_the_mark_stays() {
+        let (card, found) = (card(), HuntRecord::default().with_find(find()));
+        let mended = found.with_survival(&card, 3);
+        let (broken_again, found_meanwhile) =
+            (mended.clone().with_find(find()), found.clone().with_find(find()));
+        for (other, is_open) in [(found, false), (broken_again, true), (found_meanwhile, true)] {
+            let merged = mended.clone().merge(&other);
+            assert_eq!(merged, other.merge(&mended));
+            assert_eq!((merged.has_open_bug(&card, 3), merged.survived), (is_open, 3));
+        }
+    }
+
+    #[test]
+    fn a_find_without_a_revision_is_open_unless_its_stage_has_survived() {
+        let old = |survived| HuntRecord { finds: [find()].into(), survived, ..HuntRecord::default() };
+        assert_eq!([0, 2, 3].map(|survived| old(survived).has_open_bug(&card(), 4)), [true, true, false]);
     }
 }

@@ -24,7 +24,7 @@ pub use best::{BestResult, BestResults};
 pub use earlier::{earlier_solutions, set_uses_earlier_code, uses_earlier_code};
 pub use hunts::HuntRecord;
 pub use local::{ask_to_persist, has_unsaved_work, is_available, mark_backed_up, read_text, write_text};
-pub use path::{follow_path, followed_path};
+pub use path::{follow_path, followed_path, has_chosen_list};
 pub use record::{Draft, TaskProgress};
 pub use versions::DraftVersions;
 

@@ -25,3 +25,7 @@ pub fn follow_path(slug: Option<&str>) {
     CHOICE.set(Some(value.to_owned()));
     local::write_text(KEY, value);
 }
+
+pub fn has_chosen_list() -> bool {
+    CHOICE.with_borrow(Option::is_some) || local::read_text(KEY).is_some()
+}

@@ -29,18 +29,13 @@ pub const THEORY: &str = "Limits and guarantees";
 pub const THEORY_LEAD: &str =
     "Play the results that every design has to live with. Each takes a few minutes, and needs no code.";
 pub const PATH_NAME: &str = "Short path";
-pub const EARNED: &str = "Achievement earned.";
-
-pub fn goal(task: &str) -> String {
-    format!("After “{task}”:")
-}
 
 pub fn all_demos(demos: usize) -> String {
     format!("See {}", pluralize(demos, "demo"))
 }
 
 pub fn progress(solved: usize, total: usize) -> String {
-    if solved == 0 { pluralize(total, "task") } else { format!("{solved} of {total} solved") }
+    if solved == 0 { pluralize(total, "task") } else { format!("{solved} of {total} passed") }
 }
 
 pub fn found(tasks: usize, has_limits: bool) -> String {

@@ -28,7 +28,8 @@ pub mod story {
         "This run doesn't fail with this program. The task may have changed since the link was made.";
     pub const NO_FAILURE: &str = "No check fails in this run. Press Play to watch it.";
     pub const STEPS: &str = "The steps that lead to the failure";
-    pub const SHOW_CAUSE: &str = "Show the moment of the cause";
+    pub const SHOW_CAUSE: &str = "Show the likely cause";
+    pub const GUESS: &str = "The likely cause. This is a guess.";
     pub const FIRST_LINES: &str = "Read these lines first:";
     pub const LINES: &str = "All lines that ran in this step";
     pub const HAS_RUN: &str = "(ran)";
@@ -119,9 +120,10 @@ pub mod comparison {
     pub const RUN: &str = "Run the same faults with the new code";
     pub const EDIT_FIRST: &str = "After you have edited your program, you can run the same faults again.";
     pub const STILL_FAILS: &str = "Still fails";
-    pub const PASSES_NOW: &str = "Passes now";
+    pub const PASSES_NOW: &str = "This run passes";
     pub const FAILS_ELSEWHERE: &str = "Fails elsewhere";
-    pub const RUN_ALL: &str = "Press Run to try all scenarios.";
+    pub const RUN_ALL: &str =
+        "The bug may still be there, because an edit can move the faults. Press Run to look for it again.";
     pub const SAME: &str = "Both runs have the same steps, so your edit changed nothing here.";
     pub const TABLE: &str = "Both runs side by side";
     pub const BEFORE: &str = "Before the edit";
@@ -136,7 +138,10 @@ pub mod comparison {
 pub mod hunt {
     use super::count;
 
-    pub const RUNNING: &str = "A hunt now tries other requests, times and faults, to find rare failures. You don't have to wait for it.";
+    pub const RUNNING: &str = "A hunt now looks for rare failures. It goes on if you open another task.";
+    pub const CHECKING: &str =
+        "The hunt is checking whether the bug is gone. An edit can also just move the faults.";
+    pub const OLD_RUN_PASSES: &str = "The old run passes, but the bug is still open";
     pub const PROGRESS: &str = "Progress of the hunt";
     pub const STOP: &str = "Stop the hunt";
     pub const RESUME: &str = "Continue the hunt";
@@ -144,19 +149,24 @@ pub mod hunt {
     pub const EDITED: &str =
         "Your change has stopped the hunt. It starts again after the next Run that passes.";
     pub const BROKEN: &str = "The hunt for rare failures couldn't be finished.";
-    pub const FOUND: &str = "The hunt found a failure";
+    pub const FOUND: &str = "The hunt found a bug";
     pub const NOTHING: &str = "The hunt found no failure.";
-    pub const KEPT: &str = "You keep your progress. From now on, Run repeats this failing run first.";
-    pub const FAILS_AGAIN: &str = "A run from an earlier hunt still fails.";
-    pub const REPEATED: &str = "It is listed below, with the scenarios.";
-    pub const MARK: &str = "Survived the hunt";
+    pub const FAILS_AGAIN: &str = "The scenarios pass, but a run from an earlier hunt still fails.";
 
     pub fn runs(runs: u64) -> String {
         count(runs, "run")
     }
 
     pub fn found(runs: u64) -> String {
-        format!("The scenarios passed, but the hunt found a failure after {}.", count(runs, "run"))
+        format!("The scenarios pass, but run {runs} of the hunt fails. You keep your progress.")
+    }
+
+    /// The title of a task follows each of these.
+    pub mod background {
+        pub const RUNNING: &str = "The hunt goes on in";
+        pub const SURVIVED: &str = "The hunt found no failure in";
+        pub const FOUND: &str = "The hunt found a bug in";
+        pub const UNDECIDED: &str = "The hunt couldn't tell in";
     }
 }
 

@@ -20,6 +20,7 @@ pub mod project;
 pub mod run_list;
 pub mod saving;
 pub mod session;
+pub mod standing;
 pub mod task;
 
 pub const NAME: &str = "Netsplit";
@@ -43,8 +44,9 @@ pub mod causes {
 /// The header, and texts that several pages share.
 pub mod common {
     pub const SECTIONS: &str = "Sections";
+    pub const SKIP: &str = "Skip to the content";
     pub const MENU: &str = "Menu";
-    pub const MENU_GROUPS: [&str; 4] = ["This task", "This run", "Panes", "Site"];
+    pub const MENU_GROUPS: [&str; 4] = ["This task", "This run", "Columns", "Site"];
     pub const COURSE: &str = "Course";
     pub const TEACH: &str = "Teach";
     pub const SITE_LINKS: [(&str, &str); 5] = [
@@ -94,13 +96,6 @@ pub mod home {
 
     pub fn resume(task: &str) -> String {
         format!("Continue: {task}")
-    }
-
-    pub fn solved_with(seeds: u32) -> String {
-        match seeds {
-            1 => "Solved with 1 seed".to_owned(),
-            _ => format!("Solved with {seeds} seeds"),
-        }
     }
 
     pub fn minutes(minutes: u16) -> String {
@@ -224,13 +219,7 @@ pub mod cases {
         format!("{track} ({count})")
     }
 
-    pub const fn progress(is_reproduced: bool, is_solved: bool) -> &'static str {
-        match (is_reproduced, is_solved) {
-            (_, true) => "mended",
-            (true, false) => "reproduced",
-            (false, false) => "",
-        }
-    }
+    pub const REPRODUCED: &str = "Reproduced";
 }
 
 pub mod widgets {
@@ -254,11 +243,12 @@ pub mod help {
     ];
     pub const SHORTCUTS: &str = "Keyboard shortcuts";
     /// Each entry is (keys, description). A plus joins keys that are pressed together.
-    pub const KEYS: [(&str, &str); 20] = [
+    pub const KEYS: [(&str, &str); 21] = [
         ("Ctrl+Enter", "Run your program (on a Mac also Cmd+Enter)"),
         ("Esc", "Stop the run"),
-        ("F2", "Go to the lesson, and back to your code"),
-        ("Esc, then Tab", "Leave the editor"),
+        ("F2", "Show the hidden column"),
+        ("F6", "Go to the next column that is in view"),
+        ("Esc, then Tab", "Leave the editor after you have typed"),
         ("Ctrl+F", "Search in the editor"),
         ("Ctrl+Space", "In the editor: complete a name"),
         ("F1", "In the editor: describe the name at the cursor, or open the reference of sim"),

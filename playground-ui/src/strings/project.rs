@@ -14,12 +14,9 @@ pub const BUILDS_ON: &str = "Prepare with:";
 pub const STAGES: &str = "Stages";
 pub const NEXT_STAGE: &str = "Next stage";
 pub const ALL_STAGES: &str = "For all stages";
-pub const PASSED: &str = "passed";
 pub const INTRO: &str = "Press Run to test your program. The scenarios of this stage run with three seeds, and \
     those of earlier stages with one. These checks must pass:";
-pub const STAGE_DETAIL: &str = "The next stage keeps your program, and adds scenarios.";
-pub const SOLVED: &str = "Project finished.";
-pub const SOLVED_DETAIL: &str = "Your program passes all stages.";
+pub const SOLVED: &str = "All stages passed";
 pub const BREAK: &str = "Break it by hand";
 pub const BREAK_TITLE: &str = "Open your program as a live cluster, which you can crash, split and share";
 pub const SOLUTION: &str = "The reference solution";
@@ -31,7 +28,7 @@ pub fn stage(number: usize, title: &str) -> String {
 }
 
 pub fn stage_passed(number: usize) -> String {
-    format!("Stage {number} passed.")
+    format!("Stage {number} passed")
 }
 
 pub fn progress(passed: usize, total: usize) -> String {

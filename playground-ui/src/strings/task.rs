@@ -8,24 +8,16 @@ pub const PREVIOUS: &str = "Previous";
 pub const NEXT: &str = "Next";
 pub const UP_NEXT: &str = "Next task";
 
-/// The tab labels on a narrow screen, in the order of `Panel::ALL`.
-pub const TABS: [&str; 3] = ["Lesson", "Code", "Results"];
-pub const TABS_LABEL: &str = "Parts of the task";
-
-pub mod panes {
-    pub const LESSON: &str = "the lesson";
-    pub const CODE: &str = "the editor";
-    pub const RESULTS: &str = "the results";
-    pub const RUN: &str = "the run";
-    pub const RESTORE: &str = "Show all panes";
+pub mod columns {
+    /// These three lists are in the order of `Column::ALL`.
+    pub const NAMES: [&str; 3] = ["Lesson", "Code", "Run"];
+    pub const SHOW: [&str; 3] = ["Show the lesson", "Show the code", "Show the run"];
+    pub const MAXIMIZE: [&str; 3] = ["Maximise the lesson", "Maximise the code", "Maximise the run"];
+    pub const TABS: &str = "Parts of the task";
+    pub const SKIP: &str = "Skip to your program";
     pub const LESSON_WIDTH: &str = "Width of the lesson";
     pub const RUN_WIDTH: &str = "Width of the run";
-    pub const RESULTS_HEIGHT: &str = "Height of the results";
     pub const RESIZE_TITLE: &str = "Drag to resize. Double-click to reset.";
-
-    pub fn maximize(pane: &str) -> String {
-        format!("Maximise {pane}")
-    }
 
     pub fn pixels(size: f64) -> String {
         format!("{size} pixels")
@@ -42,13 +34,10 @@ pub mod figure {
 }
 
 pub mod lesson {
-    pub const PANE: &str = "Lesson and reference";
+    pub const PANE: &str = "Lesson, hints and reference";
     pub const TITLE: &str = "Lesson";
     pub const REFERENCE: &str = "Reference";
     pub const HIDE: &str = "Hide the lesson";
-    pub const ENLARGE: &str = "Enlarge";
-    pub const SHRINK: &str = "Shrink";
-    pub const TOGGLE_TITLE: &str = "Show or hide the lesson (F2)";
     pub const CONCEPTS: &str = "Concepts in this task";
     pub const HINTS: &str = "Hints";
     pub const HINT_FIRST: &str = "Show a hint";
@@ -136,6 +125,7 @@ pub mod run {
     pub const LOADING: &str = "Loading the simulator…";
     pub const CHANGED: &str = "Press Run to test your changes";
     pub const PASSED: &str = "All checks passed";
+    pub const UNLOADABLE: &str = "No scenario could run";
     pub const ORDER_FAILED: &str = "An order of events fails";
     pub const SLOW: &str = "This run is taking a long time. You can keep waiting, or stop it and look for an \
         endless loop in your program.";
@@ -217,8 +207,9 @@ pub mod results {
     pub const INTERNAL_ERROR: &str =
         "This task can't run because of a bug in Netsplit. Your program is not the cause";
     pub const SHOW_RUN: &str = "Watch this run";
-    pub const SOLVED: &str = "Task solved.";
-    pub const SOLVED_DETAIL: &str = "All checks passed in all scenarios.";
+    pub const SOLVED: &str = "Task passed";
+    pub const ALL: &str = "All results";
+    pub const ALL_WITH_FIGURES: &str = "All results and figures";
 
     pub fn checks_of(scenario: &str) -> String {
         format!("Checks in the scenario: {scenario}")

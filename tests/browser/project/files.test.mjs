@@ -65,7 +65,7 @@ test("files are added, renamed and deleted, and stay one saved text", async ({ p
   await expectSaved(page, withStore(STORE));
   await page.reload();
   await run(page);
-  await says(page, "solved", "Stage 1 passed.");
+  await says(page, "run-progress", "Stage 1 passed");
 
   await tab(page, "store.py").click();
   await button(page, "Rename or delete store.py").click();

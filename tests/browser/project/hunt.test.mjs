@@ -29,7 +29,7 @@ async function runProgram(page, program) {
 test.always("a hunt starts by itself, and its find is shrunk, kept in a backup and repeated", async ({ page, open }) => {
   await openTask(page, open, STAGE);
   await runProgram(page, WRAPPING);
-  await says(page, "hunt-find", "the hunt found a failure");
+  await says(page, "hunt-find", "of the hunt fails");
   await expect(part(page, "run-progress")).toHaveClass(/is-failed/);
   await says(page, "shrink-status", "request");
   await expect(part(page, "run-button")).toBeFocused();
@@ -43,7 +43,7 @@ test.always("a hunt starts by itself, and its find is shrunk, kept in a backup a
   await run(page);
   await says(page, "hunt-find", "still fails");
   await runProgram(page, RIGHT);
-  await says(page, "solved", "Stage 2 passed.");
+  await says(page, "run-progress", "The old run passes, but the bug is still open");
   await expect(page.locator("[data-test=hunt-find], [data-scenario^=hunt]")).toHaveCount(0);
 }, LAPTOP);
 
@@ -62,7 +62,18 @@ test("a button or an edit stops the hunt and ends its workers", async ({ page, o
   await setProgram(page, WRAPPING);
   await says(page, "hunt", "Your change has stopped the hunt");
   await expect.poll(workers).toBe(2);
-  await expect(part(page, "hunt-mark")).toHaveCount(0);
+  await expect(page.locator(".standing[data-standing=survived]")).toHaveCount(0);
+}, LAPTOP);
+
+test("the hunt of a stage goes on in the next stage, and its button ends its workers", async ({ page, open }) => {
+  await openTask(page, open, STAGE);
+  await runProgram(page, RIGHT);
+  await link(part(page, "solved"), "Next stage").click();
+  await says(page, "background-hunt", "The hunt goes on");
+  await expect.poll(() => page.workers().length).toBeGreaterThan(2);
+  await button(page, "Stop the hunt").click();
+  await expect.poll(() => page.workers().length).toBe(2);
+  await expect(part(page, "background-hunt")).toHaveCount(0);
 }, LAPTOP);
 
 test("an assignment demands the hunt, and a stored mark doesn't change the grade", async ({ page, open }) => {
@@ -79,7 +90,7 @@ test("an assignment demands the hunt, and a stored mark doesn't change the grade
   });
   await page.goto(address);
   await says(page, "hunt-demand", "must also survive");
-  await expect(part(page, "hunt-mark")).toHaveCount(1);
+  await expect(page.locator(".task [data-standing=survived]")).toHaveCount(1);
   await page.getByLabel("Your name").fill("student");
   const handIn = await download(page, "Save the hand-in");
   expect(netsplit(".", "grade", handIn, "--assignment", address, "--csv", "-").stdout).toContain("student,fail");

@@ -51,14 +51,14 @@ test("a bug in Go is found by the hunt, shrunk, told, and gone in the next build
   await expect(part(page, "shrink-status")).toContainText("This one has only");
   await drop(page, guest("go.wasm"));
   await part(page, "focus-pane").getByRole("button", { name: "Run the same faults" }).click();
-  await expect(part(page, "focus-pane")).toContainText("Passes now");
+  await expect(part(page, "focus-pane")).toContainText("This run passes");
 }, { needs: "go" });
 
 const MISBEHAVIOURS = [
-  [[0x03, 0x40, 0x0c, 0, 0x0b], "the program is in an endless loop"],
+  [[0x03, 0x40, 0x0c, 0, 0x0b], "The program is in an endless loop"],
   [[0x41, 0x7f, 0x40, 0, 0x1a], "needs more than 256 MB"],
   [[0x10, 1, 0x10, 1], "overflowed its stack"],
-  [[0x00], "the program crashed"],
+  [[0x00], "The program crashed"],
   [[], "exited with code 0"],
 ];
 

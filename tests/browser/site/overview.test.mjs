@@ -124,14 +124,25 @@ test("a further path keeps its own order, and a track marks its electives", asyn
   await expect(marked).toHaveCount(toml("04-wire/track").electives.length);
 });
 
-test("an achievement is a goal on its track until the task is solved", async ({ page, open }) => {
+test("an achievement is a goal on its track until the task has survived its hunt", async ({ page, open }) => {
   const task = tasks.find((task) => toml(`${task}/task`).achievement);
   const track = task.split("/")[0];
   await open(`#/${track}`);
   await page.locator("[data-earned=false]", { hasText: titleOf(task) }).waitFor();
-  await storeRecords(page, { [`progress:${task}`]: SOLVED });
+  await storeRecords(page, { [`progress:${task}`]: SOLVED, [`hunts:${task}`]: { finds: [], survived: 1 } });
   for (const [route, parent] of [["", ".course"], [track, ".track-page"], [task, ".lesson"]]) {
     await open(`#/${route}`);
     await page.locator(`${parent} [data-earned=true]`).waitFor();
   }
 });
+
+test("a phone's first screen starts the short path", async ({ page, open }) => {
+  const path = toml("path").tasks;
+  await open();
+  await expect(part(page, "start")).toBeInViewport({ ratio: 1 });
+  await part(page, "start").tap();
+  for (const task of path.slice(0, 5)) {
+    await expect(page.locator("#page-title")).toHaveText(titleOf(task));
+    await page.locator(".next-link").tap();
+  }
+}, { ...PHONE, viewport: { width: 390, height: 664 } });

@@ -203,7 +203,7 @@ test("on a slow connection, a lesson says why its buttons wait", async ({ page, 
 
 test("the worker that has loaded the simulator also runs the first program", async ({ page, open, site }) => {
   await open("01-messages/echo/");
-  await page.locator("[data-scenario]").first().waitFor();
+  await page.locator("[data-scenario]").first().waitFor({ state: "attached" });
   await run(page);
   // The other one is the spare.
   await expect.poll(() => page.workers().length).toBe(2);

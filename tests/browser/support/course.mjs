@@ -89,6 +89,19 @@ export async function run(page) {
   await waitUntilIdle(page);
 }
 
+// Brings "lesson", "code" or "run" into view, on a screen of any size.
+export async function showColumn(page, name) {
+  await rendered(page);
+  const control = page.locator(`[data-column=${name}] > .column-strip, [data-tab=${name}]`).filter({ visible: true });
+  if (await control.count()) await control.click();
+  await rendered(page);
+}
+
+export async function showAllResults(page) {
+  await showColumn(page, "run");
+  await page.locator("[data-test=all-results][aria-expanded=false]").click();
+}
+
 // Opens the panel with the seed, the nodes' program and the functions. A run closes it.
 export const showOptions = (page) => page.locator("[data-test=options-button]").click();
 

@@ -6,6 +6,8 @@ import { advance, painted, rendered } from "./frames.mjs";
 export const RAFT = "#/demo/raft-election";
 export const SANDBOX = "#/sandbox?start=module:raft";
 export const LAPTOP = { viewport: { width: 1366, height: 768 } };
+// The same laptop without its browser's bars.
+export const SMALL_LAPTOP = { viewport: { width: 1366, height: 650 } };
 export const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 // For `toBeInViewport`. Rounding can cut off a fraction of a pixel.
 export const WHOLE = { ratio: 0.99 };

@@ -28,7 +28,7 @@ test.always("an incident is reproduced, mended, and then told with its source", 
   await expect(part(page, "real-story").locator("h2")).toBeInViewport();
   await link(part(page, "real-story"), "KEP-2340").waitFor();
   await open("#/incidents");
-  await expect(page.locator(`[data-case="${INCIDENT}"]`)).toContainText("mended");
+  await expect(page.locator(`[data-case="${INCIDENT}"]`)).toContainText(/Passed|Survived the hunt/);
 }, LAPTOP);
 
 test("the program of an incident runs live beside its report", async ({ page, open }) => {

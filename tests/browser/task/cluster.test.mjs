@@ -1,7 +1,7 @@
 // Tests the cluster view of a task's run: its clock, its selection, and its accessibility.
 
 import { assertAccessible } from "../support/accessibility.mjs";
-import { failureReason, fromMenu, openTask, program, run, setProgram, showTab, toggleMenu } from "../support/course.mjs";
+import { failureReason, fromMenu, openTask, program, run, setProgram, showColumn, showTab, toggleMenu } from "../support/course.mjs";
 import { MOVING, painted, takeOverFrames } from "../support/frames.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { eventCount, prepareRally } from "../support/rally.mjs";
@@ -21,10 +21,10 @@ async function watch({ page, open }, task, name) {
 
 test("a failed run plays up to its failure, and the check leads back there", async ({ page, open }) => {
   const stage = await watch({ page, open }, FLOOD, "starter");
-  await waitForCaption(page, /Check "everywhere" failed/);
+  await waitForCaption(page, "The check fails at this moment");
   await waitForPlaying(page, false);
   const failedAt = await clock(page);
-  await waitForCaption(page, (await failureReason(page)).slice(0, 40));
+  await expect(part(page, "caption"), "the reason stands once").not.toContainText((await failureReason(page)).slice(0, 40));
   const marked = () => stage.locator(".glyph:has(.stage-mark)").evaluateAll((all) => all.map((it) => it.dataset.process).sort());
   await expect.poll(marked).toEqual([...new Set((await failureReason(page)).match(/\bn\d\b/g))].sort());
   await stage.press("Home");
@@ -36,7 +36,7 @@ test("a failed run plays up to its failure, and the check leads back there", asy
 
 test("the first Run opens the scenario of the lesson, although the starter raises in another", async ({ page, open }) => {
   await watch({ page, open }, "01-messages/overlap", "starter");
-  await waitForCaption(page, /radio/);
+  await expect(page.locator(".scenario.is-selected [data-test=reason]").first()).toContainText("radio");
   await expect(part(page, "exception")).toHaveCount(0);
 });
 
@@ -110,7 +110,7 @@ test("the clock stands still while the cluster is out of sight", async ({ page, 
   await button(page, "Code").click();
   await expect.poll(() => clockMoves(page)).toBe(false);
   await waitForPlaying(page, true);
-  await button(page, "Results").click();
+  await showColumn(page, "run");
   await expect.poll(() => clockMoves(page)).toBe(true);
 }, MOVING);
 
@@ -126,7 +126,7 @@ test("a long run arrives whole and shows all messages under way", async ({ page,
 }, MOVING);
 
 test("the cluster fits from 390 to 1920 px, beside the program if there is room", async ({ page, open }) => {
-  await watch({ page, open }, FLOOD, "starter");
+  await watch({ page, open }, FLOOD, "solution");
   await toggleMenu(page);
   for (const width of [390, 820, 1024, 1280, 1920]) {
     await page.setViewportSize({ width, height: 800 });

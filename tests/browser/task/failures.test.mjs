@@ -2,10 +2,10 @@
 
 import assert from "node:assert/strict";
 import { assertAccessible } from "../support/accessibility.mjs";
-import { mistakes, openTask, program, run, setProgram, showTab } from "../support/course.mjs";
+import { mistakes, openTask, program, run, setProgram, showAllResults, showTab } from "../support/course.mjs";
 import { rendered } from "../support/frames.mjs";
 import { expect, test } from "../support/harness.mjs";
-import { LAPTOP, button, part, says } from "../support/session.mjs";
+import { LAPTOP, SMALL_LAPTOP, button, part, says } from "../support/session.mjs";
 
 const VOTE = "06-elections/persistent-vote";
 const COUNTER = "05-counters/lost-update";
@@ -27,6 +27,7 @@ async function repeatWith(page, text, verdict) {
   await setProgram(page, text);
   await button(page, "Run the same faults with the new code").click();
   await says(page, "replay-verdict", verdict);
+  await expect(part(page, "replay-verdict")).toBeInViewport();
 }
 
 test.always("a failure becomes a story, and the same faults judge each edit", async ({ page, open }) => {
@@ -35,7 +36,7 @@ test.always("a failure becomes a story, and the same faults judge each edit", as
   await explainFirstFailure(page);
   await says(page, "shrink-status", "no longer shows this failure");
   await says(page, "story", "crashes");
-  await button(page, "Show the moment of the cause").click();
+  await button(page, "Show the likely cause").click();
   await expect(page.locator(".is-suspect")).toBeFocused();
   await expect(part(page, "first-lines").getByRole("button")).toHaveCount(3);
   await page.getByText("All lines that ran in this step").click();
@@ -43,10 +44,25 @@ test.always("a failure becomes a story, and the same faults judge each edit", as
   await page.locator(".story-step").first().click();
   await repeatWith(page, `${wrong}\n# Only a comment.\n`, "Still fails");
   await says(page, "comparison", "your edit changed nothing");
-  await repeatWith(page, program(VOTE, "solution"), "Passes now");
+  await repeatWith(page, program(VOTE, "solution"), "This run passes");
   await says(page, "comparison", "First difference");
   await assertAccessible(page);
 }, LAPTOP);
+
+test("a story opens at its marked step, and the arrow keys lead the debugger through it", async ({ page, open }) => {
+  await runProgram(page, open, VOTE, mistake(VOTE, "responds-before-sync"));
+  await explainFirstFailure(page);
+  const [marked, current] = [page.locator(".is-suspect > .story-step"), page.locator(".story-step[aria-current]")];
+  await expect(marked).toBeFocused();
+  for (const shown of [marked, part(page, "first-lines"), part(page, "story-reason")]) await expect(shown).toBeInViewport({ ratio: 0.99 });
+  await button(page, "Debug").click();
+  await showTab(page, "Story");
+  await marked.press("ArrowDown");
+  await expect(current).toContainText("crashes");
+  await expect(current).toBeFocused();
+  await page.keyboard.press("ArrowUp");
+  await expect(page.locator(".cm-traced-current")).toContainText("disk.sync");
+}, SMALL_LAPTOP);
 
 test("a link opens the same story and leaves the visitor's program alone", async ({ page, open, context }) => {
   await runProgram(page, open, COUNTER, mistake(COUNTER, "acknowledges-failed-cas"));
@@ -64,22 +80,6 @@ test("a link opens the same story and leaves the visitor's program alone", async
   await says(visitor, "bad-link", "incomplete or damaged");
 }, LAPTOP);
 
-test("a task's hunt finds what Run misses, and marks the mended program", async ({ page, open }) => {
-  const [task, sessionless] = ["08-store/client-sessions", '"client" not in command'];
-  const right = program(task, "solution");
-  await runProgram(page, open, task, right.replace(sessionless, `${sessionless} or command["type"] == "write"`));
-  await says(page, "hunt-find", "the hunt found a failure");
-  await says(page, "story-reason", "Expected: ");
-  await assertAccessible(page);
-  await run(page);
-  await says(page, "hunt-find", "still fails");
-  await setProgram(page, right);
-  await run(page);
-  await says(page, "hunt", "Survived");
-  await open("#/08-store");
-  await expect(part(page, "hunt-mark")).toHaveCount(1);
-}, LAPTOP);
-
 test("all orders prove the solution, and find the shortest run that breaks a mistake", async ({ page, open }) => {
   await runProgram(page, open, VOTE, program(VOTE, "solution"));
   await expect(button(part(page, "solved"), "Try all orders")).toBeInViewport();
@@ -90,9 +90,9 @@ test("all orders prove the solution, and find the shortest run that breaks a mis
   await says(page, "search-meter", "You have changed the program");
   await button(page, "Try all orders").first().click();
   await part(page, "story").waitFor();
-  await says(page, "search-meter", "not all");
+  await expect(part(page, "search-meter").first()).toContainText("not all");
   await says(page, "story", "crashes");
-  await repeatWith(page, program(VOTE, "solution"), "Passes now");
+  await repeatWith(page, program(VOTE, "solution"), "This run passes");
   await assertAccessible(page);
 }, LAPTOP);
 
@@ -101,13 +101,15 @@ test("the head of the results takes back a pass if an order of events fails", as
   // Only a search delivers a vote before any time has passed.
   const hasty = program(task, "solution").replace("if len(votes) >", "if now() == 0 or len(votes) >");
   await runProgram(page, open, task, `from sim import now\n${hasty}`);
-  await says(page, "run-progress", "All checks passed");
+  await says(page, "run-progress", "Task passed");
+  await showAllResults(page);
   await button(page, "Try all orders").last().click();
   await says(page, "run-progress", "An order of events fails");
 }, LAPTOP);
 
 test("a player who follows the suggestions breaks the program", async ({ page, open }) => {
   await runProgram(page, open, VOTE, mistake(VOTE, "responds-before-sync"));
+  await showAllResults(page);
   await button(page, "Play the network").first().click();
   const isReady = () => rendered(page).then(() => expect(part(page, "moves")).toHaveAttribute("aria-busy", "false"));
   await part(page, "moves").getByRole("button", { name: "Crash" }).first().click();
@@ -150,13 +152,16 @@ def keep(msg):
 
 test("a project's failure is drawn as bars, told without the reference, and repeated", async ({ page, open }) => {
   await runProgram(page, open, "projects/broadcast", FORGETFUL_BROADCAST);
+  await showAllResults(page);
   const chart = page.locator("[data-check=delivered] [data-test=operations]");
   const [broadcast, read] = [/^c\d+ to n1: broadcast \d+ → ok/, /^c\d+ to n1: read → \[\d+\]/].map((name) => chart.getByRole("button", { name }));
   const [earlier, later] = await Promise.all([broadcast, read].map((bar) => bar.locator(".operations-shape").boundingBox()));
   assert.ok(earlier.x + earlier.width < later.x, "the broadcast ends before the read starts");
   await showTab(page, "Details");
+  await showAllResults(page);
   await broadcast.press("Enter");
   await says(page, "details", "broadcast_ok");
+  await showAllResults(page);
   await read.click();
   await says(page, "details", "read_ok");
   await assertAccessible(page);
@@ -170,5 +175,5 @@ test("a project's failure is drawn as bars, told without the reference, and repe
   await gap.getByRole("button", { expanded: false }).click();
   await expect(gap.locator(".story-step")).toHaveCount(count);
   await expect(part(page, "focus-pane").locator(".operations-bar")).toHaveCount(2);
-  await repeatWith(page, FORGETFUL_BROADCAST.replace("memory.kept = [msg", "memory.kept += [msg"), "Passes now");
+  await repeatWith(page, FORGETFUL_BROADCAST.replace("memory.kept = [msg", "memory.kept += [msg"), "This run passes");
 }, LAPTOP);

@@ -1,7 +1,7 @@
 // Tests programs that loop forever, don't parse, raise an exception or exhaust memory. Each must get the right
 // diagnostic, and the next run must work.
 
-import { openTask, program, run, setProgram, tasks, waitUntilAllPass } from "../support/course.mjs";
+import { openTask, program, run, setProgram, showColumn, tasks, waitUntilAllPass } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { part } from "../support/session.mjs";
 
@@ -27,6 +27,7 @@ for (const [behaviour, text, message, line] of HOSTILE_PROGRAMS) {
     await openTask(page, open, task);
     await setProgram(page, text);
     await run(page);
+    await showColumn(page, "run");
     await part(page, "results").getByText(message).first().waitFor();
     if (line) await expect(page.locator(`[data-test=diagnostic][data-line="${line}"]`).first()).toBeAttached();
     await solve(page);

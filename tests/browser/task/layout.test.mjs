@@ -1,9 +1,10 @@
-// Tests the panes of the task page: what fits on a screen, resizing, maximising, the lesson and the options.
+// Tests the columns of the task page: which are in view, what fits into them, their keys and sizes, and the options.
 
 import { assertAccessible } from "../support/accessibility.mjs";
-import { fromMenu, openTask, run, setProgram, showOptions, tasks } from "../support/course.mjs";
+import { fromMenu, openTask, program, run, setProgram, showColumn, showOptions, tasks } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
-import { LAPTOP, PHONE, WHOLE, button, part } from "../support/session.mjs";
+import { LAPTOP, PHONE, SMALL_LAPTOP, WHOLE, button, part } from "../support/session.mjs";
+import { storeRecords } from "../support/work.mjs";
 
 const code = (page) => part(page, "editor").locator(".cm-content");
 const sizeOf = (page, selector, side) => page.locator(selector).boundingBox().then((box) => Math.round(box[side]));
@@ -15,67 +16,128 @@ const wrappedLines = (page) =>
     return [...content.querySelectorAll(".cm-line")].filter((line) => line.offsetHeight > rowHeight * 1.5).length;
   });
 
-for (const [width, height] of [[1366, 768], [1920, 1080]]) {
-  test(`${width} px show 88 columns beside the lesson, and then with the cluster and the first result`, async ({ page, open }) => {
+function expectColumns(page, ...names) {
+  const shown = () => page.locator(".column > .pane:visible").evaluateAll((panes) => panes.map((pane) => pane.parentElement.dataset.column));
+  return expect.poll(shown).toEqual(names);
+}
+
+test.always("a laptop shows the two columns that each moment needs", async ({ page, open }) => {
+  await openTask(page, open, tasks[0]);
+  await expectColumns(page, "lesson", "code");
+  const lesson = await page.locator(".lesson-column").boundingBox();
+  await run(page);
+  await expectColumns(page, "lesson", "run");
+  expect(await page.locator(".lesson-column").boundingBox(), "the lesson stays in place").toEqual(lesson);
+  await expect(part(page, "reason").filter({ visible: true })).toHaveCount(1);
+  for (const name of ["reason", "stage", "clock"]) await expect(part(page, name).first()).toBeInViewport(WHOLE);
+
+  await button(page, "Show the code").click();
+  await setProgram(page, `${"pass\n".repeat(60)}if True\n    pass\n`);
+  await run(page);
+  const error = part(page, "editor").getByRole("alert");
+  await expect(error).toContainText("SyntaxError");
+  await expect(error).toBeInViewport(WHOLE);
+  await expectColumns(page, "lesson", "code");
+  await assertAccessible(page);
+  await page.keyboard.press("End");
+  await page.keyboard.type(":");
+  await expect(error).toHaveCount(0);
+
+  await page.keyboard.press("Control+Enter");
+  await expectColumns(page, "code", "run");
+  await expect(code(page)).toBeFocused();
+  await expect(page.locator("html")).toHaveJSProperty("scrollHeight", SMALL_LAPTOP.viewport.height);
+}, SMALL_LAPTOP);
+
+for (const [width, height] of [[1366, 650], [1920, 1080]]) {
+  test(`${width}x${height} show 22 lines of 72 columns, before and after a Run`, async ({ page, open }) => {
     await openTask(page, open, tasks[0]);
     await page.evaluate(() => document.fonts.ready);
     // Here Chromium rounds a column from 8.4 to 8 px, and hides the scroll bar of 15 px. Line numbers have three digits.
-    const line = `${"#".repeat(Math.ceil((88 * 8.4 + 15) / 8))}\n`;
-    await setProgram(page, `${line}${"# wraps ".repeat(30)}\n${line.repeat(120)}`);
-    await expect.poll(() => wrappedLines(page)).toBe(1);
-    await expect(page.locator(".lesson h1")).toBeInViewport(WHOLE);
-    await fromMenu(page, "Reset code");
-    const editor = await part(page, "editor").boundingBox();
-    await run(page);
-    for (const name of ["stage", "reason"]) await expect(part(page, name).first()).toBeInViewport(WHOLE);
-    await expect(part(page, "lesson")).toBeVisible();
-    await expect(page.locator(".lesson .prose > p").first()).toBeInViewport(WHOLE);
-    expect(await part(page, "editor").boundingBox(), "the editor stays in place").toEqual(editor);
-    await expect(page.locator("html")).toHaveJSProperty("scrollHeight", height);
+    const line = `${"#".repeat(Math.ceil((72 * 8.4 + 15) / 8))}\n`;
+    await setProgram(page, `${line.repeat(22)}${"# wraps ".repeat(30)}\n${line.repeat(100)}`);
+    for (const beside of ["lesson", "stage"]) {
+      if (beside === "stage") await run(page);
+      await expect(part(page, beside)).toBeVisible();
+      await expect.poll(() => wrappedLines(page)).toBe(1);
+      for (const index of [0, 21]) await expect(code(page).locator(".cm-line").nth(index)).toBeInViewport(WHOLE);
+    }
   }, { viewport: { width, height } });
 }
 
-test("F2 leads to the place in the lesson that the learner left, and back to the cursor", async ({ page, open }) => {
+for (const [name, device] of [["laptop", SMALL_LAPTOP], ["phone", PHONE]]) {
+  test(`on a ${name}, the editor opens at the function to write`, async ({ page, open }) => {
+    await open("#/course");
+    await storeRecords(page, { [`draft:${tasks[0]}`]: { text: "# notes\n".repeat(80) + program(tasks[0], "starter") } });
+    await open(`#/${tasks[0]}`);
+    await code(page).waitFor({ state: "attached" });
+    await showColumn(page, "code");
+    for (const hasText of ["def receive", "log("]) await expect(code(page).locator(".cm-line", { hasText })).toBeInViewport(WHOLE);
+  }, device);
+}
+
+test("F2 brings the hidden column back where the learner left it, and F6 goes to the other one", async ({ page, open }) => {
   await openTask(page, open, tasks[0]);
   await assertAccessible(page);
   await setProgram(page, "");
   const lesson = page.locator(".lesson-column");
   await lesson.evaluate((column) => column.scrollTo(0, 300));
   await lesson.press("Control+Enter");
-  await part(page, "stage").waitFor();
+  await expect(page.locator(".results-list"), "the focus leaves the hidden lesson").toBeFocused();
   await code(page).pressSequentially("# one");
   await page.keyboard.press("F2");
   await expect(lesson).toBeFocused();
   await expect(lesson).toHaveJSProperty("scrollTop", 300);
-  await page.keyboard.press("F2");
+  await page.keyboard.press("F6");
   await expect(code(page)).toBeFocused();
   await page.keyboard.type(", two");
   await expect(code(page)).toHaveText("# one, two");
-  await expect(part(page, "stage")).toBeVisible();
+  await page.keyboard.press("F2");
+  await expectColumns(page, "code", "run");
   await page.keyboard.press("F2");
   await page.locator(".lesson-pane").getByRole("button", { name: "Reference" }).press("Enter");
   await page.locator(".lesson-pane [data-test=api-reference]").getByRole("searchbox").waitFor();
   await assertAccessible(page);
 }, LAPTOP);
 
-test("panes keep the size that keys or the mouse gave them, within the window", async ({ page, open }) => {
+test("the skip link leads into the editor, where Tab indents only after typing", async ({ page, open }) => {
   await openTask(page, open, tasks[0]);
-  const sizes = () => Promise.all([sizeOf(page, ".workspace-run", "width"), sizeOf(page, ".workspace-results", "height")]);
-  const [width, height] = await sizes();
-  const [runEdge, resultsEdge] = ["Width of the run", "Height of the results"].map((name) => page.getByRole("separator", { name }));
-  await runEdge.press("ArrowLeft");
-  const handle = await resultsEdge.boundingBox();
-  await resultsEdge.hover();
+  const expectProgram = (text) => expect(page.locator(".printed-program")).toHaveAttribute("data-text", text);
+  const starter = program(tasks[0], "starter");
+  await page.keyboard.press("Tab");
+  await expect(page.getByRole("link", { name: "Skip to your program" })).toBeInViewport(WHOLE);
+  await page.keyboard.press("Enter");
+  await expect(code(page)).toBeFocused();
+  await page.keyboard.press("Tab");
+  await expect(code(page)).not.toBeFocused();
+  await expectProgram(starter);
+  for (const key of ["Shift+Tab", "#", "Tab"]) await page.keyboard.press(key);
+  await expectProgram(`    #${starter}`);
+  await expect(page.getByText("Esc, Tab")).toBeVisible();
+  await page.keyboard.press("F6");
+  await expect(page.locator(".cm-editing")).toHaveCount(0);
+  await code(page).press("Tab");
+  await expect(code(page)).not.toBeFocused();
+  await expectProgram(`    #${starter}`);
+}, LAPTOP);
+
+test("a column keeps the width that keys or the mouse gave it, within the window", async ({ page, open }) => {
+  await openTask(page, open, tasks[0]);
+  const size = () => sizeOf(page, "[data-column=lesson]", "width");
+  const [width, edge] = [await size(), page.getByRole("separator", { name: "Width of the lesson" })];
+  await edge.press("ArrowRight");
+  await expect.poll(size).toBe(width + 24);
+  const handle = await edge.boundingBox();
+  await edge.hover();
   await page.mouse.down();
-  await page.mouse.move(handle.x + 50, handle.y + handle.height / 2 - 100);
+  await page.mouse.move(handle.x + handle.width / 2 - 100, handle.y + 50);
   await page.mouse.up();
   await page.reload();
-  await expect.poll(async () => (await sizes())[0]).toBe(width + 24);
-  expect(Math.abs((await sizes())[1] - (height + 100))).toBeLessThanOrEqual(1);
-  await runEdge.press("End");
-  await expect(part(page, "run-button")).toBeInViewport(WHOLE);
-  for (const edge of [runEdge, resultsEdge]) await edge.dblclick();
-  await expect.poll(sizes).toEqual([width, height]);
+  await expect.poll(size).toBe(width + 24 - 100);
+  await edge.press("End");
+  await expect(button(page, "Show the run")).toBeInViewport(WHOLE);
+  await edge.dblclick();
+  await expect.poll(size).toBe(width);
 }, LAPTOP);
 
 test.always("the lesson's width and its hiding, as earlier versions stored them, apply on a wide screen", async ({ page, open }) => {
@@ -83,43 +145,23 @@ test.always("the lesson's width and its hiding, as earlier versions stored them,
   await page.evaluate(() => Object.assign(localStorage, { "netsplit:1:lesson-width": "408", "netsplit:1:lesson-hidden": "true" }));
   await openTask(page, open, tasks[0]);
   await expect(part(page, "lesson")).toBeHidden();
-  await page.locator(".lesson-toggle").click();
-  await expect.poll(() => sizeOf(page, ".workspace-lesson", "width")).toBe(408);
+  await button(page, "Show the lesson").click();
+  await expect.poll(() => sizeOf(page, "[data-column=lesson]", "width")).toBe(408);
 }, { viewport: { width: 1920, height: 1080 } });
 
-test("a maximised editor stays so, until the learner asks for another pane or opens a task", async ({ page, open }) => {
+test("a maximised column stays so, until the learner asks for another one or opens a task", async ({ page, open }) => {
   await openTask(page, open, tasks[0]);
-  await fromMenu(page, "Maximise the editor");
+  await fromMenu(page, "Maximise the run");
   await run(page);
-  await expect(part(page, "run-progress")).toContainText("did not pass");
-  await expect.poll(() => sizeOf(page, ".editor-pane", "width")).toBe(1350);
+  await expectColumns(page, "run");
+  await expect.poll(() => sizeOf(page, ".run-pane", "width")).toBe(1270);
   await assertAccessible(page);
-  await button(page, "Hints").click();
-  await part(page, "hint-button").waitFor();
-  await fromMenu(page, "Maximise the results");
-  await expect(part(page, "editor")).toBeHidden();
-  await expect(button(page, "Show all panes")).toBeVisible();
-  for (const task of [tasks[1], tasks[1], tasks[0]]) {
-    await open("#/demos");
-    await page.locator(".demo-groups").waitFor();
-    await openTask(page, open, task);
-    for (const name of ["lesson", "run-button"]) await expect(part(page, name)).toBeVisible();
-  }
-}, LAPTOP);
-
-test("the docked lesson lends its room to a story, and stays away once the learner hides it", async ({ page, open }) => {
-  await openTask(page, open, tasks[0]);
-  await run(page);
-  await button(page, "Explain").first().click();
-  await expect(part(page, "lesson")).toBeHidden();
-  await button(part(page, "focus-pane"), "Close").click();
-  await button(page, "Hide the lesson").click();
-  await page.reload();
-  await run(page);
-  await expect(part(page, "lesson")).toBeHidden();
-  await button(page, "Lesson").click();
-  await button(page, "Shrink").click();
-  for (const name of ["lesson", "stage"]) await expect(part(page, name)).toBeVisible();
+  await button(page, "Show the code").click();
+  await expectColumns(page, "lesson", "code");
+  await fromMenu(page, "Maximise the code");
+  await expectColumns(page, "code");
+  await openTask(page, open, tasks[1]);
+  await expectColumns(page, "lesson", "code");
 }, LAPTOP);
 
 test("the options open by keyboard, count their changes, and stay open while the seed is invalid", async ({ page, open }) => {

@@ -41,7 +41,7 @@ test("an uncaught KeyError fails a run, and earlier progress stays", async ({ pa
   await says(page, "exception", "KeyError");
   await expect(checks(page, "[data-outcome=fail]").first()).toHaveAttribute("data-check", "uncaught-error");
   await expect(part(page, "solved")).toHaveCount(0);
-  await expect(part(page, "lesson")).toContainText("Solved with 3 seeds");
+  await expect(page.locator(".lesson-meta")).toContainText(/Passed|Survived the hunt/);
 });
 
 test("a table doesn't break a name in two", async ({ page, open }) => {

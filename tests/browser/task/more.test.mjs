@@ -4,9 +4,9 @@ import { assertAccessible } from "../support/accessibility.mjs";
 import { visibleControls } from "../support/controls.mjs";
 import { openTask, program, run, setProgram, tasks, toggleMenu } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
-import { LAPTOP, PHONE, WHOLE, button, link, part } from "../support/session.mjs";
+import { LAPTOP, PHONE, SMALL_LAPTOP, WHOLE, button, link, part } from "../support/session.mjs";
 
-// A goal of the design. The frame of the page takes 19, which leaves 6 for the lesson's terms and the results.
+// A goal of the design.
 const CONTROLS_MAX = 25;
 
 for (const [name, outcome] of [["starter", "reason"], ["solution", "solved"]]) {
@@ -14,12 +14,12 @@ for (const [name, outcome] of [["starter", "reason"], ["solution", "solved"]]) {
     await openTask(page, open, tasks[0]);
     await setProgram(page, program(tasks[0], name));
     await run(page);
-    for (const shown of ["lesson", "stage", outcome]) await expect(part(page, shown).first()).toBeVisible();
+    for (const shown of [name === "starter" ? "lesson" : "editor", "stage", outcome]) await expect(part(page, shown).first()).toBeVisible();
     const controls = await page.evaluate(visibleControls);
     expect(controls).toContain("Run");
     expect(controls.length, controls.join(", ")).toBeLessThanOrEqual(CONTROLS_MAX);
     await assertAccessible(page);
-  }, LAPTOP);
+  }, SMALL_LAPTOP);
 }
 
 test("the keyboard reaches all of the menu, and the focus returns from its dialogs", async ({ page, open }) => {
@@ -41,7 +41,7 @@ test("the keyboard reaches all of the menu, and the focus returns from its dialo
   await page.keyboard.press("Escape");
   await expect(menu).toBeFocused();
   await page.keyboard.press("F2");
-  await expect(panel.getByLabel("Present"), "the lesson covers the run").toHaveCount(0);
+  await expect(panel.getByLabel("Present"), "the run is hidden").toHaveCount(0);
 }, LAPTOP);
 
 test("a phone shows all buttons of the home page's demo, and its menu leads to every section", async ({ page, open }) => {

@@ -1,7 +1,7 @@
-// Tests what the pane under the editor shows after an exception, after printing and after success.
+// Tests what the run's column shows after an exception, after printing and after success.
 
 import { assertAccessible } from "../support/accessibility.mjs";
-import { openTask, program, run, setProgram } from "../support/course.mjs";
+import { openTask, program, run, setProgram, showColumn } from "../support/course.mjs";
 import { MOVING } from "../support/frames.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { LAPTOP, PHONE, WHOLE, button, clock, part, says } from "../support/session.mjs";
@@ -54,7 +54,7 @@ test("the output has whole lines in pages, and each line leads to its moment", a
   await part(page, "output").getByRole("listbox").press("End");
   await says(page, "output", "1801–2000 of 2000");
   await expect(lines.last()).toBeInViewport();
-  await says(page, "caption", await lines.last().locator("code").innerText());
+  await expect(part(page, "caption")).toContainText(await lines.last().locator("code").innerText());
   await page.getByLabel("Search the output").fill("WORD");
   await expect(lines).toHaveCount(2);
   await assertAccessible(page);
@@ -67,7 +67,7 @@ test("the output can be limited to one node", async ({ page, open }) => {
   await expect(part(page, "output").locator("code", { hasText: "I am" })).toHaveText(["I am n2"]);
 });
 
-test("Explain keeps the cluster in view, and success replaces it with a comparison", async ({ page, open }) => {
+test("on a tall screen, Explain keeps the cluster in view, and success replaces it with a comparison", async ({ page, open }) => {
   await openTask(page, open, ECHO);
   await run(page);
   await button(page, "Explain").first().click();
@@ -84,7 +84,8 @@ test("Explain keeps the cluster in view, and success replaces it with a comparis
   await assertAccessible(page);
   await page.keyboard.press("Escape");
   await expect(button(page, "Compare with the reference")).toBeFocused();
+  await showColumn(page, "lesson");
   await button(page, "Hints").click();
   await part(page, "solution-button").click();
   await expect(part(page, "solution"), "a solved task needs no warning").toBeVisible();
-}, LAPTOP);
+}, { viewport: { width: 1366, height: 1000 } });

@@ -67,7 +67,7 @@ async function progressIsSaved({ page, open }, task) {
   await expect(solved).toHaveAttribute("data-task", task);
   await page.reload();
   await expect(solved).toHaveAttribute("data-task", task);
-  await expect(page.locator(".task", { hasText: "Solved with" })).toHaveAttribute("data-task", task);
+  await expect(page.locator(".task:has([data-standing=passed], [data-standing=survived])")).toHaveAttribute("data-task", task);
 }
 
 for (const task of testsAllMistakes ? tasks : sampledTasks) {

@@ -1,7 +1,7 @@
 // Tests the chart that compares the metrics of several runs, and the learner's best results.
 
 import assert from "node:assert/strict";
-import { chooseNodePrograms, openTask, program, run, setProgram } from "../support/course.mjs";
+import { chooseNodePrograms, openTask, program, run, setProgram, showAllResults } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { loadBackup, openTab, saveBackup } from "../support/work.mjs";
 
@@ -31,6 +31,7 @@ test("the best result of a passing program reaches other tabs, a reload and a ba
   const expected = await best(page).textContent();
   // This run sends fewer messages, but it is too slow to pass.
   await runWith(1000);
+  await showAllResults(page);
   await page.locator("[data-scenario=rush][data-outcome=fail] .trade-best").first().waitFor();
   await expect(best(other)).toHaveText(expected);
   await page.reload();
@@ -47,6 +48,7 @@ test("a run with a module doesn't count as a best result", async ({ page, open }
   await chooseNodePrograms(page, { label: "the prebuilt batch-cast on all nodes" });
   await run(page);
   await page.locator("[data-test=assisted-pass]").waitFor();
+  await showAllResults(page);
   await page.locator(".trade-point").first().waitFor();
   await expect(page.locator("[data-test=best]")).toHaveCount(0);
 });

@@ -1,14 +1,15 @@
-// Regenerates the pictures in docs/pictures from dist/. The moving picture needs ffmpeg.
+// Regenerates the pictures in docs/pictures and benches/pictures from dist/. The moving picture needs ffmpeg.
 
 import { execFileSync } from "node:child_process";
 import { mkdirSync, statSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { launch } from "../support/chromium.mjs";
-import { openTask, run } from "../support/course.mjs";
+import { mistakes, openTask, program, run } from "../support/course.mjs";
 import { FRAME_MS, advance, takeOverFrames } from "../support/frames.mjs";
-import { dist } from "../support/paths.mjs";
+import { dist, root } from "../support/paths.mjs";
 import { serve } from "../support/serve.mjs";
-import { LAPTOP, RAFT, button, leader, openSession, part, playStep, says, settled } from "../support/session.mjs";
+import { LAPTOP, RAFT, SMALL_LAPTOP, button, leader, openSession, part, playStep, says, settled } from "../support/session.mjs";
+import { fourMoments, saveSheet } from "./moments.mjs";
 
 const folder = fileURLToPath(new URL("../../../docs/pictures/", import.meta.url));
 const GIF_BYTES_MAX = 1_000_000;
@@ -39,8 +40,47 @@ async function home({ page, open }) {
 async function failedTask({ page, open }) {
   await openTask(page, open, "03-gossip/flood");
   await run(page);
-  await says(page, "caption", "failed");
+  await says(page, "caption", "fails");
   await save(page, "task-failed");
+}
+
+const LONELY_COUNTER = `from sim import node, reply
+
+adds = []
+
+@node.on("add")
+def add(msg):
+    adds.append(msg["body"]["delta"])
+    reply(msg, {"type": "add_ok"})
+
+@node.on("read")
+def read(msg):
+    reply(msg, {"type": "read_ok", "value": sum(adds)})
+`;
+const WRONG_PROGRAMS = [
+  ["01-messages/echo", program("01-messages/echo", "solution").replace('"type": "echo_ok"', '"type": "echo"')],
+  ["07-consensus/log-matching", mistakes("07-consensus/log-matching")[0].text.replace(/^#.*\n/gm, "").trimStart()],
+  ["projects/counter?stage=2", LONELY_COUNTER],
+];
+
+async function momentsOf([task, wrong], options) {
+  const page = await browser.newPage({ ...options, reducedMotion: "reduce" });
+  return fourMoments(page, `${site.url}#/${task}`, wrong).finally(() => page.close());
+}
+
+async function taskMoments({ page }) {
+  await saveSheet(page, await momentsOf(WRONG_PROGRAMS[0], SMALL_LAPTOP), 2, `${folder}task-moments.png`);
+}
+
+async function momentSheets({ page }) {
+  await page.setViewportSize({ width: 2400, height: 600 });
+  for (const [width, height, columns] of [[1366, 650, 4], [1920, 1080, 4], [390, 664, 8]]) {
+    const shots = [];
+    for (const wrong of WRONG_PROGRAMS) {
+      for (const colorScheme of ["light", "dark"]) shots.push(...(await momentsOf(wrong, { viewport: { width, height }, colorScheme })));
+    }
+    await saveSheet(page, shots, columns, `${root}benches/pictures/moments-${width}.jpg`);
+  }
 }
 
 async function raftElection({ page, open }) {
@@ -91,7 +131,7 @@ function encodeGif(frames, file) {
 
 mkdirSync(folder, { recursive: true });
 const [browser, site] = [await launch(), await serve(dist)];
-const pictures = [home, failedTask, raftElection, raftResults, movingPicture];
+const pictures = [home, failedTask, taskMoments, momentSheets, raftElection, raftResults, movingPicture];
 for (const take of pictures.filter(({ name }) => name.includes(process.argv[2] ?? ""))) {
   const page = await browser.newPage(LAPTOP);
   await take({ page, open: (route) => page.goto(site.url + route) });

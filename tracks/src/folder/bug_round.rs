@@ -59,6 +59,7 @@ fn round_card(track: &str, task: &TaskCard) -> TaskCard {
         title,
         level: task.level,
         minutes: MINUTES,
+        has_hunt: task.has_hunt,
         case,
         ..TaskCard::default()
     }

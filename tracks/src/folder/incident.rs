@@ -87,6 +87,7 @@ fn reproduction_of(task: &Task, file: IncidentFile) -> Task {
             slug: card.slug.clone() + REPRODUCE_SUFFIX,
             title: format!("{}: reproduce it", card.title),
             minutes: card.minutes / 2,
+            has_hunt: false,
             ..card.clone()
         },
         hints: file.hints,

@@ -78,7 +78,12 @@ impl CourseReader {
 fn described_task(slug: &str, file: ProjectFile, stages: Vec<Stage>, solutions: [String; 2]) -> Task {
     let ProjectFile { title, summary, level, minutes, achievement, tracks, starts_from, live, .. } = file;
     let titles = stages.iter().map(|stage| stage.title.clone()).collect();
-    let project = Some(ProjectCard { summary, stages: titles, tracks });
+    let mut hunts = Vec::new();
+    for (number, stage) in (1..).zip(&stages) {
+        hunts.extend(stage.hunts.iter().map(|name| (name.clone(), number)));
+    }
+    let has_hunt = !hunts.is_empty();
+    let project = Some(ProjectCard { summary, stages: titles, tracks, hunts });
     let [solution, second_solution] = solutions;
     Task {
         card: TaskCard {
@@ -87,6 +92,7 @@ fn described_task(slug: &str, file: ProjectFile, stages: Vec<Stage>, solutions: 
             level,
             minutes,
             achievement,
+            has_hunt,
             project,
             ..TaskCard::default()
         },
@@ -128,6 +134,7 @@ fn cut_into_stages(
                 .chain(hunt_names(code))
                 .map(str::to_owned)
                 .collect(),
+            hunts: hunt_names(code).map(str::to_owned).collect(),
             scenarios_end: parts[index + 1],
         }
     };

@@ -1,6 +1,6 @@
 //! The sentence under the stage. It explains a key moment, or describes the event at which the clock stands.
 
-use super::PlayerProps;
+use super::ClusterViewProps;
 use crate::describe;
 use crate::hooks::use_player;
 use crate::player::Player;
@@ -12,12 +12,15 @@ use yew::prelude::*;
 const MOMENT_HOPS: u64 = 8;
 
 #[component]
-pub fn ClusterCaption(props: &PlayerProps) -> Html {
+pub fn ClusterCaption(props: &ClusterViewProps) -> Html {
     let (subject, _) = use_player(&props.player, |player| (subject(player), player.playback().revision));
     let playback = props.player.playback();
     let moment = subject.and_then(|cursor| playback.moment_at(cursor));
     let class = classes!("cluster-caption", moment.as_ref().map(|moment| moment.tone.class()));
     let sentence = match (moment, subject.map(RunCursor::last_event)) {
+        (Some(_), Some(Some(event))) if props.told_failure == Some(event) => html! {
+            <p><strong>{ texts::AT_FAILURE }</strong>{ " " }{ texts::BEFORE_FAILURE }</p>
+        },
         (Some(moment), _) => html! {
             <p>
                 // In a live session, a caption stays until the next one, so it can be about the past.

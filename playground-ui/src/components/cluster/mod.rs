@@ -29,7 +29,7 @@ use caption::ClusterCaption;
 use legend::ClusterLegend;
 use picture::ClusterTarget;
 use text::ClusterText;
-use trace::{ProcessId, Time};
+use trace::{EventId, ProcessId, Time};
 use transport::TransportBar;
 use yew::prelude::*;
 
@@ -39,6 +39,9 @@ pub struct ClusterViewProps {
     /// Replaces the sentence about the current key moment or event.
     #[prop_or_default]
     pub caption: Option<Html>,
+    /// The page already says why the run fails at this event, so the caption doesn't repeat that.
+    #[prop_or_default]
+    pub told_failure: Option<EventId>,
     /// Buttons between the caption and the controls.
     #[prop_or_default]
     pub actions: Html,
@@ -80,7 +83,7 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
             if let Some(caption) = &props.caption {
                 <div class="cluster-caption" data-test="caption" aria-live="polite">{ caption.clone() }</div>
             } else {
-                <ClusterCaption player={player.clone()} />
+                <ClusterCaption ..props.clone() />
             }
             <div class="cluster-actions">{ props.actions.clone() }</div>
             <TransportBar player={player.clone()} />

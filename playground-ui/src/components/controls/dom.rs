@@ -22,6 +22,10 @@ pub fn find(parent: &NodeRef, selector: &str) -> Option<Element> {
     parent.cast::<Element>()?.query_selector(selector).ok()?
 }
 
+pub fn find_in_page(selector: &str) -> Option<Element> {
+    crate::view::document()?.query_selector(selector).ok()?
+}
+
 pub fn focus(element: Option<Element>) {
     let element = element.filter(|_| may_take_focus());
     // If this fails, the viewer can still get there with the Tab key.
@@ -48,7 +52,7 @@ pub fn is_mostly_visible(element: &Element) -> bool {
 
 /// Scrolls to the first match in the page, and focuses its first button.
 pub fn go_to(selector: &str) {
-    if let Some(element) = crate::view::document().and_then(|page| page.query_selector(selector).ok()?) {
+    if let Some(element) = find_in_page(selector) {
         let options = ScrollIntoViewOptions::new();
         options.set_block(ScrollLogicalPosition::Center);
         element.scroll_into_view_with_scroll_into_view_options(&options);
@@ -69,5 +73,13 @@ pub fn scroll_window_to(element: &Element) {
 pub fn scroll_to_top(node: &NodeRef, selector: &str) {
     if let Some(ancestor) = node.cast::<Element>().and_then(|element| element.closest(selector).ok()?) {
         ancestor.set_scroll_top(0);
+    }
+}
+
+/// Scrolls the closest ancestor that matches, until `element` begins at this fraction of its height. No other box moves.
+pub fn scroll_within(element: &Element, selector: &str, fraction: f64) {
+    if let Ok(Some(ancestor)) = element.closest(selector) {
+        let offset = element.get_bounding_client_rect().top() - ancestor.get_bounding_client_rect().top();
+        ancestor.scroll_by_with_x_and_y(0.0, offset - fraction * f64::from(ancestor.client_height()));
     }
 }

@@ -18,11 +18,11 @@ pub enum IconKind {
     Waiting,
     Left,
     Right,
+    Down,
     Plus,
     Minus,
     FitAll,
     FullScreen,
-    Restore,
     Options,
     Present,
     Close,
@@ -31,9 +31,9 @@ pub enum IconKind {
     Sun,
     Moon,
     Auto,
-    Book,
     Trophy,
     Shield,
+    Bug,
     Reset,
     Copy,
     Eye,
@@ -42,7 +42,7 @@ pub enum IconKind {
 
 const HELP: &str = "M8 1.800a6.200 6.200 0 1 0 0 12.400a6.200 6.200 0 0 0 0-12.400M6.300 6.300a1.700 1.700 0 1 1 2.600 1.500c-.6.400-.9.700-.9 1.300M8 11.300v.1";
 const SUN: &str = "M8 5.5a2.5 2.5 0 1 0 0 5 2.5 2.5 0 0 0 0-5M8 1.800v1.200M8 13v1.200M1.800 8H3M13 8h1.200M3.600 3.600l.9.9M11.500 11.500l.9.9M12.400 3.600l-.9.9M4.500 11.500l-.9.9";
-const BOOK: &str = "M8 4.500C6.500 3.300 4.500 3 2.500 3v9c2 0 4 .3 5.500 1.500C9.500 12.300 11.500 12 13.500 12V3c-2 0-4 .3-5.500 1.500zM8 4.500v9";
+const BUG: &str = "M5 6.5h6V10a3 3 0 0 1-6 0zM6 6.5V5a2 2 0 0 1 4 0v1.5M2 9.5h3M11 9.5h3M3 5l2 2M13 5l-2 2M3 14l2.5-2M13 14l-2.5-2";
 const SHIELD: &str =
     "M8 1.800l5 1.900V8c0 3-2.200 5-5 6.200C5.200 13 3 11 3 8V3.700zM5.800 8l1.600 1.600 2.800-3.200";
 const TROPHY: &str =
@@ -66,6 +66,8 @@ impl IconKind {
             Self::Right => "M6 3.5L10.500 8 6 12.5",
             Self::Trophy => TROPHY,
             Self::Shield => SHIELD,
+            Self::Bug => BUG,
+            Self::Down => "M3.5 6L8 10.5 12.5 6",
             Self::Edit => "M3 13l.7-3L11 2.7 13.3 5 6 12.3zM9.5 4.2l2.3 2.3",
             Self::Plus => "M8 3.5v9M3.5 8h9",
             Self::Minus => "M3.5 8h9",
@@ -73,13 +75,11 @@ impl IconKind {
             Self::Menu => "M2.5 4h11M2.5 8h11M2.5 12h11",
             Self::FitAll => "M2.5 4v8M13.5 4v8M5 8h6M6.5 6.2L4.7 8l1.8 1.8M9.5 6.2L11.3 8l-1.8 1.8",
             Self::FullScreen => "M2.5 6V2.500H6M10 2.500h3.500V6M13.500 10v3.500H10M6 13.500H2.500V10",
-            Self::Restore => "M6 2.5V6H2.5M13.5 6H10V2.5M10 13.5V10h3.5M2.5 10H6v3.5",
             Self::Options => "M2.5 5h11M2.5 11h11M10.5 3v4M5.5 9v4",
             Self::Present => "M2 2.500h12v8H2zM5 14l3-3.500 3 3.500",
             Self::Sun => SUN,
             Self::Moon => "M12.800 9.600A5.200 5.200 0 0 1 6.400 3.200a5.200 5.200 0 1 0 6.400 6.400z",
             Self::Auto => "M8 2.500a5.500 5.500 0 1 0 0 11 5.500 5.500 0 0 0 0-11zM8 2.500v11",
-            Self::Book => BOOK,
             Self::Reset => "M3.500 8a4.500 4.500 0 1 0 1.400-3.300M3.500 2.500v3h3",
             Self::Copy => "M5.500 5.500h7v8h-7zM3.500 10.500v-8h7",
             Self::Eye => {

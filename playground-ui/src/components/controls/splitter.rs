@@ -2,9 +2,9 @@
 //!
 //! The size is a custom property of the splitter's parent. The style sheet has its default and its limits.
 
-use crate::hooks::use_size;
+use crate::hooks::use_width;
 use crate::store;
-use crate::strings::task::panes as texts;
+use crate::strings::task::columns as texts;
 use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -18,7 +18,6 @@ const SIZE_PX_MAX: f64 = 8_000.0;
 pub enum PaneEdge {
     Left,
     Right,
-    Top,
 }
 
 #[derive(Properties, PartialEq, Clone)]
@@ -32,9 +31,7 @@ pub struct SplitterProps {
 
 #[component]
 pub fn Splitter(props: &SplitterProps) -> Html {
-    let (width, height) = use_size(&props.pane, (0.0, 0.0));
-    let (orientation, size) =
-        if props.edge == PaneEdge::Top { ("horizontal", height) } else { ("vertical", width) };
+    let size = use_width(&props.pane, 0.0);
     use_effect_with(props.clone(), |props| {
         props.apply(store::read_text(props.name).and_then(|text| text.parse().ok()));
     });
@@ -56,7 +53,7 @@ pub fn Splitter(props: &SplitterProps) -> Html {
     });
     let on_reset = use_callback(props.clone(), |_: MouseEvent, props| props.resize(None));
     html! {
-        <div class="splitter" data-size={props.name} role="separator" tabindex="0" aria-orientation={orientation}
+        <div class="splitter" data-size={props.name} role="separator" tabindex="0" aria-orientation="vertical"
             aria-label={props.label} title={texts::RESIZE_TITLE} aria-valuenow={size.to_string()}
             aria-valuemax={SIZE_PX_MAX.to_string()} aria-valuetext={texts::pixels(size)} onkeydown={on_key_down}
             onpointerdown={on_down} onpointermove={on_move} ondblclick={on_reset} />
@@ -89,9 +86,8 @@ impl SplitterProps {
         let to_pointer = match self.edge {
             PaneEdge::Left => pane.right() - f64::from(pointer.client_x()),
             PaneEdge::Right => f64::from(pointer.client_x()) - pane.left(),
-            PaneEdge::Top => pane.bottom() - f64::from(pointer.client_y()),
         };
-        Some(to_pointer - handle.width().min(handle.height()) / 2.0)
+        Some(to_pointer - handle.width() / 2.0)
     }
 
     fn size_after(&self, key: &str) -> Option<f64> {
@@ -99,8 +95,6 @@ impl SplitterProps {
         match (self.edge, key) {
             (PaneEdge::Left, "ArrowLeft") | (PaneEdge::Right, "ArrowRight") => Some(pane.width() + STEP_PX),
             (PaneEdge::Left, "ArrowRight") | (PaneEdge::Right, "ArrowLeft") => Some(pane.width() - STEP_PX),
-            (PaneEdge::Top, "ArrowUp") => Some(pane.height() + STEP_PX),
-            (PaneEdge::Top, "ArrowDown") => Some(pane.height() - STEP_PX),
             (_, "Home") => Some(0.0),
             (_, "End") => Some(SIZE_PX_MAX),
             _ => None,

@@ -82,12 +82,17 @@ pub fn Editor(props: &EditorProps) -> Html {
             <p key="loading" class="editor-note" hidden={*bundle != BundleStatus::Loading} role="status">
                 { texts::LOADING }
             </p>
-            <p key="plain" class="editor-note" hidden={*bundle != BundleStatus::Failed}>{ texts::PLAIN }</p>
+            <p key="plain" class="editor-note" hidden={*bundle != BundleStatus::Failed}>{ plain_note(&props.marks) }</p>
             <textarea key="area" ref={area} class="editor-plain" hidden={*bundle != BundleStatus::Failed}
                 aria-label={props.label.clone()} readonly={props.read_only} spellcheck="false" autocomplete="off"
                 oninput={on_input} onkeydown={on_key_down} />
         </div>
     }
+}
+
+/// A text area can't show a message at its line.
+fn plain_note(marks: &[EditorMark]) -> &str {
+    marks.iter().find(|mark| mark.is_inline).map_or(texts::PLAIN, |mark| &mark.message)
 }
 
 #[hook]
@@ -128,8 +133,15 @@ fn editor_config(props: &EditorProps, dark: bool, on_event: Callback<EditorEvent
         given: task.map_or(&[], |task| &task.given),
         file: props.file,
         submission: task.map(|task| task.submission).unwrap_or_default(),
+        opens_at: task.filter(|_| !props.read_only).and_then(|task| first_function(task, &props.text)),
         on_event,
     }
+}
+
+/// Returns the first and the last line of the first function that the learner writes.
+fn first_function(task: &Task, program: &str) -> Option<(usize, usize)> {
+    let functions = task.functions.iter().map(|name| tracks::source::function_lines(program, name));
+    functions.filter(|lines| !lines.is_empty()).map(|lines| (lines.start + 1, lines.end)).min()
 }
 
 /// Opens CodeMirror or the fallback once loading has finished, and closes it on unmount.

@@ -35,8 +35,6 @@ pub struct EditorPaneProps {
     pub editor: EditorHandle,
     pub on_action: Callback<TaskAction>,
     pub on_run: Callback<()>,
-    /// The controls after the tabs.
-    pub tools: Html,
 }
 
 #[component]
@@ -58,7 +56,7 @@ pub fn EditorPane(props: &EditorPaneProps) -> Html {
     let given = props.file.and_then(|index| props.task.given.get(index));
     html! {
         <section class="pane editor-pane" aria-label={texts::TITLE}>
-            <header key="bar" class="pane-head has-tabs"><FileTabs ..props.clone() />{ props.tools.clone() }</header>
+            <header key="bar" class="pane-head has-tabs"><FileTabs ..props.clone() /></header>
             <div key="program" class="editor-file" hidden={given.is_some()}>
                 <Editor text={props.program.clone()} label={texts::LABEL} marks={props.marks.clone()}
                     editor={props.editor.clone()} jump={props.jump.filter(|_| given.is_none())} {on_event}

@@ -1,7 +1,7 @@
-//! The hunt in the results: its progress in the green box, the notice about a find, and the mark for surviving it.
+//! The hunt in the results: its progress after a Run that passes, and the notice about a find.
 
 use super::ToolContext;
-use crate::components::{Icon, IconKind, Notice, NoticeLevel};
+use crate::components::{Icon, IconKind};
 use crate::state::{HuntAction, HuntPhase, HuntState, RunConfig};
 use crate::strings::failures::hunt as texts;
 use protocol::failure::HuntReport;
@@ -10,17 +10,19 @@ use yew::prelude::*;
 /// Only the phase is announced, because the progress changes every second.
 pub fn hunt_progress(
     hunt: &HuntState,
+    has_open_bug: bool,
     config: &RunConfig,
     context: &ToolContext,
     on_action: &Callback<HuntAction>,
 ) -> Html {
     let total = &hunt.runs.total;
+    let purpose = if has_open_bug { texts::CHECKING } else { texts::RUNNING };
     let (status, button) = match &hunt.phase {
         HuntPhase::Idle => return Html::default(),
         HuntPhase::Broken(problem) => {
             return html! { <><p>{ texts::BROKEN }</p>{ context.problem(Some(problem), config.seed) }</> };
         }
-        HuntPhase::Running => (texts::RUNNING.into(), Some((texts::STOP, HuntAction::Stop))),
+        HuntPhase::Running => (purpose.into(), Some((texts::STOP, HuntAction::Stop))),
         HuntPhase::Stopped if context.edited_since(config).is_some() => (texts::EDITED.into(), None),
         HuntPhase::Stopped => (texts::STOPPED.into(), Some((texts::RESUME, HuntAction::Resume))),
         HuntPhase::Ended => (result(total), None),
@@ -50,21 +52,6 @@ fn result(total: &HuntReport) -> Html {
 
 /// If the hunt has no find, then Run has repeated an earlier one.
 pub fn find_notice(total: &HuntReport) -> Html {
-    let (title, detail) = match total.find {
-        Some(_) => (texts::found(total.runs), texts::KEPT),
-        None => (texts::FAILS_AGAIN.to_owned(), texts::REPEATED),
-    };
-    html! {
-        <div class="results-body results-notices">
-            <Notice level={NoticeLevel::Error} {title} test_id="hunt-find"><p>{ detail }</p></Notice>
-        </div>
-    }
-}
-
-pub fn hunt_mark() -> Html {
-    html! {
-        <span class="state is-solved" title={texts::MARK} data-test="hunt-mark">
-            <Icon icon={IconKind::Shield} /><span class="visually-hidden">{ " " }{ texts::MARK }</span>
-        </span>
-    }
+    let text = if total.find.is_some() { texts::found(total.runs) } else { texts::FAILS_AGAIN.to_owned() };
+    html! { <p class="hunt-find" role="alert" data-test="hunt-find">{ text }</p> }
 }

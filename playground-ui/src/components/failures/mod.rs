@@ -6,11 +6,12 @@ mod operations;
 mod play;
 mod search;
 mod story;
+mod story_keys;
 
-pub use hunt::{find_notice, hunt_mark, hunt_progress};
+pub use hunt::{find_notice, hunt_progress};
 pub use operations::OperationBars;
 pub use search::SearchList;
-pub use story::StorySteps;
+pub use story::{StorySteps, story_reason};
 
 use super::controls::dom;
 use super::controls::icon::{IconKind, icon_button};
@@ -19,7 +20,7 @@ use super::results::diagnostics::Diagnostics;
 use super::results::notices::OutcomeNotice;
 use crate::editor::EditorHandle;
 use crate::route::Route;
-use crate::state::{FailureAction, FailureFocus, RunConfig, StoryAction, StoryPhase, ToolProblem};
+use crate::state::{FailureAction, FailureFocus, RunConfig, SharedReport, StoryAction, ToolProblem};
 use crate::strings::{common, failures as texts};
 use play::PlayView;
 use story::StoryView;
@@ -32,6 +33,8 @@ pub struct ToolContext {
     /// The inputs that Run would use now. They are `None` while the seed is invalid.
     pub config: Option<RunConfig>,
     pub route: Route,
+    /// The run in view, and its selected event.
+    pub selected: Option<(SharedReport, EventId)>,
     pub editor: EditorHandle,
     pub on_action: Callback<FailureAction>,
 }
@@ -78,10 +81,10 @@ pub struct FocusPaneProps {
     pub context: ToolContext,
 }
 
-/// Shows the story or the player's moves above the results. It takes the keyboard focus when the learner opens it.
+/// Shows the story or the player's moves. It takes the keyboard focus when the learner opens it.
 #[component]
 pub fn FocusPane(FocusPaneProps { focus, is_unasked, context }: &FocusPaneProps) -> Html {
-    let heading = use_node_ref();
+    let node = use_node_ref();
     let (title, body) = match focus.clone() {
         FailureFocus::Story(state) => {
             let title =
@@ -101,22 +104,15 @@ pub fn FocusPane(FocusPaneProps { focus, is_unasked, context }: &FocusPaneProps)
         FailureFocus::Play(state) => state.search.name.clone(),
         FailureFocus::BadLink(_) => String::new(),
     };
-    use_effect_with((heading.clone(), title, subject, *is_unasked), |(heading, .., is_unasked)| {
+    use_effect_with((node.clone(), title, subject, *is_unasked), |(node, .., is_unasked)| {
         if !is_unasked {
-            dom::focus(heading.cast());
+            dom::focus(node.cast());
         }
     });
-    let is_shrinking = matches!(focus, FailureFocus::Story(state) if state.phase == StoryPhase::Shrinking);
-    use_effect_with((heading.clone(), is_shrinking), |(heading, _)| {
-        dom::scroll_to_top(heading, ".results-list")
-    });
     html! {
-        <section class="focus-pane" aria-label={title} data-test="focus-pane">
-            <header class="pane-head">
-                <h2 ref={heading} tabindex="-1">{ title }</h2>
-                { icon_button(IconKind::Close, common::CLOSE, context.on_action.reform(|_| FailureAction::CloseFocus)) }
-            </header>
-            <div class="tool-body">{ body }</div>
+        <section ref={node} class="focus-pane" tabindex="-1" aria-label={title} data-test="focus-pane">
+            { icon_button(IconKind::Close, common::CLOSE, context.on_action.reform(|_| FailureAction::CloseFocus)) }
+            <div class="tool-body"><h2>{ title }</h2>{ body }</div>
         </section>
     }
 }

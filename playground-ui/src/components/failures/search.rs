@@ -2,6 +2,7 @@
 
 use super::ToolContext;
 use crate::components::controls::icon::Icon;
+use crate::components::dom;
 use crate::components::results::check::outcome_look;
 use crate::components::results::diagnostics::Diagnostics;
 use crate::state::{FailureAction, SearchPanel};
@@ -21,6 +22,12 @@ pub struct SearchListProps {
 #[component]
 pub fn SearchList(SearchListProps { searches, search, context }: &SearchListProps) -> Html {
     let reduces = use_state(|| true);
+    // The green box can start a search from far above.
+    use_effect_with(search.as_ref().is_some_and(|search| search.is_running), |is_running| {
+        if *is_running {
+            dom::go_to(".search-card:has([aria-busy=true])");
+        }
+    });
     let row = |info: &ScenarioInfo| {
         let current = search.as_ref().filter(|search| search.info == *info);
         let config = context.config.clone();

@@ -1,6 +1,7 @@
 //! Tells a failing run step by step, with the lines of the program that ran.
 
 use super::comparison::comparison_view;
+use super::story_keys::{move_between_steps, use_opening_step};
 use super::{OperationBars, ToolContext};
 use crate::components::controls::copy::CopyButton;
 use crate::components::controls::dom;
@@ -25,6 +26,10 @@ pub fn StoryView(props: &StoryViewProps) -> Html {
     let link = use_memo((state.story.is_some(), state.run.clone(), state.config.clone()), |(is_told, ..)| {
         is_told.then(|| state.link()).flatten()
     });
+    use_effect_with(state.comparison.clone(), |_| {
+        dom::find_in_page(".comparison")
+            .inspect(|comparison| dom::scroll_within(comparison, ".focus-pane", 0.03));
+    });
     let status = match (&state.phase, &state.shrunk) {
         (StoryPhase::Shrinking, _) => texts::SHRINKING.to_owned(),
         (StoryPhase::Explaining, _) => texts::EXPLAINING.to_owned(),
@@ -48,20 +53,20 @@ pub fn StoryView(props: &StoryViewProps) -> Html {
                 { story_view(story, props) }
                 <OperationBars report={planned.report.clone()} check={state.run.check.clone()}
                     on_select={context.on_step(StoryAction::ShowOriginal)} />
-                { repeat_row(props) }
             }
             { context.problem(state.problem.as_ref(), state.config.seed) }
-            { state.comparison.as_ref().map(|(comparison, _)| comparison_view(comparison, context)) }
-            { (*link).as_ref().map(|link| link_view(link, context)) }
+            { state.comparison.as_ref().map(|(comparison, _)| comparison_view(comparison, context)).unwrap_or_default() }
+            if state.story.is_some() { { repeat_row(props) } }
+            { (*link).as_ref().map(|link| link_view(link, context)).unwrap_or_default() }
         </>
     }
 }
 
 fn story_view(story: &Rc<Story>, props: &StoryViewProps) -> Html {
-    let Some(reason) = &story.reason else {
+    if story.reason.is_none() {
         let text = if props.state.run.check.is_empty() { texts::NO_FAILURE } else { texts::PASSES };
         return html! { <p data-test="story-passes">{ text }</p> };
-    };
+    }
     let lines = |excerpt: Vec<ExcerptLine<'_>>, test_id: &'static str| {
         let rows: Vec<_> =
             excerpt.into_iter().map(|(line, text, ran)| (line, text.to_owned(), ran)).collect();
@@ -78,12 +83,21 @@ fn story_view(story: &Rc<Story>, props: &StoryViewProps) -> Html {
             </details>
         }
     };
-    html! {
-        <>
-            <p class="check-reason" data-test="story-reason">{ render_code_spans(&texts::fails(&props.state.run.check)) }{ " " }{ reason }</p>
-            <StorySteps story={story.clone()} {code} on_select={props.context.on_step(StoryAction::ShowOriginal)} />
-        </>
-    }
+    let told = props.state.story.as_ref().map(|(_, planned)| &planned.report);
+    let selected =
+        props.context.selected.as_ref().filter(|(report, _)| Some(report) == told).map(|(_, event)| *event);
+    let mut steps = story.steps.iter().flat_map(|step| step.gap_before.steps.iter().chain([step]));
+    let selected = selected.filter(|event| steps.any(|step| step.event == *event));
+    html! { <StorySteps story={story.clone()} {code} {selected} on_select={props.context.on_step(StoryAction::ShowOriginal)} /> }
+}
+
+/// The message of the shrunk run, which stands at the top of the column.
+pub fn story_reason(state: &StoryState) -> Option<Html> {
+    let reason = state.story.as_ref()?.0.reason.as_ref()?;
+    let check = render_code_spans(&texts::fails(&state.run.check));
+    Some(
+        html! { <p class="check-reason story-reason" data-test="story-reason">{ check }{ " " }{ reason }</p> },
+    )
 }
 
 #[derive(Properties, PartialEq)]
@@ -92,22 +106,29 @@ pub struct StoryStepsProps {
     /// This stands under the marked step.
     #[prop_or_default]
     pub code: Html,
+    /// The event of one of the steps. Tab then skips the others, which the arrow keys reach.
+    #[prop_or_default]
+    pub selected: Option<EventId>,
     pub on_select: Callback<EventId>,
 }
 
 #[component]
-pub fn StorySteps(StoryStepsProps { story, code, on_select }: &StoryStepsProps) -> Html {
-    let marked = use_node_ref();
+pub fn StorySteps(StoryStepsProps { story, code, selected, on_select }: &StoryStepsProps) -> Html {
+    let (list, marked) = (use_node_ref(), use_node_ref());
+    use_opening_step(story, &list);
     let cause =
         html! { <p class="story-note" data-test="story-cause">{ render_code_spans(&story.cause) }</p> };
     let item = |(index, step): (usize, &StoryStep)| {
         html! {
             <>
-                if step.gap_before.count > 0 { <GapView story={story.clone()} {index} {on_select} /> }
+                if step.gap_before.count > 0 { <GapView story={story.clone()} {index} selected={*selected} {on_select} /> }
                 if story.suspect == Some(index) {
-                    <li class="is-suspect" tabindex="-1" ref={&marked}>{ step_button(step, on_select) }{ cause.clone() }{ code.clone() }</li>
+                    <li class="is-suspect" tabindex="-1" ref={&marked}>
+                        <p class="story-guess">{ texts::GUESS }</p>
+                        { step_button(step, *selected, on_select) }{ cause.clone() }{ code.clone() }
+                    </li>
                 } else {
-                    <li>{ step_button(step, on_select) }</li>
+                    <li>{ step_button(step, *selected, on_select) }</li>
                 }
             </>
         }
@@ -123,10 +144,9 @@ pub fn StorySteps(StoryStepsProps { story, code, on_select }: &StoryStepsProps) 
         <>
             if let Some(onclick) = show_cause {
                 <p><button type="button" class="check-show" {onclick}>{ texts::SHOW_CAUSE }<Icon icon={IconKind::Right} /></button></p>
-            } else {
-                { cause.clone() }
             }
-            <ol class="story" aria-label={texts::STEPS} data-test="story">{ for story.steps.iter().enumerate().map(item) }</ol>
+            <ol ref={list} class="story" onkeydown={move_between_steps} aria-label={texts::STEPS} data-test="story">{ for story.steps.iter().enumerate().map(item) }</ol>
+            if story.suspect.is_none() { { cause.clone() } }
         </>
     }
 }
@@ -136,21 +156,24 @@ struct GapViewProps {
     story: Rc<Story>,
     /// The step that follows the gap.
     index: usize,
+    selected: Option<EventId>,
     on_select: Callback<EventId>,
 }
 
 /// A gap can have hundreds of steps, so they are drawn only while it is open.
 #[component]
-fn GapView(GapViewProps { story, index, on_select }: &GapViewProps) -> Html {
+fn GapView(GapViewProps { story, index, selected, on_select }: &GapViewProps) -> Html {
     let (gap, state) = (&story.steps[*index].gap_before, use_state(|| false));
     let is_open = *state;
+    let is_skipped = selected.is_some_and(|event| gap.steps.iter().all(|step| step.event != event));
     html! {
         <li data-test="story-gap">
-            <button type="button" class="story-gap" aria-expanded={is_open.to_string()} onclick={move |_| state.set(!is_open)}>
+            <button type="button" class="story-gap" aria-expanded={is_open.to_string()} tabindex={is_skipped.then_some("-1")}
+                onclick={move |_| state.set(!is_open)}>
                 { texts::untold(gap.count) }
             </button>
             if is_open {
-                <ol class="quiet">{ for gap.steps.iter().map(|step| html! { <li>{ step_button(step, on_select) }</li> }) }</ol>
+                <ol class="quiet">{ for gap.steps.iter().map(|step| html! { <li>{ step_button(step, *selected, on_select) }</li> }) }</ol>
                 if gap.count > gap.steps.len() { <p class="story-note quiet">{ texts::unlisted(gap.count - gap.steps.len()) }</p> }
             }
         </li>
@@ -158,10 +181,11 @@ fn GapView(GapViewProps { story, index, on_select }: &GapViewProps) -> Html {
 }
 
 /// A click shows the step in the run view.
-pub fn step_button(step: &StoryStep, on_select: &Callback<EventId>) -> Html {
+pub fn step_button(step: &StoryStep, selected: Option<EventId>, on_select: &Callback<EventId>) -> Html {
     let event = step.event;
     html! {
-        <button type="button" class="story-step" onclick={on_select.reform(move |_| event)}>
+        <button type="button" class="story-step" aria-current={(selected == Some(event)).then_some("step")}
+            tabindex={selected.is_some_and(|other| other != event).then_some("-1")} onclick={on_select.reform(move |_| event)}>
             <span class="story-time">{ step.at.to_string() }</span>
             <span>
                 { render_code_spans(&step.text) }
@@ -211,7 +235,8 @@ fn repeat_row(StoryViewProps { state, context }: &StoryViewProps) -> Html {
         (_, None) => comparison_texts::EDIT_FIRST,
         (_, Some(_)) => "",
     };
-    html! { <p class="tool-row">{ context.button(comparison_texts::RUN, "", action) }<span class="quiet">{ note }</span></p> }
+    let class = classes!("tool-row", edited.map(|_| "is-pinned"));
+    html! { <p {class}>{ context.button(comparison_texts::RUN, "", action) }<span class="quiet">{ note }</span></p> }
 }
 
 fn link_view((text, has_program): &(String, bool), context: &ToolContext) -> Html {

@@ -4,11 +4,11 @@ pub mod backup;
 pub mod footer;
 pub mod help;
 
-use super::controls::dom::targets;
+use super::controls::dom::{find_in_page, focus, targets};
 use super::controls::icon::{Icon, IconKind};
 use super::controls::more::{InMenu, MenuGroup, MoreMenu, with_menu};
 use crate::components::controls::keys::shortcut;
-use crate::hooks::{Theme, ThemeChoice, use_view};
+use crate::hooks::{HEADING_ID, Theme, ThemeChoice, use_view};
 use crate::route::{Link, Route, use_fragment};
 use crate::strings::session::{demos, sandbox};
 use crate::strings::{self, common};
@@ -27,6 +27,12 @@ pub struct HeaderProps {
     /// Receives the menu's element, for a page that puts its own controls there.
     #[prop_or_default]
     pub menu: Option<NodeRef>,
+    /// The page's main controls, which stand before the menu.
+    #[prop_or_default]
+    pub tools: Html,
+    /// The label and the action of the skip link, if it shouldn't lead to the page's heading.
+    #[prop_or_default]
+    pub skip: Option<(&'static str, Callback<()>)>,
 }
 
 #[component]
@@ -43,6 +49,7 @@ pub fn Header(props: &HeaderProps) -> Html {
     }
     let bar = html! {
         <header class="bar">
+            if !crate::prerender::IS_ACTIVE { { skip_link(props) } }
             <Link to={Route::Home} classes="bar-home">
                 <Logo />
                 <span class="bar-name">{ strings::NAME }</span>
@@ -54,6 +61,7 @@ pub fn Header(props: &HeaderProps) -> Html {
                     { props.children.clone() }
                 }
             </div>
+            { props.tools.clone() }
             <MoreMenu node={menu.clone()} />
             <BackupMenu />
             <InMenu group={MenuGroup::Site}>
@@ -67,10 +75,19 @@ pub fn Header(props: &HeaderProps) -> Html {
     with_menu(Some(menu), bar)
 }
 
+/// The address holds the route, so the link can't name its target there.
+fn skip_link(props: &HeaderProps) -> Html {
+    let to_heading = Callback::from(|()| focus(find_in_page(&format!("#{HEADING_ID}"))));
+    let (label, skip) = props.skip.clone().unwrap_or((common::SKIP, to_heading));
+    let onclick = skip.reform(|event: MouseEvent| event.prevent_default());
+    html! { <a class="skip-link" href={fragment()} {onclick}>{ label }</a> }
+}
+
 fn embed_bar(props: &HeaderProps) -> Html {
     html! {
         <header class="bar">
             { props.children.clone() }
+            { props.tools.clone() }
             <a class="bar-home" href={on_site(&fragment())}><Logo /><span>{ strings::embed::OPEN }</span></a>
         </header>
     }

@@ -44,7 +44,7 @@ pub fn Hints(props: &HintsProps) -> Html {
         (texts::SOLUTION_SHOW, SolutionVisibility::Confirming)
     };
     html! {
-        <div ref={body} class="results-body" hidden={!props.is_shown}>
+        <div ref={body} class="results-body lesson-hints" hidden={!props.is_shown}>
             <p class="quiet" hidden={revealed > 0}>{ if has_hints { introduction(hints.len()) } else { NO_HINTS.to_owned() } }</p>
             <ol class="hints" aria-live="polite">{ for hints.iter().enumerate().take(revealed).map(hint) }</ol>
             <p class="tool-row">

@@ -1,6 +1,5 @@
 //! The lesson of a task, with its sources.
 
-pub mod achievement;
 pub mod case;
 pub mod figure;
 pub mod hints;
@@ -10,14 +9,13 @@ pub mod stages;
 pub mod terms;
 
 use super::SourceList;
-use super::controls::icon::{Icon, IconKind};
 use super::dom::scroll_to_top;
+use super::{achievement, open_bug_notice, standing_label};
 use crate::hooks::HEADING_ID;
-use crate::state::StageProgress;
-use crate::store::{TaskProgress, assignment};
+use crate::state::Standing;
+use crate::store::assignment;
 use crate::strings::task::lesson as texts;
 use crate::strings::{home, project};
-use achievement::achievement;
 use std::rc::Rc;
 use terms::TextWithTerms;
 use tracks::Task;
@@ -26,14 +24,19 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq, Clone)]
 pub struct LessonProps {
     pub task: Rc<Task>,
-    pub progress: TaskProgress,
-    pub stage: Option<StageProgress>,
+    /// The standing of each stage. A task is one stage.
+    pub stages: Rc<Vec<Standing>>,
+    /// The stage of a project, from 1.
+    pub stage: Option<usize>,
+    /// No claim about the learner's system may stand beside a failure.
+    pub has_failure: bool,
 }
 
 #[component]
 pub fn Lesson(props: &LessonProps) -> Html {
     let task = &props.task;
-    let is_solved = props.stage.map_or(props.progress.is_solved(), StageProgress::is_finished);
+    let is_solved = props.stages.iter().all(|stage| stage.is_passed());
+    let standing = Standing::of_whole(&props.stages);
     let node = use_node_ref();
     // The story of a case appears above its report.
     use_effect_with((node.clone(), is_solved && task.case.is_some()), |(node, has_story)| {
@@ -49,8 +52,12 @@ pub fn Lesson(props: &LessonProps) -> Html {
             <ul key="concepts" class="concepts" aria-label={texts::CONCEPTS} hidden={props.stage.is_some() || task.case.is_some()}>
                 { for task.concepts.iter().map(|concept| html! { <li key={concept.clone()}>{ concept.clone() }</li> }) }
             </ul>
-            if let Some(stage) = props.stage { { stages::stepper(task, stage) } }
-            if is_solved { { achievement(&task.card, true) } }
+            if let Some(stage) = props.stage { { stages::stepper(task, stage, &props.stages) } }
+            if standing == Standing::OpenBug {
+                { open_bug_notice() }
+            } else if is_solved && !props.has_failure {
+                { achievement(&task.card, standing) }
+            }
             if is_solved && props.stage.is_some() { { stages::break_link(task, "button break-link") } }
             { case::story(task).filter(|_| is_solved).unwrap_or_default() }
             <div key="text" class="prose">{ text(task, props.stage) }</div>
@@ -60,16 +67,14 @@ pub fn Lesson(props: &LessonProps) -> Html {
     }
 }
 
-fn meta_line(LessonProps { task, progress, stage }: &LessonProps) -> Html {
+fn meta_line(LessonProps { task, stages, stage, .. }: &LessonProps) -> Html {
     let duration = if stage.is_some() { project::duration } else { home::minutes };
     html! {
         <p key="meta" class="lesson-meta">
             <span>{ home::level_short(task.card.level) }</span>
             <span>{ duration(task.card.minutes) }</span>{ super::third_party_tag(task.card.is_third_party) }
             { super::elective_tag(task.card.is_elective) }
-            if progress.is_solved() && stage.is_none() {
-                <span class="state is-solved"><Icon icon={IconKind::Pass} />{ home::solved_with(progress.seeds) }</span>
-            }
+            if stage.is_none() { { standing_label(Standing::of_whole(stages)) } }
         </p>
     }
 }
@@ -87,11 +92,11 @@ fn sources(task: &Task) -> Html {
 }
 
 /// The recipe counts as a hint, so an assignment can withhold it.
-fn text(task: &Task, stage: Option<StageProgress>) -> Html {
+fn text(task: &Task, stage: Option<usize>) -> Html {
     let lesson =
         if assignment::offers_hints(&task.id) { task.lesson.clone() } else { task.lesson_without_recipe() };
     let text = html! { <TextWithTerms markdown={without_title(&lesson).to_owned()} /> };
-    if let Some(stage) = stage { stages::brief(task, stage.number, text) } else { text }
+    if let Some(stage) = stage { stages::brief(task, stage, text) } else { text }
 }
 
 /// Removes the first heading, because the page renders the title separately.

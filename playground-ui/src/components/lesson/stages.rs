@@ -1,28 +1,25 @@
 //! The parts of a project's lesson: the links to its stages, and the brief of one stage.
 
 use super::terms::TextWithTerms;
-use crate::components::{Icon, IconKind, hunt_mark, markdown};
+use crate::components::{markdown, standing_icon};
 use crate::route::Destination;
-use crate::state::StageProgress;
+use crate::state::Standing;
 use crate::strings::project as texts;
 use tracks::{Stage, Task};
 use yew::prelude::*;
 
 /// A passed stage shows only its number, which leaves the room to those ahead.
-pub fn stepper(project: &Task, progress: StageProgress) -> Html {
+pub fn stepper(project: &Task, current: usize, stages: &[Standing]) -> Html {
     let step = |(number, stage): (usize, &Stage)| {
-        let (is_passed, is_current) = (number <= progress.passed, number == progress.number);
+        let standing = stages[number - 1];
+        let (is_passed, is_current) = (standing.is_passed(), number == current);
         html! {
             <li data-passed={is_passed.to_string()}>
                 <a href={Destination::stage(&project.id, number, &stage.title).href}
                     title={texts::stage(number, &stage.title)} aria-current={is_current.then_some("step")}>
                     <span class="step-number">{ number }</span>{ " " }
                     <span class={(is_passed && !is_current).then_some("visually-hidden")}>{ &stage.title }</span>
-                    if number <= progress.survived {
-                        { hunt_mark() }
-                    } else if is_passed {
-                        <Icon icon={IconKind::Pass} /><span class="visually-hidden">{ " " }{ texts::PASSED }</span>
-                    }
+                    { standing_icon(standing) }
                 </a>
             </li>
         }

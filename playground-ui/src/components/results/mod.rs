@@ -9,6 +9,7 @@ pub mod node_programs;
 pub mod notices;
 pub mod output;
 pub mod pane;
+mod passed;
 pub mod run_bar;
 pub mod run_options;
 pub mod scenario;
@@ -20,7 +21,7 @@ use super::controls::dom::scroll_to_top;
 use super::controls::markdown::render_code_spans;
 use crate::editor::EditorHandle;
 use crate::route::Destination;
-use crate::state::{RunResults, RunStatus, ScenarioResult, TaskAction};
+use crate::state::{RunResults, RunStatus, ScenarioResult, Standing, TaskAction};
 use crate::store::BestResults;
 use crate::strings::project;
 use crate::strings::task::results as texts;
@@ -54,6 +55,8 @@ pub struct ResultsProps {
     pub projects: Vec<Destination>,
     /// The stage of a project, from 1.
     pub stage: Option<usize>,
+    /// The standing of the program of the latest Run, if that has passed.
+    pub standing: Standing,
     /// The progress of the hunt, for the green box.
     pub hunt: Html,
     /// The button that tries all orders, for the green box.

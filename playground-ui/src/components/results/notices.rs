@@ -3,19 +3,15 @@
 
 use super::ResultsProps;
 use super::diagnostics::Diagnostics;
-use super::earlier_code::{EarlierCodeCredit, earlier_fault};
+use super::earlier_code::earlier_fault;
 use super::node_programs::SwappedPrograms;
+use super::passed::passed_notice;
 use super::similar_mistakes::SimilarMistakes;
-use super::stages::passed_notice;
-use crate::components::achievement;
 use crate::components::controls::icon::{Icon, IconKind};
 use crate::components::controls::notice::{Notice, NoticeLevel};
-use crate::state::{
-    OutputLine, Reading, RunConfig, RunStatus, RunViewAction, SolutionVisibility, TaskAction, WorkbenchAction,
-};
-use crate::store::assignment;
-use crate::strings::task::{NEXT, lesson, node_programs, outcomes, results as texts, run};
-use crate::strings::{cases, common, project};
+use crate::state::{OutputLine, RunConfig, RunStatus, RunViewAction, TaskAction};
+use crate::strings::common;
+use crate::strings::task::{node_programs, outcomes, results as texts, run};
 use crate::supervisor::JobOutcome;
 use std::rc::Rc;
 use trace::Origin;
@@ -46,7 +42,7 @@ pub fn RunNotices(props: &ResultsProps) -> Html {
             }
             <SwappedPrograms ..props.clone() />
             if passed && is_unassisted {
-                { props.stage.map_or_else(|| solved_notice(props), |number| passed_notice(props, number)) }
+                { passed_notice(props) }
             }
             if let Some(first) = runs.load_errors.first() {
                 <Notice key="load-error" level={NoticeLevel::Error} title={load_error_title(first.origin)}
@@ -86,43 +82,13 @@ fn exception_notice(props: &ResultsProps) -> Option<Html> {
             </p>
         }
     });
+    let is_shown = props.selected.as_ref() == Some(&report.scenario);
     Some(html! {
-        <div key="exception" class="notice is-error" role="alert" data-test="exception">
+        <div key="exception" class={classes!("notice", "is-error", is_shown.then_some("is-shown-exception"))} role="alert" data-test="exception">
             <Diagnostics list={vec![exception.clone()]} editor={props.editor.clone()} on_frame={props.on_frame()} />
             { moment }
         </div>
     })
-}
-
-fn solved_notice(props: &ResultsProps) -> Html {
-    let on_story =
-        props.on_action.reform(|_| TaskAction::Workbench(WorkbenchAction::ShowReading(Reading::Lesson)));
-    let on_compare = props.on_action.reform(|_| TaskAction::SetSolution(SolutionVisibility::Shown));
-    html! {
-        <div key="solved" class="notice is-solved" data-test="solved">
-            <p class="solved-title"><Icon icon={IconKind::Pass} />
-                <span><strong>{ texts::SOLVED }</strong>{ " " }{ texts::SOLVED_DETAIL }</span></p>
-            { achievement(&props.task.card, true) }
-            <EarlierCodeCredit ..props.clone() />
-            <p class="notice-buttons">
-                if props.task.case.as_ref().is_some_and(|case| !case.story.is_empty()) {
-                    <button type="button" class="button is-primary" onclick={on_story}>{ cases::READ_STORY }</button>
-                }
-                if let Some(next) = &props.next {
-                    <a href={&next.href} class="button is-primary">
-                        { format!("{NEXT}: {}", next.title) }<Icon icon={IconKind::Right} />
-                    </a>
-                }
-                { for props.projects.iter().map(|next| html! {
-                    <a href={&next.href} class="button">{ format!("{}: {}", project::PROJECT, next.title) }</a>
-                }) }
-                <button type="button" class="button" hidden={!assignment::offers_solution(&props.task.id)}
-                    onclick={on_compare}>{ lesson::SOLUTION_COMPARE }</button>
-                { props.search.clone() }
-            </p>
-            { props.hunt.clone() }
-        </div>
-    }
 }
 
 /// Explains why a run that passed did not solve the task.

@@ -1,38 +1,33 @@
-//! The pane under the editor, with tabs for the results, the output and the hints.
+//! The top of the run's column. It shows the verdict with one reason, and unfolds into all scenarios and checks.
 
-use crate::components::controls::pane::pane_tab;
-use crate::state::{OutputLine, ResultsTab, SharedReport};
-use crate::strings::task::{lesson, output, results as texts};
+use crate::components::{Icon, IconKind};
+use crate::strings::task::results as texts;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub struct ResultsPaneProps {
-    pub tab: ResultsTab,
-    pub on_select: Callback<ResultsTab>,
-    /// The run whose output is shown.
-    pub report: Option<SharedReport>,
-    /// The controls at the end of the head.
-    pub tools: Html,
+    pub verdict: Html,
+    /// `verdict.css` hides the parts that a brief pane leaves out.
+    pub is_brief: bool,
+    pub has_figures: bool,
+    /// This is `None` while nothing else needs the room.
+    pub on_toggle: Option<Callback<MouseEvent>>,
     pub children: Html,
 }
 
 #[component]
 pub fn ResultsPane(props: &ResultsPaneProps) -> Html {
-    let lines = use_memo(props.report.clone(), |report| report.iter().flat_map(OutputLine::all).count());
-    let tab =
-        |tab, label, badge| pane_tab(label, badge, props.tab == tab, props.on_select.reform(move |_| tab));
     html! {
-        <section class="pane results" aria-label={texts::TITLE}>
-            <header class="pane-head has-tabs">
+        <section class={classes!("results", props.is_brief.then_some("is-brief"))} aria-label={texts::TITLE}>
+            <header class="verdict-head">
                 <h2 class="visually-hidden">{ texts::TITLE }</h2>
-                <div class="pane-tabs">
-                    { tab(ResultsTab::Results, texts::TITLE, Html::default()) }
-                    { tab(ResultsTab::Output, output::TITLE, html! { if *lines > 0 { { *lines } } }) }
-                    { tab(ResultsTab::Hints, lesson::HINTS, Html::default()) }
-                </div>
-                { props.tools.clone() }
+                { props.verdict.clone() }
+                <button type="button" class="button is-quiet is-small" data-test="all-results" hidden={props.on_toggle.is_none()}
+                    aria-expanded={(!props.is_brief).to_string()} onclick={props.on_toggle.clone()}>
+                    { if props.has_figures { texts::ALL_WITH_FIGURES } else { texts::ALL } }<Icon icon={IconKind::Down} />
+                </button>
             </header>
-            { props.children.clone() }
+            <div class="results-list" tabindex="0" role="group" aria-label={texts::LIST}>{ props.children.clone() }</div>
         </section>
     }
 }

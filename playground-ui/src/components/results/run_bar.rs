@@ -102,6 +102,9 @@ pub struct RunProgressProps {
     /// Whether the program has changed since the last run.
     pub is_changed: bool,
     pub has_failed_order: bool,
+    pub has_open_bug: bool,
+    /// The verdict if all checks pass.
+    pub passed: AttrValue,
 }
 
 #[component]
@@ -115,13 +118,19 @@ pub fn RunProgress(props: &RunProgressProps) -> Html {
         RunStatus::Finished { passed: true, .. } if props.has_failed_order => {
             ("run-progress is-failed", texts::ORDER_FAILED.to_owned())
         }
+        RunStatus::Finished { passed: true, .. } if props.has_open_bug => {
+            ("run-progress is-open", hunt::OLD_RUN_PASSES.to_owned())
+        }
         RunStatus::Finished { outcome: JobOutcome::Completed, passed: true } => {
-            ("run-progress is-passed", texts::PASSED.to_owned())
+            ("run-progress is-passed", props.passed.to_string())
+        }
+        RunStatus::Finished { .. } if !runs.load_errors.is_empty() => {
+            ("run-progress is-failed", texts::UNLOADABLE.to_owned())
         }
         RunStatus::Finished { .. } => {
             match runs.count(ScenarioStatus::Failed) + runs.count(ScenarioStatus::Unknown) {
                 0 => ("run-progress", String::new()),
-                1 if runs.has_find() => ("run-progress is-failed", hunt::FOUND.to_owned()),
+                1 if runs.find().is_some() => ("run-progress is-failed", hunt::FOUND.to_owned()),
                 count => ("run-progress is-failed", texts::failed(count, runs.scenarios.len())),
             }
         }

@@ -36,7 +36,7 @@ pub fn RunOptions(props: &RunOptionsProps) -> Html {
         <div ref={node} class="run-options">
             <button type="button" class="button is-quiet is-small" data-test="options-button" title={texts::OPTIONS_TITLE}
                 aria-expanded={is_open.to_string()} onclick={move |_| is_chosen.set(!is_open)}>
-                <Icon icon={IconKind::Options} />{ texts::OPTIONS }
+                <Icon icon={IconKind::Options} /><span class="options-label">{ texts::OPTIONS }</span>
                 if props.changed > 0 {
                     <span class="options-count">{ props.changed }<span class="visually-hidden">{ texts::OPTIONS_CHANGED }</span></span>
                 }

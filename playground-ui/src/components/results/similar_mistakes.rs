@@ -27,8 +27,7 @@ pub fn SimilarMistakes(props: &SimilarMistakesProps) -> Html {
             .collect::<Vec<String>>()
     });
     // A starter can fail like a mistake, but the learner hasn't made one yet.
-    let is_starter =
-        props.runs.config.as_ref().is_some_and(|run| run.program.trim() == props.task.starter.trim());
+    let is_starter = props.runs.is_of_starter();
     if explanations.is_empty() || is_starter || !assignment::offers_hints(&props.task.id) {
         return Html::default();
     }

@@ -1,11 +1,8 @@
-//! The parts of the results that only a project has: scenarios by stage, and the notice about a passed stage.
+//! Lists the scenarios, in a project by stage.
 
 use super::ResultsProps;
-use crate::components::lesson::stages::break_link;
-use crate::components::{Icon, IconKind, achievement};
-use crate::route::Destination;
-use crate::state::{RunStatus, ScenarioResult, ScenarioStatus, SolutionVisibility, TaskAction};
-use crate::store::assignment;
+use crate::components::{Icon, IconKind};
+use crate::state::{RunStatus, ScenarioResult, ScenarioStatus};
 use crate::strings::project as texts;
 use std::cmp::Reverse;
 use yew::prelude::*;
@@ -49,43 +46,4 @@ pub fn scenario_list(props: &ResultsProps, row: &dyn Fn(&ScenarioResult) -> Html
         }
     };
     html! { <div class="scenarios">{ for stages.into_iter().map(group) }</div> }
-}
-
-pub fn passed_notice(props: &ResultsProps, number: usize) -> Html {
-    let is_last = number == props.task.stages().len();
-    let (title, detail) = if is_last {
-        (texts::SOLVED.to_owned(), texts::SOLVED_DETAIL)
-    } else {
-        (texts::stage_passed(number), texts::STAGE_DETAIL)
-    };
-    let on_read = props.on_action.reform(|_| TaskAction::SetSolution(SolutionVisibility::Shown));
-    html! {
-        <div key="solved" class="notice is-solved" data-test="solved">
-            <p class="solved-title"><Icon icon={IconKind::Pass} /><span><strong>{ title }</strong>{ " " }{ detail }</span></p>
-            if is_last { { achievement(&props.task.card, true) } }
-            <p class="notice-buttons">
-                if is_last {
-                    { break_link(&props.task, "button is-primary") }
-                    <button type="button" class="button" hidden={!assignment::offers_solution(&props.task.id)}
-                        onclick={on_read}>{ texts::SOLUTION_READ }</button>
-                }
-                if let Some(next) = &props.next {
-                    <a href={&next.href} class="button is-primary">
-                        { format!("{}: {}", label_of(next), next.title) }<Icon icon={IconKind::Right} />
-                    </a>
-                }
-                { props.search.clone() }
-            </p>
-            { props.hunt.clone() }
-        </div>
-    }
-}
-
-/// In an assignment, something else than a stage can come next.
-fn label_of(next: &Destination) -> &'static str {
-    if tracks::split_stage(&next.href).1.is_some() {
-        texts::NEXT_STAGE
-    } else {
-        crate::strings::task::UP_NEXT
-    }
 }

@@ -8,6 +8,7 @@ pub mod event_table;
 pub mod run_player;
 pub mod statistics;
 
+use super::controls::dom::{find, focus, reveal};
 use super::controls::icon::{Icon, IconKind, icon_button};
 use super::controls::pane::pane_tab;
 use super::diagram::Diagram;
@@ -20,7 +21,9 @@ use crate::hooks::use_trace_copies;
 use crate::player::Player;
 use crate::route::Route;
 use crate::session::{LiveSession, RunSource, SessionCommand};
-use crate::state::{IndexedRun, RunViewAction, RunViewState, RunViewTab, SharedReport, WitnessCursor};
+use crate::state::{
+    IndexedRun, OutputLine, RunViewAction, RunViewState, RunViewTab, SharedReport, WitnessCursor,
+};
 use crate::strings::presenter::PRESENT;
 use crate::strings::task::view as texts;
 use crate::view::PageView;
@@ -49,16 +52,25 @@ pub struct RunViewProps {
     pub tools: Html,
     /// A panel at the bottom, which takes its room from the view above it.
     #[prop_or_default]
-    pub debugger: Html,
+    pub debugger: Option<Html>,
+    /// This panel and the next have a tab each, in which they take the picture's room.
+    #[prop_or_default]
+    pub story: Option<Html>,
+    #[prop_or_default]
+    pub output: Option<Html>,
+    /// The event of the failure whose reason stands above this view.
+    #[prop_or_default]
+    pub told_failure: Option<EventId>,
 }
 
 #[component]
 pub fn RunView(props: &RunViewProps) -> Html {
     match props.run_view.run.clone().zip(props.run_view.judged.clone()) {
         Some((run, judged)) => html! { <OpenRun {run} {judged} view={props.clone()} /> },
+        // The story of a link begins before its run has arrived.
+        None if props.story.is_some() => html! { <div class="run-panel">{ props.story.clone() }</div> },
         None => html! {
             <section class="pane run-view is-empty" aria-label={texts::TITLE} data-test="run-view">
-                <div class="empty-tools">{ props.tools.clone() }</div>
                 { sketch() }
                 <h2>{ texts::EMPTY }</h2>
                 <p class="quiet">{ texts::EMPTY_HINT }</p>
@@ -77,40 +89,71 @@ struct OpenRunProps {
 #[component]
 fn OpenRun(props: &OpenRunProps) -> Html {
     let OpenRunProps { run, judged, view } = props;
-    let RunViewProps { run_view, on_action, on_inspect, tools, debugger, source, .. } = view;
+    let RunViewProps { run_view, on_action, tools, debugger, source, .. } = view;
     let session = use_run_session(judged, view);
     let route = source.as_ref().map_or(Route::FinishedRun, |source| source.route.clone());
     let controls = use_session_controls(&session, &route, PageView::current());
     use_trace_copies(&session, on_action);
+    let printed = *use_memo(run.report.clone(), |report| OutputLine::all(report).count());
+    let body = use_body(props, &controls);
+    // In a low column, the selected event's lane of the timeline can be out of view.
+    use_effect_with((controls.root.clone(), run_view.tab, run_view.seeks), |(root, ..)| {
+        reveal(root, ".is-selected-mark")
+    });
+    let tab = if controls.is_presenting.get() { RunViewTab::Cluster } else { run_view.tab };
+    let class = classes!("pane", "run-view", tab.borrows_picture().then_some("lends-picture"));
+    html! {
+        <section {class} aria-label={texts::TITLE} data-test="run-view" data-shortcuts="true">
+            <header class="pane-head has-tabs">{ tabs(view, &session, printed) }{ present_button(&controls) }{ tools.clone() }</header>
+            { title(props) }
+            <div class="run-panel" hidden={tab != RunViewTab::Story}>{ view.story.clone() }</div>
+            if tab == RunViewTab::Output { <div class="run-panel">{ view.output.clone() }</div> }
+            { body }
+            <div class={classes!("run-debugger", (tab == RunViewTab::Variables).then_some("has-room"))}>{ debugger.clone() }</div>
+        </section>
+    }
+}
+
+#[hook]
+fn use_body(props: &OpenRunProps, controls: &Rc<SessionControls>) -> Html {
+    let (OpenRunProps { run, view, .. }, session) = (props, &controls.session);
+    let RunViewProps { run_view, on_action, on_inspect, .. } = view;
     let (picked, on_pick) = use_picked(&session.player, view);
+    let (setter, picked, root) = (picked.setter(), *picked, controls.root.clone());
+    let on_close = Callback::from(move |_| {
+        setter.set(None);
+        focus(find(&root, ".stage"));
+    });
     let witness_bar = run_view
         .witness
         .as_ref()
         .map(|cursor| witness_bar(cursor, props, &session.player))
         .unwrap_or_default();
-    let is_cluster = run_view.tab == RunViewTab::Cluster || controls.is_presenting.get();
+    let is_cluster = has_cluster(run_view.tab) || controls.is_presenting.get();
+    let details = html! {
+        if run_view.tab != RunViewTab::Disk && (!is_cluster || picked.is_some()) {
+            <EventDetails run={run.clone()} selected={run_view.selected} on_inspect={on_inspect.clone()}
+                inspection={run_view.inspection.clone()} on_select={on_action.reform(RunViewAction::Select)}
+                node={picked.filter(|_| is_cluster).and_then(ClusterTarget::process)} />
+            if is_cluster { { icon_button(IconKind::Close, texts::DETAILS_CLOSE, on_close) } }
+        }
+    };
     html! {
-        <section class="pane run-view" aria-label={texts::TITLE} data-test="run-view" data-shortcuts="true">
-            <header class="pane-head has-tabs">{ tabs(view, &session) }{ present_button(&controls) }{ tools.clone() }</header>
-            { title(props) }
-            <div ref={&controls.root} class="run-body" data-settled={session.state().is_settled().to_string()}
-                 onkeydown={is_cluster.then(|| controls.callback(SessionControls::handle_key))} ontouchend={prevent_ghost_click}>
-                if session.state().is_taken_over() || session.state().feedback.is_some() { { status_bar(&controls) } }
-                if is_cluster {
-                    { run_cluster(&controls, witness_bar, picked, on_pick) }
-                } else {
-                    { witness_bar }{ tab_content(props, &session) }
-                }
-                if run_view.tab != RunViewTab::Disk && (!is_cluster || picked.is_some()) {
-                    <EventDetails run={run.clone()} selected={run_view.selected} on_inspect={on_inspect.clone()}
-                        inspection={run_view.inspection.clone()} on_select={on_action.reform(RunViewAction::Select)}
-                        node={picked.filter(|_| is_cluster).and_then(ClusterTarget::process)} />
-                }
-                if run_view.tab == RunViewTab::Details && run_view.record.is_none() { <StatisticsLine run={run.clone()} /> }
-            </div>
-            <div class="run-debugger">{ debugger.clone() }</div>
-        </section>
+        <div ref={&controls.root} class="run-body" data-settled={session.state().is_settled().to_string()}
+             onkeydown={is_cluster.then(|| controls.callback(SessionControls::handle_key))} ontouchend={prevent_ghost_click}>
+            if session.state().is_taken_over() || session.state().feedback.is_some() { { status_bar(controls) } }
+            if is_cluster {
+                { run_cluster(controls, witness_bar, details, view.told_failure, picked, on_pick) }
+            } else {
+                { witness_bar }{ tab_content(props, session) }{ details }
+            }
+            if run_view.tab == RunViewTab::Details && run_view.record.is_none() { <StatisticsLine run={run.clone()} /> }
+        </div>
     }
+}
+
+fn has_cluster(tab: RunViewTab) -> bool {
+    tab == RunViewTab::Cluster || tab.borrows_picture()
 }
 
 fn present_button(controls: &Rc<SessionControls>) -> Html {
@@ -139,7 +182,7 @@ fn title(OpenRunProps { judged, view, .. }: &OpenRunProps) -> Html {
     }
 }
 
-fn tabs(view: &RunViewProps, session: &LiveSession) -> Html {
+fn tabs(view: &RunViewProps, session: &LiveSession, printed: usize) -> Html {
     let tab = |(tab, name): (RunViewTab, &'static str)| {
         let on_action = view.on_action.clone();
         let on_click = session.player.callback(move |player, _| {
@@ -149,14 +192,20 @@ fn tabs(view: &RunViewProps, session: &LiveSession) -> Html {
             }
             on_action.emit(RunViewAction::Tab(tab));
         });
-        let button = pane_tab(name, Html::default(), tab == view.run_view.tab, on_click);
+        let badge = html! { if tab == RunViewTab::Output && printed > 0 { { printed } } };
+        let button = pane_tab(name, badge, tab == view.run_view.tab, on_click);
         // These two join the other tabs when the learner looks beyond the cluster.
         let is_rare = matches!(tab, RunViewTab::Events | RunViewTab::Details);
-        html! { <InMenu group={MenuGroup::Run} stays={!is_rare || view.run_view.tab != RunViewTab::Cluster}>{ button }</InMenu> }
+        html! { <InMenu key={name} group={MenuGroup::Run} stays={!is_rare || !has_cluster(view.run_view.tab)}>{ button }</InMenu> }
     };
     let has_crashes = crashes(session).is_some_and(|crashes| !crashes.is_empty());
-    let is_offered =
-        |(tab, _): &(RunViewTab, _)| *tab != RunViewTab::Disk || has_crashes || *tab == view.run_view.tab;
+    let is_offered = |(tab, _): &(RunViewTab, _)| match tab {
+        RunViewTab::Story => view.story.is_some(),
+        RunViewTab::Variables => view.debugger.is_some(),
+        RunViewTab::Output => view.output.is_some(),
+        RunViewTab::Disk => has_crashes || *tab == view.run_view.tab,
+        _ => true,
+    };
     html! {
         <div class="pane-tabs" role="group" aria-label={texts::TABS_LABEL}>
             { for RunViewTab::ALL.into_iter().zip(texts::TABS).filter(is_offered).map(tab) }
@@ -179,13 +228,16 @@ fn tab_content(props: &OpenRunProps, session: &LiveSession) -> Html {
                 {on_action} />
         },
         RunViewTab::Disk => disk_view(&run.report.trace, crashes(session).as_deref(), run_view, on_action),
-        RunViewTab::Cluster | RunViewTab::Details => Html::default(),
+        _ => Html::default(),
     }
 }
 
 /// Picking a message shows its content, and picking a node shows its variables.
 #[hook]
-fn use_picked(player: &Player, view: &RunViewProps) -> (Option<ClusterTarget>, Callback<ClusterPick>) {
+fn use_picked(
+    player: &Player,
+    view: &RunViewProps,
+) -> (UseStateHandle<Option<ClusterTarget>>, Callback<ClusterPick>) {
     let picked = use_state_eq(|| None);
     let (setter, on_action, on_inspect) = (picked.setter(), view.on_action.clone(), view.on_inspect.clone());
     use_effect_with((player.clone(), view.run_view.record.clone(), picked.setter()), |(.., setter)| {
@@ -201,13 +253,13 @@ fn use_picked(player: &Player, view: &RunViewProps) -> (Option<ClusterTarget>, C
             _ => on_inspect.iter().for_each(|inspect| inspect.emit(event)),
         }
     });
-    (*picked, on_pick)
+    (picked, on_pick)
 }
 
 /// Steps through the events that show why a check failed. In the cluster view, the caption has the reason.
 fn witness_bar(cursor: &WitnessCursor, props: &OpenRunProps, player: &Player) -> Html {
     let WitnessCursor { check, events, position } = cursor;
-    let is_cluster = props.view.run_view.tab == RunViewTab::Cluster;
+    let is_cluster = has_cluster(props.view.run_view.tab);
     let reason = props.run.report.checks.iter().find_map(|candidate| match &candidate.outcome {
         Outcome::Fail { reason, .. } if candidate.name == *check && !is_cluster => Some(reason.clone()),
         _ => None,

@@ -178,6 +178,8 @@ fn cluster(controls: &Rc<SessionControls>, props: &SessionViewProps) -> Html {
 pub fn run_cluster(
     controls: &Rc<SessionControls>,
     actions: Html,
+    details: Html,
+    told_failure: Option<trace::EventId>,
     picked: Option<ClusterTarget>,
     on_pick: Callback<ClusterPick>,
 ) -> Html {
@@ -193,6 +195,8 @@ pub fn run_cluster(
     if is_pane {
         let controls = Rc::clone(controls);
         cluster.marked.extend(picked);
+        cluster.told_failure = told_failure.filter(|_| session.state().shows_report());
+        cluster.overlay = html! { <>{ cluster.overlay }{ details }</> };
         cluster.on_pick = Some(Callback::from(move |pick| {
             on_pick.emit(pick);
             controls.handle_pick(pick);

@@ -2,7 +2,7 @@
 
 use super::projects::{card_section, preparation};
 use super::tasks::{level, link, task_route};
-use crate::components::render_code_spans;
+use crate::components::{render_code_spans, standing_bar, standing_label};
 use crate::hooks::{use_course_progress, use_page};
 use crate::pages::NotFound;
 use crate::pages::frame::{page_frame, when_loaded};
@@ -67,10 +67,10 @@ fn card(steps: &[CourseTask], heading: &'static str, footer: Option<Html>) -> Ht
             { footer }
             <div class="progress-line">
                 <span class="project-size">{ level(first.card.level) }{ minutes }</span>
-                <small>{ texts::progress(first.progress.is_solved(), last.progress.is_solved()) }</small>
-                <span class="stage-bar" aria-hidden="true">
-                    { for steps.iter().map(|step| html! { <span data-passed={step.progress.is_solved().to_string()} /> }) }
-                </span>
+                <small>
+                    if last.progress.is_solved() { { standing_label(last.standing()) } } else if first.progress.is_solved() { { texts::REPRODUCED } }
+                </small>
+                { standing_bar(&Vec::from_iter(steps.iter().map(CourseTask::standing))) }
             </div>
         </li>
     }

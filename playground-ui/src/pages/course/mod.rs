@@ -12,10 +12,10 @@ use crate::components::{Footer, Header, load_failure};
 use crate::hooks::{FetchState, use_course_progress, use_page};
 use crate::pages::frame::loading_note;
 use crate::route::{Link, Route};
-use crate::state::{CourseProgress, CourseTask};
-use crate::strings::{common, course as texts, home, linearizable};
+use crate::state::{CourseProgress, CourseTask, Standing};
+use crate::strings::{common, course as texts, home, linearizable, standing};
 use search::TaskSearch;
-use tasks::{choose_list, link, link_row, progress_line, start_row, task_row};
+use tasks::{choose_list, link, link_row, progress_line, start_row, task_route, task_row};
 use tracks::{Category, LearningPath, TrackCard};
 use yew::prelude::*;
 
@@ -46,7 +46,8 @@ pub fn course_overview(progress: &FetchState<CourseProgress>, retry: &Callback<(
                 <TaskSearch {progress} />
                 { super::classroom::current_assignment(progress) }
                 { for progress.tasks.iter().chain(&progress.projects).filter(|task| task.progress.is_solved())
-                    .filter_map(|task| achievement(&task.card, true)) }
+                    .filter_map(|task| achievement(&task.card, task.standing())) }
+                { open_bugs(progress) }
                 { paths(progress) }
                 { projects::project_overview(progress) }
                 <div class="course-cards">{ cases::case_overview(progress) }{ theory(progress) }</div>
@@ -56,6 +57,11 @@ pub fn course_overview(progress: &FetchState<CourseProgress>, retry: &Callback<(
         },
         _ => html! { <p class="quiet">{ home::EMPTY }</p> },
     }
+}
+
+fn open_bugs(progress: &CourseProgress) -> Option<Html> {
+    let tasks = progress.all().filter(|task| task.standing() == Standing::OpenBug);
+    link_row(standing::OPEN_BUGS, tasks.map(|task| link(task_route(task), "", &task.card.title)).collect())
 }
 
 /// The first path has a row of its own, with the progress in each of its tracks.

@@ -1,7 +1,9 @@
 //! The page that lists all projects, and the parts that show projects on other pages.
 
 use super::tasks::{level, link, link_row, task_route};
-use crate::components::{Header, Icon, IconKind, load_failure, render_code_spans};
+use crate::components::{
+    Header, load_failure, render_code_spans, standing_bar, standing_counts, standing_label,
+};
 use crate::hooks::{FetchState, use_course_progress, use_page};
 use crate::pages::demo::session_heading;
 use crate::pages::frame::loading_note;
@@ -91,8 +93,8 @@ fn project_card(project: &CourseTask, heading: &'static str, footer: Option<Html
         <li class="project-card" data-project={card.slug.clone()} data-solved={progress.is_solved().to_string()}>
             <@{heading}>
                 { link(task_route(project), "project-link", &card.title) }
-                if progress.is_solved() { <Icon icon={IconKind::Trophy} /> }
             </@>
+            { standing_label(project.standing()) }
             <p>{ render_code_spans(summary(project)) }</p>
             { footer }
             { stage_line(project, size) }
@@ -102,15 +104,13 @@ fn project_card(project: &CourseTask, heading: &'static str, footer: Option<Html
 
 /// Shows `label` with the number of passed stages, in words and as a bar with one segment per stage.
 fn stage_line(project: &CourseTask, label: Html) -> Html {
-    let (stages, passed) = (project.card.project.iter().flat_map(|card| &card.stages), project.stages_passed);
-    let segment = |(number, title): (usize, &String)| {
-        html! { <span title={texts::stage(number, title)} data-passed={(number <= passed).to_string()} /> }
-    };
+    let stages = &project.stages;
+    let passed = stages.iter().filter(|stage| stage.is_passed()).count();
     html! {
         <div class="progress-line" data-solved-count={passed.to_string()}>
             { label }{ " " }
-            <small class="numeric">{ texts::progress(passed, stages.clone().count()) }</small>
-            <span class="stage-bar" aria-hidden="true">{ for (1..).zip(stages).map(segment) }</span>
+            <small class="numeric">{ texts::progress(passed, stages.len()) }{ standing_counts(stages) }</small>
+            { standing_bar(stages) }
         </div>
     }
 }

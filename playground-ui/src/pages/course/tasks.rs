@@ -1,11 +1,12 @@
 //! The parts of a list of tasks, which the search, the path and the track pages share.
 
 use crate::components::dom::targets;
-use crate::components::{Icon, IconKind, elective_tag, hunt_mark, render_code_spans, third_party_tag};
+use crate::components::{
+    elective_tag, render_code_spans, standing_bar, standing_counts, standing_label, third_party_tag,
+};
 use crate::route::{Link, Route};
 use crate::state::CourseTask;
 use crate::store;
-use crate::store::HuntRecord;
 use crate::strings::{course, home as texts, track};
 use yew::prelude::*;
 
@@ -45,11 +46,12 @@ pub fn start_row(tasks: &[&CourseTask], start_label: &str) -> Html {
 /// Shows a title with the number of solved tasks, in words and as a bar.
 pub fn progress_line(title: &str, tasks: &[&CourseTask]) -> Html {
     let solved = tasks.iter().filter(|task| task.progress.is_solved()).count();
+    let standings: Vec<_> = tasks.iter().map(|task| task.standing()).collect();
     html! {
         <span class="progress-line" data-solved-count={solved.to_string()}>
             <span>{ title }</span>{ " " }
-            <small class="numeric">{ course::progress(solved, tasks.len()) }</small>
-            <progress aria-hidden="true" max={tasks.len().to_string()} value={solved.to_string()} />
+            <small class="numeric">{ course::progress(solved, tasks.len()) }{ standing_counts(&standings) }</small>
+            { standing_bar(&standings) }
         </span>
     }
 }
@@ -62,9 +64,8 @@ pub fn task_row(task: &CourseTask, detail: &str) -> Html {
             <a href={format!("#/{id}")} class="task-link">
                 <span class="task-title">{ &card.title }{ third_party_tag(card.is_third_party) }
                     { elective_tag(card.is_elective) }<small>{ render_code_spans(detail) }</small></span>
-                if progress.is_solved() {
-                    <span class="state is-solved"><Icon icon={IconKind::Pass} />{ texts::solved_with(progress.seeds) }
-                        if has_survived(task) { { hunt_mark() } }</span>
+                if task.standing().is_passed() {
+                    <span class="state">{ standing_label(task.standing()) }</span>
                 } else if progress.tried {
                     <span class="state">{ texts::STARTED }</span>
                 }
@@ -74,12 +75,6 @@ pub fn task_row(task: &CourseTask, detail: &str) -> Html {
             </a>
         </li>
     }
-}
-
-fn has_survived(task: &CourseTask) -> bool {
-    let (id, stage) = tracks::split_stage(&task.id);
-    let last = task.card.project.as_ref().map_or(1, |project| project.stages.len());
-    HuntRecord::load(id).survived >= stage.unwrap_or(last)
 }
 
 /// Shows the difficulty as one to three bars, with a label for screen readers.

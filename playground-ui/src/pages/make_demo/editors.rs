@@ -95,6 +95,7 @@ fn mark(error: &DemoError) -> Option<EditorMark> {
         column_end: 0,
         severity: "error",
         message: error.message.clone(),
+        is_inline: false,
     })
 }
 

@@ -2,8 +2,8 @@
 
 use super::debugger_jobs::{use_task_debugger, use_traced_file};
 use super::failure_jobs::{use_failure_jobs, worker_count};
-use super::hunt_jobs::use_hunt_jobs;
 use super::layout::initial_workbench;
+use super::page_hunt::use_page_hunt;
 use super::parallel_run::ParallelRun;
 use super::run_source::use_run_source;
 use super::stages::{addressed_stage, load_progress, use_saved_progress};
@@ -11,7 +11,7 @@ use crate::hooks::{ProgramSlot, use_carried_program, use_storage_revision};
 use crate::route::use_fragment;
 use crate::services::use_services;
 use crate::session::{RunSource, SessionOptions};
-use crate::state::{Inspection, RunConfig, RunViewAction, StageProgress, TaskAction, TaskState};
+use crate::state::{Inspection, RunConfig, RunViewAction, Standing, TaskAction, TaskState};
 use crate::store::{self, BestResults, Draft, HuntRecord};
 use crate::supervisor::{JobId, JobOutcome, JobUpdate, Supervisor};
 use crate::view::{PageView, fragment, has_tab_storage, parameter};
@@ -29,7 +29,8 @@ use yew::prelude::*;
 pub struct TaskController {
     /// A project has only the scenarios and the hints of its current stage.
     pub task: Rc<Task>,
-    pub stage: Option<StageProgress>,
+    /// The standing of each stage. A task is one stage.
+    pub stages: Rc<Vec<Standing>>,
     pub state: UseReducerHandle<TaskState>,
     pub source: Option<Rc<RunSource>>,
     /// The best results of all visits and tabs.
@@ -43,6 +44,13 @@ pub struct TaskController {
     pub stop: Callback<()>,
     /// Requests the variables of the nodes after an event.
     pub inspect: Callback<EventId>,
+}
+
+impl TaskController {
+    /// Returns the standing of the task, or of the stage that is shown.
+    pub fn standing(&self) -> Standing {
+        self.stages[self.state.stage.map_or(0, |number| number - 1)]
+    }
 }
 
 /// The jobs to cancel when the learner leaves the page.
@@ -98,10 +106,10 @@ pub fn use_task_controller(task: &Rc<Task>) -> TaskController {
         PageJobs { supervisor: use_services().supervisor, submitted: use_mut_ref(SubmittedJobs::default) };
     let task = &use_stage(task, &state, jobs.clone());
     use_scenario_list(task, &state, jobs.clone());
-    let (stage, best) = (use_saved_progress(task, &state), use_saved_visit(task, &state));
+    let (stages, best) = (use_saved_progress(task, &state), use_saved_visit(task, &state));
     let source = use_run_source(task, &state);
     use_failure_jobs(task, &state);
-    use_hunt_jobs(task, &state);
+    use_page_hunt(task, &state);
     use_task_debugger(task, &state);
     use_traced_file(task, &state);
     let run = run_callback(task, &state, jobs.clone());
@@ -113,7 +121,7 @@ pub fn use_task_controller(task: &Rc<Task>) -> TaskController {
     });
     TaskController {
         task: Rc::clone(task),
-        stage,
+        stages,
         state,
         source,
         best,

@@ -1,32 +1,35 @@
 //! The keys that work anywhere on the task page.
 
 use super::panes::Panes;
-use crate::components::dom::{find, focus, targets};
+use crate::components::dom::{has_modifier, targets};
 use crate::hooks::use_latest;
-use crate::state::Reading;
+use crate::state::Column;
 use crate::view::PageView;
 use gloo::events::{EventListener, EventListenerOptions};
-use gloo::timers::callback::Timeout;
 use wasm_bindgen::JsCast as _;
 use yew::prelude::*;
 
-/// Escape stops a run, Ctrl+Enter starts one, and F2 goes to the lesson and back to the code.
+/// Escape stops a run, Ctrl+Enter starts one, F2 shows the hidden column, and F6 goes to the next one in view.
 #[hook]
-pub fn use_shortcuts(panes: &Panes<'_>, frame: &NodeRef) {
+pub fn use_shortcuts(panes: &Panes<'_>) {
     let run = panes.controller.run.clone();
     let stop = panes.controller.stop.clone();
-    let toggle = toggle_lesson(panes, frame);
+    let switch = switch_column(panes);
     let on_key = use_latest(Callback::from(move |event: KeyboardEvent| {
-        let command = match event.key().as_str() {
-            "Escape" => return stop.emit(()),
+        match event.key().as_str() {
+            "Escape" => stop.emit(()),
             // The editor has its own binding for Ctrl+Enter.
-            _ if event.default_prevented() || event.repeat() || targets(&event, "dialog") => return,
-            "Enter" if event.ctrl_key() || event.meta_key() => &run,
-            "F2" if !PageView::current().is_bare() => &toggle,
-            _ => return,
-        };
-        event.prevent_default();
-        command.emit(());
+            _ if event.default_prevented() || event.repeat() || targets(&event, "dialog, .presenter") => {}
+            "Enter" if event.ctrl_key() || event.meta_key() => {
+                event.prevent_default();
+                run.emit(());
+            }
+            "F2" | "F6" if !has_modifier(&event) => {
+                event.prevent_default();
+                switch.emit(event);
+            }
+            _ => {}
+        }
     }));
     use_effect_with((), move |()| {
         let options = EventListenerOptions::enable_prevent_default();
@@ -41,15 +44,19 @@ pub fn use_shortcuts(panes: &Panes<'_>, frame: &NodeRef) {
     });
 }
 
-/// The focus goes along, so that the arrow keys scroll the lesson, and typing continues at the cursor.
-fn toggle_lesson(panes: &Panes<'_>, frame: &NodeRef) -> Callback<()> {
-    let (toggle, closes) = (panes.toggle_reading(Reading::Lesson), panes.shows(Reading::Lesson));
-    let (editor, frame) = (panes.editor.clone(), frame.clone());
-    Callback::from(move |()| {
-        toggle.emit(());
-        let (editor, frame) = (editor.clone(), frame.clone());
-        // An element can take the focus only after it has been rendered.
-        Timeout::new(0, move || if closes { editor.focus() } else { focus(find(&frame, ".lesson-column")) })
-            .forget();
+/// If no column is of the kind that a key asks for, the key goes to the next one. With Shift, it goes to the left.
+fn switch_column(panes: &Panes<'_>) -> Callback<KeyboardEvent> {
+    let is_shown = Column::ALL.map(|column| panes.shows(column));
+    let enter = Column::ALL.map(|column| panes.enter(column));
+    let current = panes.controller.state.workbench.current;
+    Callback::from(move |event: KeyboardEvent| {
+        let has_focus = |column: &Column| targets(&event, &format!("[data-column={}]", column.slug()));
+        let from = Column::ALL.into_iter().find(has_focus).unwrap_or(current);
+        let distances = if event.shift_key() { [2, 1] } else { [1, 2] };
+        let mut others = Vec::from(distances.map(|distance| (from as usize + distance) % Column::ALL.len()));
+        others.retain(|index| Column::ALL[*index] != Column::Lesson || !PageView::current().is_bare());
+        let wants_shown = event.key() == "F6";
+        let wanted = others.iter().find(|index| is_shown[**index] == wants_shown);
+        enter[*wanted.unwrap_or(&others[0])].emit(());
     })
 }

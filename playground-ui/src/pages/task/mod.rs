@@ -1,6 +1,8 @@
 //! The page of a task, where the learner reads the lesson, writes a program, runs it and inspects the
 //! results.
 
+mod background_hunts;
+mod columns;
 mod controller;
 mod debugger_jobs;
 mod embed_starts;
@@ -12,10 +14,14 @@ mod layout;
 mod lesson_figures;
 mod lesson_pane;
 mod navigation;
+mod page_hunt;
 mod panes;
 mod parallel_run;
+mod run_pane;
 mod run_source;
 mod stages;
+
+pub use background_hunts::BackgroundHunts;
 
 use super::NotFound;
 use super::frame::{loading_note, status_page};

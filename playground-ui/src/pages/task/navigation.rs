@@ -1,10 +1,10 @@
-//! Navigation on the task page: tabs for the panels, and links along the track, a path or the stages.
+//! Navigation on the task page: links along the track, a path or the stages.
 
 use crate::components::{Icon, IconKind, InMenu, MenuGroup};
 use crate::hooks::use_course_progress;
 use crate::pages::course::tasks::task_route;
 use crate::route::{Destination, Route};
-use crate::state::{CourseProgress, CourseTask, Panel};
+use crate::state::{CourseProgress, CourseTask};
 use crate::store;
 use crate::strings::{classroom, course, project, task as texts};
 use links::Assignment;
@@ -30,6 +30,7 @@ pub struct Itinerary {
 #[hook]
 pub fn use_itinerary(track: &TrackCard, task: &Task, stage: Option<usize>) -> Itinerary {
     let progress = use_course_progress().0.ready();
+    use_memo(progress.is_some(), |_| progress.as_deref().map(|progress| enter_course(progress, task)));
     let usual = stage
         .map_or_else(|| along_tasks(track, task, progress.as_deref()), |number| along_stages(task, number));
     match store::assignment::with_task(&task.id).zip(progress) {
@@ -38,6 +39,18 @@ pub fn use_itinerary(track: &TrackCard, task: &Task, stage: Option<usize>) -> It
             along_assignment(&assignment, &progress, &id, usual)
         }
         None => usual,
+    }
+}
+
+/// A newcomer can press "Start the course" before the app has loaded, and that click can't choose the path.
+fn enter_course(progress: &CourseProgress, task: &Task) {
+    let is_newcomer = !store::has_chosen_list() && !progress.all().any(|other| other.progress.tried);
+    if let Some((path, first)) = progress.entrance()
+        && first.id == task.id
+        && is_newcomer
+        && !crate::prerender::IS_ACTIVE
+    {
+        store::follow_path(Some(&path.slug));
     }
 }
 
@@ -117,22 +130,6 @@ fn along_stages(task: &Task, number: usize) -> Itinerary {
         next: destination(number + 1),
         next_label: project::NEXT_STAGE,
         projects: Vec::new(),
-    }
-}
-
-/// The tabs are visible only on narrow screens.
-pub fn tabs(selected: Panel, on_select: &Callback<Panel>) -> Html {
-    let tab = |(panel, name): (Panel, &'static str)| {
-        let on_click = on_select.reform(move |_: MouseEvent| panel);
-        html! {
-            <button key={panel.slug()} type="button" aria-pressed={(selected == panel).to_string()}
-                data-tab={panel.slug()} onclick={on_click}>{ name }</button>
-        }
-    };
-    html! {
-        <nav key="tabs" class="tabs" aria-label={texts::TABS_LABEL}>
-            { for Panel::ALL.into_iter().zip(texts::TABS).map(tab) }
-        </nav>
     }
 }
 

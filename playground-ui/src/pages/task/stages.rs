@@ -1,11 +1,12 @@
 //! Chooses the stage of a project that the page shows, and stores the progress of each stage.
 
 use crate::hooks::use_storage_revision;
-use crate::state::{StageProgress, TaskState, stages_passed};
-use crate::store::TaskProgress;
+use crate::state::{Standing, TaskState, stages_passed};
+use crate::store::{HuntRecord, TaskProgress};
 use crate::view::{fragment, parameter};
 use links::FailureLink;
 use protocol::failure::RunPlan;
+use std::rc::Rc;
 use tracks::{Task, stage_id};
 use yew::prelude::*;
 
@@ -19,7 +20,7 @@ pub fn addressed_stage(task: &Task) -> Option<usize> {
         let (RunPlan::Seeded { scenario: name, .. } | RunPlan::Moves { search: name, .. }) = link.run.plan;
         task.stage_of(&name)
     });
-    let first_open = || stages_passed(&task.id, count, TaskProgress::load) + 1;
+    let first_open = || stages_passed(&task.id, &task.card, TaskProgress::load) + 1;
     (count > 0).then(|| asked.max(needed).unwrap_or_else(first_open).clamp(1, count))
 }
 
@@ -29,22 +30,21 @@ pub fn load_progress(task: &Task, stage: Option<usize>) -> TaskProgress {
 }
 
 /// Saves the progress when it changes, and again if the storage was cleared. A project is solved with its last stage.
+/// Returns the standing of each stage.
 #[hook]
-pub fn use_saved_progress(task: &Task, state: &TaskState) -> Option<StageProgress> {
+pub fn use_saved_progress(task: &Task, state: &TaskState) -> Rc<Vec<Standing>> {
     let revision = use_storage_revision();
-    let hunts = use_memo((state.hunt_record.clone(), revision), |(record, _)| record.save(&task.id));
-    *use_memo((state.stage, state.progress, hunts.survived, revision), |&(stage, progress, survived, _)| {
-        let count = task.stages().len();
-        let is_whole = stage.is_none_or(|number| number == count);
+    let hunts = use_mut_ref(HuntRecord::default);
+    use_memo((state.stage, state.progress, revision), |&(stage, progress, _)| {
+        let is_whole = stage.is_none_or(|number| number == task.card.last_stage());
         let of_task = if is_whole { progress } else { TaskProgress { seeds: 0, ..progress } };
         of_task.save(&task.id);
-        let number = stage?;
-        progress.save(&stage_id(&task.id, number));
-        Some(StageProgress {
-            number,
-            passed: stages_passed(&task.id, count, TaskProgress::load),
-            survived,
-            count,
-        })
+        if let Some(number) = stage {
+            progress.save(&stage_id(&task.id, number));
+        }
+        hunts.borrow().save(&task.id);
+        hunts.replace(HuntRecord::load(&task.id));
+        let passed = stages_passed(&task.id, &task.card, TaskProgress::load);
+        Standing::of_stages(&task.card, passed, &hunts.borrow())
     })
 }

@@ -25,13 +25,15 @@ pub struct FailureTools {
     pub focus: Option<FailureFocus>,
     /// Whether the focus has opened by itself.
     pub is_unasked: bool,
+    /// Counts the tools that were opened.
+    pub openings: u32,
     /// The next two numbers grow whenever their tool needs another job. Updates of older jobs are ignored.
     pub focus_job: u32,
     pub search_job: u32,
     pub search: Option<SearchPanel>,
 }
 
-/// The tool that stands above the results.
+/// The tool that takes the picture's room.
 #[derive(Debug, Clone, PartialEq)]
 pub enum FailureFocus {
     Story(Box<StoryState>),
@@ -118,6 +120,7 @@ impl FailureTools {
     fn open(&mut self, focus: FailureFocus) {
         (self.focus, self.focus_job) = (Some(focus), self.focus_job + 1);
         self.is_unasked = false;
+        self.openings += 1;
     }
 
     fn apply_to_focus(&mut self, action: FailureAction) -> RunToShow {

@@ -120,9 +120,10 @@ impl StoryState {
                     config: self.config.clone(),
                     plan: self.run.plan.clone(),
                 };
-                let cause = story.marked_step().map(|step| step.event);
+                // Without a mark, the reader walks back from the failure.
+                let opening = story.marked_step().or(story.steps.last()).map(|step| step.event);
                 self.story = Some((Rc::new(story), planned.clone()));
-                return Some((planned, cause));
+                return Some((planned, opening));
             }
             (Response::Compared(comparison), StoryPhase::Comparing(edited)) => {
                 let planned = PlannedReport {

@@ -2,7 +2,8 @@
 
 pub const TITLE: &str = "The run";
 /// The labels are in the order of `RunViewTab::ALL`.
-pub const TABS: [&str; 5] = ["Cluster", "Timeline", "Events", "Details", "Disk"];
+pub const TABS: [&str; 8] =
+    ["Cluster", "Timeline", "Story", "Variables", "Output", "Events", "Details", "Disk"];
 pub const TABS_LABEL: &str = "How to show the run";
 pub const WITNESS_REPLAY: &str = "Replay";
 pub const WITNESS_REPLAY_TITLE: &str = "Play the moments before this event";
@@ -35,6 +36,7 @@ pub const WITNESS_NEXT: &str = "Next";
 pub const WITNESS_PREVIOUS: &str = "Previous";
 pub const WITNESS_CLOSE: &str = "Close";
 pub const DETAILS: &str = "Selected event";
+pub const DETAILS_CLOSE: &str = "Close the details";
 pub const DETAILS_EMPTY: &str = "Select an event to see its content and the variables of the node.";
 pub const CAUSED_BY: &str = "Caused by";
 pub const LEADS_TO: &str = "Led to";

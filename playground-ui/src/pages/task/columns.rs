@@ -1,0 +1,98 @@
+//! The frame of the three columns. A hidden column leaves a strip in its place, or a tab on a phone.
+
+use super::panes::Panes;
+use crate::components::dom::{find_in_page, focus};
+use crate::components::{InMenu, MenuGroup, standing_icon};
+use crate::editor::EditorHandle;
+use crate::state::{Column, Screen, Standing, WorkbenchAction};
+use crate::strings::task::columns as texts;
+use yew::prelude::*;
+
+/// The names for `task-layout.css`.
+const SCREENS: [(Screen, &str); 3] =
+    [(Screen::Phone, "phone"), (Screen::Laptop, "laptop"), (Screen::Wide, "wide")];
+
+impl Panes<'_> {
+    pub fn shows(&self, column: Column) -> bool {
+        self.controller.state.workbench.shows(column, self.screen)
+    }
+
+    pub fn enter<T: 'static>(&self, column: Column) -> Callback<T> {
+        self.arrange(WorkbenchAction::Enter(column))
+    }
+
+    pub fn column(&self, column: Column, node: &NodeRef, content: Html) -> Html {
+        let bench = self.controller.state.workbench;
+        let screens = SCREENS.into_iter().filter(|(screen, _)| !bench.shows(column, *screen));
+        let hidden_on: Vec<_> = screens.map(|(_, name)| name).collect();
+        html! {
+            <div ref={node} class="column" data-column={column.slug()} data-hidden-on={hidden_on.join(" ")}>
+                <button type="button" class="column-strip" aria-keyshortcuts="F2" onclick={self.enter(column)}>
+                    <kbd aria-hidden="true">{ "F2" }</kbd><span>{ texts::SHOW[column as usize] }</span>{ self.bug_mark(column) }
+                </button>
+                { content }
+            </div>
+        }
+    }
+
+    /// A hunt can find a bug while the run is hidden.
+    fn bug_mark(&self, column: Column) -> Option<Html> {
+        let standing = Standing::of_whole(&self.controller.stages);
+        (column == Column::Run && standing == Standing::OpenBug).then(|| standing_icon(standing))
+    }
+
+    /// A tab leaves the focus alone, because the editor would open a phone's keyboard.
+    pub fn tabs(&self) -> Html {
+        let tab = |column: Column| {
+            let is_current = self.controller.state.workbench.current == column;
+            html! {
+                <button type="button" aria-pressed={is_current.to_string()} data-tab={column.slug()}
+                    onclick={self.arrange(WorkbenchAction::Show(column))}>
+                    { texts::NAMES[column as usize] }{ self.bug_mark(column) }
+                </button>
+            }
+        };
+        html! { <nav class="tabs" aria-label={texts::TABS}>{ for Column::ALL.map(tab) }</nav> }
+    }
+
+    pub fn column_commands(&self) -> Html {
+        let button = |column: Column| {
+            let onclick: Callback<MouseEvent> = self.arrange(WorkbenchAction::Maximize(column));
+            html! { <button type="button" class="button" {onclick}>{ texts::MAXIMIZE[column as usize] }</button> }
+        };
+        let is_offered = self.menu.is_some() && self.screen != Screen::Phone;
+        html! { if is_offered { <InMenu group={MenuGroup::Columns}>{ Html::from_iter(Column::ALL.map(button)) }</InMenu> } }
+    }
+}
+
+/// Each selector takes the focus from the one before, if its element is in view. So the arrow keys scroll the lesson or
+/// move through a story, and typing continues at the cursor.
+fn focus_column(column: Column, editor: &EditorHandle) {
+    let selectors: &[&str] = match column {
+        Column::Lesson => &[".pane-tab[aria-pressed=true]", ".lesson-column"],
+        Column::Code => &[".editor-status button", ".pane-tab[aria-pressed=true]"],
+        Column::Run => &[".results-list", ".story-step[aria-current]", ".has-room .debugger-body"],
+    };
+    for selector in selectors {
+        focus(find_in_page(&format!("#app [data-column={}] {selector}", column.slug())));
+    }
+    if column == Column::Code {
+        editor.focus();
+    }
+}
+
+/// Moves the focus to the current column if the learner asks for that, or if the control that has it goes out of view.
+#[hook]
+pub fn use_visible_focus(panes: &Panes<'_>) {
+    let (state, editor) = (&panes.controller.state, panes.editor.clone());
+    let focused = find_in_page("#app .column :focus");
+    let entries = use_mut_ref(|| 0);
+    use_effect_with((state.workbench, state.run_view.tab), move |(bench, _)| {
+        let is_gone = |element: web_sys::Element| element.get_bounding_client_rect().height() == 0.0;
+        let is_lost = focused.is_some_and(is_gone) && find_in_page(":focus").is_none_or(is_gone);
+        let is_asked = entries.replace(bench.entries) != bench.entries;
+        if is_asked || is_lost {
+            focus_column(bench.current, &editor);
+        }
+    });
+}

@@ -1,0 +1,136 @@
+//! How the picture, the story and the debugger take turns in the run's column.
+
+use super::{
+    Column, DebuggerAction, FailureAction, RunViewAction, RunViewState, RunViewTab, SharedReport, TaskState,
+};
+use super::{FailureFocus, StoryState, failure_event};
+use picture::RunCursor;
+use protocol::debug::{CodeLine, DebugQuery};
+use protocol::failure::{FailingRun, RunPlan};
+use trace::{EventId, Outcome};
+
+impl TaskState {
+    /// The debugger would show the code of the solution in a figure's run, and a WASI module has no lines.
+    pub fn can_debug(&self) -> bool {
+        self.shown_figure().is_none() && self.shown_run().is_none_or(|(config, _)| !config.is_external())
+    }
+
+    pub(super) fn update_debugger(&mut self) {
+        if self.debugger.is_open && !self.can_debug() {
+            self.debugger.apply(DebuggerAction::Close, &mut self.run_view);
+        }
+        self.debugger.follow(&self.run_view);
+    }
+
+    /// The line numbers of an edited program say nothing about the run, and the debugger explains that.
+    pub(super) fn list_visits(&mut self, line: CodeLine) {
+        if self.run_view.run.is_none() {
+            return;
+        }
+        let is_stale = line.file.is_none() && self.is_shown_run_edited();
+        let action =
+            if is_stale { DebuggerAction::Open } else { DebuggerAction::Search(DebugQuery::Line(line)) };
+        self.apply_to_debugger(action);
+    }
+
+    pub(super) fn apply_to_debugger(&mut self, action: DebuggerAction) {
+        if matches!(action, DebuggerAction::Open | DebuggerAction::Search(_) | DebuggerAction::ShowSearch(_))
+        {
+            self.show_beside_code(RunViewTab::Variables);
+        }
+        self.debugger.apply(action, &mut self.run_view);
+    }
+
+    pub(super) fn apply_to_run_view(&mut self, action: RunViewAction) {
+        if matches!(action, RunViewAction::Tab(_)) {
+            self.workbench.shows_all_results = false;
+        }
+        self.run_view.apply(action);
+    }
+
+    fn show_beside_code(&mut self, tab: RunViewTab) {
+        self.apply_to_run_view(RunViewAction::Tab(tab));
+        self.workbench.show_pair(Column::Run, Column::Code);
+    }
+
+    /// Closing the debugger leads back to the story, and closing that to the cluster.
+    pub(super) fn leave_closed_tab(&mut self) {
+        if self.run_view.tab == RunViewTab::Variables && !self.debugger.is_open {
+            self.run_view.tab = RunViewTab::Story;
+        }
+        if self.run_view.tab == RunViewTab::Story && self.failures.focus.is_none() {
+            self.run_view.tab = RunViewTab::Cluster;
+        }
+    }
+
+    pub(super) fn show(&mut self, report: &SharedReport) -> &mut RunViewState {
+        self.run_view.show(report);
+        if self.run_view.tab == RunViewTab::Story {
+            self.run_view.tab = RunViewTab::Cluster;
+        }
+        self.workbench.shows_all_results = false;
+        self.workbench.show(Column::Run);
+        &mut self.run_view
+    }
+
+    pub(super) fn show_witness(&mut self, report: &SharedReport, check: &str) {
+        self.show(report).show_witness(check);
+        if self.run_view.tab == RunViewTab::Output {
+            self.run_view.tab = RunViewTab::Cluster;
+        }
+    }
+
+    /// Returns the story whose run is in view.
+    pub fn shown_story(&self) -> Option<&StoryState> {
+        let Some(FailureFocus::Story(story)) = &self.failures.focus else { return None };
+        let (_, planned) = story.story.as_ref()?;
+        (self.run_view.run.as_ref()?.report == planned.report).then_some(story)
+    }
+
+    /// Returns the moment of the failed check whose reason stands at the top of the column.
+    pub fn told_failure(&self) -> Option<EventId> {
+        let report = self.run_view.judged.as_ref()?;
+        let mut failed = report.checks.iter().filter(|check| check.outcome.is_fail());
+        let told = match self.shown_story() {
+            Some(story) => failed.find(|check| check.name == story.run.check)?,
+            None if self.shown_plan().is_some() || report.exception().is_some() => return None,
+            None => failed.next()?,
+        };
+        if self.run_view.witness.as_ref().is_some_and(|opened| opened.check != told.name) {
+            return None;
+        }
+        let Outcome::Fail { witness, .. } = &told.outcome else { return None };
+        failure_event(witness).or_else(|| RunCursor::after(&report.trace, usize::MAX).last_event())
+    }
+
+    pub(super) fn explain(&mut self, report: &SharedReport, check: String) {
+        let run = FailingRun { plan: RunPlan::whole(&report.scenario, report.seed), check };
+        if let Some(config) = self.runs.config.clone() {
+            self.apply_to_tools(FailureAction::Explain(config, run));
+        }
+    }
+
+    fn return_to_results(&mut self) {
+        if let Some(report) = self.runs.most_relevant().and_then(|result| result.report.as_ref()) {
+            self.run_view.show(report);
+        }
+    }
+
+    pub(super) fn apply_to_tools(&mut self, action: FailureAction) {
+        if action == FailureAction::CloseFocus {
+            self.return_to_results();
+        }
+        self.workbench.shows_all_results |= matches!(action, FailureAction::StartSearch(..));
+        let openings = self.failures.openings;
+        let run = self.failures.apply(action);
+        if self.failures.openings != openings {
+            self.show_beside_code(RunViewTab::Story);
+        }
+        let Some((planned, event)) = run else { return };
+        self.run_view.show(&planned.report);
+        if let Some(event) = event {
+            self.run_view.apply(RunViewAction::Select(event));
+        }
+        self.planned = Some(planned);
+    }
+}
