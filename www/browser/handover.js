@@ -9,6 +9,12 @@ const GLIDE = { duration: 300, easing: "ease-in-out" };
 const isComplete = () =>
   app.querySelector(".notice.is-error") ?? (app.querySelector("h1") && !app.querySelector(".session-busy, [data-drawn=false]"));
 
+// A reader who has scrolled needs the lesson at its final height: with the sizes of its figures, and the link at its end.
+function awaitsLesson(still) {
+  const lacksLink = still.querySelector(".lesson-next") && !app.querySelector(".lesson-next");
+  return still.querySelector(".lesson-column")?.scrollTop > 0 && (lacksLink || app.querySelector("[data-measured=false]"));
+}
+
 /** Returns the app's element that has the same kind, text and rank as one of the still. */
 function counterpart(still, element) {
   const alike = (root) => [...root.getElementsByTagName(element.tagName)].filter((other) => other.textContent === element.textContent);
@@ -49,12 +55,12 @@ function glideCluster(still) {
   for (const lines of app.querySelectorAll(".stage > svg > path")) lines.animate([{ opacity: 0 }, { opacity: 0, offset: 0.8 }], GLIDE);
 }
 
-// The cluster and a lesson's figures get their sizes one frame after their data has arrived.
+// The cluster is drawn one frame after its data has arrived.
 function handOver(deadline, wasComplete) {
   const still = document.getElementById("still");
   if (still && "still" in html.dataset) {
-    const complete = isComplete();
-    const isReady = complete && (wasComplete || !app.querySelector(".stage, .lesson-figure"));
+    const complete = isComplete() && !awaitsLesson(still);
+    const isReady = complete && (wasComplete || !app.querySelector(".stage"));
     if (!isReady && performance.now() < deadline) return requestAnimationFrame(() => handOver(deadline, complete));
     copyPlace(still);
     if (!matchMedia("(prefers-reduced-motion: reduce)").matches) glideCluster(still);

@@ -33,7 +33,8 @@ pub struct FigureViewProps {
 pub fn FigureView(FigureViewProps { name, caption }: &FigureViewProps) -> Html {
     let (node, context) = (use_node_ref(), use_context::<FigureContext>());
     let default = DrawingOptions::default();
-    let room = use_width(&node, default.width);
+    let measured = use_width(&node, 0.0);
+    let room = if measured > 0.0 { measured } else { default.width };
     let best = WIDTHS.into_iter().rfind(|width| *width <= room).unwrap_or(WIDTHS[0]);
     let widths = WIDTHS.into_iter().filter(|width| *width == best || crate::prerender::IS_ACTIVE);
     let figure =
@@ -47,7 +48,7 @@ pub fn FigureView(FigureViewProps { name, caption }: &FigureViewProps) -> Html {
     let name = name.clone();
     let on_click = on_open.reform(move |_: MouseEvent| name.clone());
     html! {
-        <figure class="lesson-figure" data-test="lesson-figure">
+        <figure class="lesson-figure" data-test="lesson-figure" data-measured={(measured > 0.0).to_string()}>
             <div ref={node} class="figure-drawing" onclick={&on_click}>
                 { for widths.map(|width| html! { <DataDrawing data={&data} {width} height_max={default.height_max} /> }) }
             </div>
