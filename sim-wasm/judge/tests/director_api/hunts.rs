@@ -1,4 +1,4 @@
-//! Tests the adversary's two functions, and that the adversary keeps its contract.
+//! Tests the adversary's functions, and that the adversary keeps its contract.
 
 use crate::director_api::support::assert_passes;
 use judge::Hunter;
@@ -14,8 +14,36 @@ for pause in (5, 5, 300):
     await sleep(pause)
     c.send('n1', {'type': 'notify', 'to': ['n2'], 'msg_id': 1})
     seen.append(await trace.unusual(timeout=10))
-first = {'node': 'n1', 'peer': 'n2', 'kind': 'message', 'shape': 'note', 'count': 1}
+first = {'node': 'n1', 'peer': 'n2', 'kind': 'message', 'type': 'note', 'shape': 'note', 'count': 1}
 works(seen == [first, None, {**first, 'count': 3}], seen)
+",
+    );
+}
+
+#[test]
+fn an_action_is_unusual_again_after_a_restart() {
+    assert_passes(
+        r"
+cluster(nodes=2)
+for _ in range(2):
+    client().send('n1', {'type': 'notify', 'to': ['n2'], 'msg_id': 1})
+    action = await trace.unusual(timeout=10)
+    works(action is not None, action)
+    fault.kill('n1')
+    fault.restart('n1')
+    await sleep(5)
+",
+    );
+}
+
+#[test]
+fn the_latest_messages_are_those_between_nodes() {
+    assert_passes(
+        r"
+cluster(nodes=3)
+await client().call('n1', {'type': 'notify', 'to': ['n2', 'n3', 'n1']})
+works(trace.latest() == [('n1', 'n3', 'note'), ('n1', 'n2', 'note')], trace.latest())
+works(trace.latest(1) == [('n1', 'n3', 'note')], trace.latest(1))
 ",
     );
 }

@@ -18,10 +18,20 @@ pub struct ClientRequests {
     number_by_msg_id: BTreeMap<(ProcessId, i64), i64>,
     /// Each client has its own `msg_id` counter, as real clients do.
     pub(super) last_msg_ids: BTreeMap<ProcessId, i64>,
-    received: BTreeMap<ProcessId, Vec<MontyObject>>,
+    received: BTreeMap<ProcessId, Vec<ReceivedMessage>>,
     /// The time of the last response, and the number of requests sent since then at that same instant.
     last_response: (Time, u32),
     next_number: i64,
+}
+
+/// Few scenarios read these messages, so they become Python's values only then.
+#[derive(Debug, Clone)]
+pub struct ReceivedMessage {
+    pub from: ProcessId,
+    pub to: ProcessId,
+    pub payload: Arc<Payload>,
+    pub at: Time,
+    pub event: EventId,
 }
 
 #[derive(Debug, Clone)]
@@ -143,7 +153,7 @@ impl DirectorHost<'_> {
         let in_reply_to = body.as_ref().and_then(|body| body.get("in_reply_to")).and_then(Value::as_int);
         let pending = in_reply_to
             .and_then(|msg_id| self.state.requests.number_by_msg_id.get(&(receiver, msg_id)).copied());
-        let message = messages::received_to_python(self.world, from, to, payload, event);
+        let message = ReceivedMessage { from, to, payload: Arc::clone(payload), at: self.world.now(), event };
         self.state.requests.received.entry(receiver).or_default().push(message.clone());
         if let (Some(number), Some(body)) = (pending.filter(|_| receiver == to), body)
             && self.state.requests.pending.get(&number).is_some_and(|request| request.node == from)
@@ -151,6 +161,7 @@ impl DirectorHost<'_> {
             return self.complete_request(number, &body);
         }
         if self.world.kind(receiver) == Some(ProcessKind::Service) {
+            let message = messages::received_to_python(self.world, &message);
             let job = MontyObject::tuple([self.name_of(receiver), message]);
             self.state.enqueue_job(job);
         }
@@ -189,7 +200,8 @@ impl DirectorHost<'_> {
 
     pub(super) fn received(&self, arguments: &Arguments<'_>) -> HostResult {
         let process = self.calling_client(arguments)?;
-        let all = self.state.requests.received.get(&process).cloned().unwrap_or_default();
+        let all = self.state.requests.received.get(&process).into_iter().flatten();
+        let all = all.map(|message| messages::received_to_python(self.world, message));
         Ok(HostResponse::Value(MontyObject::list(all)))
     }
 

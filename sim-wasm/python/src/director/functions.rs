@@ -126,6 +126,7 @@ const FUNCTIONS: &[(&str, HostImplementation)] = &[
     ("trace.faults", |host, _, _| host.faults()),
     // Hunts
     ("trace.unusual", |host, call, arguments| host.wait_for_unusual(call, arguments)),
+    ("trace.latest", |host, _, arguments| host.latest_messages(arguments)),
     ("net.replay", |host, _, arguments| host.replay_messages(arguments)),
     // Workloads
     ("workload.NAME", |host, _, arguments| host.start_load(arguments)),

@@ -10,10 +10,11 @@ use crate::interpreter::{HostResponse, HostResult};
 use engine::{Trigger, TriggerAction, World};
 use monty_types::MontyObject;
 use std::collections::{BTreeMap, BTreeSet};
-use trace::{DiskOp, EventId, EventKind, Payload, ProcessId, ProcessKind, Time, Value};
+use trace::{DiskOp, Event, EventId, EventKind, Payload, ProcessId, ProcessKind, Time, Value};
 
 const DEFAULT_QUIET: Time = Time::from_ms(250);
 const DEFAULT_TIMEOUT: Time = Time::from_ms(1_000);
+const DEFAULT_LATEST: u32 = 12;
 /// Programs often wrap their messages in one more dict.
 const SHAPE_DEPTH: usize = 2;
 /// A dict with more keys is data, and each new key would make a new shape.
@@ -23,10 +24,16 @@ const SHAPE_FIELDS_MAX: usize = 12;
 pub struct ActionWatch {
     /// The number of events that have been read.
     position: usize,
-    last_seen: BTreeMap<(ProcessId, String), Time>,
-    counts: BTreeMap<String, i64>,
+    shapes: BTreeMap<String, ShapeHistory>,
     waiter: Option<ActionWaiter>,
     has_triggers: bool,
+}
+
+#[derive(Debug, Default, Clone)]
+struct ShapeHistory {
+    count: i64,
+    /// When each node last acted in this shape. A restart removes the node.
+    last_seen: BTreeMap<ProcessId, Time>,
 }
 
 #[derive(Debug, Clone, Copy)]
@@ -40,6 +47,8 @@ struct NodeAction {
     node: ProcessId,
     peer: Option<ProcessId>,
     kind: &'static str,
+    /// The type of the message, or the name of the disk operation.
+    operation: String,
     shape: String,
 }
 
@@ -48,11 +57,17 @@ impl NodeAction {
         let action = match event {
             EventKind::Send { from, to, payload, .. } => {
                 let kind = if world.kind(*to) == Some(ProcessKind::Client) { "response" } else { "message" };
-                Self { node: *from, peer: Some(*to), kind, shape: shape_of(payload) }
+                Self {
+                    node: *from,
+                    peer: Some(*to),
+                    kind,
+                    operation: type_of(payload).to_owned(),
+                    shape: shape_of(payload),
+                }
             }
             EventKind::Disk { process, op, file, .. } if *op != DiskOp::Read => {
                 let shape = format!("{} {}", op.name(), file.replace(char::is_numeric, ""));
-                Self { node: *process, peer: None, kind: "disk", shape }
+                Self { node: *process, peer: None, kind: "disk", operation: op.name().to_owned(), shape }
             }
             _ => return None,
         };
@@ -60,10 +75,17 @@ impl NodeAction {
     }
 }
 
+fn type_of(payload: &Payload) -> &str {
+    match payload {
+        Payload::Body(body) => body.get("type").and_then(Value::as_text).unwrap_or_default(),
+        Payload::Text(_) => "",
+    }
+}
+
 /// Returns a message's type, with its flags and which of its lists are empty.
 fn shape_of(payload: &Payload) -> String {
     let Payload::Body(body) = payload else { return String::new() };
-    let mut shape = body.get("type").and_then(Value::as_text).unwrap_or_default().to_owned();
+    let mut shape = type_of(payload).to_owned();
     add_marks(body, SHAPE_DEPTH, &mut shape);
     shape
 }
@@ -78,6 +100,12 @@ fn add_marks(value: &Value, depth: usize, shape: &mut String) {
         }
         _ => {}
     }
+}
+
+fn newest_first(world: &World) -> impl Iterator<Item = (EventId, &Event)> {
+    let log = &world.recorder().log;
+    let ids = (0..log.len() as u32).rev().map(EventId);
+    ids.filter_map(|id| Some((id, log.get(id)?)))
 }
 
 impl DirectorHost<'_> {
@@ -105,6 +133,7 @@ impl DirectorHost<'_> {
                 ("node", self.name_of(action.node)),
                 ("peer", action.peer.map_or_else(MontyObject::none, |peer| self.name_of(peer))),
                 ("kind", MontyObject::string(action.kind)),
+                ("type", MontyObject::string(action.operation)),
                 ("shape", MontyObject::string(action.shape)),
                 ("count", MontyObject::int(count)),
             ]));
@@ -119,32 +148,55 @@ impl DirectorHost<'_> {
     }
 
     fn rarest_new_action(&mut self) -> Option<(NodeAction, i64)> {
-        let (log, watch) = (&self.world.recorder().log, &mut self.state.actions);
+        let log = &self.world.recorder().log;
+        let watch = &mut self.state.actions;
         let mut unusual = Vec::new();
         for event in log.iter_from(watch.position) {
+            if let EventKind::Start { process, .. } = &event.kind {
+                for history in watch.shapes.values_mut() {
+                    history.last_seen.remove(process);
+                }
+            }
             let Some(action) = NodeAction::of(&event.kind, self.world) else { continue };
-            let last = watch.last_seen.insert((action.node, action.shape.clone()), event.at);
-            let count = watch.counts.entry(action.shape.clone()).or_default();
-            *count += 1;
-            if watch.waiter.is_some_and(|waiter| last.is_none_or(|last| last + waiter.quiet <= event.at)) {
-                unusual.push((action, *count));
+            let history = watch.shapes.entry(action.shape.clone()).or_default();
+            history.count += 1;
+            let last = history.last_seen.insert(action.node, event.at);
+            if let Some(waiter) = watch.waiter
+                && last.is_none_or(|last| last + waiter.quiet <= event.at)
+            {
+                unusual.push((action, history.count));
             }
         }
         watch.position = log.len();
         unusual.into_iter().min_by_key(|(_, count)| *count)
     }
 
+    pub(super) fn latest_messages(&self, arguments: &Arguments<'_>) -> HostResult {
+        let count = arguments.count("count", 1, u32::MAX)?.unwrap_or(DEFAULT_LATEST) as usize;
+        let nodes = &self.world.directory().nodes;
+        let mut latest = Vec::new();
+        for (_, event) in newest_first(self.world) {
+            let EventKind::Send { from, to, payload, .. } = &event.kind else { continue };
+            if from != to && nodes.contains(from) && nodes.contains(to) {
+                let kind = MontyObject::string(type_of(payload));
+                latest.push(MontyObject::tuple([self.name_of(*from), self.name_of(*to), kind]));
+            }
+            if latest.len() == count {
+                break;
+            }
+        }
+        Ok(HostResponse::Value(MontyObject::list(latest)))
+    }
+
     pub(super) fn replay_messages(&mut self, arguments: &Arguments<'_>) -> HostResult {
-        let (receiver, senders) =
-            (self.hardware_target(arguments)?, self.process_list_argument(arguments, "senders")?);
+        let receiver = self.hardware_target(arguments)?;
+        let senders = self.process_list_argument(arguments, "senders")?;
         let since = arguments.duration("since")?.unwrap_or_default();
         let until = arguments.duration("until")?.unwrap_or_else(|| self.world.now());
-        let log = &self.world.recorder().log;
-        let ids = (0..log.len() as u32).rev().map(EventId);
-        let backwards =
-            ids.filter_map(|id| Some((id, log.get(id)?))).take_while(|(_, event)| event.at >= since);
-        let (mut copied, mut shapes, mut chosen) = (BTreeSet::new(), BTreeSet::new(), Vec::new());
-        for (id, event) in backwards {
+        let mut copied = BTreeSet::new();
+        let mut shapes = BTreeSet::new();
+        let mut chosen = Vec::new();
+        for (id, event) in newest_first(self.world).take_while(|(_, event)| event.at >= since) {
             match &event.kind {
                 EventKind::Copy { message, .. } => _ = copied.insert(*message),
                 EventKind::Send { message, from, to, payload } if *to == receiver && event.at <= until => {

@@ -1,6 +1,6 @@
 //! Converts messages, with the deliveries and drops of their copies, into dicts for scenarios.
 
-use super::clients::body_of;
+use super::clients::{ReceivedMessage, body_of};
 use super::host::{event_to_python, time_to_python};
 use super::queries::dict;
 use crate::values::to_python;
@@ -32,20 +32,15 @@ struct MessageCopies {
 }
 
 /// Converts a message that reached a client or an actor.
-pub fn received_to_python(
-    world: &World,
-    from: ProcessId,
-    to: ProcessId,
-    payload: &Payload,
-    event: EventId,
-) -> MontyObject {
+pub fn received_to_python(world: &World, message: &ReceivedMessage) -> MontyObject {
+    let ReceivedMessage { from, to, ref payload, at, event } = *message;
     let name = |id| MontyObject::string(world.directory().name(id));
     dict([
         ("src", name(from)),
         ("dest", name(to)),
         ("body", body_of(payload).as_ref().map_or_else(MontyObject::none, to_python)),
         ("text", text_of(payload)),
-        ("at", time_to_python(world.now())),
+        ("at", time_to_python(at)),
         ("event", event_to_python(event)),
         ("events", MontyObject::list([event_to_python(event)])),
     ])

@@ -233,8 +233,13 @@ def _sim_evidence(of):
     if kind == "_SimLoad":
         return of._number
     if kind == "list":
-        items = [item for item in of if type(item).__name__ != "_SimOp" or item.events]
-        return [item.events if type(item).__name__ == "_SimOp" else item for item in items]
+        items = []
+        for item in of:
+            if not isinstance(item, _SimOp):
+                items.append(item)
+            elif item.events:
+                items.append(item.events)
+        return items
     return of
 
 
@@ -298,7 +303,8 @@ class _SimTask:
         except BaseException:
             self.has_failed = True
         self.is_done = True
-        _sim_finish_task(self.number)
+        if self.is_awaited:
+            _sim_finish_task(self.number)
 
     async def result(self):
         self.is_awaited = True
@@ -321,9 +327,7 @@ async def _sim_raise_unawaited():
 
 
 async def _sim_run_job(job):
-    if isinstance(job, int):
-        await _sim_tasks[job].run()
-    elif isinstance(job, str):
+    if isinstance(job, str):
         await _sim_raise_unawaited()
     else:
         name, message = job
@@ -335,7 +339,9 @@ async def _sim_run_job(job):
 async def _sim_worker(job=None):
     # The last idle worker starts another one before it takes a job, so one is always available.
     while True:
-        if job is not None:
+        if isinstance(job, int):
+            await _sim_tasks[job].run()
+        elif job is not None:
             await _sim_run_job(job)
         job, is_last = await _sim_next()
         if is_last:

@@ -17,12 +17,20 @@ pub const HUNTS: ApiSection = ApiSection {
         function(
             "trace.unusual",
             "await (quiet=250, timeout=1000)",
-            "Waits until a node does something that it hasn't done for `quiet` ms, and continues right after that \
-             handler. Returns None after `timeout` ms, and otherwise a dict. It has the `node`, the receiver as \
-             `peer`, and the `kind`: `message`, `response` or `disk`. A message's `shape` is its type, with its flags \
+            "Waits until a node does something that it hasn't done for `quiet` ms or since its start, and continues \
+             right after that handler. Returns None after `timeout` ms, and otherwise a dict. It has the `node`, the receiver as \
+             `peer`, and the `kind`: `message`, `response` or `disk`. `type` is that of the message, or the name of the \
+             disk operation. A message's `shape` is its type, with its flags \
              and which of its lists are empty. A disk operation's is its name and its file. `count` says how often \
              the run has had this shape. Only one call can wait at a time.",
             "action = await trace.unusual(timeout=100)",
+        ),
+        function(
+            "trace.latest",
+            "(count=12)",
+            "Returns the latest messages from one node to another, the newest first. Each is a tuple of its sender, \
+             its receiver and its type.",
+            "senders = [src for src, _, _ in trace.latest()]",
         ),
         function(
             "net.replay",
