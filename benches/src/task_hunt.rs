@@ -8,7 +8,7 @@ use netsplit::hunt::parse_budget;
 use netsplit::judging::{guarded, in_parallel};
 use netsplit::report::{failure_reason, format_diagnostics};
 use netsplit::{files, mutate};
-use protocol::failure::{HuntReport, TaskProgram, Variation, hunt_budget};
+use protocol::failure::{HuntPlan, HuntReport, TaskProgram, Variation, hunt_budget};
 use protocol::{FIRST_SEED, SEEDS_PER_RUN};
 use std::env;
 use std::path::Path;
@@ -77,15 +77,12 @@ impl ProgramSet {
         hunts.retain(|name| {
             self != Self::Mistakes || !matches!(Variation::parse(name), Some((_, Variation::Seeds)))
         });
-        let mut total = HuntReport::default();
         if !hunts.is_empty()
             && let Some(hunter) = Hunter::new(program, &hunts)?
         {
-            while !total.is_over(budget) {
-                total.add(hunter.run(FIRST_SEED + total.runs));
-            }
+            return Ok(hunter.hunt(HuntPlan { first_seed: FIRST_SEED, budget }, &mut |_| {}));
         }
-        Ok(total)
+        Ok(HuntReport::default())
     }
 
     fn judge(self, program: &TaskProgram, budget: u64) -> Result<(ProgramFate, String), Vec<Diagnostic>> {

@@ -1,13 +1,13 @@
 //! `--hunt`: runs a hunt on all cores.
 
-use crate::judging::{cores, guarded, in_parallel, on_judge_thread};
+use crate::driver::run_seeds;
+use crate::judging::{guarded, on_judge_thread};
 use crate::terminal;
 use crate::verify::Shard;
 use judge::Hunter;
-use protocol::failure::{HuntPlan, HuntReport, HuntRun, OrderedRuns, TaskProgram, hunt_budget};
+use protocol::failure::{HuntPlan, HuntReport, HuntRun, TaskProgram, hunt_budget};
 use serde_json::{Value as Json, json};
-use std::sync::atomic::{AtomicBool, AtomicU64, Ordering::Relaxed};
-use std::sync::{Mutex, PoisonError};
+use std::ops::ControlFlow;
 use trace::Diagnostic;
 
 const EVENTS_MAX: f64 = 1e11;
@@ -61,24 +61,17 @@ pub fn run(
     program: &TaskProgram,
     scenarios: &[String],
 ) -> Result<HuntReport, Vec<Diagnostic>> {
-    let (runs, started, has_error) =
-        (Mutex::new(OrderedRuns::default()), AtomicU64::new(0), AtomicBool::new(false));
     let progress = terminal::progress("events", plan.budget as usize);
-    let lock = || runs.lock().unwrap_or_else(PoisonError::into_inner);
-    let work = || -> Result<(), Vec<Diagnostic>> {
-        let Some(hunter) = guarded(|| Hunter::new(program, scenarios))? else { return Ok(()) };
-        while !has_error.load(Relaxed) && !lock().total.is_over(plan.budget) {
-            let number = started.fetch_add(1, Relaxed);
-            let run = guarded(|| Ok(hunter.run(plan.first_seed.wrapping_add(number))))?;
-            progress.inc(run.events);
-            lock().finish(number, run, plan.budget);
-        }
-        Ok(())
+    let mut total = HuntReport::default();
+    let run_seed = |hunter: &Option<Hunter>, seed| Ok(hunter.as_ref().map(|hunter| hunter.run(seed)));
+    let add = |run: Option<HuntReport>| {
+        let Some(run) = run else { return ControlFlow::Break(()) };
+        progress.inc(run.events);
+        total.add(run);
+        if total.is_over(plan.budget) { ControlFlow::Break(()) } else { ControlFlow::Continue(()) }
     };
-    let results =
-        in_parallel(&vec![(); cores()], |()| work().inspect_err(|_| has_error.store(true, Relaxed)));
-    results.into_iter().collect::<Result<(), _>>()?;
-    Ok(std::mem::take(&mut lock().total))
+    run_seeds(plan.first_seed, SEEDS_PER_SHARD, || Hunter::new(program, scenarios), run_seed, add)?;
+    Ok(total)
 }
 
 /// Returns the first of these finds that still fails.

@@ -1,16 +1,10 @@
-//! Calls the judge in parallel on all cores, on threads with a fixed stack size. A panic becomes a
-//! diagnostic.
+//! Calls the judge in parallel on all cores. A panic becomes a diagnostic.
 
 use judge::RecordedRun;
 use protocol::{ScenarioInfo, TaskSpec};
+use std::ops::ControlFlow;
 use std::panic::{AssertUnwindSafe, catch_unwind};
-use std::sync::Mutex;
-use std::sync::atomic::{AtomicUsize, Ordering};
 use trace::{Diagnostic, Origin, ScenarioReport, Severity};
-
-/// The stack is large so that deep recursion reaches the interpreter's limit first. Unused pages are only
-/// reserved.
-const STACK_BYTES: usize = 256 * 1024 * 1024;
 
 /// Calls [`judge::list`] with panic handling.
 pub fn list(spec: &TaskSpec) -> Result<Vec<ScenarioInfo>, Vec<Diagnostic>> {
@@ -69,29 +63,14 @@ pub fn in_parallel<J: Sync, R: Send>(jobs: &[J], work: impl Fn(&J) -> R + Sync) 
 }
 
 fn on_threads<J: Sync, R: Send>(threads: usize, jobs: &[J], work: impl Fn(&J) -> R + Sync) -> Vec<R> {
-    let next = AtomicUsize::new(0);
-    let results: Mutex<Vec<(usize, R)>> = Mutex::new(Vec::with_capacity(jobs.len()));
-    let worker = || {
-        loop {
-            let index = next.fetch_add(1, Ordering::Relaxed);
-            let Some(job) = jobs.get(index) else { return };
-            let result = work(job);
-            results.lock().expect("no worker panics with the lock").push((index, result));
-        }
+    let mut results = Vec::with_capacity(jobs.len());
+    let keep = |result| {
+        results.push(result);
+        ControlFlow::Continue(())
     };
-    let threads = threads.min(jobs.len());
-    std::thread::scope(|scope| {
-        for _ in 0..threads {
-            let thread = std::thread::Builder::new().stack_size(STACK_BYTES);
-            if let Err(error) = thread.spawn_scoped(scope, worker) {
-                crate::terminal::print_error(&format!("Netsplit ran out of memory or threads: {error}"));
-                std::process::exit(2);
-            }
-        }
-    });
-    let mut results = results.into_inner().expect("no worker panics with the lock");
-    results.sort_by_key(|(index, _)| *index);
-    results.into_iter().map(|(_, result)| result).collect()
+    crate::driver::run_jobs(threads, jobs.len() as u64, || (), |(), index| work(&jobs[index as usize]), keep);
+    assert_eq!(results.len(), jobs.len(), "each job has a result");
+    results
 }
 
 /// Works like [`in_parallel`], with a progress bar that counts the jobs in `unit`.

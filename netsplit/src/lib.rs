@@ -12,6 +12,7 @@ mod check;
 pub mod cli;
 pub mod course;
 pub mod draw;
+mod driver;
 mod external;
 pub mod files;
 mod grade;

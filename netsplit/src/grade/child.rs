@@ -111,12 +111,8 @@ impl ProgramJob {
     fn hunt(&self, plan: HuntPlan) -> Result<Option<GradeFailure>, Vec<Diagnostic>> {
         let program = TaskProgram { spec: self.spec.clone(), source: self.program.clone() };
         let Some(hunter) = judging::guarded(|| Hunter::new(&program, &[]))? else { return Ok(None) };
-        let mut total = HuntReport::default();
-        while !total.is_over(plan.budget) {
-            let seed = plan.first_seed.wrapping_add(total.runs);
-            total.add(judging::guarded(|| Ok(hunter.run(seed)))?);
-            terminal::print_json(&GradingUpdate::Ran(None));
-        }
+        let mut show_progress = |_: &HuntReport| terminal::print_json(&GradingUpdate::Ran(None));
+        let total = judging::guarded(|| Ok(hunter.hunt(plan, &mut show_progress)))?;
         terminal::print_json(&GradingUpdate::Hunted(total.clone()));
         let Some((scenario, seed)) = total.find else { return Ok(None) };
         Ok(GradeFailure::of_report(&judging::run(&self.spec, &self.program, &scenario, seed)?))

@@ -4,7 +4,8 @@ use super::scenarios::{failing_find, list_failed, run_all, run_of, select, summa
 use super::story::{ToldStory, tell_story};
 use super::{RunError, RunJob, RunOptions, RunResult};
 use crate::course::did_you_mean;
-use crate::judging::{cores, guarded, in_parallel, on_judge_thread};
+use crate::driver::run_seeds;
+use crate::judging::{guarded, on_judge_thread};
 use crate::program_paths::ProgramPaths;
 use crate::report::{format_diagnostics_in, note_found, program_errors};
 use crate::terminal;
@@ -14,7 +15,7 @@ use protocol::{ScenarioInfo, TaskSpec};
 use serde_json::{Value as Json, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
-use std::sync::{Mutex, PoisonError};
+use std::ops::ControlFlow;
 use trace::{Diagnostic, Outcome};
 
 pub(super) fn judged<T: Send>(
@@ -60,28 +61,23 @@ fn try_seeds(
     options: &RunOptions,
     count: u32,
 ) -> Result<Vec<SeedResult>, Vec<Diagnostic>> {
-    let seeds: Vec<u64> = (0..count).map(|offset| options.first_seed().wrapping_add(offset.into())).collect();
-    let progress = terminal::progress("seeds", seeds.len());
-    let found = Mutex::new(BTreeSet::new());
-    let announce = |result: &SeedResult| {
+    let progress = terminal::progress("seeds", count as usize);
+    let mut announced = BTreeSet::new();
+    let mut results = Vec::new();
+    let keep = |result: SeedResult| {
         progress.inc(1);
-        for (run, _) in result.failures.iter().filter(|_| !options.json) {
-            let Some((scenario, seed)) = seeded(run) else { continue };
-            if found
-                .lock()
-                .unwrap_or_else(PoisonError::into_inner)
-                .insert((scenario.to_owned(), run.check.clone()))
-            {
+        for (run, _) in &result.failures {
+            let (scenario, seed) = seeded(run).expect("the run of a seed has a seeded plan");
+            if !options.json && announced.insert((scenario.to_owned(), run.check.clone())) {
                 note_found(scenario, seed, &format!("{} fails", run.check));
             }
         }
+        results.push(result);
+        ControlFlow::Continue(())
     };
-    let run_part = |seeds: &&[u64]| -> Result<Vec<SeedResult>, Vec<Diagnostic>> {
-        let runner = guarded(|| SeedRunner::for_scenario(programs, options.scenario.as_deref()))?;
-        seeds.iter().map(|seed| guarded(|| runner.run(*seed)).inspect(announce)).collect()
-    };
-    let parts = in_parallel(&seeds.chunks(seeds.len().div_ceil(cores())).collect::<Vec<_>>(), run_part);
-    Ok(parts.into_iter().collect::<Result<Vec<_>, _>>()?.concat())
+    let prepare = || SeedRunner::for_scenario(programs, options.scenario.as_deref());
+    run_seeds(options.first_seed(), count.into(), prepare, SeedRunner::run, keep)?;
+    Ok(results)
 }
 
 /// Tells the story of the first failed check. A run that fails without one, or only with an exception, is reported as usual.

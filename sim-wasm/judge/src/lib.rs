@@ -1,7 +1,7 @@
 //! The entry point of the simulator: runs a submission in one scenario of a task with one seed, and returns a
 //! report. The command-line tool and the browser's worker both call it, so a task behaves the same in both.
 //!
-//! The rest helps to find and understand a failure: `hunt` and `seeds` try many seeds, `orders` tries all orders of
+//! The rest helps to find and understand a failure: `hunt` tries many seeds, `orders` tries all orders of
 //! events, `shrink` makes a failing run small, `story` tells it, and `debug` shows its lines.
 //!
 //! Architecture Invariant: judging never fails. Any input from a learner or an author results in a report or
@@ -30,7 +30,6 @@ mod programs;
 mod recording;
 mod repetition;
 mod run;
-mod seeds;
 mod shrink;
 mod stale;
 mod story;
@@ -41,7 +40,7 @@ pub use badges::badges;
 pub use debug::{debug, debugged_report};
 pub use external::{ExternalProgram, find_program, register_program};
 pub use history::check_histories;
-pub use hunt::{Hunter, repeat_finds};
+pub use hunt::{Hunter, SeedRunner, repeat_finds};
 pub use inspector::{NodeVariables, inspect};
 pub use list::{list, list_all, list_hunts, list_searches};
 pub use live_programs::live_simulator;
@@ -52,7 +51,6 @@ pub use pictures::{PictureOptions, RunPictures, pictures};
 pub use prepared::{MAELSTROM_RETAINED_BYTES_MAX, MAELSTROM_TASK};
 pub use recording::{RecordedRun, record, replay};
 pub use run::{run, run_for_verdict, run_paced, run_plan};
-pub use seeds::SeedRunner;
 pub use shrink::shrink;
 pub use story::{compare, explain};
 

@@ -91,6 +91,17 @@ pub(crate) fn build_report(
     scenario: &str,
     seed: u64,
 ) -> ScenarioReport {
+    let report = build_report_without_digest(engine, stop_reason, scenario, seed);
+    ScenarioReport { digest: Digest::of(&report.trace), ..report }
+}
+
+/// A hunt shows none of its reports, so it saves the time for their digests.
+pub(crate) fn build_report_without_digest(
+    engine: Engine<ScriptDirector>,
+    stop_reason: &StopReason,
+    scenario: &str,
+    seed: u64,
+) -> ScenarioReport {
     let Engine { mut world, director, .. } = engine;
     if let Some((message, advice)) = early_stop_message(stop_reason, &director) {
         world.diagnose(Diagnostic::new(Severity::Fatal, Origin::Program, message, Some(advice.to_owned())));
@@ -104,7 +115,6 @@ pub(crate) fn build_report(
     if checks.iter().all(|check| check.outcome.is_pass()) {
         checks.extend(crate::uncaught::failed_check(&record.diagnostics, &record.trace));
     }
-    let digest = Digest::of(&record.trace);
     ScenarioReport {
         scenario: scenario.to_owned(),
         title,
@@ -114,7 +124,7 @@ pub(crate) fn build_report(
         statistics: record.statistics,
         figures,
         trace: record.trace,
-        digest,
+        digest: Digest([0; 16]),
     }
 }
 

@@ -2,7 +2,7 @@
 
 use crate::session::{ResponseSink, post_in_parts};
 use judge::Hunter;
-use protocol::failure::{BreakingMove, HuntPlan, HuntReport, HuntRun, RunPlan, TaskProgram};
+use protocol::failure::{BreakingMove, HuntPlan, HuntRun, RunPlan, TaskProgram};
 use protocol::{FailureRequest, Response};
 use trace::Diagnostic;
 
@@ -20,12 +20,9 @@ impl FailureSession {
             self.hunter = Hunter::new(&program, &[])?.map(|hunter| (program, hunter));
         }
         let Some((program, hunter)) = &self.hunter else { return Ok(()) };
-        let mut total = HuntReport::default();
-        while !total.is_over(plan.budget) {
-            total.add(hunter.run(plan.first_seed.wrapping_add(total.runs)));
-            post_find(program, total.find.as_ref(), post)?;
-            post(Response::Hunted(total.clone()));
-        }
+        let total = hunter.hunt(plan, &mut |total| post(Response::Hunted(total.clone())));
+        post_find(program, total.find.as_ref(), post)?;
+        post(Response::Hunted(total));
         Ok(())
     }
 

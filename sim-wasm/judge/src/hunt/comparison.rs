@@ -47,12 +47,11 @@ impl TraceOracle for SolutionOracle {
 }
 
 pub fn first_difference(own: &Trace, solution: &Trace, rules: &VariationRules) -> Option<Mismatch> {
-    let (own, solution) = (Traffic::of(own), Traffic::of(solution));
+    let own = Traffic::of(own);
+    let solution = Traffic::of(solution);
     let horizon = solution.first_uncertain_disk().into_iter().chain(own.first_uncertain_disk()).min();
     let mut runs = Comparison { own, solution, rules, shared: 0, horizon };
-    let pairs = runs.own.messages.iter().zip(&runs.solution.messages);
-    runs.shared =
-        pairs.take_while(|(a, b)| a.at == b.at && a.request == b.request && runs.is_same(a, b)).count();
+    runs.shared = runs.count_shared();
     runs.wrong_response().or_else(|| runs.wrong_message())
 }
 
@@ -76,12 +75,29 @@ fn describe_sending(message: &TrafficMessage<'_>) -> String {
 }
 
 impl Comparison<'_> {
+    fn count_shared(&self) -> usize {
+        let mut count = 0;
+        for (own, expected) in self.own.messages.iter().zip(&self.solution.messages) {
+            if own.at != expected.at || own.request != expected.request || !self.is_same(own, expected) {
+                break;
+            }
+            count += 1;
+        }
+        count
+    }
+
+    /// Returns the fields of the program's message that the lesson fixes.
+    fn fixed_fields(&self, own: &TrafficMessage<'_>) -> &[String] {
+        if let Some(request) = own.request
+            && let Some(fields) = self.rules.responses.get(self.own.messages[request].kind())
+        {
+            return fields;
+        }
+        self.rules.messages.get(own.kind()).map_or(&[], Vec::as_slice)
+    }
+
     fn is_same(&self, own: &TrafficMessage<'_>, expected: &TrafficMessage<'_>) -> bool {
-        let as_response =
-            own.request.and_then(|request| self.rules.responses.get(self.own.messages[request].kind()));
-        let fixed =
-            as_response.or_else(|| self.rules.messages.get(own.kind())).map_or(&[][..], Vec::as_slice);
-        (own.from, own.to) == (expected.from, expected.to) && is_same_body(&own.body, &expected.body, fixed)
+        own.has_same_link(expected) && is_same_body(&own.body, &expected.body, self.fixed_fields(own))
     }
 
     fn is_certain(&self, at: Time) -> bool {
@@ -117,26 +133,31 @@ impl Comparison<'_> {
     /// Returns whether neither a fault nor another request can explain a different response.
     fn is_fixed(&self, own: usize, expected: usize, is_alone: bool) -> bool {
         let Some(right) = self.solution.response_to(expected) else { return false };
-        let (request, right_request) = (&self.own.messages[own], &self.solution.messages[expected]);
-        let response = self.own.response_to(own);
-        let end =
-            response.map_or(request.at + right.at.since(right_request.at) + RESPONSE_SLACK, |late| late.at);
+        let request = &self.own.messages[own];
+        let right_request = &self.solution.messages[expected];
+        assert!(request.is_input() && right_request.is_input(), "both positions are those of requests");
+        let end = match self.own.response_to(own) {
+            Some(response) => response.at,
+            None => request.at + right.at.since(right_request.at) + RESPONSE_SLACK,
+        };
         let may_overlap = self.rules.overlap || self.own.is_part_of_round(own);
         if !self.is_certain(end.max(right.at)) || end > self.own.end() || !(is_alone || may_overlap) {
             return false;
         }
-        let comes_first = [request, right_request].map(|request| request.response == Some(self.shared));
-        if comes_first == [true, true] && end == right.at {
+        let own_differs_first = request.response == Some(self.shared);
+        let right_differs_first = right_request.response == Some(self.shared);
+        if own_differs_first && right_differs_first && end == right.at {
             return true;
         }
         let has_same_inputs = self.own.inputs_during(own) == self.solution.inputs_during(expected);
-        (is_alone || (comes_first.contains(&true) && has_same_inputs))
+        (is_alone || ((own_differs_first || right_differs_first) && has_same_inputs))
             && self.own.is_calm(request.at, end)
             && self.solution.is_calm(right_request.at, right.at)
     }
 
     fn response_difference(&self, own: usize, expected: usize) -> Option<Mismatch> {
-        let (request, response) = (&self.own.messages[own], self.own.response_to(own));
+        let request = &self.own.messages[own];
+        let response = self.own.response_to(own);
         let right = &self.solution.response_to(expected).filter(|right| right.is_from_node)?.body;
         let fixed = self.rules.responses.get(request.kind())?;
         let (field, result) = match response {
@@ -148,7 +169,7 @@ impl Comparison<'_> {
         let right = describe_body(right, fixed, response.map_or(right, |response| &response.body));
         Some(Mismatch {
             subject: format!("{}.{field}", request.kind()),
-            position: self.own.inputs().take_while(|input| *input < own).count(),
+            position: self.own.inputs_before(own),
             reason: format!("{} It got {result}. Expected: {right}.", describe_sending(request)),
             witness: [request].into_iter().chain(response).map(|message| message.event).collect(),
         })
@@ -157,10 +178,12 @@ impl Comparison<'_> {
     /// Returns the first differing message of `run` if the lesson fixes it, and `other` has none like it.
     fn unmatched<'t>(&self, run: &'t Traffic<'t>, other: &Traffic<'_>) -> Option<&'t TrafficMessage<'t>> {
         let message = run.messages.get(self.shared).filter(|message| message.is_from_node)?;
-        let (fixed, deadline) = (self.rules.messages.get(message.kind())?, message.at + MESSAGE_SLACK);
+        let fixed = self.rules.messages.get(message.kind())?;
+        let deadline = message.at + MESSAGE_SLACK;
         let rest = &other.messages[self.shared..];
         let is_match = |found: &TrafficMessage<'_>| {
-            (found.from, found.to, found.kind()) == (message.from, message.to, message.kind())
+            found.has_same_link(message)
+                && found.kind() == message.kind()
                 && differing_field(&found.body, &message.body, fixed).is_none()
         };
         let comes_first = rest.first().is_none_or(|first| first.at >= message.at);
@@ -170,33 +193,38 @@ impl Comparison<'_> {
         (comes_first && had_time && !has_match).then_some(message)
     }
 
+    /// Describes a fixed message for a reader who compares it with `other`.
+    fn describe(&self, message: &TrafficMessage<'_>, other: &TrafficMessage<'_>) -> String {
+        let fixed = &self.rules.messages[message.kind()];
+        format!("{} to {}", describe_body(&message.body, fixed, &other.body), message.to)
+    }
+
     fn wrong_message(&self) -> Option<Mismatch> {
-        let (extra, missing) =
-            (self.unmatched(&self.own, &self.solution), self.unmatched(&self.solution, &self.own));
+        let extra = self.unmatched(&self.own, &self.solution);
+        let missing = self.unmatched(&self.solution, &self.own);
         let message = extra.or(missing)?;
-        let described = |message: &TrafficMessage<'_>, other: &TrafficMessage<'_>| {
-            format!(
-                "{} to {}",
-                describe_body(&message.body, &self.rules.messages[message.kind()], &other.body),
-                message.to
-            )
-        };
-        let action = match (extra, missing.filter(|missing| missing.from == message.from)) {
-            (Some(extra), Some(missing)) => {
-                format!("sent {}. Expected: {}.", described(extra, missing), described(missing, extra))
+        let action = match (extra, missing) {
+            (Some(extra), Some(missing)) if missing.from == extra.from => {
+                format!(
+                    "sent {}. Expected: {}.",
+                    self.describe(extra, missing),
+                    self.describe(missing, extra)
+                )
             }
-            (Some(extra), None) => {
-                format!("sent {}. Expected: no such message at that time.", described(extra, extra))
+            (Some(extra), _) => {
+                format!("sent {}. Expected: no such message at that time.", self.describe(extra, extra))
             }
-            (None, _) => format!("should have sent {}, but didn't.", described(message, message)),
+            (None, _) => format!("should have sent {}, but didn't.", self.describe(message, message)),
         };
-        let input = if extra.is_some() { &self.own } else { &self.solution }.cause_of(message);
-        let input = input.map(|position| &self.own.messages[position]);
+        let sending_run = if extra.is_some() { &self.own } else { &self.solution };
+        let cause = sending_run.cause_of(message);
+        assert!(cause < Some(self.shared), "both runs have the cause of their first difference");
+        let input = cause.map(|position| &self.own.messages[position]);
         let latest = self.own.messages[..self.shared].iter().rfind(|earlier| earlier.to == message.from);
         let context = input.map_or_else(String::new, |input| describe_sending(input) + " ");
         Some(Mismatch {
             subject: message.kind().to_owned(),
-            position: self.own.inputs().take_while(|input| *input < self.shared).count(),
+            position: self.own.inputs_before(self.shared),
             reason: format!("{context}At {}, {} {action}", ms(message.at), message.from),
             witness: input.or(latest).into_iter().chain(extra).map(|message| message.event).collect(),
         })

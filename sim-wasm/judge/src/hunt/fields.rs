@@ -51,13 +51,20 @@ fn is_error(body: &Value) -> bool {
     field(body, "type").as_text() == Some("error")
 }
 
+fn is_wording(body: &Value, name: &str) -> bool {
+    name == "text" && is_error(body)
+}
+
 /// Returns the names of the fields, without IDs and the wording of an error.
 pub fn content_of(body: &Value) -> Vec<String> {
     let Value::Map(pairs) = body else { return Vec::new() };
-    let is_content = |name: &String| {
-        !["type", "msg_id", "in_reply_to"].contains(&name.as_str()) && (name != "text" || !is_error(body))
-    };
-    pairs.iter().map(|(name, _)| name.clone()).filter(is_content).collect()
+    let mut names = Vec::new();
+    for (name, _) in pairs {
+        if !["type", "msg_id", "in_reply_to"].contains(&name.as_str()) && !is_wording(body, name) {
+            names.push(name.clone());
+        }
+    }
+    names
 }
 
 /// Returns the first of the fixed fields in which two bodies differ. Of the type, only success or error counts.
@@ -65,8 +72,10 @@ pub fn differing_field<'a>(first: &Value, second: &Value, fixed: &'a [String]) -
     if is_error(first) != is_error(second) {
         return Some("type");
     }
-    let is_content = |name: &&str| *name != "text" || !is_error(first);
-    fixed.iter().map(String::as_str).filter(is_content).find(|name| !has_same_field(first, second, name))
+    fixed
+        .iter()
+        .map(String::as_str)
+        .find(|name| !is_wording(first, name) && !has_same_field(first, second, name))
 }
 
 /// Returns whether two bodies also agree in what the lesson leaves open.
@@ -82,12 +91,27 @@ pub fn is_same_body(first: &Value, second: &Value, fixed: &[String]) -> bool {
 
 /// Shortens a long value to the part in which it first differs from `other`.
 fn excerpt(value: &Value, other: &Value) -> String {
-    let (text, other) = (value.to_json(), other.to_json());
+    let text = value.to_json();
+    let other = other.to_json();
     let shared = text.chars().zip(other.chars()).take_while(|(a, b)| a == b).count();
     let start = if text == other || shared < CHARS_MAX * 3 / 4 { 0 } else { shared - CHARS_MAX / 4 };
     let part: String = text.chars().skip(start).take(CHARS_MAX).collect();
-    let dots = |is_cut| if is_cut { "…" } else { "" };
-    format!("{}{part}{}", dots(start > 0), dots(text.chars().count() > start + CHARS_MAX))
+    let before = if start > 0 { "…" } else { "" };
+    let after = if text.chars().count() > start + CHARS_MAX { "…" } else { "" };
+    format!("{before}{part}{after}")
+}
+
+/// A missing field is worth a mention only if `other` is a similar body that has it.
+fn describe_field(body: &Value, name: &str, other: &Value) -> Option<String> {
+    let value = field(body, name);
+    let other_value = field(other, name);
+    if *value != Value::Null || body.get(name).is_some() {
+        Some(format!("{name} {}", excerpt(value, other_value)))
+    } else if *other_value != Value::Null && is_error(body) == is_error(other) {
+        Some(format!("without {name}"))
+    } else {
+        None
+    }
 }
 
 /// Returns `put (key "tea", value 5)` or `error 22 (precondition failed)`. The reader compares it with `other`.
@@ -100,12 +124,11 @@ pub fn describe_body(body: &Value, names: &[String], other: &Value) -> String {
         }
         None => field(body, "type").as_text().unwrap_or("a message").to_owned(),
     };
-    let describe = |name: &str| match (field(body, name), field(other, name)) {
-        (Value::Null, theirs) if body.get(name).is_none() => {
-            (*theirs != Value::Null && is_error(body) == is_error(other)).then(|| format!("without {name}"))
+    let mut parts = Vec::new();
+    for name in names {
+        if name != "type" {
+            parts.extend(describe_field(body, name, other));
         }
-        (value, theirs) => Some(format!("{name} {}", excerpt(value, theirs))),
-    };
-    let parts: Vec<_> = names.into_iter().filter(|name| *name != "type").filter_map(describe).collect();
+    }
     if parts.is_empty() { kind } else { format!("{kind} ({})", parts.join(", ")) }
 }

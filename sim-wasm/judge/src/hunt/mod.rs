@@ -1,52 +1,30 @@
-//! Runs hunts with seed after seed.
+//! Judges a program with seed after seed. The verdict on a seed never depends on other seeds, so any core can take any seed.
 //!
-//! A project declares its hunts, and their own checks decide. A task's hunts are `variations` of its scenarios. Those
-//! with other requests are judged by a `comparison` of the run's `traffic` with that of the solution.
+//! | runs | what decides |
+//! | --- | --- |
+//! | the hunts that `scenarios.py` declares | their own checks, in `hunted_run` |
+//! | the `variations` of a task's scenarios | the checks that the solution passes, or a `comparison` with its `traffic` |
+//! | the `fault_subsets` of `--seeds` | the checks that the solution passes |
 
 mod comparison;
+mod fault_subsets;
 mod fields;
+mod hunted_run;
 mod traffic;
 mod variations;
 
 pub use comparison::SolutionOracle;
+pub use fault_subsets::SeedRunner;
 
 use crate::prepared::PreparedTask;
-use crate::run::build_report;
-use engine::{Limits, Random, StopReason};
-use protocol::failure::{HuntReport, HuntRun, TaskProgram, Variation};
+use hunted_run::HuntedRun;
+use protocol::failure::{HuntPlan, HuntReport, HuntRun, TaskProgram, Variation};
 use python::ScenarioKind;
-use trace::{Diagnostic, EventKind, FaultKind, ScenarioReport};
+use trace::Diagnostic;
 use variations::VariedHunts;
 
-/// One run that floods the network must not use up the budget.
-const RUN_EVENTS_MAX: u64 = 200_000;
 /// A shorter run takes about as long, because of its start.
 const RUN_EVENTS_MIN: u64 = 300;
-
-fn count(report: &ScenarioReport, stop_reason: &StopReason) -> HuntReport {
-    let events = report.statistics.events.max(RUN_EVENTS_MIN);
-    let mut result =
-        HuntReport { runs: 1, events, requests: report.statistics.operations, ..HuntReport::default() };
-    for event in &report.trace.events {
-        match event.kind {
-            EventKind::Kill { .. } => result.crashes += 1,
-            EventKind::Pause { .. } => result.pauses += 1,
-            EventKind::FaultStart { kind: FaultKind::Cut { .. }, .. } => result.cuts += 1,
-            _ => {}
-        }
-    }
-    // If too little has happened, that is the adversary's fault.
-    let outcomes =
-        || report.checks.iter().filter(|check| check.name != crate::ACTIVITY).map(|check| &check.outcome);
-    let run = (report.scenario.clone(), report.seed);
-    if *stop_reason == StopReason::Aborted || outcomes().any(|outcome| outcome.is_fail()) {
-        result.find = Some(run);
-    } else if !outcomes().all(|outcome| outcome.is_pass()) {
-        result.undecided.push(run);
-        result.unjudged_events = events;
-    }
-    result
-}
 
 /// Keeps the parsed program between seeds.
 pub struct Hunter {
@@ -64,14 +42,22 @@ impl Hunter {
     pub fn new(program: &TaskProgram, scenarios: &[String]) -> Result<Option<Self>, Vec<Diagnostic>> {
         let task =
             PreparedTask::with_edit(&program.spec, &program.source, |parsed| parsed.locates_errors = false)?;
-        let mut turns = scenarios.to_vec();
-        if turns.is_empty() {
-            let hunts = task.declarations()?.into_iter().filter(|found| found.kind == ScenarioKind::Hunt);
-            turns.extend(hunts.flat_map(|hunt| std::iter::repeat_n(hunt.name, hunt.seeds as usize)));
-        }
-        let varied =
-            program.spec.variation.as_ref().map(|rules| VariedHunts::new(&task, rules)).transpose()?;
+        let turns = if scenarios.is_empty() { weighted_hunts(&task)? } else { scenarios.to_vec() };
+        let varied = match &program.spec.variation {
+            Some(rules) => Some(VariedHunts::new(&task, rules)?),
+            None => None,
+        };
         Ok((!turns.is_empty()).then_some(Self { task, turns, varied }))
+    }
+
+    /// Carries out a plan on this thread. `on_progress` gets the total after each run but the last.
+    pub fn hunt(&self, plan: HuntPlan, on_progress: &mut dyn FnMut(&HuntReport)) -> HuntReport {
+        let mut total = self.run(plan.first_seed);
+        while !total.is_over(plan.budget) {
+            on_progress(&total);
+            total.add(self.run(plan.first_seed.wrapping_add(total.runs)));
+        }
+        total
     }
 
     #[must_use]
@@ -84,14 +70,26 @@ impl Hunter {
     }
 
     fn run_scenario(&self, scenario: &str, seed: u64) -> HuntReport {
-        if let (Some(varied), Some((scenario, variation))) = (&self.varied, Variation::parse(scenario)) {
+        if let Some(varied) = &self.varied
+            && let Some((scenario, variation)) = Variation::parse(scenario)
+        {
             return varied.run(&self.task, scenario, variation, seed);
         }
-        let limits = Limits { events_max: RUN_EVENTS_MAX, ..Limits::default() };
-        let mut engine = self.task.engine(scenario, Box::new(Random { seed }), limits);
-        let stop_reason = engine.run();
-        count(&build_report(engine, &stop_reason, scenario, seed), &stop_reason)
+        let run = HuntedRun::declared(&self.task, scenario, seed);
+        run.summarize(run.verdict(), run.report.statistics.events.max(RUN_EVENTS_MIN))
     }
+}
+
+/// Returns the name of each hunt as often as its weight says.
+fn weighted_hunts(task: &PreparedTask) -> Result<Vec<String>, Vec<Diagnostic>> {
+    let mut names = Vec::new();
+    for declaration in task.declarations()? {
+        if declaration.kind == ScenarioKind::Hunt {
+            assert!(declaration.seeds > 0, "each hunt gets a turn");
+            names.extend(std::iter::repeat_n(declaration.name, declaration.seeds as usize));
+        }
+    }
+    Ok(names)
 }
 
 /// Returns the first of these finds that still fails. It skips those of hunts that this stage doesn't have.

@@ -26,6 +26,15 @@ impl TrafficMessage<'_> {
         !self.is_from_node && self.body.get("in_reply_to").is_none()
     }
 
+    pub fn has_same_link(&self, other: &TrafficMessage<'_>) -> bool {
+        self.from == other.from && self.to == other.to
+    }
+
+    /// Returns whether this is a request that has no response before this position.
+    fn is_open_at(&self, position: usize) -> bool {
+        self.awaits_response() && self.response.is_none_or(|response| response >= position)
+    }
+
     fn awaits_response(&self) -> bool {
         self.is_input() && self.body.get("msg_id").is_some()
     }
@@ -49,12 +58,13 @@ fn body_of(payload: &Payload) -> Value {
 
 impl<'a> Traffic<'a> {
     pub fn of(trace: &'a Trace) -> Self {
-        let (mut messages, mut open) = (Vec::<TrafficMessage<'_>>::new(), BTreeMap::new());
+        let mut messages = Vec::<TrafficMessage<'_>>::new();
+        let mut open = BTreeMap::new();
         for (id, event) in (0..).zip(&trace.events) {
             let EventKind::Send { from, to, payload, .. } = &event.kind else { continue };
             let body = body_of(payload);
-            let [msg_id, in_reply_to] =
-                ["msg_id", "in_reply_to"].map(|name| body.get(name).map(Value::to_json));
+            let msg_id = body.get("msg_id").map(Value::to_json);
+            let in_reply_to = body.get("in_reply_to").map(Value::to_json);
             let message = TrafficMessage {
                 event: EventId(id),
                 at: event.at,
@@ -69,6 +79,7 @@ impl<'a> Traffic<'a> {
                 open.insert((*from, msg_id), messages.len());
             }
             if let Some(request) = message.request {
+                assert!(messages[request].response.is_none(), "an open request has no response");
                 messages[request].response = Some(messages.len());
             }
             messages.push(message);
@@ -86,14 +97,22 @@ impl<'a> Traffic<'a> {
 
     /// Returns the position of the message whose handler has sent this one, perhaps after a wait.
     pub fn cause_of(&self, message: &TrafficMessage<'_>) -> Option<usize> {
-        let cause = |event: &EventId| self.trace.events[event.index()].cause;
-        let mut causes = std::iter::successors(cause(&message.event), cause);
-        causes.find_map(|event| self.messages.binary_search_by_key(&event, |earlier| earlier.event).ok())
+        let mut event = message.event;
+        loop {
+            event = self.trace.events[event.index()].cause?;
+            if let Ok(position) = self.messages.binary_search_by_key(&event, |earlier| earlier.event) {
+                return Some(position);
+            }
+        }
     }
 
     /// Returns the positions of the messages from outside.
     pub fn inputs(&self) -> impl Iterator<Item = usize> {
         (0..self.messages.len()).filter(|position| self.messages[*position].is_input())
+    }
+
+    pub fn inputs_before(&self, position: usize) -> usize {
+        self.messages[..position].iter().filter(|message| message.is_input()).count()
     }
 
     /// Returns the number of inputs between a request and its response, if it has one.
@@ -104,23 +123,20 @@ impl<'a> Traffic<'a> {
 
     /// Returns whether all earlier requests have their response, and no later one came before this one's.
     pub fn is_alone(&self, request: usize) -> bool {
-        let mut earlier = self.messages[..request].iter().filter(|message| message.awaits_response());
-        earlier.all(|message| message.response.is_some_and(|response| response < request))
-            && self.inputs_during(request).is_none_or(|count| count == 0)
+        let follows_open_request = self.messages[..request].iter().any(|earlier| earlier.is_open_at(request));
+        !follows_open_request && matches!(self.inputs_during(request), None | Some(0))
     }
 
     /// Returns whether a request overlaps only with its like at other nodes, as when a client reads all replicas.
     pub fn is_part_of_round(&self, position: usize) -> bool {
         let request = &self.messages[position];
         let Some(end) = request.response else { return false };
-        let is_open = |other: &&TrafficMessage<'_>| {
-            other.awaits_response() && other.response.is_none_or(|response| response > position)
-        };
-        let is_sibling = |other: &TrafficMessage<'_>| {
-            other.at == request.at && other.to != request.to && is_same_body(&other.body, &request.body, &[])
-        };
+        assert!(end > position, "a response follows its request");
+        let earlier = self.messages[..position].iter().filter(|other| other.is_open_at(position));
         let later = self.messages[position + 1..end].iter().filter(|other| other.is_input());
-        self.messages[..position].iter().filter(is_open).chain(later).all(is_sibling)
+        earlier.chain(later).all(|other| {
+            other.at == request.at && other.to != request.to && is_same_body(&other.body, &request.body, &[])
+        })
     }
 
     /// Returns whether no fault can have affected this span. Only a crash or a pause leaves no lasting doubt.
@@ -147,15 +163,17 @@ impl<'a> Traffic<'a> {
 
     /// Returns the first moment after which the state depends on how a program uses its disk.
     pub fn first_uncertain_disk(&self) -> Option<Time> {
-        let is_open = |at: Time, position: usize| {
-            let request = &self.messages[position];
-            request.awaits_response() && request.at <= at && self.response_to(position).is_none()
-        };
-        let event = self.trace.events.iter().find(|event| match &event.kind {
-            EventKind::FaultStart { kind: FaultKind::Disk { .. }, .. } => true,
-            EventKind::Kill { .. } => self.inputs().any(|position| is_open(event.at, position)),
-            _ => false,
-        });
-        event.map(|event| event.at)
+        let first_unanswered = self.messages.iter().find(|message| message.is_open_at(self.messages.len()));
+        for event in &self.trace.events {
+            let is_uncertain = match &event.kind {
+                EventKind::FaultStart { kind: FaultKind::Disk { .. }, .. } => true,
+                EventKind::Kill { .. } => first_unanswered.is_some_and(|request| request.at <= event.at),
+                _ => false,
+            };
+            if is_uncertain {
+                return Some(event.at);
+            }
+        }
+        None
     }
 }

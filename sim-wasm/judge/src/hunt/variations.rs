@@ -2,72 +2,39 @@
 //! discards a run.
 
 use super::comparison::{Mismatch, first_difference};
-use super::count;
+use super::hunted_run::{HuntVerdict, HuntedRun, START_EVENTS};
 use super::traffic::Traffic;
 use crate::prepared::PreparedTask;
 use crate::programs::TaskPrograms;
-use crate::run::build_report;
-use engine::{Limits, Random, StopReason};
 use protocol::failure::{HuntReport, Variation, VariationRules};
 use protocol::{FIRST_SEED, UNCAUGHT_ERROR};
 use python::ScenarioKind;
 use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
-use trace::{Diagnostic, EventKind, ScenarioReport};
+use trace::Diagnostic;
 
-/// A varied scenario may wait for something that never comes.
-const RUN_EVENTS_MAX: u64 = 15_000;
+/// The events that a find may spend on other seeds, to rule out bad luck.
 const SECOND_FAILURE_EVENTS: u64 = 40_000;
-/// The start of a run takes about as long as this many events, and so many bytes of a message as long as one.
-const START_EVENTS: u64 = 100;
-const BYTES_PER_EVENT: usize = 300;
 /// With a design of its own, a program can fail other requests only by an error, and most such runs are discarded. So
 /// only one in this many seeds may go to them, which leaves most of the budget to runs that can be judged.
 const OWN_DESIGN_SEEDS: u64 = 10;
+/// Weights are whole numbers, so a share is multiplied by this before it is divided by a cost.
+const WEIGHT_SCALE: u64 = 1_000_000;
 
-struct HuntedRun {
-    report: ScenarioReport,
-    stop_reason: StopReason,
+/// Describes the solution's run of an unchanged scenario.
+#[derive(Clone, Copy)]
+struct ScenarioSurvey {
+    cost: u64,
+    has_varied_request: bool,
 }
 
-impl HuntedRun {
-    fn new(task: &PreparedTask, programs: &TaskPrograms, name: &str, seed: u64) -> Self {
-        let mut limits = Limits::default();
-        if Variation::parse(name).is_some_and(|(_, variation)| variation != Variation::Seeds) {
-            limits.events_max = RUN_EVENTS_MAX;
-        }
-        let mut engine = task.engine_with(programs, name, Box::new(Random { seed }), limits);
-        let stop_reason = engine.run();
-        Self { report: build_report(engine, &stop_reason, name, seed), stop_reason }
-    }
-
-    /// Returns the part of the budget that the run uses.
-    fn cost(&self) -> u64 {
-        let costs = self.report.trace.events.iter().map(|event| match &event.kind {
-            EventKind::Send { payload, .. } => 1 + (payload.footprint() / BYTES_PER_EVENT) as u64,
-            _ => 1,
-        });
-        START_EVENTS + costs.sum::<u64>()
-    }
-
-    fn has_uncaught_error(&self) -> bool {
-        self.report.checks.iter().any(|check| check.name == UNCAUGHT_ERROR)
-    }
-}
-
-fn failed_checks(report: &ScenarioReport) -> BTreeSet<String> {
-    let failed =
-        report.checks.iter().filter(|check| check.outcome.is_fail() && check.name != crate::ACTIVITY);
-    failed.map(|check| check.name.clone()).collect()
-}
-
+/// The cells only save repeated work, and change no result.
 pub struct VariedHunts {
     rules: VariationRules,
     solution: TaskPrograms,
     /// The scenarios that the rules don't skip.
     scenarios: Vec<String>,
-    /// The cost of each scenario, and whether it has a request that can be varied.
-    surveys: RefCell<BTreeMap<String, (u64, bool)>>,
+    surveys: RefCell<BTreeMap<String, ScenarioSurvey>>,
     /// Whether the program has an accepted difference. No comparison counts then.
     has_own_design: OnceCell<bool>,
     /// For each hunt with a find, the checks that the solution fails on some seed.
@@ -93,11 +60,13 @@ impl VariedHunts {
     pub fn turn(&self, task: &PreparedTask, hunts: &[String], seed: u64) -> usize {
         // Multiples of the golden ratio spread evenly, however few they are.
         const GOLDEN_RATIO: u64 = 0x9E37_79B9_7F4A_7C15;
-        let (mut total, mut ends) = (0, Vec::new());
+        let mut total = 0;
+        let mut ends = Vec::new();
         for hunt in hunts {
             total += self.weight(task, hunt, seed);
             ends.push(total);
         }
+        assert!((1..1 << 32).contains(&total), "there is a hunt, and the next product fits");
         let point = ((seed.wrapping_mul(GOLDEN_RATIO) >> 32) * total) >> 32;
         ends.partition_point(|end| *end <= point)
     }
@@ -105,93 +74,139 @@ impl VariedHunts {
     /// A short scenario gets more runs than a long one, and other requests find more than other seeds.
     fn weight(&self, task: &PreparedTask, hunt: &str, seed: u64) -> u64 {
         let (scenario, variation) = Variation::parse(hunt).unwrap_or((hunt, Variation::Times));
-        let survey = || {
-            let run = HuntedRun::new(task, &self.solution, scenario, FIRST_SEED);
-            let messages = Traffic::of(&run.report.trace).messages;
-            (run.cost(), messages.iter().any(|message| self.rules.varies(message.kind())))
-        };
-        let (cost, has_requests) =
-            *self.surveys.borrow_mut().entry(scenario.to_owned()).or_insert_with(survey);
-        let is_its_turn = || seed.is_multiple_of(OWN_DESIGN_SEEDS) || !self.has_own_design(task);
+        let survey = self.survey(task, scenario);
         let share = match variation {
             Variation::Seeds => 1,
             Variation::Times => 2,
-            Variation::Requests | Variation::Nudged => 3 * u64::from(has_requests && is_its_turn()),
+            Variation::Requests | Variation::Nudged => {
+                let is_useful = survey.has_varied_request
+                    && (seed.is_multiple_of(OWN_DESIGN_SEEDS) || !self.has_own_design(task));
+                if is_useful { 3 } else { 0 }
+            }
         };
-        1 + share * 1_000_000 / (cost + 2 * START_EVENTS)
+        1 + share * WEIGHT_SCALE / (survey.cost + 2 * START_EVENTS)
+    }
+
+    fn survey(&self, task: &PreparedTask, scenario: &str) -> ScenarioSurvey {
+        if let Some(known) = self.surveys.borrow().get(scenario) {
+            return *known;
+        }
+        let run = HuntedRun::varied(task, &self.solution, scenario, FIRST_SEED);
+        let messages = Traffic::of(&run.report.trace).messages;
+        let has_varied_request = messages.iter().any(|message| self.rules.varies(message.kind()));
+        let survey = ScenarioSurvey { cost: run.cost(), has_varied_request };
+        self.surveys.borrow_mut().insert(scenario.to_owned(), survey);
+        survey
     }
 
     pub fn run(&self, task: &PreparedTask, scenario: &str, variation: Variation, seed: u64) -> HuntReport {
         let name = variation.hunt_name(scenario);
-        let own = HuntedRun::new(task, &task.programs, &name, seed);
-        let mut result = HuntReport { events: own.cost(), ..count(&own.report, &own.stop_reason) };
-        let mut is_sound = result.undecided.is_empty();
-        if is_sound && (result.find.is_some() || variation == Variation::Requests) {
-            let solution = HuntedRun::new(task, &self.solution, &name, seed);
-            result.events += solution.cost();
-            // The rules promise only that their checks hold at other times.
-            is_sound =
-                solution.report.passed() && !(variation == Variation::Times && own.has_uncaught_error());
-            if is_sound
-                && result.find.is_none()
-                && let Some(difference) = self.difference(&own, &solution)
-            {
-                is_sound = self.confirms(task, scenario, seed, &difference);
-                result.find = Some((name, seed));
-            }
+        let own = HuntedRun::varied(task, &task.programs, &name, seed);
+        let own_verdict = own.verdict();
+        if own_verdict == HuntVerdict::Undecided {
+            return own.summarize(HuntVerdict::Discarded, own.cost());
         }
-        if is_sound && result.find.is_some() && variation == Variation::Seeds {
-            is_sound = self.is_no_bad_luck(task, &own.report);
+        if own_verdict == HuntVerdict::Survived && variation != Variation::Requests {
+            return own.summarize(HuntVerdict::Survived, own.cost());
         }
-        if is_sound && result.find.is_some() && variation != Variation::Requests {
-            is_sound = self.fails_reliable_check(task, &own.report);
-        }
-        if is_sound {
-            result
+        let solution = HuntedRun::varied(task, &self.solution, &name, seed);
+        let verdict = if !solution.report.passed() {
+            HuntVerdict::Discarded
+        } else if own_verdict == HuntVerdict::Survived {
+            self.compare(task, scenario, &own, &solution)
+        } else if self.is_failure_certain(task, variation, &own) {
+            HuntVerdict::Find
         } else {
-            let events = result.events;
-            HuntReport { runs: 1, events, unjudged_events: events, discarded: 1, ..HuntReport::default() }
+            HuntVerdict::Discarded
+        };
+        own.summarize(verdict, own.cost() + solution.cost())
+    }
+
+    /// Judges a run that the program fails and the solution passes.
+    fn is_failure_certain(&self, task: &PreparedTask, variation: Variation, failed: &HuntedRun) -> bool {
+        assert_eq!(failed.verdict(), HuntVerdict::Find);
+        match variation {
+            Variation::Requests => true,
+            Variation::Seeds => self.is_no_bad_luck(task, failed) && self.fails_reliable_check(task, failed),
+            // The rules promise only that their checks hold at other times.
+            Variation::Times if failed.failed_checks().contains(UNCAUGHT_ERROR) => false,
+            Variation::Times | Variation::Nudged => self.fails_reliable_check(task, failed),
         }
     }
 
     /// A deadline or a statistical bound can refuse a right program on a rare seed, but hardly on two.
-    fn is_no_bad_luck(&self, task: &PreparedTask, failed: &ScenarioReport) -> bool {
-        let always_holds = |name: &String| name == UNCAUGHT_ERROR || self.rules.checks.contains(name);
-        let mut is_proved =
-            failed.checks.iter().any(|check| check.outcome.is_fail() && always_holds(&check.name));
-        let (mut seed, mut events) = (failed.seed, 0);
-        while !is_proved && events < SECOND_FAILURE_EVENTS {
+    fn is_no_bad_luck(&self, task: &PreparedTask, failed: &HuntedRun) -> bool {
+        for check in failed.failed_checks() {
+            if check == UNCAUGHT_ERROR || self.rules.checks.contains(&check) {
+                return true;
+            }
+        }
+        let mut seed = failed.report.seed;
+        let mut events = 0;
+        while events < SECOND_FAILURE_EVENTS {
             seed = seed.wrapping_add(1);
-            let run = HuntedRun::new(task, &task.programs, &failed.scenario, seed);
-            is_proved = count(&run.report, &run.stop_reason).find.is_some();
+            let run = HuntedRun::varied(task, &task.programs, &failed.report.scenario, seed);
+            if run.verdict() == HuntVerdict::Find {
+                return true;
+            }
             events += run.cost();
         }
-        is_proved
+        false
     }
 
     /// A check that the solution fails on other seeds of this hunt can refuse a right program with slightly other times.
-    fn fails_reliable_check(&self, task: &PreparedTask, failed: &ScenarioReport) -> bool {
+    fn fails_reliable_check(&self, task: &PreparedTask, failed: &HuntedRun) -> bool {
+        let hunt = &failed.report.scenario;
         let mut known = self.unreliable_checks.borrow_mut();
-        let unreliable = known.entry(failed.scenario.clone()).or_insert_with(|| {
-            let (mut names, mut seed, mut events) = (BTreeSet::new(), FIRST_SEED, 0);
-            while events < SECOND_FAILURE_EVENTS {
-                let run = HuntedRun::new(task, &self.solution, &failed.scenario, seed);
-                names.extend(failed_checks(&run.report));
-                (seed, events) = (seed + 1, events + run.cost());
-            }
-            names
-        });
-        let own = failed_checks(failed);
+        let unreliable = known.entry(hunt.clone()).or_insert_with(|| self.failures_of_solution(task, hunt));
+        let own = failed.failed_checks();
         // A run can also fail without a check, for example in an endless loop.
         own.is_empty() || !own.is_subset(unreliable)
     }
 
-    fn difference(&self, own: &HuntedRun, solution: &HuntedRun) -> Option<Mismatch> {
-        first_difference(&own.report.trace, &solution.report.trace, &self.rules)
+    fn failures_of_solution(&self, task: &PreparedTask, hunt: &str) -> BTreeSet<String> {
+        let mut checks = BTreeSet::new();
+        let mut seed = FIRST_SEED;
+        let mut events = 0;
+        while events < SECOND_FAILURE_EVENTS {
+            let run = HuntedRun::varied(task, &self.solution, hunt, seed);
+            checks.extend(run.failed_checks());
+            events += run.cost();
+            seed += 1;
+        }
+        checks
     }
 
-    fn run_both(&self, task: &PreparedTask, name: &str, seed: u64) -> [HuntedRun; 2] {
-        [&task.programs, &self.solution].map(|programs| HuntedRun::new(task, programs, name, seed))
+    /// Judges a run with other requests. A difference must come again when long waits take a little longer.
+    fn compare(
+        &self,
+        task: &PreparedTask,
+        scenario: &str,
+        own: &HuntedRun,
+        solution: &HuntedRun,
+    ) -> HuntVerdict {
+        let Some(first) = self.difference(own, solution) else { return HuntVerdict::Survived };
+        let seed = own.report.seed;
+        if self.has_own_design(task) || self.has_accepted_difference(task, scenario, seed) {
+            return HuntVerdict::Discarded;
+        }
+        let nudged = Variation::Nudged.hunt_name(scenario);
+        let own = HuntedRun::varied(task, &task.programs, &nudged, seed);
+        let solution = HuntedRun::varied(task, &self.solution, &nudged, seed);
+        match self.difference(&own, &solution) {
+            Some(again) if again.subject == first.subject && again.position == first.position => {
+                HuntVerdict::Find
+            }
+            Some(_) | None => HuntVerdict::Discarded,
+        }
+    }
+
+    fn difference(&self, own: &HuntedRun, solution: &HuntedRun) -> Option<Mismatch> {
+        assert_eq!(
+            own.report.seed, solution.report.seed,
+            "only runs with the same random choices can be compared"
+        );
+        first_difference(&own.report.trace, &solution.report.trace, &self.rules)
     }
 
     fn has_own_design(&self, task: &PreparedTask) -> bool {
@@ -199,18 +214,10 @@ impl VariedHunts {
         *self.has_own_design.get_or_init(|| self.scenarios.iter().any(differs))
     }
 
-    fn confirms(&self, task: &PreparedTask, scenario: &str, seed: u64, difference: &Mismatch) -> bool {
-        if self.has_own_design(task) || self.has_accepted_difference(task, scenario, seed) {
-            return false;
-        }
-        let [own, solution] = self.run_both(task, &Variation::Nudged.hunt_name(scenario), seed);
-        self.difference(&own, &solution)
-            .is_some_and(|again| again.subject == difference.subject && again.position == difference.position)
-    }
-
     /// If the task's own checks accept a difference in an unchanged scenario, the lesson may well leave that choice.
     fn has_accepted_difference(&self, task: &PreparedTask, scenario: &str, seed: u64) -> bool {
-        let [own, solution] = self.run_both(task, scenario, seed);
+        let own = HuntedRun::varied(task, &task.programs, scenario, seed);
+        let solution = HuntedRun::varied(task, &self.solution, scenario, seed);
         own.report.passed() && self.difference(&own, &solution).is_some()
     }
 }

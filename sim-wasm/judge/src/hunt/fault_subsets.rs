@@ -1,4 +1,4 @@
-//! Runs a program with seed after seed, each with its own subset of the scenario's kinds of faults.
+//! Runs a program with seed after seed, each with its own subset of the scenario's kinds of faults: swarm testing.
 
 use crate::prepared::PreparedTask;
 use crate::trial::{Trial, failures, is_confirmed};
@@ -29,24 +29,22 @@ impl SeedRunner {
     /// # Errors
     /// Fails like [`crate::run`].
     pub fn for_scenario(programs: &ProgramPair, only: Option<&str>) -> Result<Self, Vec<Diagnostic>> {
-        let (own, reference) = (PreparedTask::of(&programs.own)?, PreparedTask::of(&programs.reference)?);
+        let own = PreparedTask::of(&programs.own)?;
+        let reference = PreparedTask::of(&programs.reference)?;
         let mut declarations = own.declarations()?;
-        declarations.retain(|declaration| {
-            only.map_or(declaration.kind == ScenarioKind::Run, |name| declaration.name == name)
+        declarations.retain(|declaration| match only {
+            Some(name) => declaration.name == name,
+            None => declaration.kind == ScenarioKind::Run,
         });
         let has_random = declarations.iter().any(|declaration| declaration.seeds > 1);
-        declarations.retain(|declaration| {
-            declaration.kind != ScenarioKind::Search && (declaration.seeds > 1 || !has_random)
-        });
-        let scenarios = declarations.into_iter().map(|declaration| {
-            let whole = Trial::new(&declaration.name, 1, PartSelection::All);
-            // One program may send far more messages than the other, or end the scenario early.
-            let [limits, other] = [&own, &reference].map(|task| whole.limits_for(task));
-            let (events_max, time_max) =
-                (limits.events_max.max(other.events_max), limits.time_max.max(other.time_max));
-            (declaration.name, Limits { events_max, time_max, ..limits })
-        });
-        Ok(Self { scenarios: scenarios.collect(), own, reference })
+        let mut scenarios = Vec::new();
+        for declaration in declarations {
+            if declaration.kind != ScenarioKind::Search && (declaration.seeds > 1 || !has_random) {
+                let limits = limits_for_both(&declaration.name, &own, &reference);
+                scenarios.push((declaration.name, limits));
+            }
+        }
+        Ok(Self { own, reference, scenarios })
     }
 
     /// # Errors
@@ -79,12 +77,25 @@ impl SeedRunner {
         let is_sound = reference.engine.director.is_done() && failures(&reference).next().is_none();
         let parts = if is_whole { PartSelection::All } else { PartSelection::SomeFaults };
         let plan = RunPlan::Seeded { scenario: trial.scenario.clone(), seed: trial.seed, parts };
-        let confirmed = failures(&own).filter(|(check, _)| is_sound && is_confirmed(check, &own, &reference));
-        let describe = |(check, reason): (&str, &str)| {
-            (FailingRun { plan: plan.clone(), check: check.to_owned() }, reason.to_owned())
-        };
-        Ok(confirmed.map(describe).collect())
+        let mut confirmed = Vec::new();
+        for (check, reason) in failures(&own) {
+            if is_sound && is_confirmed(check, &own, &reference) {
+                let run = FailingRun { plan: plan.clone(), check: check.to_owned() };
+                confirmed.push((run, reason.to_owned()));
+            }
+        }
+        Ok(confirmed)
     }
+}
+
+/// One program may send far more messages than the other, or end the scenario early.
+fn limits_for_both(scenario: &str, own: &PreparedTask, reference: &PreparedTask) -> Limits {
+    let whole = Trial::new(scenario, protocol::FIRST_SEED, PartSelection::All);
+    let mut limits = whole.limits_for(own);
+    let other = whole.limits_for(reference);
+    limits.events_max = limits.events_max.max(other.events_max);
+    limits.time_max = limits.time_max.max(other.time_max);
+    limits
 }
 
 impl std::fmt::Debug for SeedRunner {

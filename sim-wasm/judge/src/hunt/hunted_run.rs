@@ -1,0 +1,116 @@
+//! One run of a hunt: its verdict, its cost, and the counts for the summary.
+
+use crate::prepared::PreparedTask;
+use crate::programs::TaskPrograms;
+use crate::run::build_report_without_digest;
+use engine::{Limits, Random, StopReason};
+use protocol::failure::{HuntReport, Variation};
+use std::collections::BTreeSet;
+use trace::{CheckReport, EventKind, FaultKind, ScenarioReport};
+
+/// One run that floods the network must not use up the budget.
+const DECLARED_EVENTS_MAX: u64 = 200_000;
+/// A varied scenario may wait for something that never comes.
+const VARIED_EVENTS_MAX: u64 = 15_000;
+/// The start of a run takes about as long as this many events, and so many bytes of a message as long as one.
+pub const START_EVENTS: u64 = 100;
+const BYTES_PER_EVENT: usize = 300;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum HuntVerdict {
+    Survived,
+    Find,
+    /// The run has neither passed nor failed, for example because of a limit.
+    Undecided,
+    /// The run says nothing about the program, for example because the solution fails it too.
+    Discarded,
+}
+
+pub struct HuntedRun {
+    /// This report has no digest.
+    pub report: ScenarioReport,
+    stop_reason: StopReason,
+}
+
+impl HuntedRun {
+    /// Runs the program in a hunt that `scenarios.py` declares.
+    pub fn declared(task: &PreparedTask, name: &str, seed: u64) -> Self {
+        Self::new(task, &task.programs, name, seed, DECLARED_EVENTS_MAX)
+    }
+
+    /// Runs the program or the solution in a task's scenario, or in one of its variations.
+    pub fn varied(task: &PreparedTask, programs: &TaskPrograms, name: &str, seed: u64) -> Self {
+        let events_max = match Variation::parse(name) {
+            None | Some((_, Variation::Seeds)) => Limits::default().events_max,
+            Some((_, Variation::Times | Variation::Requests | Variation::Nudged)) => VARIED_EVENTS_MAX,
+        };
+        Self::new(task, programs, name, seed, events_max)
+    }
+
+    fn new(task: &PreparedTask, programs: &TaskPrograms, name: &str, seed: u64, events_max: u64) -> Self {
+        let limits = Limits { events_max, ..Limits::default() };
+        let mut engine = task.engine_with(programs, name, Box::new(Random { seed }), limits);
+        let stop_reason = engine.run();
+        let report = build_report_without_digest(engine, &stop_reason, name, seed);
+        Self { report, stop_reason }
+    }
+
+    /// Leaves out `activity`: if too little has happened, that is the hunt's fault.
+    fn checks(&self) -> impl Iterator<Item = &CheckReport> {
+        self.report.checks.iter().filter(|check| check.name != crate::ACTIVITY)
+    }
+
+    pub fn failed_checks(&self) -> BTreeSet<String> {
+        let failed = self.checks().filter(|check| check.outcome.is_fail());
+        failed.map(|check| check.name.clone()).collect()
+    }
+
+    /// Returns what the run's own checks say, which is never [`HuntVerdict::Discarded`].
+    pub fn verdict(&self) -> HuntVerdict {
+        if self.stop_reason == StopReason::Aborted || !self.failed_checks().is_empty() {
+            HuntVerdict::Find
+        } else if self.checks().all(|check| check.outcome.is_pass()) {
+            HuntVerdict::Survived
+        } else {
+            HuntVerdict::Undecided
+        }
+    }
+
+    /// Returns the part of a task's budget that the run uses.
+    pub fn cost(&self) -> u64 {
+        let events = &self.report.trace.events;
+        let mut cost = START_EVENTS + events.len() as u64;
+        for event in events {
+            if let EventKind::Send { payload, .. } = &event.kind {
+                cost += (payload.footprint() / BYTES_PER_EVENT) as u64;
+            }
+        }
+        cost
+    }
+
+    /// `events` is the part of the budget that the verdict has used.
+    pub fn summarize(&self, verdict: HuntVerdict, events: u64) -> HuntReport {
+        assert!(events > 0, "each run uses some budget, so that a hunt ends");
+        let name_and_seed = (self.report.scenario.clone(), self.report.seed);
+        let mut summary = HuntReport { runs: 1, events, ..HuntReport::default() };
+        match verdict {
+            HuntVerdict::Survived => {}
+            HuntVerdict::Find => summary.find = Some(name_and_seed),
+            HuntVerdict::Undecided => {
+                summary.undecided.push(name_and_seed);
+                summary.unjudged_events = events;
+            }
+            HuntVerdict::Discarded => return HuntReport { discarded: 1, unjudged_events: events, ..summary },
+        }
+        summary.requests = self.report.statistics.operations;
+        for event in &self.report.trace.events {
+            match event.kind {
+                EventKind::Kill { .. } => summary.crashes += 1,
+                EventKind::Pause { .. } => summary.pauses += 1,
+                EventKind::FaultStart { kind: FaultKind::Cut { .. }, .. } => summary.cuts += 1,
+                _ => {}
+            }
+        }
+        summary
+    }
+}
