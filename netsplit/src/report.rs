@@ -66,7 +66,7 @@ fn write_check(out: &mut String, trace: &Trace, check: &CheckReport) {
         Outcome::Unknown { reason } => {
             let _ = writeln!(out, "  ?     {name}: undecided: {reason}");
         }
-        Outcome::Fail { witness, reason } => {
+        Outcome::Fail { witness, reason, .. } => {
             let _ = writeln!(out, "  FAIL  {name}: {reason}");
             out.extend(witness_lines(trace, witness).iter().map(|line| format!("          {line}\n")));
         }
@@ -293,8 +293,9 @@ mod tests {
             advice: Some("Look at the length first.".to_owned()),
             frames: vec![frame],
             count: 2,
+            topic: None,
         };
-        let fail = Outcome::Fail { witness: vec![EventId(0)], reason: "got 5".to_owned() };
+        let fail = Outcome::fail(vec![EventId(0)], "got 5".to_owned());
         let unknown = Outcome::Unknown { reason: "never asked".to_owned() };
         let check = CheckReport::new;
         ScenarioReport {

@@ -37,7 +37,7 @@ pub fn event_at(report: &ScenarioReport, at: Time) -> EventId {
 /// Returns the moment and the message of the first failed check.
 pub fn failure(report: &ScenarioReport) -> Option<(EventId, &str)> {
     report.checks.iter().find_map(|check| match &check.outcome {
-        Outcome::Fail { witness, reason } => {
+        Outcome::Fail { witness, reason, .. } => {
             Some((witness.last().copied().unwrap_or(event_at(report, Time(u64::MAX))), reason.as_str()))
         }
         Outcome::Pass | Outcome::Unknown { .. } => None,

@@ -23,7 +23,7 @@ use protocol::{FinishedRun, TaskSpec};
 use scenario::{HUNT, SCENARIO};
 use serde_json::json;
 use std::sync::{Mutex, PoisonError};
-use trace::{Diagnostic, Outcome, ScenarioReport};
+use trace::{Diagnostic, DiagnosticTopic, Outcome, ScenarioReport};
 
 /// The summary lists this many of the seeds that fail.
 const SEEDS_LISTED_MAX: usize = 10;
@@ -66,7 +66,7 @@ pub fn command(options: &TestOptions) -> Result<bool, String> {
     }
     if !options.trace && !options.open {
         // Maelstrom's libraries log every message, and nobody sees the logs of this run.
-        outcome.report.diagnostics.retain(|found| !found.message.contains("lines were printed"));
+        outcome.report.diagnostics.retain(|found| found.topic != Some(DiagnosticTopic::TruncatedLog));
     }
     present(options, &spec, &program, &outcome)?;
     advise_cpython(options, &program, &outcome.report.diagnostics);

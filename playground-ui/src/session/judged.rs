@@ -115,7 +115,7 @@ impl JudgedStart {
     }
 
     fn failure(&self, check: &CheckReport) -> Option<KeyMoment> {
-        let Outcome::Fail { witness, reason } = &check.outcome else { return None };
+        let Outcome::Fail { witness, reason, .. } = &check.outcome else { return None };
         // A failure without a witness is about the run as a whole.
         let events = failure_event(witness).map_or(usize::MAX, |event| event.index() + 1);
         let cursor = RunCursor::after(&self.report.trace, events);

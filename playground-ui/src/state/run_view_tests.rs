@@ -19,8 +19,7 @@ fn report(witness: Vec<u32>) -> SharedReport {
     };
     let trace =
         Trace { processes: vec![process("n1"), process("n2")], events: (0..600).map(event).collect() };
-    let outcome =
-        Outcome::Fail { witness: witness.into_iter().map(EventId).collect(), reason: "no".to_owned() };
+    let outcome = Outcome::fail(witness.into_iter().map(EventId).collect(), "no".to_owned());
     sample_report(trace, vec![CheckReport::new("echoed", outcome)]).into()
 }
 

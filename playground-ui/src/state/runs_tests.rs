@@ -20,7 +20,7 @@ fn report(scenario: &str, seed: u64, outcome: Outcome) -> Response {
 }
 
 fn failure() -> Outcome {
-    Outcome::Fail { witness: Vec::new(), reason: "no".to_owned() }
+    Outcome::fail(Vec::new(), "no".to_owned())
 }
 
 fn progress(scenario: &str, seed: u64, done: u32) -> Response {

@@ -53,5 +53,5 @@ pub use history::{Completion, History, Operation};
 pub use intern::Interner;
 pub use phrases::likely_typo_of;
 pub use verdict::{
-    Anomaly, Failure, Finding, HistoryDiagram, Interval, Location, MalformedEvidence, Verdict,
+    Anomaly, Failure, Finding, FindingSubject, HistoryDiagram, Interval, Location, MalformedEvidence, Verdict,
 };

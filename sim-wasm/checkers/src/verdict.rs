@@ -1,6 +1,6 @@
 //! The output of a check: a verdict, its witness, result fields, and data for a diagram.
 
-use trace::Value;
+use trace::{EventId, FailureSubject, Value};
 
 /// A position in the evidence: the ID of a trace event, or a line of a file (from 1).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -36,6 +36,16 @@ pub struct Finding {
     pub diagram: Option<HistoryDiagram>,
     /// For a pass, one sentence for each kind of anomaly that the check didn't look for.
     pub blind_spots: Vec<String>,
+    pub subject: Box<FindingSubject>,
+}
+
+/// The facts of a failure as data. The fields mean the same as those of [`FailureSubject`].
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct FindingSubject {
+    pub key: Option<Value>,
+    pub value: Option<Value>,
+    pub promise: Option<Location>,
+    pub symptom: Option<Location>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -96,7 +106,7 @@ pub struct Interval {
 
 impl Finding {
     #[must_use]
-    pub const fn pass() -> Self {
+    pub fn pass() -> Self {
         Self::new(Verdict::Pass)
     }
 
@@ -109,8 +119,27 @@ impl Finding {
     }
 
     #[must_use]
-    pub const fn new(verdict: Verdict) -> Self {
-        Self { verdict, results: Vec::new(), diagram: None, blind_spots: Vec::new() }
+    pub fn new(verdict: Verdict) -> Self {
+        Self { verdict, results: Vec::new(), diagram: None, blind_spots: Vec::new(), subject: Box::default() }
+    }
+
+    #[must_use]
+    pub fn about(self, subject: FindingSubject) -> Self {
+        assert!(self.failure().is_some(), "only a failure has a subject");
+        Self { subject: Box::new(subject), ..self }
+    }
+
+    /// Returns the subject for evidence whose locations are the events of a trace.
+    #[must_use]
+    pub fn subject_in_trace(&self) -> FailureSubject {
+        let anomaly = self.failure().and_then(|failure| failure.anomalies.first());
+        FailureSubject {
+            anomaly: anomaly.map(|anomaly| anomaly.name.clone()),
+            key: self.subject.key.clone(),
+            value: self.subject.value.clone(),
+            promise: self.subject.promise.map(|location| EventId(location.0)),
+            symptom: self.subject.symptom.map(|location| EventId(location.0)),
+        }
     }
 
     /// Adds a result field.

@@ -4,7 +4,7 @@
 
 use protocol::FLOOD;
 use std::collections::BTreeMap;
-use trace::{Diagnostic, EventKind, Origin, ScenarioReport, Severity};
+use trace::{Diagnostic, DiagnosticTopic, EventKind, Origin, ScenarioReport, Severity};
 
 /// A run with fewer messages is quick anyway.
 const MESSAGES_MIN: u64 = 10_000;
@@ -31,5 +31,6 @@ pub fn note(report: &ScenarioReport) -> Option<Diagnostic> {
     let [from, to] = [from, to].map(|id| &report.trace.processes[id.index()].name);
     let message =
         format!("{FLOOD}: {from} sent {count} messages to {to} between {second} s and {} s", second + 1);
-    Some(Diagnostic::new(Severity::Note, Origin::Program, message, Some(ADVICE.to_owned())))
+    let note = Diagnostic::new(Severity::Note, Origin::Program, message, Some(ADVICE.to_owned()));
+    Some(Diagnostic { topic: Some(DiagnosticTopic::Flood), ..note })
 }

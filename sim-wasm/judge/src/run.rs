@@ -51,6 +51,8 @@ fn run_prepared(task: &PreparedTask, scenario: &str, seed: u64) -> ScenarioRepor
     let mut report = build_report(engine, &stop_reason, scenario, seed);
     if task.is_project && !task.is_maelstrom {
         report.diagnostics.extend(crate::flood::note(&report));
+        // The brief says what is required, and a learner can't change the settings that these sentences name.
+        report.checks.iter_mut().for_each(|check| check.blind_spots.clear());
     }
     report
 }

@@ -33,7 +33,7 @@ pub fn failed_check(diagnostics: &[Diagnostic], trace: &Trace) -> Option<CheckRe
     let error = errors.find(|error| is_programming_error(&error.message, trace))?;
     let node = &trace.processes.get(error.process?.index())?.name;
     let reason = format!("All other checks passed, but {node} raised {}", error.message);
-    let outcome = Outcome::Fail { witness: error.event.into_iter().collect(), reason };
+    let outcome = Outcome::fail(error.event.into_iter().collect(), reason);
     Some(CheckReport::new(UNCAUGHT_ERROR, outcome))
 }
 

@@ -85,7 +85,7 @@ fn a_correct_program_passes_deterministically() {
 #[test]
 fn the_empty_program_fails_with_a_witness() {
     let report = run("");
-    let Outcome::Fail { witness, reason } = outcome(&report, "answered") else {
+    let Outcome::Fail { witness, reason, .. } = outcome(&report, "answered") else {
         panic!("{:?}", report.checks)
     };
     assert!(reason.starts_with("add 0 at n"), "{reason}");

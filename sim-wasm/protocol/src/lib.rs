@@ -29,7 +29,9 @@ use crate::failure::{
 use crate::live::{Catalog, LiveSlice, LoadVerdict, SessionRecord, SliceRequest};
 use serde::{Deserialize, Serialize};
 use std::time::Duration;
-use trace::{Diagnostic, DiskCrash, Event, EventId, ProcessId, ScenarioReport, Variable, ViewSnapshot};
+use trace::{
+    Diagnostic, DiagnosticTopic, DiskCrash, Event, EventId, ProcessId, ScenarioReport, Variable, ViewSnapshot,
+};
 
 /// **Run** tries each scenario on this many seeds, beginning with [`FIRST_SEED`].
 pub const SEEDS_PER_RUN: u32 = 3;
@@ -48,7 +50,7 @@ pub const FLOOD: &str = "your nodes flood the network";
 /// Returns whether a Run should skip the scenarios after this one.
 #[must_use]
 pub fn is_flood(report: &ScenarioReport) -> bool {
-    report.diagnostics.iter().any(|note| note.message.starts_with(FLOOD))
+    report.diagnostics.iter().any(|note| note.topic == Some(DiagnosticTopic::Flood))
 }
 
 /// A message from the page to the worker. `program` is the learner's source, and scenarios are identified by

@@ -14,6 +14,7 @@
 
 mod api;
 mod arguments;
+mod attributes;
 mod bindings;
 mod code_statements;
 mod crypto_call;
@@ -43,6 +44,7 @@ mod variables;
 mod withheld;
 
 pub use api::{ApiEntry, ApiPage, DIRECTOR_PAGE, Export, FAULT_SCHEDULE, NODE, NODE_PAGE, reference};
+pub use attributes::{lost_variables_with_attributes, variables_with_attributes};
 pub use code_statements::{CodeStatement, code_statements};
 pub use debug::{ConditionError, LineRecorder, NodeCondition, RecordingScope};
 pub use director::{
@@ -57,4 +59,4 @@ pub use program::NodeProgram;
 pub use resource_limits::{allow_other_memory, with_instruction_percent};
 pub use rewrite::with_line_reports;
 pub use source::{PythonScript, function_names};
-pub use variables::{readable_variables, variables_with_attributes};
+pub use variables::readable_variables;

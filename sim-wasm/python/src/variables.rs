@@ -1,6 +1,6 @@
 //! The top-level variables of a Python node, as JSON for the inspector or as Python values for a scenario.
 
-use crate::debug::{fields, is_constant, show};
+use crate::debug::{is_constant, show};
 use crate::values::{VIEW_BYTES_MAX, data_of, to_display_value, to_python, unwrapped, view_from_python};
 use engine::World;
 use monty_types::{MontyObject, ObjectRef};
@@ -10,11 +10,6 @@ use trace::{ProcessId, Value, Variable};
 const BYTES_PER_VALUE: usize = 20;
 
 const SHOWN_CHARS: usize = 4_000;
-
-/// Objects that are nested deeper stay whole.
-const ATTRIBUTE_DEPTH_MAX: usize = 4;
-/// A dict with more objects stays whole.
-const OBJECTS_MAX: usize = 32;
 
 #[derive(Debug, Clone, Default)]
 pub struct PythonVariables(Vec<(String, MontyObject)>);
@@ -42,48 +37,15 @@ impl PythonVariables {
     }
 }
 
-fn json_variable(name: String, value: ObjectRef<'_>) -> Variable {
+pub fn json_variable(name: String, value: ObjectRef<'_>) -> Variable {
     let object = unwrapped(value);
     let pairs = object.pairs().filter(|_| object.type_name() == "dict");
     let size = pairs.map(|pairs| pairs.len()).or_else(|| Some(object.items()?.len()));
     Variable { name, value: to_display_value(object), size }
 }
 
-fn native_variables(world: &mut World, process: ProcessId) -> Option<Box<PythonVariables>> {
+pub fn native_variables(world: &mut World, process: ProcessId) -> Option<Box<PythonVariables>> {
     world.inspect(process, |program, context| program.native_variables(context))??.downcast().ok()
-}
-
-/// Returns the variables of a process, with one variable such as `raft.term` for each attribute of an object.
-pub fn variables_with_attributes(world: &mut World, process: ProcessId) -> Vec<Variable> {
-    let Some(native) = native_variables(world, process) else { return world.variables(process) };
-    let mut variables = Vec::new();
-    native.iter().for_each(|(name, value)| add_attributes(name.to_owned(), value, 0, &mut variables));
-    variables
-}
-
-fn add_attributes(name: String, value: ObjectRef<'_>, depth: usize, variables: &mut Vec<Variable>) {
-    match attributes(value).or_else(|| objects_by_key(value)).filter(|_| depth < ATTRIBUTE_DEPTH_MAX) {
-        Some(parts) => {
-            for (suffix, part) in parts {
-                add_attributes(format!("{name}{suffix}"), part, depth + 1, variables);
-            }
-        }
-        None => variables.push(json_variable(name, value)),
-    }
-}
-
-/// The prelude and the polyfills keep the content of their objects in private fields, so these stay whole.
-fn attributes(value: ObjectRef<'_>) -> Option<Vec<(String, ObjectRef<'_>)>> {
-    let fields =
-        fields(unwrapped(value)).filter(|fields| fields.iter().any(|(name, _)| !name.starts_with('_')))?;
-    Some(fields.into_iter().map(|(name, part)| (format!(".{name}"), part)).collect())
-}
-
-/// Returns the entries of a small dict of objects, such as one object per peer.
-fn objects_by_key(value: ObjectRef<'_>) -> Option<Vec<(String, ObjectRef<'_>)>> {
-    let pairs = value.pairs().filter(|pairs| value.type_name() == "dict" && pairs.len() <= OBJECTS_MAX)?;
-    attributes(pairs.first()?.1)?;
-    Some(pairs.into_iter().map(|(key, part)| (format!("[{}]", show(key, SHOWN_CHARS)), part)).collect())
 }
 
 /// Returns the variables of a process for a reader: constants come last, and our own objects show only their content.

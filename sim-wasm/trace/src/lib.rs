@@ -32,10 +32,11 @@ pub use event::{
 };
 pub use fault::OutageFilter;
 pub use id::{ConnectionId, EventId, MessageId, MessageRef, OpId, ProcessId};
-pub use outcome::{CheckReport, Outcome};
+pub use outcome::{CheckReport, FailureSubject, Outcome};
 pub use part::{LinkCopy, MessageFault, PartSelection, RunPart};
 pub use report::{
-    Diagnostic, Figure, Origin, ScenarioReport, Severity, Statistics, TracebackFrame, Variable,
+    Diagnostic, DiagnosticTopic, Figure, Origin, ScenarioReport, Severity, Statistics, TracebackFrame,
+    Variable,
 };
 pub use time::Time;
 pub use value::{Value, ValueError};

@@ -1,6 +1,6 @@
 //! The result of a check on a run.
 
-use crate::EventId;
+use crate::{EventId, Value};
 use serde::{Deserialize, Serialize};
 
 /// A check's verdict. `Unknown` is never a pass.
@@ -13,12 +13,46 @@ pub enum Outcome {
         witness: Vec<EventId>,
         /// A sentence for the learner.
         reason: String,
+        #[serde(default)]
+        subject: Box<FailureSubject>,
     },
     /// The run ended before the check was evaluated, or the check reached a limit.
     Unknown { reason: String },
 }
 
+/// The facts of a failure as data, so that no tool has to read its message. A check names those that it knows.
+///
+/// They are no part of the trace, so they change no digest.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct FailureSubject {
+    /// The standard name of the anomaly, such as `lost-write`.
+    pub anomaly: Option<String>,
+    pub key: Option<Value>,
+    /// The value that is lost, is there twice, or shouldn't be there.
+    pub value: Option<Value>,
+    /// The response whose promise was broken, such as the confirmation of a lost write. This is its `Return` event, or
+    /// its `Deliver` event if the client had stopped waiting.
+    pub promise: Option<EventId>,
+    /// The `Return` event of the operation that shows the failure, such as a stale read. It can be a timeout.
+    pub symptom: Option<EventId>,
+}
+
 impl Outcome {
+    /// Returns a failure that names no subject.
+    #[must_use]
+    pub fn fail(witness: Vec<EventId>, reason: String) -> Self {
+        Self::Fail { witness, reason, subject: Box::default() }
+    }
+
+    /// Returns `None` unless the check has failed.
+    #[must_use]
+    pub fn failure_subject(&self) -> Option<&FailureSubject> {
+        match self {
+            Self::Fail { subject, .. } => Some(subject),
+            Self::Pass | Self::Unknown { .. } => None,
+        }
+    }
+
     #[must_use]
     pub const fn is_pass(&self) -> bool {
         matches!(self, Self::Pass)

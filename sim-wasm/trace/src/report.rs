@@ -92,6 +92,15 @@ pub enum Origin {
     Playground,
 }
 
+/// Marks the diagnostics that other code reacts to, so that their wording can change.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum DiagnosticTopic {
+    /// The nodes of a failed run sent far too many messages.
+    Flood,
+    /// The nodes printed more lines than a trace keeps.
+    TruncatedLog,
+}
+
 /// An error or a note, written for the person who can fix its cause.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Diagnostic {
@@ -108,13 +117,25 @@ pub struct Diagnostic {
     pub frames: Vec<TracebackFrame>,
     /// The number of occurrences in the run.
     pub count: u32,
+    #[serde(default)]
+    pub topic: Option<DiagnosticTopic>,
 }
 
 impl Diagnostic {
     /// Returns a diagnostic that names no process, event or line.
     #[must_use]
     pub const fn new(severity: Severity, origin: Origin, message: String, advice: Option<String>) -> Self {
-        Self { severity, origin, process: None, event: None, message, advice, frames: Vec::new(), count: 1 }
+        Self {
+            severity,
+            origin,
+            process: None,
+            event: None,
+            message,
+            advice,
+            frames: Vec::new(),
+            count: 1,
+            topic: None,
+        }
     }
 
     /// Returns the line to highlight, counted from 1: the innermost one that is not in given code.

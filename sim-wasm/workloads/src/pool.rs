@@ -3,7 +3,17 @@
 
 use crate::sampling::uniform;
 use rand::{Rng, RngCore};
+use settings::{Setting, flag};
 use std::collections::BTreeMap;
+
+pub const DISTINCT_VALUES: Setting = flag(
+    "distinct_values",
+    false,
+    "whether each write has a large number of its own, which a story can follow",
+);
+
+/// No key, term, index or time in ms of a usual run is this large.
+const DISTINCT_BASE: u64 = 500_000;
 
 #[derive(Debug, Clone)]
 pub struct KeyPool {
@@ -15,6 +25,7 @@ pub struct KeyPool {
     value_base: u64,
     /// The highest value written so far.
     last_value: u64,
+    has_distinct_values: bool,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -38,7 +49,15 @@ impl KeyPool {
             next_value: BTreeMap::new(),
             value_base: 0,
             last_value: 0,
+            has_distinct_values: false,
         }
+    }
+
+    /// Reads the settings that all workloads with a pool have.
+    #[must_use]
+    pub fn from_settings(settings: &settings::Settings) -> Self {
+        let pool = Self::new(settings.count("key_count"), settings.count("max_writes_per_key"));
+        Self { has_distinct_values: settings.flag(DISTINCT_VALUES.name), ..pool }
     }
 
     /// Returns a read or a write with equal probability. Each key is twice as likely as the one before it.
@@ -54,8 +73,10 @@ impl KeyPool {
             }
             let value = self.next_value.get(&key).copied().unwrap_or(self.value_base + 1);
             if value <= self.value_base.saturating_add(self.writes_max) {
-                self.last_value = self.last_value.max(value);
                 self.next_value.insert(key, value + 1);
+                let value =
+                    if self.has_distinct_values { self.last_value.max(DISTINCT_BASE) + 1 } else { value };
+                self.last_value = self.last_value.max(value);
                 return PoolAccess::Write(key, value);
             }
             self.replace(index);
@@ -116,5 +137,17 @@ mod tests {
         // Half of the 10,000 accesses are writes, and each key takes 16 of them.
         let keys: BTreeSet<u64> = written.iter().map(|(key, _)| *key).collect();
         assert!((290..=340).contains(&keys.len()), "{}", keys.len());
+    }
+
+    #[test]
+    fn distinct_values_count_up_across_all_keys() {
+        let mut last = DISTINCT_BASE;
+        for access in accesses(KeyPool { has_distinct_values: true, ..KeyPool::new(3, 2) }, 100) {
+            if let PoolAccess::Write(_, value) = access {
+                assert_eq!(value, last + 1);
+                last = value;
+            }
+        }
+        assert!(last > DISTINCT_BASE);
     }
 }

@@ -86,7 +86,7 @@ fn reason(props: &CheckRowProps) -> Html {
         Outcome::Unknown { reason } => {
             html! { <p class="check-reason" data-test="reason">{ reason.clone() }</p> }
         }
-        Outcome::Fail { witness, reason } => {
+        Outcome::Fail { witness, reason, .. } => {
             // `activity` and a fault schedule fail because too little happens, so there is nothing to shrink.
             // An uncaught error already has its line.
             let has_story =

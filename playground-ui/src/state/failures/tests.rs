@@ -28,8 +28,14 @@ fn stopping_explains_the_smallest_run_so_far() {
     let plan =
         RunPlan::Seeded { scenario: "lossy".to_owned(), seed: 1, parts: PartSelection::Only(Vec::new()) };
     let (smallest, size) = (FailingRun { plan, ..failing(1) }, RunSize::default());
-    let progress =
-        ShrinkProgress { smallest: smallest.clone(), original_size: size, size, runs: 2, is_minimal: false };
+    let progress = ShrinkProgress {
+        smallest: smallest.clone(),
+        original_size: size,
+        size,
+        runs: 2,
+        is_minimal: false,
+        may_name_omitted_parts: false,
+    };
     tools.apply(FailureAction::FocusUpdate(1, response(Response::Shrunk(progress))));
     tools.apply(FailureAction::Story(StoryAction::StopShrinking));
     tools.apply(FailureAction::FocusUpdate(1, JobUpdate::Finished(JobOutcome::Cancelled)));

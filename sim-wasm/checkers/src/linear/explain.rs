@@ -72,7 +72,8 @@ pub(super) fn explain_failure(
     let first = shown.min_by_key(|rejection| checker.history.operations[rejection.operation].returned);
     let witness = first.map(|first| checker.witness(index, first, &replayed)).unwrap_or_default();
     let failure = Failure { reason: lines.join("\n"), witness, anomalies: Vec::new() };
-    Finding { diagram: Some(diagram), ..Finding::new(Verdict::Fail(failure)) }
+    let subject = first.map(|first| checker.subject(first)).unwrap_or_default();
+    Finding { diagram: Some(diagram), ..Finding::new(Verdict::Fail(failure)).about(subject) }
 }
 
 impl ReplayedOrder {

@@ -8,7 +8,8 @@ use super::search::SearchOutcome;
 use super::subhistory::{EncodedOperation, Subhistory};
 use crate::budget::Budget;
 use crate::history::Operation;
-use crate::verdict::Location;
+use crate::verdict::{FindingSubject, Location};
+use trace::Value;
 
 /// At most this many operations are tried in addition to the rejected one and its causes.
 const ADDED_MAX: usize = 24;
@@ -31,11 +32,33 @@ impl OrderChecker<'_> {
         let latest_first = replayed.order.iter().rev().map(|(op, _)| *op);
         self.complete(&mut chosen, latest_first.chain(all));
         let operations = chosen.iter().map(|op| &self.history.operations[op.history_index]);
-        let refused = self.refused_writes(rejected).filter(|_| chosen.len() == 1).into_iter().flatten();
+        let refused = self.refused_writes(&self.history.operations[rejection.operation]);
+        let refused = refused.filter(|_| chosen.len() == 1).into_iter().flatten();
         let mut locations: Vec<Location> = operations.chain(refused).flat_map(Operation::locations).collect();
         locations.sort_unstable();
         locations.dedup();
         locations
+    }
+
+    /// The broken promise is the response that the rejected operation had to respect. If that operation saw a value
+    /// which only refused writes have, it is the refusal.
+    pub(super) fn subject(&self, rejection: &RejectedOperation) -> FindingSubject {
+        let operations = &self.history.operations;
+        let rejected = &operations[rejection.operation];
+        let mut promise = rejection.causes.first().map(|index| &operations[*index]);
+        let mut change = rejection.causes.last().map(|index| &operations[*index]);
+        if let Some([_, refused]) = self.refused_writes(rejected)
+            && operations.iter().all(|other| other.is_failed() || !is_same_write(other, refused))
+        {
+            promise = Some(refused);
+            change = Some(refused);
+        }
+        FindingSubject {
+            key: rejected.argument("key").cloned(),
+            value: change.and_then(written_value).cloned(),
+            promise: promise.and_then(|operation| operation.returned),
+            symptom: rejected.returned,
+        }
     }
 
     /// Returns the last change after which the model would have accepted the operation.
@@ -53,13 +76,12 @@ impl OrderChecker<'_> {
 
     /// Finds failed operations that tried to write the value which a read returned, or which a `cas` found. Returns the
     /// first, which the message names, and the last that began in time, which is the likeliest source.
-    fn refused_writes(&self, read: EncodedOperation) -> Option<[&Operation; 2]> {
-        let read = &self.history.operations[read.history_index];
+    fn refused_writes(&self, read: &Operation) -> Option<[&Operation; 2]> {
         let value = read.argument("from").or_else(|| read.output()?.get("value"))?;
         let mut writes = self.history.operations.iter().filter(|write| {
             write.is_failed()
                 && write.argument("key") == read.argument("key")
-                && write.argument("value").or_else(|| write.argument("to")) == Some(value)
+                && written_value(write) == Some(value)
         });
         let first = writes.next()?;
         Some([first, writes.rfind(|write| Some(write.called) < read.returned).unwrap_or(first)])
@@ -97,4 +119,12 @@ impl OrderChecker<'_> {
         self.subhistories.parts.pop();
         matches!(result.outcome, SearchOutcome::Stuck { .. })
     }
+}
+
+fn written_value(write: &Operation) -> Option<&Value> {
+    write.argument("value").or_else(|| write.argument("to"))
+}
+
+fn is_same_write(first: &Operation, second: &Operation) -> bool {
+    first.argument("key") == second.argument("key") && written_value(first) == written_value(second)
 }

@@ -7,7 +7,7 @@ use crate::history::Operation;
 use crate::intern::Interner;
 use crate::phrases::format_times;
 use crate::values::int_value;
-use crate::verdict::{Finding, Location, MalformedEvidence};
+use crate::verdict::{Finding, FindingSubject, Location, MalformedEvidence};
 use settings::Settings;
 use trace::Value;
 
@@ -94,5 +94,10 @@ fn duplicate_failure(evidence: &Evidence, id: &Value, calls: &[&Operation], coun
     );
     let mut locations: Vec<Location> = first.locations().chain(second.locations()).collect();
     locations.sort_unstable();
-    Finding::fail(reason, locations)
+    Finding::fail(reason, locations).about(FindingSubject {
+        key: None,
+        value: Some(id.clone()),
+        promise: first.returned.min(second.returned),
+        symptom: first.returned.max(second.returned),
+    })
 }

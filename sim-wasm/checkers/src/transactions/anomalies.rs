@@ -1,8 +1,10 @@
 //! Collects the anomalies of a history by name, and describes the first few cases of each.
 
+use super::component::Hop;
+use super::graph::Relation;
 use super::models::NameSet;
 use super::parse::{INITIAL, MicroAction, MicroOp, Transactions, WriteKind};
-use crate::verdict::Location;
+use crate::verdict::{FindingSubject, Location};
 use std::collections::BTreeMap;
 use trace::Value;
 
@@ -12,6 +14,8 @@ pub struct AnomalyCase {
     pub reason: String,
     /// The transactions that `T1`, `T2` and so on refer to.
     pub transactions: Vec<u32>,
+    /// The dependencies between them, if the anomaly is a cycle.
+    pub hops: Vec<Hop>,
 }
 
 #[derive(Debug, Default)]
@@ -32,11 +36,19 @@ impl FoundAnomalies {
 
     /// Counts a case. `describe` runs only if the case is stored.
     pub fn add(&mut self, name: &str, transactions: &[u32], describe: impl FnOnce() -> String) {
+        self.add_case(name, || AnomalyCase {
+            reason: describe(),
+            transactions: transactions.to_vec(),
+            hops: Vec::new(),
+        });
+    }
+
+    pub fn add_case(&mut self, name: &str, case: impl FnOnce() -> AnomalyCase) {
         let cases_max = self.cases_max;
         let (count, cases) = self.by_name.entry(name.to_owned()).or_default();
         *count += 1;
         if cases.len() < cases_max {
-            cases.push(AnomalyCase { reason: describe(), transactions: transactions.to_vec() });
+            cases.push(case());
         }
     }
 
@@ -102,6 +114,25 @@ impl Transactions<'_> {
             format!("T{number} is {}{status}: {}.", self.history.describe(operation), micro_ops.join(", "))
         });
         lines.collect::<Vec<_>>().join("\n")
+    }
+
+    /// In a cycle with a missed write, the writer's response made the promise, and the reader shows that it is broken.
+    #[must_use]
+    pub fn subject(&self, case: &AnomalyCase) -> FindingSubject {
+        let misses = case.hops.iter().filter(|hop| hop.relation == Relation::ReadWrite);
+        let Some(miss) = misses.max_by_key(|hop| self.operation(hop.from).returned) else {
+            return FindingSubject::default();
+        };
+        let write = self.micro_ops_of(miss.to).iter().rev().find_map(|micro_op| match micro_op.action {
+            MicroAction::Write(write) if micro_op.key == miss.key => Some(write),
+            MicroAction::Write(_) | MicroAction::Read(_) => None,
+        });
+        FindingSubject {
+            key: Some(self.key_value(miss.key).clone()),
+            value: write.map(|write| self.value_of(write)),
+            promise: self.operation(miss.to).returned,
+            symptom: self.operation(miss.from).returned,
+        }
     }
 
     /// Returns the sorted call and return locations of the transactions.

@@ -1,6 +1,6 @@
 //! Turns the dependency graph and the anomalies of either transaction check into an explained verdict.
 
-use super::anomalies::FoundAnomalies;
+use super::anomalies::{AnomalyCase, FoundAnomalies};
 use super::component::{Component, Hop};
 use super::cycles::{Cycle, CycleSearch};
 use super::graph::{DependencyGraph, Relation};
@@ -138,9 +138,10 @@ impl IsolationChecker<'_> {
         let transactions: Vec<u32> = hops.iter().map(|hop| hop.from).collect();
         let is_skew = is_write_skew(&hops);
         let reason = self.describe_cycle(&hops, is_skew);
-        self.found.add(&cycle.name, &transactions, || reason.clone());
+        let case = AnomalyCase { reason, transactions, hops };
+        self.found.add_case(&cycle.name, || case.clone());
         if is_skew && self.requirements.anomalies.contains("write-skew") {
-            self.found.add("write-skew", &transactions, || reason);
+            self.found.add_case("write-skew", || case);
         }
     }
 
@@ -207,7 +208,8 @@ impl IsolationChecker<'_> {
         let count = |status| Value::Int(i64::try_from(self.txns.count(status)).unwrap_or(i64::MAX));
         let cases = |name: &String| Value::Int(i64::try_from(self.found.cases(name).0).unwrap_or(i64::MAX));
         let others: NameSet = found.difference(&reported).cloned().collect();
-        Finding::new(verdict)
+        let subject = self.first_case(&violations).map(|case| self.txns.subject(case)).unwrap_or_default();
+        Finding { subject: Box::new(subject), ..Finding::new(verdict) }
             .with("anomaly_types", names_value(&reported))
             .with("not", names_value(&impossible_models))
             .with("anomalies", Value::Map(reported.iter().map(|name| (name.clone(), cases(name))).collect()))
@@ -215,6 +217,11 @@ impl IsolationChecker<'_> {
             .with("transactions", count(TransactionStatus::Committed))
             .with("open", count(TransactionStatus::Open))
             .with("aborted", count(TransactionStatus::Aborted))
+    }
+
+    /// Returns the case that the failure message explains.
+    fn first_case(&self, violations: &NameSet) -> Option<&AnomalyCase> {
+        by_severity(violations).iter().find_map(|name| self.found.cases(name).1.first())
     }
 
     fn unknown_reason(&self, reported: &NameSet, is_untimed: bool) -> Option<String> {
@@ -264,7 +271,8 @@ impl IsolationChecker<'_> {
             reason: String::new(),
             witness: Vec::new(),
         });
-        let is_skew = first.name.starts_with("G2-item") && first.reason.ends_with(WRITE_SKEW);
+        let is_skew = first.name.starts_with("G2-item")
+            && self.first_case(violations).is_some_and(|case| is_write_skew(&case.hops));
         let reason = format!(
             "The history has {}, which {}.\n{}\n{}",
             if is_skew { format!("a write skew ({})", first.name) } else { describe_anomaly(&first.name) },

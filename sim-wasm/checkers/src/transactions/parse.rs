@@ -277,6 +277,11 @@ impl<'a> Transactions<'a> {
     }
 
     #[must_use]
+    pub fn key_value(&self, key: u32) -> &Value {
+        self.keys.value(key)
+    }
+
+    #[must_use]
     pub fn micro_ops_of(&self, txn: u32) -> &[MicroOp<'a>] {
         &self.micro_ops[self.entries[txn as usize].micro_ops.clone()]
     }

@@ -196,13 +196,11 @@ impl<'a> KafkaReference<'a> {
 
     fn count_missing(&self, counts: &mut BTreeMap<&'static str, usize>) {
         for (send, key, message, offset) in &self.sends {
-            let Some(offset) = offset else { continue };
-            if self.is_polled(key, *message) {
-                continue;
-            }
-            if self.polls.iter().any(|(_, entry_key, at, _)| entry_key == key && at >= offset) {
-                *counts.entry("lost-write").or_default() += 1;
-            }
+            let Some(offset) = offset.as_ref().filter(|_| !self.is_polled(key, *message)) else { continue };
+            let start = |poll: &Operation| poll.argument("offsets")?.get(key)?.as_int();
+            let mut later = self.polls.iter().filter(|(_, other, at, _)| other == key && at >= offset);
+            *counts.entry("lost-write").or_default() +=
+                usize::from(later.any(|poll| start(poll.0) <= Some(*offset)));
             let is_covering_poll = |poll: &&Operation| {
                 let requested = match poll.argument("offsets") {
                     Some(requested) => {

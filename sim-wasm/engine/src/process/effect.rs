@@ -5,7 +5,9 @@ use crate::faults::triggers::{CrashMode, Occurrence};
 use crate::run::scheduled::{PendingSync, ScheduledEvent};
 use crate::world::World;
 use std::sync::Arc;
-use trace::{Diagnostic, DiskOp, EventId, EventKind, Origin, Payload, ProcessId, Severity, Time};
+use trace::{
+    Diagnostic, DiagnosticTopic, DiskOp, EventId, EventKind, Origin, Payload, ProcessId, Severity, Time,
+};
 
 impl World {
     /// Applies the effects of one handler call in order.
@@ -182,11 +184,9 @@ impl World {
         self.line_count += 1;
         if self.line_count > limits.lines_max {
             let message = format!("more than {} lines were printed; the rest is not shown", limits.lines_max);
-            self.report_diagnostic(
-                process,
-                event,
-                Diagnostic::new(Severity::Note, Origin::Program, message, None),
-            );
+            let mut note = Diagnostic::new(Severity::Note, Origin::Program, message, None);
+            note.topic = Some(DiagnosticTopic::TruncatedLog);
+            self.report_diagnostic(process, event, note);
             return;
         }
         if text.len() > limits.line_bytes_max {

@@ -71,6 +71,11 @@ pub trait Process: Send {
         Vec::new()
     }
 
+    /// Returns the `msg_id` of the last request whose timeout has ended a wait since the last call.
+    fn take_timed_out_request(&mut self) -> Option<i64> {
+        None
+    }
+
     /// Returns the state that the process exposes to checks, if any.
     fn view(&mut self, _context: &mut Context<'_>) -> Option<Value> {
         None

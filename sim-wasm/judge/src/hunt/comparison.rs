@@ -40,7 +40,7 @@ impl SolutionOracle {
 impl TraceOracle for SolutionOracle {
     fn judge(&self, trace: &Trace) -> Outcome {
         match first_difference(trace, &self.solution, &self.rules) {
-            Some(Mismatch { reason, witness, .. }) => Outcome::Fail { witness, reason },
+            Some(Mismatch { reason, witness, .. }) => Outcome::fail(witness, reason),
             None => Outcome::Pass,
         }
     }

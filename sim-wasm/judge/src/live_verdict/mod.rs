@@ -36,7 +36,7 @@ pub fn judge_load(record: &SessionRecord) -> LoadVerdict {
 /// A history has a malformed response only as an unknown outcome, which the other checks would excuse.
 fn check_format(load: &EndedLoad) -> Option<LoadCheck> {
     let (reason, event) = load.malformed.as_ref()?;
-    let outcome = Outcome::Fail { witness: Vec::from_iter(*event), reason: format!("{reason}.") };
+    let outcome = Outcome::fail(Vec::from_iter(*event), format!("{reason}."));
     Some(report(&FORMAT, outcome, load))
 }
 
@@ -60,7 +60,7 @@ fn judge_rule(rule: &LoadRule, history: &History, load: &EndedLoad) -> LoadCheck
         Ok(Verdict::Pass) => Outcome::Pass,
         Ok(Verdict::Fail(failure)) => {
             let witness = failure.witness.iter().map(|location| EventId(location.0)).collect();
-            Outcome::Fail { witness, reason: failure.reason }
+            Outcome::fail(witness, failure.reason)
         }
         Ok(Verdict::Unknown { reason }) | Err(CheckError::Settings(reason)) => {
             Outcome::Unknown { reason: format!("The check has no verdict: {reason}.") }
@@ -79,7 +79,7 @@ fn unreadable(MalformedEvidence { location, message }: MalformedEvidence, load: 
         load.trace.events.get(id.index()).is_some_and(|event| matches!(event.kind, EventKind::Return { .. }))
     };
     match location.map(|location| EventId(location.0)).filter(is_response) {
-        Some(response) => Outcome::Fail { witness: vec![response], reason },
+        Some(response) => Outcome::fail(vec![response], reason),
         None => Outcome::Unknown { reason },
     }
 }

@@ -112,7 +112,7 @@ fn property_report(
     let outcome = match (kind, &path, end) {
         (PropertyKind::Sometimes, Some(_), _) => Outcome::Pass,
         (PropertyKind::Sometimes, None, Some(SearchEnd::AllStates)) | (_, Some(_), _) => {
-            Outcome::Fail { witness: Vec::new(), reason }
+            Outcome::fail(Vec::new(), reason)
         }
         (PropertyKind::Sometimes, None, _) => unknown("No state so far is an example."),
         (PropertyKind::Eventually, ..) if !has_rested => {

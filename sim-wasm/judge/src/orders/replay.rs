@@ -117,7 +117,7 @@ impl MoveRun {
     pub fn into_report(mut self) -> ScenarioReport {
         let checks = self.violation.iter().map(|(name, reason)| {
             let witness = vec![self.run.world.record_violation(name, reason)];
-            CheckReport::new(name, Outcome::Fail { witness, reason: reason.clone() })
+            CheckReport::new(name, Outcome::fail(witness, reason.clone()))
         });
         let checks = checks.collect();
         let count = self.run.world.recorder().log.len() as u32;

@@ -52,8 +52,14 @@ pub fn shrink(
     trial.limits = limits_beyond(original.statistics());
     let (parts, origins) = (original.included_parts(), MessageOrigins::of(&original.engine.world));
     let size = RunSize::of(&parts);
-    let progress =
-        ShrinkProgress { smallest: failing.clone(), original_size: size, size, runs: 1, is_minimal: false };
+    let progress = ShrinkProgress {
+        smallest: failing.clone(),
+        original_size: size,
+        size,
+        runs: 1,
+        is_minimal: false,
+        may_name_omitted_parts: false,
+    };
     let reference = (!programs.reference.source.is_empty()).then(|| ReferenceTrials::new(reference, &trial));
     let mut shrinker = Shrinker {
         own,

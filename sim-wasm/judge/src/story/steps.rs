@@ -145,7 +145,7 @@ impl SteppedRun {
     /// Returns the witness and the message of a failed check.
     pub fn failure(&self, check: &str) -> Option<(&[EventId], &str)> {
         let outcome = &self.report.checks.iter().find(|other| other.name == check)?.outcome;
-        if let Outcome::Fail { witness, reason } = outcome { Some((witness, reason)) } else { None }
+        if let Outcome::Fail { witness, reason, .. } = outcome { Some((witness, reason)) } else { None }
     }
 
     pub fn name(&self, process: ProcessId) -> &str {

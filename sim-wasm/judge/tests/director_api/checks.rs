@@ -75,7 +75,7 @@ check.availability("works", w, at_least=0.2)
 fn a_failure_has_witness_events() {
     let report =
         run_scenario(&format!("{LOST_WRITE}check.linearizable(\"safe\", [a, b], model=\"register\")\n"));
-    let Outcome::Fail { witness, reason } = safe_outcome(&report) else {
+    let Outcome::Fail { witness, reason, .. } = safe_outcome(&report) else {
         panic!("{:?}", safe_outcome(&report))
     };
     assert!(reason.contains('5'), "{reason}");
@@ -143,7 +143,7 @@ ops = [await client().call("reg", {"type": "read"})]
 check.linearizable("safe", ops, model="register")
 "#,
     );
-    let Outcome::Fail { witness, reason } = safe_outcome(&report) else {
+    let Outcome::Fail { witness, reason, .. } = safe_outcome(&report) else {
         panic!("{:?}", safe_outcome(&report))
     };
     assert!(reason.contains("`read` has no field `value`") && witness.len() == 1, "{reason}");
@@ -164,7 +164,9 @@ check.always("safe", field="even", is_=True)
         )
     };
     let report = run_scenario(&body("watch()"));
-    let Outcome::Fail { witness, reason } = safe_outcome(&report) else { panic!("{:?}", report.diagnostics) };
+    let Outcome::Fail { witness, reason, .. } = safe_outcome(&report) else {
+        panic!("{:?}", report.diagnostics)
+    };
     assert!(reason.contains("n1") && !witness.is_empty(), "{reason}");
     let old = run_scenario(&body("watch(fields=[\"even\"])").replace("is_=True", "**{\"is\": True}"));
     assert_eq!(
@@ -194,7 +196,7 @@ check.one_leader_a_term("safe", facts)
     let report = run_scenario(
         "cluster(nodes=1)\nc = client()\nawait c.call(\"n1\", {\"type\": \"read\"})\ncheck(\"safe\", False, \"no\")",
     );
-    assert_eq!(*safe_outcome(&report), Outcome::Fail { witness: Vec::new(), reason: "no".to_owned() });
+    assert_eq!(*safe_outcome(&report), Outcome::fail(Vec::new(), "no".to_owned()));
 }
 
 /// A node with a log that requests can append to, truncate and modify in place.

@@ -54,4 +54,6 @@ pub struct ShrinkProgress {
     pub runs: u32,
     /// Whether the run stops failing if any one of its parts is left out.
     pub is_minimal: bool,
+    /// The messages of a task are written for its whole scenario. Those of a project describe the run as it is.
+    pub may_name_omitted_parts: bool,
 }

@@ -5,13 +5,13 @@ use super::mangling::demangle;
 use crate::api::keyword_for_setting;
 use crate::arguments::Arguments;
 use crate::interpreter::{HostResponse, HostResult, PyError};
-use crate::values::{to_python, view_from_python};
+use crate::values::{to_display_value, to_python, view_from_python};
 use checkers::{
     Check, CheckError, Evidence, EvidenceKind, Finding, History, Location, MalformedEvidence, Record,
 };
 use monty_types::{CallArgs, ObjectRef};
 use std::collections::BTreeSet;
-use trace::{EventId, EventKind, Figure, OpId, Outcome, Time, Trace, Value, capitalize};
+use trace::{EventId, EventKind, FailureSubject, Figure, OpId, Outcome, Time, Trace, Value, capitalize};
 
 /// The `of` argument of a check.
 enum CheckSubject<'a> {
@@ -90,8 +90,16 @@ impl DirectorHost<'_> {
             Outcome::Pass
         } else {
             let reason = demangle(&required_text(raw_args.arg(2), "a check's reason")?);
-            let witness = read_witness(raw_args.arg(3)).unwrap_or_default();
-            Outcome::Fail { witness, reason }
+            let witness = read_events(raw_args.arg(3));
+            let promise = read_events(raw_args.arg(4)).pop();
+            let subject = FailureSubject {
+                anomaly: None,
+                key: read_optional_value(raw_args.arg(6)),
+                value: read_optional_value(raw_args.arg(5)),
+                promise: promise.filter(|event| event.index() < self.world.recorder().log.len()),
+                symptom: None,
+            };
+            Outcome::Fail { witness, reason, subject: Box::new(subject) }
         };
         self.record_outcome(&name, outcome);
         Ok(HostResponse::none())
@@ -116,12 +124,20 @@ impl DirectorHost<'_> {
         if keeps_previous {
             return;
         }
-        if let Outcome::Fail { witness, reason } = &mut outcome {
+        if let Outcome::Fail { witness, reason, subject } = &mut outcome {
+            if subject.symptom.is_none() {
+                subject.symptom = witness.iter().copied().rfind(|event| self.is_return(*event));
+            }
             witness.sort_unstable();
             witness.dedup();
             self.world.record_violation(name, reason);
         }
         self.state.outcomes.insert(name.to_owned(), outcome);
+    }
+
+    fn is_return(&self, event: EventId) -> bool {
+        let event = self.world.recorder().log.get(event);
+        event.is_some_and(|event| matches!(event.kind, EventKind::Return { .. }))
     }
 
     /// Records a finding. `synthetic` locations refer to no real event, so the witness omits them.
@@ -137,6 +153,7 @@ impl DirectorHost<'_> {
                     .map(|location| EventId(location.0))
                     .collect(),
                 reason: failure.reason.clone(),
+                subject: Box::new(finding.subject_in_trace()),
             },
         };
         self.state
@@ -328,7 +345,12 @@ fn read_fact(
     Ok((Record { location, at: at.unwrap_or_default(), node: process, value }, event.is_some()))
 }
 
-fn read_witness(object: Option<ObjectRef<'_>>) -> Option<Vec<EventId>> {
-    let events = object?.items()?;
-    Some(events.iter().filter_map(|event| u32::try_from(event.as_int()?).ok()).map(EventId).collect())
+/// Reads a list of event numbers. Python's `None` names no event.
+fn read_events(object: Option<ObjectRef<'_>>) -> Vec<EventId> {
+    let events = object.and_then(|object| object.items()).into_iter().flatten();
+    events.filter_map(|event| u32::try_from(event.as_int()?).ok()).map(EventId).collect()
+}
+
+fn read_optional_value(object: Option<ObjectRef<'_>>) -> Option<Value> {
+    object.map(to_display_value).filter(|value| *value != Value::Null)
 }

@@ -149,6 +149,7 @@ const FUNCTIONS: &[(&str, HostImplementation)] = &[
     ("trace.disk_ops", |host, _, arguments| host.disk_ops(arguments)),
     ("trace.connections", |host, _, _| host.connections()),
     ("trace.segments", |host, _, arguments| host.segments(arguments)),
+    ("trace.omitted_faults", |host, _, _| Ok(host.omitted_faults())),
     ("trace.stats", |host, _, _| host.stats()),
     ("trace.cause", |host, _, arguments| host.causes(arguments)),
 ];

@@ -46,6 +46,7 @@ const OMITTED_PER_INSTANT_MAX: u32 = 2_000;
 #[derive(Debug, Default, Clone)]
 pub struct PartCounts {
     faults: BTreeMap<&'static str, u32>,
+    omitted_faults: u32,
     requests: BTreeMap<String, u32>,
     /// The time of the last omitted request, and their number at that instant.
     omitted: (Time, u32),
@@ -72,11 +73,16 @@ impl DirectorHost<'_> {
         if self.world.includes(RunPart::Fault { function: name.to_owned(), nth: *count }) {
             return None;
         }
+        self.state.part_counts.omitted_faults += 1;
         Some(Ok(match name {
             _ if CUTS.contains(&name) => self.register_cut(Vec::new()),
             "net.reset" => HostResponse::Value(MontyObject::int(0)),
             _ => HostResponse::none(),
         }))
+    }
+
+    pub(super) fn omitted_faults(&self) -> HostResponse {
+        HostResponse::Value(MontyObject::int(i64::from(self.state.part_counts.omitted_faults)))
     }
 
     /// Returns whether the calling client sends its next message.

@@ -349,6 +349,10 @@ impl Process for ScriptProcess {
         }
     }
 
+    fn take_timed_out_request(&mut self) -> Option<i64> {
+        self.runtime.as_mut()?.state.timed_out_rpc.take()
+    }
+
     fn view(&mut self, context: &mut Context<'_>) -> Option<Value> {
         self.inspect_view(context, |runtime, context| runtime.inspect("view", context))
     }

@@ -117,6 +117,7 @@ impl NodeRuntime {
             }
             Some(TimerPurpose::RpcTimeout { msg_id, after_ms }) => {
                 if let Some((call, _)) = self.state.pending_rpcs.remove(&msg_id) {
+                    self.state.timed_out_rpc = Some(msg_id);
                     let message = format!("no answer within {after_ms} ms");
                     self.state.ready.push_back((call, HostResponse::Raise(ExcType::TimeoutError, message)));
                 }

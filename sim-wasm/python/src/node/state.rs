@@ -135,6 +135,8 @@ pub struct IncarnationState {
     pub start_count: i64,
     /// The waiting call and its timeout token, by `msg_id`.
     pub pending_rpcs: BTreeMap<i64, (u32, u64)>,
+    /// The `msg_id` of the last call that timed out, for a story.
+    pub timed_out_rpc: Option<i64>,
     /// The waiting calls and their timeout tokens, by mailbox.
     pub mailbox_waiters: BTreeMap<u32, VecDeque<(u32, Option<u64>)>>,
     /// The waiting calls, by socket handle.

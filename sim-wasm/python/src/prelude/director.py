@@ -204,9 +204,12 @@ def _sim_load_maker(name):
 
 class _SimCheck:
     # `says` is the old name of `reason`.
-    def __call__(self, name, ok, reason="", witness=None, *, says=None):
-        _sim_record_check(name, bool(ok), reason if says is None else says, None if ok else _sim_events(witness))
-        return bool(ok)
+    def __call__(self, name, ok, reason="", witness=None, promise=None, value=None, key=None, *, says=None):
+        if ok:
+            _sim_record_check(name, True)
+            return True
+        _sim_record_check(name, False, reason if says is None else says, _sim_events(witness), _sim_events(promise), value, key)
+        return False
 
 
 class _SimMeasure:

@@ -3,7 +3,7 @@
 //! Maelstrom treats a poll and the following commit as one operation. Here the commit is a follow-up
 //! operation, so that both can be checked. Maelstrom's `assign` appears as the request that it sends.
 
-use crate::pool::{KeyPool, PoolAccess};
+use crate::pool::{DISTINCT_VALUES, KeyPool, PoolAccess};
 use crate::registry::WorkloadInfo;
 use crate::rpc::{FieldType, Rpc, field};
 use crate::sampling::{is_one_in, uniform};
@@ -33,6 +33,7 @@ pub const INFO: WorkloadInfo = WorkloadInfo {
             (1, 1_000_000),
             "number of sends after which a new key replaces a key",
         ),
+        DISTINCT_VALUES,
         count("assign_every", 64, (1, 1_000_000), "one of this many operations assigns keys"),
         count(
             "crash_every_ms",
@@ -44,7 +45,7 @@ pub const INFO: WorkloadInfo = WorkloadInfo {
     rpcs: RPCS,
     build: |settings| {
         Box::new(KafkaWorkload {
-            pool: KeyPool::new(settings.count("key_count"), settings.count("max_writes_per_key")),
+            pool: KeyPool::from_settings(settings),
             assign_every: settings.count("assign_every"),
             crash_every: Time::from_ms(settings.count("crash_every_ms")),
             crashes_at: None,

@@ -1,6 +1,6 @@
 //! The `txn-list-append` and `txn-rw-register` workloads: multi-key transactions, generated as in Elle.
 
-use crate::pool::{KeyPool, PoolAccess};
+use crate::pool::{DISTINCT_VALUES, KeyPool, PoolAccess};
 use crate::registry::WorkloadInfo;
 use crate::rpc::{FieldType, Rpc, field};
 use crate::sampling::uniform;
@@ -51,6 +51,7 @@ const SETTINGS: &[Setting] = &[
     count("min_txn_length", 1, (1, 100), "smallest number of operations in a transaction"),
     count("max_txn_length", 4, (1, 100), "largest number of operations in a transaction"),
     count("max_writes_per_key", 16, (1, 1_000_000), "number of writes after which a new key replaces a key"),
+    DISTINCT_VALUES,
 ];
 
 #[derive(Debug, Clone)]
@@ -66,7 +67,7 @@ impl TxnWorkload {
         let length_min = settings.count("min_txn_length");
         Box::new(Self {
             write_function,
-            pool: KeyPool::new(settings.count("key_count"), settings.count("max_writes_per_key")),
+            pool: KeyPool::from_settings(settings),
             length_min,
             length_max: settings.count("max_txn_length").max(length_min),
         })

@@ -1,7 +1,7 @@
 //! Collects the anomalies of a Kafka history: a count and a few examples of each kind.
 
 use crate::values::int_value;
-use crate::verdict::{Anomaly, Failure, Finding, Location, Verdict};
+use crate::verdict::{Anomaly, Failure, Finding, FindingSubject, Location, Verdict};
 use trace::Value;
 
 /// At most this many examples are kept for each kind.
@@ -58,6 +58,8 @@ pub(super) type AnomalyExample = (String, Vec<Location>);
 pub(super) struct KafkaAnomalies {
     /// The count and the first examples of each kind.
     by_kind: [(usize, Vec<AnomalyExample>); KINDS.len()],
+    /// The subject of the first example of each kind.
+    subjects: [FindingSubject; KINDS.len()],
     /// Whether a lost commit fails the check.
     durable_commits: bool,
 }
@@ -68,8 +70,16 @@ impl KafkaAnomalies {
     }
 
     /// Counts an anomaly. Calls `example` only if the example will be kept.
-    pub(super) fn record(&mut self, kind: KafkaAnomaly, example: impl FnOnce() -> AnomalyExample) {
+    pub(super) fn record(
+        &mut self,
+        kind: KafkaAnomaly,
+        subject: FindingSubject,
+        example: impl FnOnce() -> AnomalyExample,
+    ) {
         let (count, examples) = &mut self.by_kind[kind as usize];
+        if *count == 0 {
+            self.subjects[kind as usize] = subject;
+        }
         *count += 1;
         if examples.len() < EXAMPLES_MAX {
             examples.push(example());
@@ -121,7 +131,10 @@ impl KafkaAnomalies {
             reasons.push(format!("Also found: {}.", others.join(", ")));
         }
         let witness = first.witness.clone();
-        Some(Finding::new(Verdict::Fail(Failure { reason: reasons.join("\n"), witness, anomalies })))
+        let kind =
+            KINDS.iter().position(|(_, name)| *name == first.name).expect("the name is from this table");
+        let failure = Failure { reason: reasons.join("\n"), witness, anomalies };
+        Some(Finding::new(Verdict::Fail(failure)).about(self.subjects[kind].clone()))
     }
 
     pub(super) fn add_results(&self, mut finding: Finding) -> Finding {

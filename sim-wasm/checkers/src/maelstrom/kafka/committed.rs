@@ -78,7 +78,8 @@ impl CommitHistory {
                 newer.and_then(|from| maxima.max_from(from)).filter(|(offset, _)| listed < Some(*offset));
             if let Some((offset, rank)) = lost {
                 let commit = &ops.all[self.commits[rank].op];
-                anomalies.record(KafkaAnomaly::CommittedOffsetLost, || {
+                let subject = ops.broken_promise(key, None, commit, list);
+                anomalies.record(KafkaAnomaly::CommittedOffsetLost, subject, || {
                     ops.describe_lost_commit(key, (list, listed), (commit, offset))
                 });
             }
@@ -86,7 +87,8 @@ impl CommitHistory {
             let max_offset = called_count.checked_sub(1).map_or(0, |last| highest[last].max(0));
             if let Some(listed) = listed.filter(|listed| *listed > max_offset) {
                 let max_offset = called_count.checked_sub(1).map(|last| highest[last]);
-                anomalies.record(KafkaAnomaly::CommittedOffsetAhead, || {
+                let subject = ops.subject(key, list);
+                anomalies.record(KafkaAnomaly::CommittedOffsetAhead, subject, || {
                     ops.describe_offset_ahead(key, (list, listed), max_offset)
                 });
             }
@@ -196,8 +198,8 @@ impl KafkaOps<'_> {
     ) -> AnomalyExample {
         let response = listed.map_or_else(|| "no offset".to_owned(), |listed| format!("offset {listed}"));
         let reason = format!(
-            "{} contains {response} for key {}, but {} had already committed offset {offset}. The commit is lost, so \
-             clients will process the same messages again.",
+            "{} contains {response} for key {}, but {} had already committed offset {offset}. The commit is lost, or \
+             the response is stale. So clients will process the same messages again.",
             self.describe(list),
             self.quoted_key(key),
             self.describe(commit)

@@ -5,14 +5,20 @@ use super::super::values::response_location;
 use super::anomalies::{AnomalyExample, KafkaAnomalies, KafkaAnomaly};
 use super::logs::{KafkaEntry, KafkaLogs};
 use super::operations::{KafkaOp, KafkaOps, KafkaSend, KeyIndex, MessageIndex};
-use crate::verdict::Location;
+use crate::verdict::{FindingSubject, Location};
 use std::collections::BTreeSet;
 
 pub(super) fn judge(ops: &KafkaOps<'_>, logs: &KafkaLogs, anomalies: &mut KafkaAnomalies) {
+    check_entries(ops, logs, anomalies);
+    check_polls(ops, logs, anomalies);
+}
+
+fn check_entries(ops: &KafkaOps<'_>, logs: &KafkaLogs, anomalies: &mut KafkaAnomalies) {
     for (key, log) in logs.all() {
         for group in log.entries.chunk_by(|a, b| a.offset == b.offset) {
             if let [first, second, ..] = group {
-                anomalies.record(KafkaAnomaly::InconsistentOffsets, || {
+                let subject = ops.conflict_subject(key, [first, second]);
+                anomalies.record(KafkaAnomaly::InconsistentOffsets, subject, || {
                     ops.describe_inconsistent_offset(key, first, second)
                 });
             }
@@ -21,10 +27,15 @@ pub(super) fn judge(ops: &KafkaOps<'_>, logs: &KafkaLogs, anomalies: &mut KafkaA
         by_message.sort_by_key(|entry| (entry.message, entry.offset));
         for group in by_message.chunk_by(|a, b| a.message == b.message) {
             if let [first, second, ..] = group {
-                anomalies.record(KafkaAnomaly::Duplicate, || ops.describe_duplicate(key, first, second));
+                let subject = ops.conflict_subject(key, [first, second]);
+                anomalies
+                    .record(KafkaAnomaly::Duplicate, subject, || ops.describe_duplicate(key, first, second));
             }
         }
     }
+}
+
+fn check_polls(ops: &KafkaOps<'_>, logs: &KafkaLogs, anomalies: &mut KafkaAnomalies) {
     // Report each message once, even if several polls returned it.
     let mut reported = BTreeSet::new();
     for op in &ops.all {
@@ -35,7 +46,11 @@ pub(super) fn judge(ops: &KafkaOps<'_>, logs: &KafkaLogs, anomalies: &mut KafkaA
                 }
                 if let Some((kind, example)) = ops.check_polled_message(logs, op, (*key, offset, message)) {
                     reported.insert((*key, message));
-                    anomalies.record(kind, || example);
+                    let subject = match logs.senders(*key, message).failed {
+                        Some(failed) => ops.broken_promise(*key, Some(message), &ops.all[failed], op),
+                        None => ops.subject(*key, op),
+                    };
+                    anomalies.record(kind, subject, || example);
                 }
             }
         }
@@ -53,7 +68,8 @@ fn check_precommitted_reads(ops: &KafkaOps<'_>, op: &KafkaOp<'_>, anomalies: &mu
         .flat_map(|(key, entries)| entries.iter().map(|(_, message)| (*key, *message)))
         .collect();
     for sent in op.sends.iter().filter(|sent| polled.contains(&(sent.key, sent.message))) {
-        anomalies.record(KafkaAnomaly::PrecommittedRead, || {
+        let subject = ops.subject(sent.key, op);
+        anomalies.record(KafkaAnomaly::PrecommittedRead, subject, || {
             let (txn, message, key) = (ops.describe(op), ops.message(sent.message), ops.quoted_key(sent.key));
             let reason = format!(
                 "{txn} polled message {message} of key {key}, which the same transaction sends. A poll must only return \
@@ -73,6 +89,13 @@ impl KafkaOps<'_> {
         };
         let verb = if op.sends.iter().any(is_sent) { "stored" } else { "returned" };
         format!("{} {verb}", self.describe(op))
+    }
+
+    /// Of two responses that contradict each other, the earlier one made the promise.
+    fn conflict_subject(&self, key: KeyIndex, mut entries: [&KafkaEntry; 2]) -> FindingSubject {
+        entries.sort_by_key(|entry| self.all[entry.op].operation.returned);
+        let [earlier, later] = entries;
+        self.broken_promise(key, Some(earlier.message), &self.all[earlier.op], &self.all[later.op])
     }
 
     fn locations(&self, entries: [&KafkaEntry; 2]) -> Vec<Location> {

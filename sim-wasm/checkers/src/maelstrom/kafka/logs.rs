@@ -15,8 +15,16 @@ pub(super) struct KafkaLogs {
 pub(super) struct KafkaLog {
     /// The distinct entries, sorted by offset.
     pub entries: Vec<KafkaEntry>,
-    /// The highest polled offset, and the first operation that polled it.
-    pub highest_polled: Option<(i64, usize)>,
+    /// The ranges of the polls, sorted by both ends. Those that lie within another one are left out.
+    ranges: Vec<PolledRange>,
+}
+
+/// A poll says nothing about the offsets before the one that it asks for.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct PolledRange {
+    first: i64,
+    pub last: i64,
+    pub op: usize,
 }
 
 /// A message at an offset, according to the response to an operation.
@@ -45,12 +53,15 @@ impl KafkaLogs {
         for (index, op) in ops.all.iter().enumerate() {
             logs.add_sends(ops, index, op)?;
             for (key, entries) in &op.polled {
-                logs.add_polled(index, *key, entries);
+                let requested = op.start_offsets.as_ref().and_then(|offsets| offsets.get(key));
+                logs.add_polled(index, *key, requested.copied().unwrap_or(i64::MIN), entries);
             }
         }
         for log in logs.logs.values_mut() {
             log.entries.sort_unstable();
             log.entries.dedup_by_key(|entry| (entry.offset, entry.message));
+            log.ranges.sort_by_key(|range| range.first);
+            log.ranges.dedup_by(|range, kept| range.last <= kept.last);
         }
         Ok(logs)
     }
@@ -84,13 +95,13 @@ impl KafkaLogs {
         Ok(())
     }
 
-    fn add_polled(&mut self, index: usize, key: KeyIndex, entries: &[PolledMessage]) {
+    fn add_polled(&mut self, index: usize, key: KeyIndex, first: i64, entries: &[PolledMessage]) {
         let log = self.logs.entry(key).or_default();
+        if let Some(&(last, _)) = entries.iter().max() {
+            log.ranges.push(PolledRange { first, last, op: index });
+        }
         for &(offset, message) in entries {
             log.entries.push(KafkaEntry { offset, message, op: index });
-            if log.highest_polled.is_none_or(|(highest, _)| highest < offset) {
-                log.highest_polled = Some((offset, index));
-            }
             self.polled.entry((key, message)).or_insert(index);
         }
     }
@@ -118,6 +129,12 @@ impl KafkaLogs {
 }
 
 impl KafkaLog {
+    /// Returns the poll that got furthest among those that had to return this offset.
+    pub(super) fn poll_across(&self, offset: i64) -> Option<PolledRange> {
+        let count = self.ranges.partition_point(|range| range.first <= offset);
+        self.ranges[..count].last().filter(|range| range.last >= offset).copied()
+    }
+
     /// Returns the first known entry in the range `offset..end`.
     pub(super) fn first_between(&self, offset: i64, end: i64) -> Option<KafkaEntry> {
         let index = self.entries.partition_point(|entry| entry.offset < offset);

@@ -1,4 +1,4 @@
-//! Finds acknowledged messages that were never polled. A message is lost if a poll read past it, and unseen
+//! Finds acknowledged messages that were never polled. A message is lost if a poll read across it, and unseen
 //! if a final poll should have returned it.
 
 use super::super::values::response_location;
@@ -23,16 +23,19 @@ pub(super) fn judge(ops: &KafkaOps<'_>, logs: &KafkaLogs, anomalies: &mut KafkaA
                 continue;
             };
             *unseen.entry(sent.key).or_default() += 1;
-            let highest = logs.log(sent.key).and_then(|log| log.highest_polled);
-            if let Some((polled_offset, reader)) = highest.filter(|(highest, _)| offset <= *highest) {
-                anomalies.record(KafkaAnomaly::LostWrite, || {
-                    ops.describe_lost((op, sent, offset), (&ops.all[reader], polled_offset))
+            if let Some(range) = logs.log(sent.key).and_then(|log| log.poll_across(offset)) {
+                let reader = &ops.all[range.op];
+                let subject = ops.broken_promise(sent.key, Some(sent.message), op, reader);
+                anomalies.record(KafkaAnomaly::LostWrite, subject, || {
+                    ops.describe_lost((op, sent, offset), (reader, range.last))
                 });
             }
             let after = if ops.history.is_timed { response_location(op.operation) } else { Location(0) };
             if let Some(poll) = final_polls.find_covering(sent.key, offset, after) {
-                anomalies
-                    .record(KafkaAnomaly::Unseen, || ops.describe_unseen((op, sent, offset), &ops.all[poll]));
+                let subject = ops.broken_promise(sent.key, Some(sent.message), op, &ops.all[poll]);
+                anomalies.record(KafkaAnomaly::Unseen, subject, || {
+                    ops.describe_unseen((op, sent, offset), &ops.all[poll])
+                });
             }
         }
     }

@@ -52,7 +52,7 @@ pub(super) const KAFKA: Check = Check {
            - `G1a` (aborted read): a poll returned a message whose send failed.\n\
            - `precommitted-read`: a transaction polled a message that it sends itself.\n\
            - `lost-write`: no poll ever returned a message that was sent successfully, although a poll returned the same or a \
-           higher offset of its key.\n\
+           higher offset of its key. A poll that asked to start after the message doesn't count.\n\
            - `int-nonmonotonic-poll`, `int-poll-skip`: within one operation, a polled message has no higher offset than the one \
            before it, or there is a known offset between them.\n\
            - `nonmonotonic-poll`, `poll-skip`: the first message of a poll comes before the place where the poll had to \

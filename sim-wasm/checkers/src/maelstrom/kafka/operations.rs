@@ -4,7 +4,7 @@ use super::super::values::{require_int, require_list, response_location};
 use crate::fast_map::FastMap;
 use crate::history::{History, Operation};
 use crate::intern::Interner;
-use crate::verdict::{Location, MalformedEvidence};
+use crate::verdict::{FindingSubject, Location, MalformedEvidence};
 use indexmap::IndexSet;
 use rustc_hash::FxBuildHasher;
 use std::collections::BTreeSet;
@@ -82,6 +82,24 @@ impl<'a> KafkaOps<'a> {
 
     pub(super) fn message(&self, message: MessageIndex) -> &Value {
         self.messages.value(message)
+    }
+
+    /// Returns the subject of an anomaly that one response shows by itself.
+    pub(super) fn subject(&self, key: KeyIndex, symptom: &KafkaOp<'_>) -> FindingSubject {
+        let key = Some(Value::text(self.key_name(key)));
+        FindingSubject { key, symptom: symptom.operation.returned, ..FindingSubject::default() }
+    }
+
+    /// Returns the subject of an anomaly in which a response contradicts what another one said about a message.
+    pub(super) fn broken_promise(
+        &self,
+        key: KeyIndex,
+        message: Option<MessageIndex>,
+        promise: &KafkaOp<'_>,
+        symptom: &KafkaOp<'_>,
+    ) -> FindingSubject {
+        let value = message.map(|message| self.message(message).clone());
+        FindingSubject { value, promise: promise.operation.returned, ..self.subject(key, symptom) }
     }
 
     pub(super) fn client(&self, op: &KafkaOp<'_>) -> &'a str {

@@ -63,7 +63,8 @@ fn check_within_poll(ops: &KafkaOps<'_>, logs: &KafkaLogs, op: &KafkaOp<'_>, ano
             let [(before, _), (after, _)] = [pair[0], pair[1]];
             let locations = || vec![response_location(op.operation)];
             if after <= before {
-                anomalies.record(KafkaAnomaly::InternalNonmonotonicPoll, || {
+                let subject = ops.subject(*key, op);
+                anomalies.record(KafkaAnomaly::InternalNonmonotonicPoll, subject, || {
                     let (poll, key) = (ops.describe(op), ops.quoted_key(*key));
                     let problem = if after == before {
                         format!("contains offset {after} of key {key} twice")
@@ -76,7 +77,8 @@ fn check_within_poll(ops: &KafkaOps<'_>, logs: &KafkaLogs, op: &KafkaOp<'_>, ano
                     )
                 });
             } else if let Some(entry) = skipped_entry(logs, *key, before, after) {
-                anomalies.record(KafkaAnomaly::InternalPollSkip, || {
+                let subject = ops.broken_promise(*key, Some(entry.message), &ops.all[entry.op], op);
+                anomalies.record(KafkaAnomaly::InternalPollSkip, subject, || {
                     let (poll, name) = (ops.describe(op), ops.quoted_key(*key));
                     let reason = format!(
                         "{poll} contains offsets {before} and {after} of key {name}, but skips {}.",
@@ -111,7 +113,8 @@ fn check_within_sends(
         } else {
             continue;
         };
-        anomalies.record(kind, || {
+        let subject = ops.subject(*key, op);
+        anomalies.record(kind, subject, || {
             let (txn, key) = (ops.describe(op), ops.quoted_key(*key));
             let (first, second) = (ops.message(first), ops.message(*message));
             let explanation = if kind == KafkaAnomaly::InternalSendSkip {
@@ -175,13 +178,15 @@ impl ExpectedStart {
             Self::After(_, last) => (first <= last, skipped_entry(logs, key, last, first)),
         };
         if is_nonmonotonic {
-            anomalies.record(KafkaAnomaly::NonmonotonicPoll, || {
+            let subject = ops.subject(key, op);
+            anomalies.record(KafkaAnomaly::NonmonotonicPoll, subject, || {
                 let reason =
                     format!("{}. A poll must not go back in the log.", self.describe(ops, op, key, first));
                 (reason, self.locations(ops, op))
             });
         } else if let Some(entry) = skipped {
-            anomalies.record(KafkaAnomaly::PollSkip, || {
+            let subject = ops.broken_promise(key, Some(entry.message), &ops.all[entry.op], op);
+            anomalies.record(KafkaAnomaly::PollSkip, subject, || {
                 let description = self.describe(ops, op, key, first);
                 (
                     format!("{description}. It skips {}.", ops.describe_entry(entry)),
@@ -231,7 +236,8 @@ fn check_between_sends(
         let is_first = seen_keys.insert(sent.key, ()).is_none();
         let before = position.sent.insert(sent.key, (index, offset));
         if let Some((first, before)) = before.filter(|(_, before)| is_first && offset <= *before) {
-            anomalies.record(KafkaAnomaly::NonmonotonicSend, || {
+            let subject = ops.broken_promise(sent.key, None, &ops.all[first], op);
+            anomalies.record(KafkaAnomaly::NonmonotonicSend, subject, || {
                 ops.describe_nonmonotonic_send(sent, (&ops.all[first], before), (op, offset))
             });
         }

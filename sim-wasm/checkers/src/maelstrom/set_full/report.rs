@@ -6,7 +6,7 @@ use super::analysis::{ElementOutcome, ElementStatus, SetAnalysis, UnexpectedCaus
 use crate::history::Operation;
 use crate::phrases::{format_times, node_suffix};
 use crate::values::int_value;
-use crate::verdict::{Finding, Location};
+use crate::verdict::{Finding, FindingSubject, Location};
 use trace::{Value, capitalize};
 
 /// `worst_stale` describes at most this many elements.
@@ -76,7 +76,7 @@ fn verdict(
             failures.iter().flat_map(|(_, locations)| locations.iter().copied()).collect();
         locations.sort_unstable();
         locations.dedup();
-        return Finding::fail(reason.join("\n"), locations);
+        return Finding::fail(reason.join("\n"), locations).about(subject(set, analysis, lost));
     }
     if !is_timed {
         return Finding::unknown(
@@ -98,6 +98,27 @@ fn verdict(
         set.names.add == "add" && stable.iter().any(is_stale),
         "The check allowed stale reads; `linearizable` with the model `set` doesn't.",
     )
+}
+
+/// Returns the subject of the failure that the message names first.
+fn subject(set: &SetHistory<'_>, analysis: &SetAnalysis<'_>, lost: &ElementStatuses<'_>) -> FindingSubject {
+    let about = |id: u32, promise: Option<&Operation>, read: Option<&Operation>| FindingSubject {
+        key: None,
+        value: Some(set.values.value(id).clone()),
+        promise: promise.map(response_location),
+        symptom: read.map(response_location),
+    };
+    if let Some((id, status)) = lost.first().filter(|_| set.history.is_timed) {
+        return about(*id, status.known, status.absent);
+    }
+    if let Some((id, read, _)) = set.duplicates.first() {
+        return about(*id, None, Some(read));
+    }
+    let (id, read, cause) = analysis.unexpected.first().expect("a set fails in one of three ways");
+    match cause {
+        UnexpectedCause::Failed(add) => about(*id, Some(add), Some(read)),
+        UnexpectedCause::NeverAdded | UnexpectedCause::TooEarly(_) => about(*id, None, Some(read)),
+    }
 }
 
 /// Returns an entry of `worst_stale`.

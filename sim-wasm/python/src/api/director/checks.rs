@@ -65,11 +65,13 @@ pub const CHECKS: ApiSection = ApiSection {
     entries: &[
         function(
             "check",
-            "(name, ok, reason=\"\", witness=None)",
+            "(name, ok, reason=\"\", witness=None, promise=None, value=None, key=None)",
             "Checks one fact. Call it as often as you like; the first one that isn't `ok` makes the check \
              fail. `reason` is the failure message that the learner sees. `witness` marks the events that \
              show the problem: the result of a call, a message, the number of an event, or a list of them. \
-             Returns `ok`.",
+             Put the call with the wrong result last. `promise` is the call whose response was broken, such as a \
+             confirmed write. `value` and `key` say what is lost or wrong. The story and the debugger start from \
+             these. Returns `ok`.",
             "check(\"answered\", op.ok, f\"add 3 got {op.body}\", witness=op)",
         ),
         function(
@@ -179,6 +181,13 @@ pub const CHECKS: ApiSection = ApiSection {
              `refused_at`, `reset_at` (None if it didn't happen), `ended` (the names of the processes that \
              have received the end), `bytes` (received, by name) and `events`.",
             "trace.connections()",
+        ),
+        function(
+            "trace.omitted_faults",
+            "()",
+            "How many of the scenario's faults a shrunk run has left out so far. Unless this is 0, a failure message \
+             shouldn't say that a fault has happened.",
+            "trace.omitted_faults()",
         ),
         function(
             "trace.stats",
