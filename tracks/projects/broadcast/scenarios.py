@@ -4,7 +4,7 @@ from lib.available import LONG_PARTITION_MS, RECOVERY_MS, UNRELIABLE
 from lib.available import changing_partitions, unreliable_network, without_storm
 from lib.broadcasts import Clients
 from lib.evidence import happened
-from lib.outside import show_recovery
+from lib.outside import FIRST_VALUE, show_recovery
 from lib.requests import open_loop
 from sim import check, cluster, constant, fault, figure, gather, heal, hunt, measure, net, now, random, scenario, sleep
 from sim import start, uniform, wait_for
@@ -83,7 +83,8 @@ async def cut_off():
             other = random.choice([name for name in clients.nodes if name != node])
             net.isolate(node)
             # The two sides have equally many values, and the newest value has the smallest number.
-            await gather(clients.broadcast(node, 100 - 2 * number), clients.broadcast(other, 99 - 2 * number))
+            value = FIRST_VALUE + 100 - 2 * number
+            await gather(clients.broadcast(node, value), clients.broadcast(other, value - 1))
             await sleep(random.randint(1100, 1500))
             if await recover(clients) is None:
                 return
@@ -111,7 +112,7 @@ async def long_partition():
         await clients.send_grid()
         net.partition("halves")
         began = now()
-        await open_loop(40, 400, lambda value: clients.broadcast(random.choice(clients.nodes), value))
+        await open_loop(40, 400, lambda number: clients.broadcast(random.choice(clients.nodes), FIRST_VALUE + number))
         await sleep(began + LONG_PARTITION_MS - now())
         show_recovery(await recover(clients), at_most=RECOVERY_MS)
 
@@ -119,7 +120,7 @@ async def long_partition():
 
 
 async def hunt_values():
-    clients, values = begin(5), random.sample(range(1000), random.choice([2, 10, 100]))
+    clients, values = begin(5), random.sample(range(FIRST_VALUE, FIRST_VALUE + 1000), random.choice([2, 10, 100]))
 
     async def broadcast(node):
         return bool(values) and await clients.broadcast(node, values.pop())

@@ -167,7 +167,7 @@ async def concurrent():
     keys = clients.new_keys(0, 1, 2)
     readers = [repeat(clients, [node], lambda: reads(keys), 6) for node in nodes[1:]]
     await gather(repeat(clients, nodes, lambda: clients.appends(keys), 6), *readers)
-    load = workload.txn_list_append(clients=4, rate=80, until=400, key_count=6, timeout=500)
+    load = workload.txn_list_append(clients=4, rate=80, until=400, key_count=6, timeout=500, distinct_values=True)
     await load.run()
     # The audit reads every key that these clients have used, so it will also show the order of the workload's appends.
     await clients.run("n1", reads(sorted({0, *[step[1] for op in load.ops() for step in op["request"]["txn"]]})))

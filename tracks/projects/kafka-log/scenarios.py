@@ -17,7 +17,9 @@ async def begin(count):
 
 async def random_load(clients, operations):
     """Maelstrom's workload as in Gossip Glomers, but clients change their keys more often, because the run is shorter."""
-    load = workload.kafka(clients=2 * len(clients.nodes), rate=1000, ops_max=operations, timeout=1000, assign_every=16)
+    load = workload.kafka(
+        clients=2 * len(clients.nodes), rate=1000, ops_max=operations, timeout=1000, assign_every=16, distinct_values=True
+    )
     await load.run()
     return load
 

@@ -2,6 +2,7 @@
 from typing import Any
 
 from lib.available import RESPONSE_MS, responses, run_load
+from lib.outside import FIRST_VALUE
 from sim import check, client, gather, now, sleep, workload
 
 STEPS_MAX = 30
@@ -50,8 +51,8 @@ class Clients:
 
     def __init__(self, nodes: list[str]) -> None:
         self.nodes, self.callers, self.ops = nodes, {node: client() for node in nodes}, []
-        # The workload counts its keys and values from 0, so scripts use keys from 100 and values from 1,001.
-        self.last_value = 1000
+        # The workload counts its keys from 0, so scripts use keys from 100.
+        self.last_value = FIRST_VALUE
 
     async def run(self, node: str, steps: list) -> Any:
         op = await self.callers[node].call(node, {"type": "txn", "txn": steps}, timeout=RESPONSE_MS)
@@ -73,7 +74,7 @@ class Clients:
         return state
 
     async def load(self, **options: Any) -> None:
-        ops = await run_load(workload.txn_rw_register(timeout=RESPONSE_MS, **options))
+        ops = await run_load(workload.txn_rw_register(timeout=RESPONSE_MS, distinct_values=True, **options))
         self.ops += ops
 
     def writers(self) -> dict:
@@ -83,7 +84,7 @@ class Clients:
     async def settle(self, within: float, when: str, rules: dict) -> float | None:
         """Reads all written keys at all nodes until these rules hold, and checks each rule under its name.
 
-        A rule gets these clients and each node's state, and returns None or a failure message with its witness.
+        A rule gets these clients and each node's state, and returns None or the last arguments of a failing `check`.
         Returns how long it took, or None if it took too long.
         """
         began, keys = now(), sorted({key for op in self.ops if op.ok for key in writes(op)})
@@ -96,8 +97,8 @@ class Clients:
                     check(rule, True)
                 return now() - began
             if is_last:
-                rule, reason, witness = broken
-                check(rule, False, f"{reason} That was at {now():,.0f} ms, {when}.", witness)
+                rule, reason, *evidence = broken
+                check(rule, False, f"{reason} That was at {now():,.0f} ms, {when}.", *evidence)
                 return None
             # The pauses grow, so that a program that never agrees doesn't cause hundreds of reads.
             await sleep(max(0, min(max(200, (now() - began) / 2), began + within - now())))
@@ -118,19 +119,19 @@ class Clients:
                 elif key not in own and value is not None and writers.get((key, value), op) is op:
                     problem = "although no transaction had written that value to the key."
                 if problem:
-                    return check("reads", False, f"{name(op)} read {shown(value)} from key {key} {problem}", op)
+                    return check("reads", False, f"{name(op)} read {shown(value)} from key {key} {problem}", op, value=value, key=key)
         return check("reads", True) and bool(served)
 
 
 def intermediate_read(clients: Clients) -> tuple | None:
-    """The failure message and the witness if a transaction read a value that its writer had overwritten itself."""
+    """The last arguments of a failing `check`, if a transaction read a value that its writer had overwritten itself."""
     writers = clients.writers()
     for op in clients.ops:
         for kind, key, value in results(op):
             writer = writers.get((key, value), op)
             if kind == "r" and writer is not op and writes(writer)[key] != value:
                 reason = f"{name(op)} read the intermediate value {value} from key {key}. That value comes from {name(writer)}, "
-                return reason + f"whose last write to the key was {writes(writer)[key]}.", [writer, op]
+                return reason + f"whose last write to the key was {writes(writer)[key]}.", [writer, op], None, value, key
     return None
 
 
@@ -145,7 +146,7 @@ def arrived(clients: Clients, states: list) -> tuple | None:
         for key, (value, read) in state.items():
             if value is None:
                 op = next(op for op in clients.ops if op.ok and key in writes(op))
-                return f"{name(op)} wrote key {key}, but {read.node} still returned null for it.", [op, read]
+                return f"{name(op)} wrote key {key}, but {read.node} still returned null for it.", [op, read], op, writes(op)[key], key
     return None
 
 
@@ -158,7 +159,10 @@ def agree(clients: Clients, states: list) -> tuple | None:
             if first != value:
                 reason = f"For key {key}, {first_read.node} returned {shown(first)} and {read.node} returned {shown(value)}."
                 sources = [writers[key, found] for found in (first, value) if (key, found) in writers]
-                return reason, [*sources, first_read, read]
+                newest = max(sources, key=lambda op: op.sent_at, default=None)
+                written = writes(newest)[key] if newest else None
+                reads = [first_read, read] if written == first else [read, first_read]
+                return reason, [*sources, *reads], newest, written, key
     return arrived(clients, states)
 
 
@@ -191,5 +195,5 @@ def newest_wins(clients: Clients, states: list) -> tuple | None:
                 old, read = final[key]
                 reason = f"{op.node} had the value {old} for key {key} in a transaction that began at {earlier.sent_at:,.0f} ms. Then it got "
                 reason += f"a write of {value} at {op.sent_at:,.0f} ms, but the nodes agreed on the old value {old}."
-                return reason, [earlier, op, read]
+                return reason, [earlier, op, read], op, value, key
     return None

@@ -26,7 +26,7 @@ class Clients:
 
     def __init__(self, nodes: list[str]) -> None:
         self.nodes, self.caller, self.ops = nodes, client(), []
-        # The first value that missed a deadline: the failure message and its witness.
+        # The first value that missed a deadline: the last arguments of its `check`.
         self.late: tuple | None = None
 
     async def send_grid(self) -> None:
@@ -101,7 +101,7 @@ class Clients:
 
 
 def missing(behind: list, confirmed: dict, when: str) -> tuple:
-    """The failure message and the witness for reads that still miss confirmed values."""
+    """The last arguments of a failing `check`, for reads that still miss confirmed values."""
     read = behind[0]
     lacking = sorted(set(confirmed) - values_in(read))
     op = confirmed[lacking[0]]
@@ -111,17 +111,17 @@ def missing(behind: list, confirmed: dict, when: str) -> tuple:
         reason += f" {read.node} was missing {len(lacking)} of {len(confirmed)} values."
     if len(behind) > 1:
         reason += f" {len(behind)} nodes were missing values."
-    return reason, [op, read]
+    return reason, [op, read], op, lacking[0]
 
 
 def vanished(reads: list) -> tuple | None:
-    """The failure message and the witness if a node returned a value, and a later read of that node misses it."""
+    """The last arguments of a failing `check`, if a node returned a value, and a later read of that node misses it."""
     latest: dict = {}
     for read in sorted(reads, key=lambda op: op.sent_at):
         earlier = latest.get(read.node)
         if earlier and earlier.done_at < read.sent_at:
             for value in values_in(earlier) - values_in(read):
                 reason = f"{read.node} returned {value} at {earlier.done_at:,.0f} ms, but its read at {read.sent_at:,.0f} ms "
-                return reason + "didn't return that value. A node must keep every value.", [earlier, read]
+                return reason + "didn't return that value. A node must keep every value.", [earlier, read], earlier, value
         latest[read.node] = read
     return None

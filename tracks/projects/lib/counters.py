@@ -19,7 +19,7 @@ class Clients:
 
     def __init__(self, nodes: list[str]) -> None:
         self.nodes, self.caller, self.ops = nodes, client(), []
-        # The first wrong total: the failure message and its witness.
+        # The first wrong total: the last arguments of its `check`.
         self.wrong: tuple | None = None
 
     async def add(self, node: str, delta: int) -> bool:
@@ -50,7 +50,7 @@ class Clients:
         return totals
 
     def explain(self, reads: list, totals: set[int], when: str) -> tuple:
-        """The failure message and the witness for reads that are wrong or disagree."""
+        """The last arguments of a failing `check`, for reads that are wrong or disagree."""
         wrong = [read for read in reads if value_of(read) not in totals]
         if not wrong:
             first = reads[0]
@@ -66,7 +66,9 @@ class Clients:
             reason += f" With the adds that weren't confirmed, the total could be {min(totals)} to {max(totals)}."
         if 1 < len(reads) <= 5:
             reason += " The nodes returned " + ", ".join([f"{value_of(op)} ({op.node})" for op in reads]) + "."
-        return reason, [*(adds if len(adds) <= 12 else []), read]
+        # A sum doesn't say which add is lost, unless only one has the missing amount.
+        lost = [op for op in confirmed if read.body["value"] + op.request["delta"] in totals]
+        return reason, [*(adds if len(adds) <= 12 else []), read], lost if len(lost) == 1 else None
 
     async def wait_for_total(self, within: float, when: str) -> float | None:
         """Reads all nodes until they keep returning one right total. Returns how long that took, or None if too long."""
@@ -100,7 +102,7 @@ class Clients:
             check("reads", problem is None, *(problem or ()))
 
     def read_out_of_bounds(self, reads: list) -> tuple | None:
-        """The failure message and the witness for the first read that is too low or too high."""
+        """The last arguments of a failing `check`, for the first read that is too low or too high."""
         adds = self.adds()
         sent = sorted(adds, key=lambda op: -op.sent_at)
         highest = 0
@@ -119,5 +121,5 @@ class Clients:
             if read.body["value"] < lowest[read.node]:
                 reason = f"{describe(read)} returned {read.body['value']}, but {read.node} itself had already confirmed adds "
                 own = [op for op in confirmed if op.node == read.node]
-                return reason + f"with the sum {lowest[read.node]}.", [*own[-6:], read]
+                return reason + f"with the sum {lowest[read.node]}.", [*own[-6:], read], own[-1:]
         return None

@@ -3,9 +3,9 @@ from typing import Any
 
 from lib.evidence import happened
 from lib.faults import WEAK_MOMENTS
-from lib.outside import UNKNOWN, calls, is_served, outcome, well_formed
+from lib.outside import UNKNOWN, calls, is_served, outcome, told, well_formed
 from lib.requests import ask_all, text
-from sim import check, client, cluster, disks, fault, gather, heal, net, now, random, sleep, start, uniform, wait_for
+from sim import check, client, cluster, disks, fault, gather, heal, net, now, random, sleep, start, trace, uniform, wait_for
 
 PROGRESS_MS = 5000
 SYNC_MS, SLOW_SYNC_MS = 2, 20
@@ -58,7 +58,7 @@ class Cluster:
         return rest
 
     def give_up(self, reason: str, witness: Any) -> None:
-        check("progress", False, f"{self.context} {reason}", witness)
+        check("progress", False, told(self.context, reason), witness)
         raise Stuck()
 
     # Faults. Each of them sets `connected`, the majority that must now make progress.
@@ -66,7 +66,10 @@ class Cluster:
     def note(self, connected: list[str], event: str, cut_off: Any = ()) -> None:
         self.connected, self.last_leader = sorted(connected), None
         self.context = f"At {now():,.0f} ms, {event}."
-        self.faults.append((now(), self.context, cut_off))
+        if trace.omitted_faults():
+            self.context, self.faults = "", []
+        else:
+            self.faults.append((now(), self.context, cut_off))
 
     def split(self, majority: list[str], minority: Any = ()) -> None:
         """Replaces the last partition. Each node that is in neither group is alone."""

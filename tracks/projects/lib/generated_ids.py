@@ -64,6 +64,6 @@ def check_order(ops: list, gap: float, rule: str) -> None:
         # Two equal IDs are a matter for the check `unique`.
         if largest is not None and op.body["id"] < largest.body["id"]:
             reason = f"{largest.node} returned the ID {largest.body['id']} at {largest.done_at:,.0f} ms. A request to {op.node} "
-            check("sorted", False, f"{reason}at {op.sent_at:,.0f} ms got the smaller ID {op.body['id']}. {rule}", [largest, op])
+            check("sorted", False, f"{reason}at {op.sent_at:,.0f} ms got the smaller ID {op.body['id']}. {rule}", [largest, op], largest)
             return
     check("sorted", True)

@@ -138,7 +138,7 @@ class Runner:
                 count = len(wrong[-1]["body"]["values"])
                 cause = f" Map returned {len(values)} values for it, but {wrong[-1]['src']} called reduce with "
                 cause += "other ones." if count == len(values) else f"{count}."
-            check("result", False, f"{opening} {found} (expected: {expected}).{cause}", [op] + wrong[-1:])
+            check("result", False, f"{opening} {found} (expected: {expected}).{cause}", [op] + wrong[-1:], key=key)
             return
 
     def check_waste(self, job: Job) -> int:

@@ -1,9 +1,9 @@
 # The clients of the Kafka-style log. They remember what brokers have confirmed, and read it back.
 from typing import Any
 
-from lib.outside import Call, all_served, calls, is_served, outcome, well_formed, with_late_response
+from lib.outside import FIRST_VALUE, Call, all_served, calls, is_served, outcome, told, well_formed, with_late_response
 from lib.requests import ask_all
-from sim import activity, check, client, gather, now, random, sleep
+from sim import activity, check, client, gather, measure, now, random, sleep
 
 STARTUP_MS = 2000
 TIMEOUT_MS = 1000
@@ -31,6 +31,11 @@ def form_problem(kind: str, body: dict) -> str:
     return ""
 
 
+def last_message(op: Any, key: str) -> Any:
+    """The message with the highest offset that a send or a poll has reported for this key."""
+    return op.request["msg"] if op.request["type"] == "send" else op.body["msgs"][key][-1][1]
+
+
 class Clients:
     """Three keys, the requests for them, and the checks of all responses."""
 
@@ -39,7 +44,9 @@ class Clients:
         self.keys = [f"k{number}" for number in random.sample(range(100), 3)]
         self.callers = {node: client() for node in nodes}
         self.ops: list = []
-        self.sent = 0
+        # A single broker also gets the message 0, which a careless test takes for a missing one.
+        self.sent = FIRST_VALUE if len(nodes) > 1 else 0
+        self.has_read_to_end = True
         self.is_well_formed = True
         # For each key: the highest offset that a client has seen, and the operation that first showed it.
         self.ends: dict[str, tuple] = {}
@@ -125,13 +132,14 @@ class Clients:
         if risks_data and self.ends and len(polls) == len(self.nodes) and not working:
             key = max(self.ends, key=lambda name: self.ends[name][1].done_at)
             end, source = self.ends[key]
-            reason = f"{context} After 3 s to recover, no broker returns any message, not even offset {end} of key {key}, "
+            reason = f"After 3 s to recover, no broker returns any message, not even offset {end} of key {key}, "
             reason += f"which {source.node} reported at {source.done_at:,.0f} ms. The brokers have lost data, or can't load it: "
-            check("kept", False, f"{reason}{outcome(polls[0])} (expected: poll_ok).", [source, *polls])
-        reason = f"{context} After 3 s to recover, {outcome(failed)} (expected: {failed.request['type']}_ok)."
+            reason += f"{outcome(polls[0])} (expected: poll_ok)."
+            check("kept", False, told(context, reason), [source, *polls], source, last_message(source, key), key)
+        reason = f"After 3 s to recover, {outcome(failed)} (expected: {failed.request['type']}_ok)."
         if working and failed.node not in working:
             reason += f" Polls work on {' and '.join(working)}, so check how {failed.node} catches up."
-        check("available", False, reason, failed)
+        check("available", False, told(context, reason), failed)
 
     async def read_back(self, node: str, deadline: float = 0, context: str = "", offsets: dict | None = None) -> None:
         """Polls a broker until it has returned the last known message of every key, which it must from the deadline on."""
@@ -140,6 +148,7 @@ class Clients:
         while wanted:
             op = await self.callers[node].call(node, {"type": "poll", "offsets": dict(wanted)}, timeout=TIMEOUT_MS)
             if not op.events:
+                self.has_read_to_end = False
                 return
             if not self.note(op):
                 if op.ok or op.sent_at >= deadline:
@@ -155,10 +164,10 @@ class Clients:
                     if wanted[key] > end:
                         del wanted[key]
                 elif op.sent_at >= max(deadline, source.done_at + POLL_LAG_MS):
-                    reason = f"{context} At {source.done_at:,.0f} ms, {source.node} responded to a {source.request['type']} "
+                    reason = f"At {source.done_at:,.0f} ms, {source.node} responded to a {source.request['type']} "
                     reason += f"with offset {end} of key {key}. But a poll to {node} at {op.sent_at:,.0f} ms returned "
                     reason += f"no message of that key from offset {first} on (expected: at least one)."
-                    check("kept", False, reason.strip(), [source, op])
+                    check("kept", False, told(context, reason), [source, op], source, last_message(source, key), key)
                     return
             if is_stuck:
                 await sleep(PROBE_MS)
@@ -192,12 +201,16 @@ class Clients:
                 if send and send.code == 11 and send.request["key"] == key:
                     reason = f"{outcome(send)}, which promises that it has no effect. "
                     reason += f"But a poll to {poll.node} at {poll.sent_at:,.0f} ms returned its message."
-                    check("offsets", False, reason, [*send.events, *poll.events])
+                    check("offsets", False, reason, [*send.events, *poll.events], send, send.request["msg"], key)
 
     def check_history(self, workload_ops: list | None = None) -> None:
         activity(len(self.ops) >= 10, f"Clients sent only {len(self.ops)} requests.")
         about_messages = [op for op in self.ops if not isinstance(op, Call) and op.request["type"] in ("send", "poll")]
         about_messages += [op for op in workload_ops or [] if op["type"] in ("send", "poll")]
+        # One poll may lag or stop early. So if a shrunk run lacks the following polls, an unseen message proves nothing.
+        is_cut_short = self.is_well_formed and not self.has_read_to_end
+        if is_cut_short and measure.kafka(about_messages)["bad_error_types"] == ["unseen"]:
+            return
         # The second call would repeat a failure of the first one under the wrong name.
         if self.is_well_formed and check.kafka("offsets", about_messages)["valid"] is True:
             check.kafka("committed", durable_commits=True)

@@ -3,7 +3,7 @@
 # The checks are `responses` (form and meaning), `available`, `linearizable` and `once` (retries).
 from typing import Any
 
-from lib.outside import is_served, outcome, well_formed
+from lib.outside import FIRST_VALUE, is_excused, is_served, outcome, skipped_waits, told, well_formed
 from lib.replicated_store import judge_refusal, judge_refused_changes, judge_registers
 from lib.requests import describe, text
 from sim import check, client, gather, net, now, random, sleep
@@ -28,7 +28,7 @@ class Clients:
     """Sends requests and keeps their history. Every written value is new, so a read shows which write it saw."""
 
     def __init__(self) -> None:
-        self.history, self.idle, self.latest, self.count = [], [], {}, 100
+        self.history, self.idle, self.latest, self.count = [], [], {}, FIRST_VALUE
 
     def new_value(self, size: int = 0) -> Any:
         """A number, or a text of this size that is hard to compress."""
@@ -80,6 +80,8 @@ class Clients:
             is_last = now() >= until
             send = self.read_all if kind == "read" else self.write_all
             ops = await send(nodes, left, context if is_last else None)
+            if not all(op.events for op in ops):
+                skipped_waits.append(until)
             left = [op.request["key"] for op in ops if op.events and not is_served(op) and not is_last]
             await sleep(200 if left else 0)
         check("available", True)
@@ -112,10 +114,10 @@ class Clients:
 
 
 def require_served(op: Any, context: str) -> None:
-    if is_served(op) or not op.events:
+    if is_served(op) or is_excused(op):
         check("available", True)
     else:
-        check("available", False, f"{context} {outcome(op)} (expected: {op.request['type']}_ok).".strip(), op)
+        check("available", False, told(context, f"{outcome(op)} (expected: {op.request['type']}_ok)."), op)
 
 
 async def check_meaning(clients: Clients, nodes: list[str], key: int) -> None:
@@ -169,12 +171,12 @@ class Retries:
             require_served(again, context)
             require_served(last, context)
             if is_served(again) and again.code != first.code:
-                reason = f"{outcome(first)}. {context}".strip() + f" The retry at {again.sent_at:,.0f} ms got"
-                check("once", False, f"{reason} {text(again.body)} (expected: the same result).", [first, change, again])
+                reason = f"{outcome(first)}. " + told(context, f"The retry at {again.sent_at:,.0f} ms got")
+                check("once", False, f"{reason} {text(again.body)} (expected: the same result).", [first, change, again], first)
             if last.ok and last.body.get("value") == first.request.get("value", first.request.get("to")):
-                reason = f"{describe(first)} was served, and {change.client} then wrote 3. {context}".strip()
-                reason += f" After a retry, {outcome(last)} (expected: 3, because a retry has no effect)."
-                check("once", False, reason, [first, change, again, last])
+                reason = f"{describe(first)} was served, and {change.client} then wrote 3. "
+                reason += told(context, f"After a retry, {outcome(last)} (expected: 3, because a retry has no effect).")
+                check("once", False, reason, [first, change, again, last], promise=change, key=first.request["key"])
 
 
 async def send_duplicates(clients: Clients, nodes: list[str], key: int) -> None:

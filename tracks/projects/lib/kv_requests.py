@@ -2,11 +2,13 @@
 from typing import Any
 
 from lib.adversary import Callers, chance
-from lib.outside import is_served, outcome
+from lib.outside import FIRST_VALUE, is_served, outcome
 from lib.replicated_store import cas, read, write
 from sim import check, client, random, start
 
 KEYS_MAX = 48
+# The other clients of the same store count from `FIRST_VALUE`.
+OWN_VALUES = FIRST_VALUE + 100_000
 
 
 class RetryingCounter:
@@ -35,7 +37,8 @@ class RetryingCounter:
             self.confirmed = op
         elif is_served(op) and self.confirmed:
             reason = f"Only {op.client} changes this key, and {outcome(self.confirmed)}. Then {outcome(op)} "
-            check("once", False, reason + "(expected: cas_ok). A request ran twice, or a confirmed write was lost.", [self.confirmed, op])
+            reason += "(expected: cas_ok). A request ran twice, or a confirmed write was lost."
+            check("once", False, reason, [self.confirmed, op], promise=self.confirmed, key=self.key)
         return op.ok
 
     async def audit(self, node: str) -> None:
@@ -51,7 +54,7 @@ class KvRequests:
         self.record, self.callers = record, Callers()
         self.writes, self.writes_per_key = 0, random.choice([1, 3, 8])
         self.latest: dict = {}
-        self.last_confirmed, self.key_count, self.value = 0, 1, 1000
+        self.last_confirmed, self.key_count, self.value = 0, 1, OWN_VALUES
         count = random.choice([0, 1, 4]) if has_retries else 0
         self.counters = [RetryingCounter(key, has_late_copies) for key in random.sample(range(KEYS_MAX, 2 * KEYS_MAX), count)]
         if has_retries:

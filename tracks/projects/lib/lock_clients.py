@@ -3,7 +3,7 @@ from typing import Any
 
 from lib.elected import Cluster, may_have_worked, precedes
 from lib.evidence import group
-from lib.outside import is_served, outcome
+from lib.outside import is_served, outcome, told
 from lib.requests import describe
 from sim import check, client, now, random, sleep
 
@@ -81,8 +81,8 @@ class LockService(Cluster):
             if op.sent_at > since + longest(body["lease_ms"]):
                 break
             await sleep(200)
-        reason = f"{self.context} The service worked again at {since:,.0f} ms, and nobody has renewed {describe(grant)}. "
-        check("expires", op.ok or not op.events, f"{reason}But {outcome(op)} (expected: acquire_ok).", [grant, op])
+        reason = told(self.context, f"The service worked again at {since:,.0f} ms, and nobody has renewed {describe(grant)}.")
+        check("expires", op.ok or not op.events, f"{reason} But {outcome(op)} (expected: acquire_ok).", [grant, op])
 
     async def work(self, owner: str) -> None:
         """Takes the lock, writes with its token, and releases it. Sometimes the owner sleeps past its lease."""
@@ -111,7 +111,7 @@ class LockService(Cluster):
         while last.ok and isinstance(last.body.get("revision"), int) and revision <= last.body["revision"]:
             op = await self.serve(watch(revision))
             if not events_of(op):
-                check("events", not op.events, f"{outcome(last)}, but then {outcome(op)}.", [last, op])
+                check("events", not op.events, f"{outcome(last)}, but then {outcome(op)}.", [last, op], last)
                 return
             revision += len(events_of(op))
 
@@ -136,14 +136,14 @@ def judge_tokens(grants: list, releases: dict) -> None:
         token = token_of(op)
         for other in grants:
             if token_of(other) > token and precedes(other, op):
-                check("tokens", False, f"{outcome(other)}. Later, {outcome(op)}, which is lower.", [other, op])
+                check("tokens", False, f"{outcome(other)}. Later, {outcome(op)}, which is lower.", [other, op], other)
                 return
             if token_of(other) == token and other.request["owner"] != op.request["owner"]:
-                check("tokens", False, f"Two owners got the same token: {outcome(op)}, and {outcome(other)}.", [op, other])
+                check("tokens", False, f"Two owners got the same token: {outcome(op)}, and {outcome(other)}.", [op, other], op)
                 return
         for ended in releases.get(token, []):
             if ended.ok and precedes(ended, op):
-                check("tokens", False, f"{outcome(ended)}. Later, {outcome(op)} (expected: a higher token).", [ended, op])
+                check("tokens", False, f"{outcome(ended)}. Later, {outcome(op)} (expected: a higher token).", [ended, op], ended)
                 return
 
 
@@ -162,7 +162,7 @@ def judge_leases(grants: list, releases: dict, ops: list) -> None:
                 is_wrong = op.code == 22 and is_owner and precedes(grant, op)
             if is_wrong and all(precedes(op, ended) for ended in given_back):
                 reason = f"{outcome(grant)}, so {owner} holds the lock until {ends:,.0f} ms. But {outcome(op)}."
-                check("exclusive", False, reason, [grant, op])
+                check("exclusive", False, reason, [grant, op], promise=grant, key=grant.request["lock"])
                 return
 
 
@@ -174,7 +174,7 @@ def judge_fencing(grants: list, releases: dict, puts: list) -> None:
         earlier += [other for other in puts if token_of(other) > token and 0 < revision_of(other) < revision_of(op)]
         if earlier:
             reason = f"{outcome(earlier[0])}, so token {token} was no longer valid. But {outcome(op)}."
-            check("fenced", False, reason, [earlier[0], op])
+            check("fenced", False, reason, [earlier[0], op], promise=earlier[0], key=op.request["lock"])
             return
 
 
@@ -194,7 +194,8 @@ def judge_events(puts: list, watches: list) -> None:
     for lower, higher in zip(confirmed, confirmed[1:]):
         if revision_of(lower) == revision_of(higher) or precedes(higher, lower):
             reason = f"{outcome(higher)}, and {outcome(lower)}. A later put must get a higher revision."
-            check("events", False, reason, [lower, higher])
+            first, second = sorted([lower, higher], key=lambda op: op.events[-1])
+            check("events", False, reason, [first, second], first, first.request["value"], first.request["key"])
             return
     sources = {revision_of(op): (op, op.request["key"], op.request["value"]) for op in confirmed}
     attempts = group(puts, lambda op: op.request["value"])
@@ -208,7 +209,8 @@ def judge_events(puts: list, watches: list) -> None:
             source, key, value = sources.setdefault(revision, (op, event.get("key"), event.get("value")))
             if (key, value) != (event.get("key"), event.get("value")):
                 reason = f"{describe(op)} reports {str(event)[:100]}. But according to {describe(source)}, "
-                check("events", False, reason + f"revision {revision} sets {key} to {str(value)[:20]}.", [source, op])
+                reason += f"revision {revision} sets {key} to {str(value)[:20]}."
+                check("events", False, reason, [source, op], source, value, key)
                 return
     for value, found in group(list(sources.values()), lambda source: str(source[2])).items():
         sent = [op for op in attempts.get(value, []) if may_have_worked(op) and op.request["key"] == found[0][1]]

@@ -11,6 +11,11 @@ from sim import check, client, figure, gather, heal, measure, now, sleep, trace
 RESULTS = (20, 21, 22)
 # After these errors, nobody knows whether the request took effect.
 UNKNOWN = (0, 13)
+# Clients count their values from here. No term, index, offset or time in ms is this large, so a story can follow them.
+FIRST_VALUE = 700_000
+
+# The deadlines of the waits for a recovery that a shrunk run has left out.
+skipped_waits: list[float] = []
 
 
 class Call:
@@ -55,6 +60,16 @@ def with_late_response(op: Any) -> Any:
 def is_served(op: Any) -> bool:
     """Whether a request succeeded, or got an error that is a result, such as error 20 (key does not exist)."""
     return op.ok or op.code in RESULTS
+
+
+def is_excused(op: Any) -> bool:
+    """Whether a request needn't be served, because a shrunk run has left out this request or the wait before it."""
+    return not op.events or any(op.sent_at < deadline for deadline in skipped_waits)
+
+
+def told(context: str, reason: str) -> str:
+    """A failure message. `context` tells the scenario's faults, so it only counts if a shrunk run has kept them all."""
+    return reason if trace.omitted_faults() else f"{context} {reason}".strip()
 
 
 def shorten(body: dict | None) -> str:
@@ -125,7 +140,7 @@ async def must_serve(
         check(name, True)
         return last
     tried = f"{caller.name} tried for {within:,.0f} ms without success. The last attempt: " if attempts[1:] else ""
-    check(name, False, f"{context} {tried}{outcome(last)} (expected: {body['type']}_ok).".strip(), attempts[-3:])
+    check(name, False, told(context, f"{tried}{outcome(last)} (expected: {body['type']}_ok)."), attempts[-3:])
     return last
 
 
@@ -142,8 +157,8 @@ def all_served(name: str, ops: Any, context: str = "") -> bool:
     failed = [op for op in ended if not is_served(op)]
     if not failed:
         return check(name, True)
-    reason = f"{context} {outcome(failed[0])} (expected: {failed[0].request['type']}_ok)."
-    return check(name, False, f"{reason} {len(failed)} of {len(ended)} requests weren't served.".strip(), failed[0])
+    reason = told(context, f"{outcome(failed[0])} (expected: {failed[0].request['type']}_ok).")
+    return check(name, False, f"{reason} {len(failed)} of {len(ended)} requests weren't served.", failed[0])
 
 
 def time_to_recover(ops: Any, since: float) -> float | None:
@@ -159,7 +174,7 @@ def serves_again(name: str, ops: Any, since: float, within: float, context: str)
     if not tried or (took is not None and took <= within):
         return check(name, True)
     found = "No later request was served" if took is None else f"The next request was served {took:,.0f} ms later"
-    reason = f"{context} {found} (expected: within {within:,.0f} ms). For example, {outcome(tried[-1])}."
+    reason = told(context, f"{found} (expected: within {within:,.0f} ms). For example, {outcome(tried[-1])}.")
     return check(name, False, reason, tried[-3:])
 
 

@@ -2,7 +2,7 @@
 from typing import Any
 
 from lib.elected import Cluster, may_have_worked, precedes
-from lib.outside import is_served, outcome, with_late_response
+from lib.outside import FIRST_VALUE, is_served, outcome, with_late_response
 from sim import check, client, crypto, fault, gather, measure, random, sleep, trace
 
 CAS_OK = {"type": "cas_ok"}
@@ -50,7 +50,8 @@ def judge_refusal(op: Any, ops: list) -> None:
         if any(value_after(other) != op.request["from"] for other in [last, *rivals]):
             return
     state = "existed" if op.code == 20 else f"still held {op.request['from']}"
-    check("linearizable", False, f"{outcome(last)}, so the key {state} when {outcome(op)}.", [last, op])
+    reason = f"{outcome(last)}, so the key {state} when {outcome(op)}."
+    check("linearizable", False, reason, [last, op], last, value_after(last), op.request["key"])
 
 
 def judge_registers(history: list, judged: list) -> None:
@@ -70,7 +71,7 @@ def judge_refused_changes(history: list) -> None:
             last = sources[-1]
             reason = f"{outcome(last)}, which promises that it has no effect. But {outcome(op)}."
             advice = " If a request can still take effect, respond with error 0 (timeout)." if last.code == 11 else ""
-            check("linearizable", False, reason + advice, [*last.events, *op.events])
+            check("linearizable", False, reason + advice, [*last.events, *op.events], last, value_after(op), op.request["key"])
 
 
 class Election(Cluster):
@@ -85,7 +86,7 @@ class Election(Cluster):
         first = self.claims.setdefault(term, op)
         if first.node != op.node:
             reason = f"Term {term} has two leaders: {first.node} named itself at {first.done_at:,.0f} ms, "
-            check("one-leader", False, reason + f"and {op.node} at {op.done_at:,.0f} ms. {self.context}", [first, op])
+            check("one-leader", False, reason + f"and {op.node} at {op.done_at:,.0f} ms. {self.context}", [first, op], first)
 
     def judge(self) -> None:
         check("one-leader", True)
@@ -157,14 +158,14 @@ class Store(Election):
                 meanwhile = faults[-1:] + [entry for entry in self.faults if op.sent_at < entry[0] < op.done_at]
                 if faults and all(op.node in entry[2] for entry in meanwhile):
                     reason += f" {op.node} was cut off from the majority, so it couldn't know the current value."
-                check("linearizable", False, reason, [*sources[-1:], last, op])
+                check("linearizable", False, reason, [*sources[-1:], last, op], last, value_after(last), op.request["key"])
 
     def fresh(self, key: Any) -> dict:
         """A write of a value that no other write has, so that each read shows which write it saw."""
         self.values += 1
         if key not in self.keys:
             self.keys.append(key)
-        return write(key, self.values)
+        return write(key, FIRST_VALUE + self.values)
 
     async def read_all(self) -> None:
         """Reads every key of `fresh`, the newest first."""

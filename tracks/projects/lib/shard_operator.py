@@ -2,7 +2,7 @@
 from typing import Any
 
 from lib.kv_clients import Clients, require_served
-from lib.outside import outcome, retry, well_formed
+from lib.outside import outcome, retry, told, well_formed
 from lib.requests import describe
 from lib.traffic import bytes_to
 from sim import check, client, disks, gather, now, sleep
@@ -23,7 +23,7 @@ async def change(nodes: list[str], kind: str, group: str, within: int = CHANGE_M
     attempts = await retry(client(), nodes, {"type": kind, "group": group}, within, timeout=within, pause=100)
     last = attempts[-1]
     is_done = well_formed("responses", last) and now() - since <= within
-    reason = f"{context} The operator began at {since:,.0f} ms, and {outcome(last)}"
+    reason = told(context, f"The operator began at {since:,.0f} ms, and {outcome(last)}")
     check("changes", is_done or not last.events, f"{reason} (expected: {kind}_ok within {within:,} ms).".strip(), attempts[-3:])
     return is_done
 

@@ -2,7 +2,7 @@
 # replaced from one that vanished.
 from typing import Any
 
-from lib.outside import all_served, well_formed, with_late_response
+from lib.outside import all_served, told, well_formed, with_late_response
 from sim import activity, check, client, gather, now, random
 
 TIMEOUT_MS = 1000
@@ -110,9 +110,9 @@ class Clients:
         """Reads a key and replaces all its values."""
         await self.put(node, key, await self.get(node, key))
 
-    def fail(self, name: str, get: Any, problem: str, others: list) -> None:
-        reason = f"{self.situation} A get of {get.request['key']} on {get.node} at {get.sent_at:,.0f} ms returned {problem}"
-        check(name, False, reason.strip(), others + [get])
+    def fail(self, name: str, get: Any, problem: str, others: list, promise: Any = None, value: Any = None) -> None:
+        reason = f"A get of {get.request['key']} on {get.node} at {get.sent_at:,.0f} ms returned {problem}"
+        check(name, False, told(self.situation, reason), others + [get], promise, value, get.request["key"])
 
     def check_kept(self, get: Any, puts: dict[str, Put], due: list[Put]) -> None:
         """A confirmed value is returned, or a chain of puts that each saw the one before leads to a returned value."""
@@ -126,7 +126,7 @@ class Clients:
         problem = f"{shown(values)}, without {shown([put.value])[1:-1]}. {put.op.node} confirmed that value at "
         problem += f"{put.op.done_at:,.0f} ms, and no put that had seen it has taken its place."
         survivors = [puts[value].op for value in values[:2] if puts[value].op is not None]
-        self.fail("kept", get, problem, [put.op] + survivors)
+        self.fail("kept", get, problem, [put.op] + survivors, put.op, put.value)
 
     def check_current(self, get: Any, puts: dict[str, Put], due: list[Put]) -> None:
         values = get.body["values"]
@@ -136,12 +136,12 @@ class Clients:
             op, name = puts[value].op, shown([value])[1:-1]
             if op is not None and with_late_response(op).code == 11:
                 problem = f"{name}, but its put got error 11 (temporarily unavailable), which promises that it had no effect."
-                return self.fail("current", get, problem, [op])
+                return self.fail("current", get, problem, [op], with_late_response(op), value)
             for put in due:
                 if value in put.seen:
                     problem = f"{shown(values)}. But the put of {shown([put.value])[1:-1]} had seen {name}, so it replaced "
                     problem += f"that value. {put.op.node} confirmed that put at {put.op.done_at:,.0f} ms."
-                    return self.fail("current", get, problem, [put.source, put.op])
+                    return self.fail("current", get, problem, [put.source, put.op], put.op, value)
         check("current", True)
 
     async def compare(self, nodes: list[str], key: str) -> None:

@@ -1,7 +1,7 @@
 # Clients that send transactions of appends and reads. The checks are `responses`, `commits`, `reads` and `atomic`.
 from typing import Any
 
-from lib.outside import UNKNOWN, outcome, well_formed, with_late_response
+from lib.outside import FIRST_VALUE, UNKNOWN, is_excused, outcome, skipped_waits, told, well_formed, with_late_response
 from lib.requests import describe
 from sim import check, client, now, random, sleep
 
@@ -25,7 +25,7 @@ class Transactions:
     """Sends transactions and keeps their history. Its keys start at 600, above those of the ready-made workload."""
 
     def __init__(self, groups: int) -> None:
-        self.groups, self.history, self.idle, self.next_key, self.number = groups, [], [], 600, 0
+        self.groups, self.history, self.idle, self.next_key, self.number = groups, [], [], 600, FIRST_VALUE
 
     def new_keys(self, *groups: int) -> list[int]:
         """An unused key for each of these groups, which are counted from 0."""
@@ -58,14 +58,16 @@ class Transactions:
     async def commit(self, node: str, steps: list[list], context: str = "Nothing was in its way, but") -> Any:
         """Sends a transaction that must commit."""
         op = await self.run(node, steps)
-        has_failed = op.events and not op.ok
-        check("commits", not has_failed, f"{context} {outcome(op)} (expected: txn_ok)." if has_failed else "", op)
+        has_failed = not op.ok and not is_excused(op)
+        check("commits", not has_failed, told(context, f"{outcome(op)} (expected: txn_ok).") if has_failed else "", op)
         return op
 
     async def insist(self, nodes: list[str], make_steps: Any, until: float, context: str) -> Any:
         """Tries transactions until one commits. One that starts after `until` must commit."""
         while now() < until:
             op = await self.run(random.choice(nodes), make_steps())
+            if not op.events:
+                skipped_waits.append(until)
             if op.ok or not op.events:
                 check("commits", True)
                 return op
@@ -87,7 +89,7 @@ class Transactions:
                     lists[key].append(value)
                 elif (value or []) != lists[key]:
                     reason = f"{describe(op)} read {value} from key {key} (expected: {lists[key]})."
-                    check("reads", False, reason, self.history[first:][-3:])
+                    check("reads", False, reason, self.history[first:][-3:], key=key)
             await sleep(QUIET_MS)
         check("reads", True)
 
@@ -105,5 +107,7 @@ class Transactions:
                 found = ", ".join([f"{lists[key]} in key {key}" for key in sorted({step[1] for step in appends})])
                 expected = " or ".join([["none of its appends", "each of its appends once"][count] for count in allowed])
                 reason = f"{outcome(op)}. The read at {last.sent_at:,.0f} ms found {found} (expected: {expected})."
-                check("atomic", False, reason, [*op.events, *last.events])
+                _, key, number = next(step for step, count in zip(appends, counts) if count != allowed[-1])
+                promise = None if op.code in UNKNOWN else op
+                check("atomic", False, reason, [*op.events, *last.events], promise, number, key)
         check("atomic", True)
