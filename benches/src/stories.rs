@@ -35,7 +35,7 @@ fn programs_of(task: &Task, mistake: &Mistake) -> ProgramPair {
     }
 }
 
-/// Tries the scenarios of the mistake's stage first, and its find last.
+/// Tries the mistake's find first, because deep bugs show only in hunts. The scenarios of its stage follow.
 fn first_failure(
     task: &Task,
     mistake: &Mistake,
@@ -47,7 +47,7 @@ fn first_failure(
     });
     let seeds = (FIRST_SEED..).take(SEEDS_PER_RUN as usize);
     let runs = seeds.flat_map(|seed| scenarios.iter().map(move |scenario| (scenario.name.clone(), seed)));
-    for (scenario, seed) in runs.chain(mistake.find.clone()) {
+    for (scenario, seed) in mistake.find.clone().into_iter().chain(runs) {
         let report = judge::run_for_verdict(&own.spec, &own.source, &scenario, seed)?;
         if report.checks.iter().any(|other| other.name == check && other.outcome.is_fail()) {
             return Ok(Some(FailingRun { plan: RunPlan::whole(&scenario, seed), check }));

@@ -2,11 +2,13 @@
 //! the program fails in the same way and the reference solution passes.
 
 mod renumber;
+mod shape;
 
 use crate::prepared::PreparedTask;
 use crate::trial::{ReferenceTrials, Trial, limits_beyond};
 use protocol::failure::{FailingRun, ProgramPair, RunPlan, RunSize, ShrinkProgress};
 use renumber::MessageOrigins;
+use shape::FailureShape;
 use std::collections::BTreeSet;
 use trace::{Diagnostic, PartSelection, RunPart};
 
@@ -45,12 +47,13 @@ pub fn shrink(
 ) -> Result<Option<ShrinkProgress>, Vec<Diagnostic>> {
     // A search finds only shortest runs.
     let RunPlan::Seeded { scenario, seed, parts } = failing.plan.clone() else { return Ok(None) };
-    let (own, reference) = (PreparedTask::of(&programs.own)?, PreparedTask::of(&programs.reference)?);
+    let own = PreparedTask::of(&programs.own)?;
+    let reference = PreparedTask::of(&programs.reference)?;
     let mut trial = Trial::new(&scenario, seed, parts);
     let original = trial.run_while(&own, |run| run.failure(&failing.check).is_none());
-    let Some(reason) = original.failure(&failing.check) else { return Ok(None) };
+    let Some(shape) = FailureShape::of(&original, &failing.check) else { return Ok(None) };
     trial.limits = limits_beyond(original.statistics());
-    let (parts, origins) = (original.included_parts(), MessageOrigins::of(&original.engine.world));
+    let parts = original.included_parts();
     let size = RunSize::of(&parts);
     let progress = ShrinkProgress {
         smallest: failing.clone(),
@@ -65,9 +68,9 @@ pub fn shrink(
         own,
         reference,
         trial,
-        words: words_of(reason),
+        shape,
         parts,
-        origins,
+        origins: MessageOrigins::of(&original.engine.world),
         tried: BTreeSet::new(),
         work: 0,
         progress,
@@ -84,8 +87,8 @@ struct Shrinker<'a> {
     /// Scenarios need no reference solution if their checks hold with any parts left out.
     reference: Option<ReferenceTrials>,
     trial: Trial,
-    /// The words of the original failure message.
-    words: BTreeSet<String>,
+    /// The shape of the original failure.
+    shape: FailureShape,
     /// The parts of the current failing run, in the order in which they happen.
     parts: Vec<RunPart>,
     origins: MessageOrigins,
@@ -184,35 +187,34 @@ impl Shrinker<'_> {
         let own = trial.run_while(&self.own, |run| run.failure(check).is_none());
         let included = own.included_parts();
         self.work += own.work();
-        let is_better = own.failure(check).is_some_and(|reason| is_similar(&self.words, &words_of(reason)))
+        let is_better = FailureShape::of(&own, check).as_ref() == Some(&self.shape)
             && included.len() < self.parts.len()
             && self.reference.as_mut().is_none_or(|reference| reference.confirms(&trial, check, &own));
-        if is_better && included.len() < self.progress.size.total() {
-            let parts = PartSelection::Only(included.clone());
-            self.progress.smallest.plan =
-                RunPlan::Seeded { scenario: trial.scenario, seed: trial.seed, parts };
-            (self.progress.size, self.progress.is_minimal) = (RunSize::of(&included), false);
-        }
         if is_better {
-            (self.parts, self.origins) = (included, MessageOrigins::of(&own.engine.world));
+            self.parts = included;
+            self.origins = MessageOrigins::of(&own.engine.world);
             self.trial.seed = trial.seed;
             self.tried.clear();
+            self.keep_if_smallest();
         }
         self.progress.runs += 1;
         (self.on_progress)(self.progress.clone());
         is_better
     }
-}
 
-fn words_of(reason: &str) -> BTreeSet<String> {
-    reason
-        .split(|character: char| !character.is_alphabetic())
-        .filter(|word| word.len() > 1)
-        .map(str::to_owned)
-        .collect()
-}
-
-/// One check can fail for different reasons. Two messages count as the same one if they share half of their words.
-fn is_similar(first: &BTreeSet<String>, second: &BTreeSet<String>) -> bool {
-    2 * first.intersection(second).count() >= first.union(second).count()
+    /// A second order starts again from a larger run, so the current run isn't always the smallest one.
+    fn keep_if_smallest(&mut self) {
+        let size = RunSize::of(&self.parts);
+        if size.total() >= self.progress.size.total() {
+            return;
+        }
+        let original = self.progress.original_size;
+        let lacks_parts = size.faults < original.faults || size.requests < original.requests;
+        let parts = PartSelection::Only(self.parts.clone());
+        self.progress.smallest.plan =
+            RunPlan::Seeded { scenario: self.trial.scenario.clone(), seed: self.trial.seed, parts };
+        self.progress.size = size;
+        self.progress.is_minimal = false;
+        self.progress.may_name_omitted_parts = lacks_parts && !self.own.is_project;
+    }
 }
