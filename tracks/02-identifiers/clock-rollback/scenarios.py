@@ -158,3 +158,22 @@ async def between_syncs():
             await restart_in_the_past(ids)
         await request(ids)
     judge(ids, restarts=5)
+
+
+@scenario("The clock jumps ahead during a sync, to before or after the new mark", checks=CHECKS + ["timestamps"], seeds=1)
+async def jumps_ahead():
+    ids = set_up()
+    for jump_ms in [100, 990, 1000, random.randint(2000, DAY_MS)]:
+        await sleep(3000)
+        waiting = start(request(ids))
+        await sleep(2)
+        clock.jump("n1", jump_ms)
+        jumped_at, earliest = now(), int(clock.read("n1"))
+        for id in await waiting:
+            op = ids.issued[-1][0]
+            reason = f"n1's clock showed {earliest - ids.began:,} ms while the request waited, but it issued {ids.show(id)} "
+            check("timestamps", op.done_at <= jumped_at or parts(id)[0] >= earliest, reason + "(expected: no earlier time).", op)
+        await restart_in_the_past(ids)
+        await request(ids)
+        set_clock("n1", earliest + 10_000)
+    judge(ids, restarts=4)

@@ -1,6 +1,6 @@
 """Three nodes share two worker IDs. Holders crash, pause and lose their connection to the store."""
 from lib.evidence import happened
-from lib.faults import cut_for
+from lib.faults import cut_for, pause
 from lib.identifiers import parts
 from lib.worker_leases import REQUEST_EVERY_MS, TAKEOVER_MS, expect_takeover, lease_writes, random_outages, start_holders
 from sim import check, clock, constant, fault, heal, join, net, now, scenario, sleep, start, wait_for
@@ -124,3 +124,20 @@ async def runs_out():
         waited = write["sent_at"] - joined
         check("one-holder", waited > LEASE_MS, f"{successor} took over {waited:,.0f} ms after its start (expected: more than 3,000).", write)
     judge(ids, kills=2)
+
+
+@scenario("n1's lease runs out in several ways, and no other node takes its worker ID", checks=["keeps-lease", "one-holder"], seeds=1)
+async def still_the_owner():
+    ids = await start_holders()
+    fault.kill("n3")
+    for lost in [None, "cas", "cas_ok", "read_ok"]:
+        await wait_for(delivered="cas_ok", dest="n1", timeout=2000)
+        if lost:
+            await cut_for(LEASE_MS + 100, net.drop(lost))
+        else:
+            await pause("n1", LEASE_MS + 100)
+        # The last call times out within 1,000 ms. Then two rounds of 500 ms are enough, even if the first `cas` fails.
+        await sleep(2200)
+        why = "n1 has reached the store for 2.2 s. `renew` must extend even a lease that has run out, unless it has a new owner."
+        await ids.request("n1", "keeps-lease", why=why)
+    judge(ids, pauses=1)

@@ -162,3 +162,30 @@ async def long_cut():
             check("everywhere", not lacking, reason, read)
             await heal(0)
         happened(cuts=2)
+
+
+@scenario("Hundreds of prices change at once, three times, and n2 acknowledges none", checks=["latency", "batch-size"], seeds=1)
+async def bursts():
+    _, user = await start(3)
+    net.cut("n1", "n2")
+    groups = [list(range(first, first + count)) for first, count in [(0, random.randint(210, 250)), (300, 1), (400, 101)]]
+    for prices in groups:
+        user.send("n1", {"type": "gossip", "messages": prices})
+        await sleep(random.randint(130, 170))
+    if not await limited("latency", sleep(700), most=500):
+        return
+    copies = {}
+    for message in trace.messages(src="n1", type="gossip"):
+        batch = batch_of(message["body"])
+        reason = f"n1 sent {len(batch)} values in one message (expected: at most {BATCH_MAX})."
+        check("batch-size", len(batch) <= BATCH_MAX, reason, message)
+        for price in batch:
+            copies.setdefault((message["dest"], price), []).append(round(message["sent_at"]))
+    for prices in groups:
+        for number, receivers in enumerate([["n2", "n3"], ["n2"]]):
+            sent = [copies.get((name, price), [])[number:] for name in receivers for price in prices]
+            times = sorted({found[0] for found in sent if found})
+            reason = f"n1 got {len(prices)} prices at once. Their {['first', 'second'][number]} copies for {' and '.join(receivers)} "
+            reason += f"left at {times} ms, and {sent.count([])} never left (expected: one flush sends all that are due)."
+            check("latency", all(sent) and len(times) == 1, reason)
+    happened(cuts=1)

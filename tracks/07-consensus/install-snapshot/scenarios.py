@@ -2,9 +2,9 @@
 from lib.evidence import happened
 from lib.faults import crash
 from lib.raft import HEARTBEAT_MS, ROUND_TRIP_MS, Raft, delay, kill, latest_event, restart, state
-from lib.raft_logs import Customer, deposits_under_faults, diverge, judge_balances, judge_patience, last_index, start_bank
+from lib.raft_logs import Customer, LoneFollower, commands, deposits_under_faults, diverge, judge_balances, judge_patience, last_index, start_bank
 from lib.staged import check_stage
-from sim import check, gather, heal, net, now, scenario, sleep, trace, wait_for
+from sim import check, gather, heal, net, now, random, scenario, sleep, trace, wait_for
 
 
 async def wait_for_snapshot(name):
@@ -147,3 +147,21 @@ async def repeated_outages():
         reason += f"its last_applied and balance are {found} (expected: {expected}, as on n1)."
         check_stage("catches-up", found == expected, reason, latest_event())
     happened(operations=75)
+
+
+@scenario("n1 gets one snapshot after another, each in the middle of its log", checks=["right-entries", "saved"], seeds=1)
+async def later_snapshots():
+    follower, amounts, index = LoneFollower(), list(range(1, 71)), 0
+    await follower.append(amounts)
+    for term in [1, 1, 2]:
+        index += random.randint(20, 22)
+        snapshot = {"last_included_index": index, "last_included_term": term, "data": {"balance": sum(amounts[:index])}}
+        await follower.call({"type": "install_snapshot", "term": term, "leader": "n2", "snapshot": snapshot})
+        story = f"n1 had 70 entries of term 1, and got a snapshot that ends at index {index} in term {term}."
+        expected = [index, amounts[index:] if term == 1 else []]
+        for name, moment in [("right-entries", "Then"), ("saved", "After a restart,")]:
+            found = [state("n1").get("snapshot_index"), commands("n1")]
+            reason = f"{story} {moment} its snapshot_index and its commands were {found} (expected: {expected})."
+            check_stage(name, found == expected, reason, latest_event())
+            await crash("n1", 1)
+            await sleep(1)

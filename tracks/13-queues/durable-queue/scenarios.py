@@ -4,7 +4,7 @@ from lib.evidence import happened
 from lib.faults import crash
 from lib.inputs import large, numbers
 from lib.searches import never, precedes, requests, successes
-from sim import check, client, cluster, disks, gather, heal, scenario, search, sleep, start, uniform, workload
+from sim import check, client, cluster, disks, gather, heal, random, scenario, search, sleep, start, uniform, workload
 
 
 @scenario("Three messages, then a crash", checks=["survives-crash"])
@@ -88,6 +88,28 @@ async def backlog():
             expect("fifo-order", op, f"Four clients had added {values} to the empty queue, right after each other.", value=value)
         await crash("n1", 50)
     happened(operations=100)
+
+
+@scenario("Requests keep arriving during slow syncs, and the broker crashes between two", checks=["fifo-order"])
+async def busy_crashes():
+    caller, values = start_broker(sync_ms=30), numbers(100, high=999)
+    users = [client() for _ in range(4)]
+    mixed = [random.choices(["enqueue", "dequeue"], k=4) for _ in range(4)]
+    for number, kinds in enumerate([["dequeue"] * 4] * 4 + [["enqueue"] * 4] + mixed):
+        ops, pending = [await request(caller, "enqueue", value=values.pop()) for _ in range(number % 4)], []
+        for user, kind in zip(users, kinds):
+            fields = {"value": values.pop()} if kind == "enqueue" else {}
+            pending.append(start(request(user, kind, **fields)))
+            await sleep(random.randint(11, 14))
+        # The last request has arrived after the first sync, and the second sync is still under way.
+        await crash("n1", 50)
+        ops += await gather(*pending)
+        for _ in range(8):
+            ops.append(await request(caller, "dequeue"))
+            if field(ops[-1], "value") is None:
+                break
+        check.linearizable("fifo-order", ops, model="queue")
+    happened(kills=9)
 
 
 def values_taken(state):

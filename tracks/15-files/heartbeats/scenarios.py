@@ -161,3 +161,25 @@ async def large_numbers():
         reason = f"n2's heartbeats arrived with these incarnations, sequences and chunks: {arrived}. "
         check("locations-right", found == newest, reason + f"The master listed {found} (expected: {newest}).", op)
     happened(operations=9)
+
+
+@scenario("Old and new heartbeats arrive after short and long silences", checks=["locations-right", "no-false-alarm"], seeds=1)
+async def after_silence():
+    cluster(nodes=1)
+    caller, server, newest = client(), client("s1"), (5, 50)
+    changes = [(0, -1), (-1, 9), (0, 1), (1, -9)]
+    cases = [(silence_ms, change) for silence_ms in [0, 1700, 8000] for change in changes]
+    for silence_ms, change in [(0, (0, 1)), *random.sample(cases, len(cases))]:
+        await sleep(silence_ms)
+        report = (newest[0] + change[0], newest[1] + change[1])
+        chunks = [f"chunk-{report[0]}-{report[1]}"]
+        server.send("n1", {"type": "heartbeat", "incarnation": report[0], "sequence": report[1], "chunks": chunks})
+        await sleep(110)
+        op, newest = await caller.call("n1", {"type": "status"}), max(newest, report)
+        body, expected = op.body or {}, [f"chunk-{newest[0]}-{newest[1]}"]
+        found = body.get("chunks", {}).get("s1")
+        context = f"After {silence_ms + 110:,} ms of silence, s1's heartbeat {report} arrived. Its newest one is {newest}."
+        is_left_out = found is None and bool(body.get("dead"))  # A master needn't list the chunks of a dead server.
+        check("locations-right", found == expected or is_left_out, f"{context} The master listed {found} (expected: {expected}).", op)
+        check("no-false-alarm", report != newest or not body.get("dead"), f"{context} The master still considered s1 dead.", op)
+    happened(operations=13)

@@ -4,7 +4,7 @@ from lib.inputs import names
 from lib.overlap import at_once
 from lib.requests import text
 from lib.staged import check_stage
-from sim import client, cluster, constant, disks, fault, figure, heal, net, random, scenario, start, trace, uniform
+from sim import actor, actor_send, client, cluster, constant, disks, fault, figure, heal, net, random, scenario, start, trace, uniform
 from sim import wait_for
 
 SERVERS = ["n2", "n3", "n4"]
@@ -130,3 +130,23 @@ async def two_writes():
         await write(caller, f"late-{number}", 500, f"{victim} was unreachable.", servers, [victim])
         net.heal(cut)
     happened(operations=4, kills=1)
+
+
+@scenario("Single packets are lost, and later ones arrive", checks=CHECKS + ["no-needless-resend"], seeds=1)
+async def lost_packets():
+    caller, lost = begin(constant(2)), {}
+
+    def relay(msg):
+        if msg["body"]["packet"]["offset"] not in lost.get(msg["dest"], []):
+            actor_send(msg["src"], msg["dest"], msg["body"])
+
+    actor("network", relay)
+    for sender, receiver in zip(["n1", *SERVERS], SERVERS):
+        net.through(sender, receiver, "network", one_way=True)
+    for number, offsets in enumerate([{"n4": [0]}, {"n3": [1000, 3000]}, {"n2": [2000]}, {"n2": [3000], "n4": [1000]}]):
+        lost.clear()
+        lost.update(offsets)
+        context = f"The packets at these offsets didn't reach these servers: {offsets}."
+        await write(caller, f"chunk-{number}", 5000, context, failing=list(offsets))
+    check_resends()
+    happened(operations=4)

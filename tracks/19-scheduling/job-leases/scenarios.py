@@ -171,3 +171,28 @@ async def old_results():
     reason = f"One job finished within its third lease, but the client got {len(done)} `done` messages (expected: 1)."
     check("ends-once", len(done) == 1, reason, done)
     happened(messages=1)
+
+
+@scenario("Expired and extended leases lie between each other, while new jobs wait", checks=["rerun-in-time", "lease-extended"])
+async def mixed_leases():
+    names, idle = [f"video-{number}" for number in range(1, 11)], {"type": "idle"}
+    submits = [{"type": "submit", "job": name, "work_ms": 90_000} for name in names]
+    await play_script([(1, "w1", body) for body in submits + [idle] * 8])
+    # No job loses more than two leases.
+    for lost in [names[1:8:2], random.sample(names[:8], 3), names[0:8:2]]:
+        runs = trace.messages(type="run")
+        tokens = {run["body"]["job"]: run["body"]["token"] for run in runs if run["body"]["job"] not in lost}
+        for _ in range(2):
+            for name in random.sample(list(tokens), len(tokens)):
+                actor_send("w1", "n1", {"type": "extend", "job": name, "token": tokens[name]})
+            await sleep(230)
+        for _ in lost:
+            actor_send("w1", "n1", idle)
+        await sleep(5)
+        again = trace.messages(type="run")[len(runs):]
+        started = sorted([run["body"]["job"] for run in again])
+        reason = f"For 460 ms, a worker extended all leases except those of {sorted(lost)}. The next jobs to start were {started}."
+        check("lease-extended", not set(started) & set(tokens), reason, again)
+        if not check("rerun-in-time", started == sorted(lost), f"{reason} Expected: those whose leases have expired.", again):
+            break
+    happened(messages=1)

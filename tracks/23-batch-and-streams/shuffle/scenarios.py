@@ -142,3 +142,17 @@ async def long_runs():
     runs = await split(caller, "n1", "map-2", pairs, {})
     await merge(caller, runs.index(max(runs, key=len)), locations, [runs] * len(locations))
     happened(operations=6)
+
+
+@scenario("Keys are empty or nearly equal, and every partition is merged", checks=CHECKS)
+async def unusual_keys():
+    caller, places, outputs = start_nodes(), {}, []
+    keys = ["", " ", "0", "00", "9", "10", "None", "茶", "é", "e", "tea", "tea ", " tea", "Tea", "TEA", "tEa", "teA", "a\tb"]
+    locations = {"map-0": "n1", "map-1": "n2", "map-2": "n3"}
+    for (task, node), chosen in zip(locations.items(), [[""], keys * 2, random.sample(keys, 9)]):
+        pairs = [[key, random.randint(-1, 1)] for key in random.sample(chosen, len(chosen))]
+        outputs.append(await split(caller, node, task, pairs, places))
+    for number in range(4):
+        await merge(caller, number, locations, outputs)
+        await merge(caller, number, {"map-0": "n1"}, outputs[:1])
+    happened(operations=20)

@@ -69,17 +69,23 @@ async def hidden_certificate():
 
 
 async def stage(steps, command_of=str):
-    """Proposes each block to n1, with QCs for its ancestors. Blocks are named after their views."""
+    """Proposes each block to n1, with QCs for its ancestors. Blocks are named after their views.
+
+    If a step expects `None` as its vote, a node that doesn't lead the view sends it. So n1 only learns the QCs.
+    """
     adversary, chains, ids, known, done = Adversary(4, ["n1"]), {"": []}, {"": "genesis"}, 0, []
     for name, parent, votes, commits, why in steps:
         block = [int(name[1:]), ids[parent], command_of(name)]
-        adversary.say(leader(block[0]), {"type": "proposal", "block": block, "chain": chains[parent]})
+        sender = leader(block[0])
+        if votes is None:
+            sender, why = "n3" if sender == "n2" else "n2", f"{why}. The sender doesn't lead that view"
+        adversary.say(sender, {"type": "proposal", "block": block, "chain": chains[parent]})
         await sleep(15)
         context = f"n1 got the proposal {name} for view {block[0]}, with the certified ancestors {[link[0][2] for link in chains[parent]]}. "
         context, witness = f"{context}By {now():,.0f} ms it", trace.messages(type="proposal")[-1]
         voted = "n1" in votes_for(block)
         reason = f"{context} has {'voted' if voted else 'not voted'} (expected: {'a vote' if votes else 'no vote'}). {why}."
-        check_stage(VOTING, voted == votes, reason, witness)
+        check_stage(VOTING, voted == bool(votes), reason, witness)
         done = done + [command_of(other) for other in commits.split()]
         check_stage(COMMITS, committed("n1") == done, f"{context} has committed {committed('n1')} (expected: {done}). {why}.", witness)
         known, highest = max(known, int(parent[1:] or 0)), (view("n1") or {}).get("highest")
@@ -148,3 +154,41 @@ async def long_chain():
     steps = [(name, parent, True, "", "The block extends the lock, and there is no three-chain") for name, parent in zip(chain[:-1], ["", *chain])]
     last = (chain[-1], chain[-2], True, " ".join(chain[:-3]), "The last three ancestors form a three-chain")
     await stage([*steps, last], lambda name: commands[name])
+
+
+def random_steps(count):
+    """Steps for `stage`. Certified blocks have different views, and every new three-chain extends what is committed."""
+    views = [number for number in range(1, 200) if leader(number) != "n1"]
+    chains, steps, voted, lock, executed = {0: [0, 0, 0]}, [], 0, 0, 0
+    for _ in range(count):
+        parent = random.choice(list(chains)[-random.choice([1, 1, 3, 8]):])
+        grandparent, first = chains[parent][-2], chains[parent][-3]
+        is_three_chain = parent == first + 2 and first > executed
+        if is_three_chain and executed not in chains[parent]:
+            continue
+        number = random.choice([it for it in views if it > parent and it not in chains][:random.choice([1, 1, 6])])
+        commits = [f"A{it}" for it in chains[parent] if is_three_chain and executed < it <= first]
+        lock, executed = max(lock, grandparent), first if is_three_chain else executed
+        votes = None if random.randrange(4) == 0 else number > voted and parent >= lock
+        why = f"n1's last vote was in view {voted}, and its lock must be of view {lock}"
+        steps.append((f"A{number}", f"A{parent}" if parent else "", votes, " ".join(commits), why))
+        chains[number], voted = chains[parent] + [number], number if votes else voted
+    return steps
+
+
+@scenario("n1 gets proposals on random branches", checks=[VOTING, COMMITS, PROGRESS])
+async def random_branches():
+    await stage(random_steps(14))
+
+
+@scenario("n1 gets proposals for views below its highest certificate", checks=[VOTING, COMMITS, PROGRESS], seeds=1)
+async def late_proposals():
+    await stage([
+        ("A1", "", True, "", "It is the first proposal"),
+        ("A2", "A1", True, "", "One QC commits nothing"),
+        ("A3", "A2", True, "", "The QC for A2 locks A1, and commits nothing"),
+        ("B9", "", False, "", "The parent is older than the lock, A1"),
+        ("B10", "B9", None, "", "Only the QC for B9 counts"),
+        ("A5", "A2", True, "", "n1's last vote was in view 3, and the QC for B9 has locked nothing"),
+        ("A9", "A5", True, "", "n1 hasn't voted in view 9"),
+    ])

@@ -149,3 +149,20 @@ async def two_peers():
     await write(caller, "n2", "zebra", entry([], ["old"]))
     await repair(caller, "n1", "n2", ["zebra"], "Only n2 had an entry for zebra, with an overwritten ID and no values.")
     happened(operations=7)
+
+
+@scenario("Nearly equal keys share a leaf, and arrive in opposite orders", checks=CHECKS, seeds=1)
+async def similar_keys():
+    (nodes, caller), pairs = start_store(2), []
+    for first, second in [("photo-", "Photo-"), ("film-", "film-0"), ("song-", " song-"), ("café-", "cafe-"), ("ab-", "ba-")]:
+        number = next(it for it in range(2000) if leaf_of(f"{first}{it}") == leaf_of(f"{second}{it}"))
+        pairs.append([f"{first}{number}", f"{second}{number}"])
+    for pair in pairs:
+        for name, keys in zip(nodes, [pair, pair[::-1]]):
+            for key in keys:
+                await write(caller, name, key, entry(["old"]))
+        await repair(caller, "n1", "n2", [], f"Both replicas had the same entries, and got {pair} in opposite orders.")
+    for name, key in zip(nodes, pairs[0]):
+        await write(caller, name, key, entry(["new"], ["old"]))
+    await repair(caller, "n1", "n2", pairs[0], f"Each replica had overwritten another one of {pairs[0]}.")
+    happened(operations=20)

@@ -176,3 +176,29 @@ async def troubled_claims():
         team.expect(incident.upper(), [0], "Both routers got the incident just after the store had returned.")
         await team.acknowledge(incident.upper())
     happened(faults=2)
+
+
+@scenario("Pages are lost on every level, with and without the store", checks=[*CHECKS, "ack-stops"], seeds=1)
+async def every_level():
+    team, levels = Team(), [0, 0, 1, 1, 2, 2, 2]
+
+    async def lose_pages(count):
+        for level, following in list(zip(levels, levels[1:] + [None]))[:count]:
+            team.is_pager_down = level == following
+            await wait_for(delivered="page", timeout=2600)
+            await sleep(20)
+
+    for count in [3, 4, 5]:
+        team.open(f"db-{count}", "n1")
+        await lose_pages(count)
+        await team.acknowledge(f"db-{count}")
+        await sleep(2600)
+        team.expect(f"db-{count}", levels[:count], f"Each level's first page was lost. An engineer acknowledged page {count}.", "ack-stops")
+    fault.kill("n1")
+    for incident, store in [("disk-full", "reachable"), ("network-down", "cut off")]:
+        team.open(incident, "n2")
+        await lose_pages(len(levels))
+        await sleep(2600)
+        team.expect(incident, levels, f"lin-kv was {store}. The pager didn't confirm each level's first page, nor the second of level 2.")
+        net.isolate("lin-kv")
+    happened(faults=1)
