@@ -31,6 +31,21 @@ pub fn format_report(file: &ProgramPaths, report: &ScenarioReport) -> String {
     out
 }
 
+/// Formats a run whose error has been shown already, with the last fault before that error.
+#[must_use]
+pub fn format_after_fault(report: &ScenarioReport, fault: EventId) -> String {
+    let ScenarioReport { scenario, title, seed, trace, .. } = report;
+    let at = trace.time_of(fault).expect("the fault is an event of this run");
+    let mut out = format!("{scenario}: {title}\n");
+    let _ =
+        writeln!(out, "  error with seed {seed}. It follows a fault, so its cause can be an earlier step.");
+    let _ = writeln!(out, "  last fault before it, at {at}: {}", describe(trace, fault));
+    for check in &report.checks {
+        write_check(&mut out, trace, check);
+    }
+    out
+}
+
 /// Names a run that hasn't passed, so that nobody has to wait for the end of a long command.
 pub fn note_failure(report: &ScenarioReport) {
     let failed = report

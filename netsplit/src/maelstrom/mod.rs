@@ -15,7 +15,7 @@ use crate::judging::{self, with_progress_on};
 use crate::program_paths::ProgramPaths;
 use crate::report::{self, format_diagnostics_in};
 use crate::run::program::{self, LocalProgram};
-use crate::run::story::{ToldStory, tell_story};
+use crate::run::story::{ToldStory, announce_failure, tell_story};
 use crate::run::{page, run_of};
 use crate::{hunt, terminal};
 use protocol::failure::{HuntReport, ProgramPair, TaskProgram};
@@ -207,6 +207,9 @@ fn present(
     let told = (options.story && !failing.check.is_empty()).then(|| {
         let with_source = |source: &str| TaskProgram { spec: spec.clone(), source: source.to_owned() };
         let programs = ProgramPair { own: with_source(&program.text), reference: with_source("") };
+        if !options.json {
+            announce_failure(&outcome.report, &failing.check);
+        }
         tell_story(&programs, &failing, &program.paths)
     });
     let told = told.transpose().map_err(|errors| format_diagnostics_in(&program.paths, &errors, None))?;

@@ -1,7 +1,7 @@
 //! The options that find and explain failures, as the page does: `--seeds`, `--story` and `--search`.
 
 use super::scenarios::{failing_find, list_failed, run_all, run_of, select, summarize};
-use super::story::{ToldStory, tell_story};
+use super::story::{ToldStory, announce_failure, tell_story};
 use super::{RunError, RunJob, RunOptions, RunResult};
 use crate::course::did_you_mean;
 use crate::driver::run_seeds;
@@ -94,6 +94,9 @@ pub(super) fn first_story(job: &RunJob<'_>) -> Result<RunResult, RunError> {
         result.text = format_diagnostics_in(job.file, &errors, Some(&report.trace));
         result.text += &format!("{}: {} (seed {})\n", report.scenario, report.title, report.seed);
         result.shown = None;
+        if !job.options.json {
+            announce_failure(report, &failing.check);
+        }
         let story = add_story(job, &with_scenarios_of(&spec, &job.programs), &failing, &mut result)?;
         result.details.push(("story", story));
     } else if result.passed {

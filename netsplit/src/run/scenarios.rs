@@ -10,7 +10,7 @@ use protocol::failure::{FailingRun, RunPlan};
 use protocol::{FLOOD, ScenarioInfo, TaskSpec};
 use std::io::IsTerminal as _;
 use std::sync::atomic::{AtomicUsize, Ordering};
-use trace::{Diagnostic, ScenarioReport};
+use trace::{Diagnostic, EventId, EventKind, ScenarioReport};
 
 /// The report of the first seed that fails, or else that of the first seed.
 pub(super) struct ScenarioVerdict {
@@ -153,6 +153,13 @@ fn is_same_error(a: &Diagnostic, b: &Diagnostic) -> bool {
     a.frames == b.frames && kind(a) == kind(b)
 }
 
+/// After a fault, an exception is often only a symptom, and a guard against it would hide the bug.
+fn last_fault_before_error(report: &ScenarioReport) -> Option<EventId> {
+    let error = program_errors(report).next()?.event?;
+    let mut earlier = (0..error.0).map(EventId);
+    earlier.rfind(|event| matches!(report.trace.events[event.index()].kind, EventKind::FaultStart { .. }))
+}
+
 fn format_result(
     job: &RunJob<'_>,
     ScenarioVerdict { report, other_passing_seeds }: &ScenarioVerdict,
@@ -161,6 +168,12 @@ fn format_result(
     let mut text = match (job.options.trace, has_error) {
         (true, _) => report::transcript(&report.trace) + &report::format_report(job.file, report),
         (false, false) => report::format_report(job.file, report),
+        (false, true)
+            if job.task.project.is_some()
+                && let Some(fault) = last_fault_before_error(report) =>
+        {
+            report::format_after_fault(report, fault)
+        }
         (false, true) => format!(
             "{}: {}\n  error with seed {}. Fix it first, or add --trace to see the checks.\n",
             report.scenario, report.title, report.seed

@@ -4,7 +4,7 @@ use super::failures::judged;
 use crate::operation_chart::format_operations;
 use crate::program_paths::ProgramPaths;
 use crate::terminal;
-use protocol::failure::{ExcerptLine, FailingRun, ProgramPair, RunSize, Story, StoryStep};
+use protocol::failure::{ExcerptLine, FailingRun, ProgramPair, RunSize, ShrinkProgress, Story, StoryStep};
 use serde_json::{Value as Json, json};
 use trace::{Diagnostic, Outcome, ScenarioReport};
 
@@ -17,29 +17,27 @@ pub(crate) struct ToldStory {
     pub story: Story,
 }
 
+/// Shrinking can take a minute, so the failure is shown before it.
+pub(crate) fn announce_failure(report: &ScenarioReport, check: &str) {
+    let outcome = report.checks.iter().find(|other| other.name == check).map(|check| &check.outcome);
+    if let Some(reason) = outcome.and_then(Outcome::failure_reason) {
+        let ScenarioReport { scenario, seed, .. } = report;
+        terminal::note(&format!(
+            "{check} fails in {scenario} with seed {seed}: {reason}\nShrinking this run..."
+        ));
+    }
+}
+
 pub(crate) fn tell_story(
     programs: &ProgramPair,
     failing: &FailingRun,
     file: &ProgramPaths,
 ) -> Result<ToldStory, Vec<Diagnostic>> {
-    let (counter, mut text) = (terminal::counter("runs while shrinking"), String::new());
+    let counter = terminal::counter("runs while shrinking");
     let shrunk =
         judged(|| judge::shrink(programs, failing, &mut |shrunk| counter.set_position(shrunk.runs.into())))?;
     drop(counter);
-    if let Some(shrunk) = &shrunk {
-        let size = |RunSize { faults, requests, nodes, delays }| {
-            let counts = [(faults, "fault"), (requests, "request"), (nodes, "node"), (delays, "delay")];
-            counts.map(|(count, noun)| trace::pluralize(count, noun)).join(", ")
-        };
-        let (before, after) = (size(shrunk.original_size), size(shrunk.size));
-        let limit = if shrunk.is_minimal { "" } else { " (stopped at the limit)" };
-        text += &format!("  shrunk from {before} to {after} in {} runs{limit}\n", shrunk.runs);
-        if shrunk.size.faults < shrunk.original_size.faults
-            || shrunk.size.requests < shrunk.original_size.requests
-        {
-            text += "  the check's message may still name a part that was left out\n";
-        }
-    }
+    let mut text = shrunk.as_ref().map_or(String::new(), format_shrinking);
     let smallest = shrunk.as_ref().map_or(failing, |shrunk| &shrunk.smallest);
     let (report, story) = judged(|| judge::explain(programs, smallest))?;
     text += &(format_story(&story, &failing.check, &programs.own.source, file) + "\n");
@@ -57,15 +55,33 @@ pub(crate) fn tell_story(
     Ok(ToldStory { text, json, smallest: smallest.clone(), report, story })
 }
 
+fn format_shrinking(shrunk: &ShrinkProgress) -> String {
+    let before = format_size(shrunk.original_size);
+    let after = format_size(shrunk.size);
+    let limit = if shrunk.is_minimal { "" } else { " (stopped at the limit)" };
+    let mut text = format!("  shrunk from {before} to {after} in {} runs{limit}\n", shrunk.runs);
+    if shrunk.may_name_omitted_parts {
+        text += "  the check's message may still name a part that was left out\n";
+    }
+    text
+}
+
+fn format_size(RunSize { faults, requests, nodes, delays }: RunSize) -> String {
+    let counts = [(faults, "fault"), (requests, "request"), (nodes, "node"), (delays, "delay")];
+    counts.map(|(count, noun)| trace::pluralize(count, noun)).join(", ")
+}
+
 fn step_as_json(step: &StoryStep) -> Json {
     let gap = step.gap_before.steps.iter().map(|step| json!({"at_us": step.at.0, "text": step.text}));
     json!({"at_us": step.at.0, "text": step.text, "note": step.note, "gap_before": gap.collect::<Json>()})
 }
 
 fn format_story(story: &Story, check: &str, source: &str, file: &ProgramPaths) -> String {
-    let (mut lines, indented) = (Vec::new(), |text: &str| format!("{:14}{text}", ""));
+    let indented = |text: &str| format!("{:14}{text}", "");
+    let mut lines = Vec::new();
     for (index, step) in story.steps.iter().enumerate() {
-        let (untold, is_marked) = (step.gap_before.count, story.suspect == Some(index));
+        let untold = step.gap_before.count;
+        let is_marked = story.suspect == Some(index);
         lines.extend((untold > 0).then(|| indented(&format!("({untold} more)"))));
         lines.push(format!(
             "{} {:>10}  {}",
@@ -74,7 +90,7 @@ fn format_story(story: &Story, check: &str, source: &str, file: &ProgramPaths) -
             step.text
         ));
         lines.extend(step.note.as_deref().map(indented));
-        lines.extend(is_marked.then(|| indented(&story.cause)));
+        lines.extend(is_marked.then(|| indented(&format!("The likely cause: {}", story.cause))));
         if is_marked && !step.lines.is_empty() {
             lines.push(indented("Read these lines first:"));
             lines.extend(format_excerpt(&story.first_lines(source), file));
@@ -91,7 +107,8 @@ fn format_story(story: &Story, check: &str, source: &str, file: &ProgramPaths) -
 
 /// Numbers the lines as in their files. If the program has several, their names stand above the lines.
 fn format_excerpt(excerpt: &[ExcerptLine<'_>], file: &ProgramPaths) -> Vec<String> {
-    let (mut lines, mut named) = (Vec::new(), None);
+    let mut lines = Vec::new();
+    let mut named = None;
     for (number, text, has_run) in excerpt {
         let (path, number) = file.locate(*number);
         if file.has_several() && named.replace(path) != Some(path) {

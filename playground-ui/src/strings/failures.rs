@@ -1,6 +1,6 @@
 //! The texts of the tools that find and explain failures.
 
-use protocol::failure::RunSize;
+use protocol::failure::{RunSize, ShrinkProgress};
 
 /// Writes a number with commas between thousands, and its noun.
 fn count(number: u64, noun: &str) -> String {
@@ -15,7 +15,7 @@ pub const PROBLEM: &str = "This couldn't be finished.";
 pub const EDITED: &str = "You have changed the program since then.";
 
 pub mod story {
-    use super::{RunSize, count};
+    use super::{RunSize, ShrinkProgress, count};
 
     pub const TITLE: &str = "Why it fails";
     pub const PASSING_TITLE: &str = "Your run";
@@ -62,13 +62,16 @@ pub mod story {
         format!("After {}, the shortest one has {}.", count(runs.into(), "attempt"), size(now))
     }
 
-    pub fn shrunk(original: RunSize, now: RunSize) -> String {
+    pub fn shrunk(progress: &ShrinkProgress) -> String {
+        let ShrinkProgress { original_size: original, size: now, may_name_omitted_parts, .. } = *progress;
         if original == now {
             return format!("This run has {}.", size(now));
         }
-        let lacks_parts = now.faults < original.faults || now.requests < original.requests;
-        let caveat =
-            if lacks_parts { " The check's message may still name a part that was left out." } else { "" };
+        let caveat = if may_name_omitted_parts {
+            " The check's message may still name a part that was left out."
+        } else {
+            ""
+        };
         format!("The failing run had {}. This one has only {}.{caveat}", size(original), size(now))
     }
 

@@ -52,7 +52,7 @@ pub use prepared::{MAELSTROM_RETAINED_BYTES_MAX, MAELSTROM_TASK};
 pub use recording::{RecordedRun, record, replay};
 pub use run::{run, run_for_verdict, run_paced, run_plan};
 pub use shrink::shrink;
-pub use story::{compare, explain};
+pub use story::{ClueMark, compare, explain, marks_of_clues};
 
 /// The name of the check that every scenario has. It passes if enough happened in the run to test the
 /// program.

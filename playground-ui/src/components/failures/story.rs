@@ -35,7 +35,7 @@ pub fn StoryView(props: &StoryViewProps) -> Html {
         (StoryPhase::Explaining, _) => texts::EXPLAINING.to_owned(),
         (_, Some(shrunk)) => {
             let claim = if shrunk.is_minimal { texts::MINIMAL } else { texts::NOT_MINIMAL };
-            format!("{} {claim}", texts::shrunk(shrunk.original_size, shrunk.size))
+            format!("{} {claim}", texts::shrunk(shrunk))
         }
         (_, None) => String::new(),
     };

@@ -1,7 +1,10 @@
 //! Describes how a handler changed the variables of its node, in Python's notation.
 
+use super::notation::{
+    NotatedItem, as_notation, elements_of, entries_of, python_text, shorten, variable_text,
+};
 use super::outline::whole_outline;
-use std::mem::replace;
+use std::collections::BTreeSet;
 use trace::{Value, Variable};
 
 const VALUE_CHARS_MAX: usize = 70;
@@ -16,33 +19,32 @@ pub struct VariableChange {
     pub text: String,
     /// The same phrase with its dicts in the notation of messages.
     pub outlined: String,
+    /// Whether a list keeps its start, but loses its end.
+    pub cuts_list: bool,
 }
 
 pub fn changes_between(before: &[Variable], after: &[Variable]) -> Vec<VariableChange> {
     let mut changes = Vec::new();
     for (old, new) in changed_pairs(before, after) {
-        let [texts, outlines] = [python_text, whole_outline].map(|notation| phrases(old, new, notation));
-        let change = |(text, outlined)| VariableChange { variable: new.name.clone(), text, outlined };
-        changes.extend(texts.into_iter().zip(outlines).map(change));
+        let plain = ChangePhrases::of(old, new, python_text);
+        let outlined = ChangePhrases::of(old, new, whole_outline);
+        assert_eq!(plain.texts.len(), outlined.texts.len(), "a notation changes only the words");
+        for (text, outlined) in plain.texts.into_iter().zip(outlined.texts) {
+            changes.push(VariableChange {
+                variable: new.name.clone(),
+                text,
+                outlined,
+                cuts_list: plain.cuts_list,
+            });
+        }
     }
     changes
-}
-
-fn phrases(old: &Variable, new: &Variable, notation: Notation) -> Vec<String> {
-    let mut texts = Vec::new();
-    match (&old.value, &new.value, old.size.or(new.size)) {
-        (Value::Text(_), _, Some(_)) | (_, Value::Text(_), Some(_)) => {
-            describe_text_change(&new.name, &variable_text(old), &variable_text(new), &mut texts)
-        }
-        _ => describe_change(&new.name, &old.value, &new.value, notation, &mut texts),
-    }
-    texts
 }
 
 pub fn differences_after_restart(before: &[Variable], after: &[Variable]) -> Vec<VariableChange> {
     let describe = |(old, new): (&Variable, &Variable)| {
         let text = format!("has `{}` = {} instead of {}", new.name, show_variable(new), show_variable(old));
-        VariableChange { variable: new.name.clone(), outlined: text.clone(), text }
+        VariableChange { variable: new.name.clone(), outlined: text.clone(), text, cuts_list: false }
     };
     changed_pairs(before, after).map(describe).collect()
 }
@@ -62,98 +64,118 @@ fn changed_pairs<'a>(
     after: &'a [Variable],
 ) -> impl Iterator<Item = (&'a Variable, &'a Variable)> {
     let pairs = after.iter().filter_map(|new| Some((before.iter().find(|old| old.name == new.name)?, new)));
-    pairs.filter(move |(old, new)| old.value != new.value && !has_mailbox(old) && !has_mailbox(new))
+    pairs.filter(|(old, new)| old.value != new.value)
 }
 
-/// A mailbox is how handlers wait for each other, which says nothing about the protocol.
-pub fn has_mailbox(variable: &Variable) -> bool {
-    variable.value.as_text().is_some_and(|text| text.contains("_SimMailbox("))
+/// Collects the phrases for the change of one variable.
+struct ChangePhrases {
+    notation: Notation,
+    texts: Vec<String>,
+    cuts_list: bool,
 }
 
-/// Returns the items of a set or a dict in Python's notation, each with its key if it has one.
-fn items_of(text: &str) -> Option<Vec<(Option<&str>, &str)>> {
-    let inner = if text == "set()" { "" } else { text.strip_prefix('{')?.strip_suffix('}')? };
-    let (mut items, mut key, mut start, mut depth, mut quote) = (Vec::new(), None, 0, 0, None);
-    for (index, next) in inner.char_indices().chain([(inner.len(), ',')]).filter(|_| !inner.is_empty()) {
-        match next {
-            '\\' => return None,
-            _ if quote.is_some() => quote = quote.filter(|open| *open != next),
-            '\'' | '"' => quote = Some(next),
-            '(' | '[' | '{' => depth += 1,
-            ')' | ']' | '}' => depth -= 1,
-            ':' if depth == 0 => (key, start) = (Some(inner[start..index].trim()), index + 1),
-            ',' if depth == 0 => {
-                items.push((key.take(), inner[replace(&mut start, index + 1)..index].trim()))
-            }
-            _ => {}
+impl ChangePhrases {
+    fn of(old: &Variable, new: &Variable, notation: Notation) -> Self {
+        let mut phrases = Self { notation, texts: Vec::new(), cuts_list: false };
+        if as_notation(old).is_some() || as_notation(new).is_some() {
+            phrases.compare_texts(&new.name, &variable_text(old), &variable_text(new));
+        } else {
+            phrases.compare_values(&new.name, &old.value, &new.value);
         }
+        phrases
     }
-    Some(items)
-}
 
-/// Describes the change of a collection that JSON can't hold.
-fn describe_text_change(path: &str, old: &str, new: &str, texts: &mut Vec<String>) {
-    let (Some(before), Some(after)) = (items_of(old), items_of(new)) else {
-        return texts.push(describe_replacement(path, old.to_owned(), new.to_owned()));
-    };
-    let part = |key: &str| format!("{path}[{}]", key.replace('\'', "\""));
-    let is_same_key = |a: &str, b: Option<&str>| {
-        b.is_some_and(|b| a.trim_matches(['"', '\'']) == b.trim_matches(['"', '\'']))
-    };
-    for (key, item) in after.iter().filter_map(|(key, item)| Some(((*key)?, *item))) {
-        match before.iter().find(|(other, _)| is_same_key(key, *other)) {
-            Some((_, same)) if *same == item => {}
-            Some((_, old_item)) => describe_text_change(&part(key), old_item, item, texts),
-            None => {
-                texts.push(format!("sets `{}` to {}", part(key), shorten(item.to_owned(), VALUE_CHARS_MAX)))
-            }
-        }
-    }
-    let deleted = before
-        .iter()
-        .filter_map(|(key, _)| *key)
-        .filter(|key| !after.iter().any(|(other, _)| is_same_key(key, *other)));
-    texts.extend(deleted.map(|key| format!("deletes `{}`", part(key))));
-    for (verb, preposition, these, those) in
-        [("adds", "to", &after, &before), ("removes", "from", &before, &after)]
-    {
-        let members: Vec<_> = these
-            .iter()
-            .filter(|item| item.0.is_none() && !those.contains(item))
-            .map(|item| item.1)
-            .collect();
-        let list = shorten(members.join(", "), VALUE_CHARS_MAX);
-        texts.extend((!members.is_empty()).then(|| format!("{verb} {list} {preposition} `{path}`")));
-    }
-}
-
-fn describe_change(path: &str, old: &Value, new: &Value, notation: Notation, texts: &mut Vec<String>) {
-    match (old, new) {
-        _ if old == new => {}
-        (Value::Map(old_pairs), Value::Map(new_pairs)) => {
-            for (key, value) in new_pairs {
-                let path = format!("{path}[{key:?}]");
-                match old.get(key) {
-                    Some(old_value) => describe_change(&path, old_value, value, notation, texts),
-                    None => {
-                        texts.push(format!("sets `{path}` to {}", shorten(notation(value), VALUE_CHARS_MAX)))
+    fn compare_values(&mut self, path: &str, old: &Value, new: &Value) {
+        match (old, new) {
+            _ if old == new => {}
+            (Value::Map(old_pairs), Value::Map(new_pairs)) => {
+                for (key, value) in new_pairs {
+                    let path = format!("{path}[{key:?}]");
+                    match old.get(key) {
+                        Some(old_value) => self.compare_values(&path, old_value, value),
+                        None => self.set(&path, (self.notation)(value)),
                     }
                 }
+                for (key, _) in old_pairs.iter().filter(|(key, _)| new.get(key).is_none()) {
+                    self.texts.push(format!("deletes `{path}[{key:?}]`"));
+                }
             }
-            let removed = old_pairs.iter().filter(|(key, _)| new.get(key).is_none());
-            texts.extend(removed.map(|(key, _)| format!("deletes `{path}[{key:?}]`")));
+            (Value::List(before), Value::List(after)) => {
+                self.compare_lists(path, before, after, self.notation)
+            }
+            _ => self.replace(path, (self.notation)(old), (self.notation)(new)),
         }
-        (Value::List(old_items), Value::List(new_items)) if new_items.starts_with(old_items) => {
-            let added: Vec<_> = new_items[old_items.len()..].iter().map(notation).collect();
-            texts.push(format!("appends {} to `{path}`", shorten(added.join(", "), VALUE_CHARS_MAX)));
+    }
+
+    /// Compares values that JSON can't hold.
+    fn compare_texts(&mut self, path: &str, old: &str, new: &str) {
+        if old == new {
+            return;
         }
-        _ => texts.push(describe_replacement(path, notation(old), notation(new))),
+        if let (Some(before), Some(after)) = (elements_of(old), elements_of(new)) {
+            self.compare_lists(path, &before, &after, ToString::to_string);
+        } else if let (Some(before), Some(after)) = (entries_of(old), entries_of(new)) {
+            self.compare_dicts(path, &before, &after);
+            self.compare_sets(path, &before, &after);
+        } else {
+            self.replace(path, old.to_owned(), new.to_owned());
+        }
+    }
+
+    fn compare_lists<T: PartialEq>(&mut self, path: &str, old: &[T], new: &[T], show: fn(&T) -> String) {
+        let join = |items: &[T]| items.iter().map(show).collect::<Vec<_>>().join(", ");
+        let kept = old.iter().zip(new).take_while(|(old, new)| old == new).count();
+        self.cuts_list |= 0 < kept && kept < old.len() && old.last() != new.last();
+        if kept == old.len() {
+            self.texts.push(format!("appends {} to `{path}`", brief(join(&new[kept..]))));
+        } else if kept == new.len() && kept > 0 {
+            self.texts.push(format!("cuts {} off the end of `{path}`", brief(join(&old[kept..]))));
+        } else {
+            self.replace(path, format!("[{}]", join(old)), format!("[{}]", join(new)));
+        }
+    }
+
+    fn compare_dicts(&mut self, path: &str, old: &[NotatedItem<'_>], new: &[NotatedItem<'_>]) {
+        for item in new {
+            let Some(key) = item.key else { continue };
+            let path = format!("{path}[{key}]");
+            match old.iter().find(|other| other.key == item.key) {
+                Some(before) => self.compare_texts(&path, before.text, item.text),
+                None => self.set(&path, item.text.to_owned()),
+            }
+        }
+        for key in old.iter().filter_map(|item| item.key) {
+            if new.iter().all(|other| other.key != Some(key)) {
+                self.texts.push(format!("deletes `{path}[{key}]`"));
+            }
+        }
+    }
+
+    fn compare_sets(&mut self, path: &str, old: &[NotatedItem<'_>], new: &[NotatedItem<'_>]) {
+        if let Some(added) = members_only_in(new, old) {
+            self.texts.push(format!("adds {added} to `{path}`"));
+        }
+        if let Some(removed) = members_only_in(old, new) {
+            self.texts.push(format!("removes {removed} from `{path}`"));
+        }
+    }
+
+    fn set(&mut self, path: &str, value: String) {
+        self.texts.push(format!("sets `{path}` to {}", brief(value)));
+    }
+
+    fn replace(&mut self, path: &str, old: String, new: String) {
+        let [old, new] = excerpts([old, new]);
+        self.texts.push(format!("changes `{path}` from {old} to {new}"));
     }
 }
 
-fn describe_replacement(path: &str, old: String, new: String) -> String {
-    let [old, new] = excerpts([old, new]);
-    format!("changes `{path}` from {old} to {new}")
+/// Lists the members of a set that another set lacks, if there are any.
+fn members_only_in(set: &[NotatedItem<'_>], other: &[NotatedItem<'_>]) -> Option<String> {
+    let known: BTreeSet<&str> = other.iter().map(|item| item.text).collect();
+    let members = set.iter().filter(|item| item.key.is_none() && !known.contains(item.text));
+    let texts: Vec<&str> = members.map(|item| item.text).collect();
+    (!texts.is_empty()).then(|| brief(texts.join(", ")))
 }
 
 /// Long values are shown from just before their first difference.
@@ -183,43 +205,16 @@ pub fn differing_part(path: &str, values: [&Value; 2]) -> Option<(String, [Strin
     }
 }
 
-/// A collection that JSON can't hold, such as a set, is already text.
-pub fn variable_text(variable: &Variable) -> String {
-    match (&variable.value, variable.size) {
-        (Value::Text(text), Some(_)) => text.clone(),
-        (value, _) => python_text(value),
-    }
-}
-
 fn show_variable(variable: &Variable) -> String {
-    shorten(variable_text(variable), VALUE_CHARS_MAX)
+    brief(variable_text(variable))
 }
 
 fn show(value: &Value) -> String {
-    shorten(python_text(value), VALUE_CHARS_MAX)
+    brief(python_text(value))
 }
 
-pub fn python_text(value: &Value) -> String {
-    match value {
-        Value::Null => "None".to_owned(),
-        Value::Bool(true) => "True".to_owned(),
-        Value::Bool(false) => "False".to_owned(),
-        Value::List(items) => format!("[{}]", items.iter().map(python_text).collect::<Vec<_>>().join(", ")),
-        Value::Map(pairs) => {
-            let pairs: Vec<_> =
-                pairs.iter().map(|(key, item)| format!("{key:?}: {}", python_text(item))).collect();
-            format!("{{{}}}", pairs.join(", "))
-        }
-        other => other.to_json(),
-    }
-}
-
-pub fn shorten(mut text: String, chars_max: usize) -> String {
-    if let Some((end, _)) = text.char_indices().nth(chars_max) {
-        text.truncate(end);
-        text.push('…');
-    }
-    text
+fn brief(text: String) -> String {
+    shorten(text, VALUE_CHARS_MAX)
 }
 
 #[cfg(test)]
@@ -229,8 +224,9 @@ mod tests {
     #[test]
     fn an_outlined_change_shows_a_stored_message_as_a_call() {
         let response = Value::map([("type", Value::text("error")), ("text", Value::text("busy"))]);
-        let mut texts = Vec::new();
-        describe_change("last", &Value::Null, &response, whole_outline, &mut texts);
-        assert_eq!(texts, [r#"changes `last` from None to error(text="busy")"#]);
+        let [old, new] =
+            [Value::Null, response].map(|value| Variable { name: "last".to_owned(), value, size: None });
+        let phrases = ChangePhrases::of(&old, &new, whole_outline);
+        assert_eq!(phrases.texts, [r#"changes `last` from None to error(text="busy")"#]);
     }
 }

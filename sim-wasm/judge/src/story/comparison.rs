@@ -2,10 +2,8 @@
 
 use super::changes::differing_variables;
 use super::difference::SharedVariables;
-use super::selection::is_eventful;
 use super::sentences::StepTeller;
 use super::steps::{RunEnd, RunStep, SteppedRun};
-use super::variables_in;
 use crate::orders::with_completion;
 use crate::planned_run::SeededRun;
 use crate::prepared::PreparedTask;
@@ -14,7 +12,6 @@ use engine::Limits;
 use protocol::failure::{
     AlignedSteps, FailingRun, ProgramPair, ReplayVerdict, RunComparison, RunPlan, TaskProgram,
 };
-use std::collections::BTreeSet;
 use trace::{CheckReport, Diagnostic, Outcome, PartSelection, ScenarioReport};
 
 /// This many equal steps are shown before the first difference.
@@ -32,7 +29,8 @@ pub fn compare(
     edited: &TaskProgram,
     failing: &FailingRun,
 ) -> Result<(ScenarioReport, RunComparison), Vec<Diagnostic>> {
-    let (task, end) = (PreparedTask::of(edited)?, RunEnd::AtFailureOf(&failing.check));
+    let task = PreparedTask::of(edited)?;
+    let end = RunEnd::AtFailureOf(&failing.check);
     let before =
         SteppedRun::record(&PreparedTask::of(&programs.own)?, &failing.plan, Limits::default(), end)?;
     let (plan, after) = match failing.plan.clone() {
@@ -76,7 +74,8 @@ impl ComparedRun {
         edited: &PreparedTask,
         check: &str,
     ) -> Result<Self, Vec<Diagnostic>> {
-        let (own, reference) = (PreparedTask::of(&programs.own)?, PreparedTask::of(&programs.reference)?);
+        let own = PreparedTask::of(&programs.own)?;
+        let reference = PreparedTask::of(&programs.reference)?;
         let old = trial.run_while(&own, |run| run.failure(check).is_none());
         let mut for_reference = trial.clone();
         if edited.is_project {
@@ -138,50 +137,52 @@ fn verdict(checks: &[CheckReport], original: &str) -> ReplayVerdict {
     }
 }
 
-/// A step, what causes it, and what it does.
-type KeyedStep<'a> = (&'a RunStep, String, Vec<String>);
+struct KeyedStep<'a> {
+    step: &'a RunStep,
+    /// The sentence that says what causes the step.
+    opening: String,
+    effects: Vec<String>,
+}
+
+impl KeyedStep<'_> {
+    fn is_like(&self, other: &Self) -> bool {
+        self.opening == other.opening && self.effects == other.effects
+    }
+}
 
 fn keyed_steps<'a>(run: &'a SteppedRun, shared: &SharedVariables<'_>) -> Vec<KeyedStep<'a>> {
-    let teller = StepTeller {
-        trace: &run.report.trace,
-        variables: &shared.names,
-        is_detailed: false,
-        shows_ids: false,
-        outlines: false,
-    };
-    let steps = run.steps.iter().enumerate().filter(|(index, _)| is_eventful(run, *index));
-    steps.map(|(_, step)| (step, teller.opening(step), shared.effects(run, step))).collect()
+    let teller = StepTeller::new(run, &shared.names);
+    let mut keyed = Vec::new();
+    for index in run.steps_where(0..run.steps.len(), SteppedRun::is_eventful) {
+        let step = &run.steps[index];
+        keyed.push(KeyedStep { step, opening: teller.opening(step), effects: shared.effects(run, step) });
+    }
+    keyed
 }
 
 /// Returns the rows, and the number of equal steps before them.
 fn align(before: &SteppedRun, after: &SteppedRun, source: &str) -> (Vec<AlignedSteps>, usize) {
     let shared = SharedVariables::of(before, after);
-    let (old, new) = (keyed_steps(before, &shared), keyed_steps(after, &shared));
-    let is_same = |a: &KeyedStep<'_>, b: &KeyedStep<'_>| (&a.1, &a.2) == (&b.1, &b.2);
-    let equal = old.iter().zip(&new).take_while(|(a, b)| is_same(a, b) && a.0.at == b.0.at).count();
+    let old = keyed_steps(before, &shared);
+    let new = keyed_steps(after, &shared);
+    let equal = old.iter().zip(&new).take_while(|(a, b)| a.is_like(b) && a.step.at == b.step.at).count();
     let skipped = equal.saturating_sub(CONTEXT_ROWS);
-    let window = |steps: &[KeyedStep<'_>]| skipped..steps.len().min(equal + ALIGNED_STEPS_MAX);
-    let (old, new) = (&old[window(&old)], &new[window(&new)]);
-    let first_difference = old.iter().zip(new).find(|(a, b)| !is_same(a, b));
-    let differing =
-        first_difference.into_iter().flat_map(|(a, b)| differing_variables(&a.0.changes, &b.0.changes));
-    let variables: BTreeSet<&str> = variables_in(before, source).chain(differing).collect();
-    let tell = |run: &SteppedRun, (step, ..): &KeyedStep<'_>| {
-        StepTeller {
-            trace: &run.report.trace,
-            variables: &variables,
-            is_detailed: false,
-            shows_ids: false,
-            outlines: false,
-        }
-        .step(step)
-    };
-    let rows = pair_up(old, new).into_iter().enumerate().map(|(row, (a, b))| AlignedSteps {
-        differs: skipped + row == equal || !a.zip(b).is_some_and(|(a, b)| is_same(a, b)),
-        before: a.map(|step| tell(before, step)),
-        after: b.map(|step| tell(after, step)),
-    });
-    (rows.collect(), skipped)
+    let old = &old[skipped..old.len().min(equal + ALIGNED_STEPS_MAX)];
+    let new = &new[skipped..new.len().min(equal + ALIGNED_STEPS_MAX)];
+    let mut variables = before.variables_in(source);
+    if let Some((old, new)) = old.iter().zip(new).find(|(a, b)| !a.is_like(b)) {
+        variables.extend(differing_variables(&old.step.changes, &new.step.changes));
+    }
+    let mut rows = Vec::new();
+    for (old, new) in pair_up(old, new) {
+        let is_alike = old.zip(new).is_some_and(|(old, new)| old.is_like(new));
+        rows.push(AlignedSteps {
+            differs: skipped + rows.len() == equal || !is_alike,
+            before: old.map(|old| StepTeller::new(before, &variables).step(old.step)),
+            after: new.map(|new| StepTeller::new(after, &variables).step(new.step)),
+        });
+    }
+    (rows, skipped)
 }
 
 /// Pairs the steps that have the same cause, along a longest common subsequence.
@@ -189,23 +190,28 @@ fn pair_up<'a, 'b>(
     old: &'b [KeyedStep<'a>],
     new: &'b [KeyedStep<'a>],
 ) -> Vec<(Option<&'b KeyedStep<'a>>, Option<&'b KeyedStep<'a>>)> {
-    let mut common = vec![vec![0_u8; new.len() + 1]; old.len() + 1];
-    for (i, j) in (0..old.len()).rev().flat_map(|i| (0..new.len()).rev().map(move |j| (i, j))) {
-        common[i][j] = if old[i].1 == new[j].1 {
-            common[i + 1][j + 1] + 1
-        } else {
-            common[i + 1][j].max(common[i][j + 1])
-        };
+    assert!(old.len().max(new.len()) <= CONTEXT_ROWS + ALIGNED_STEPS_MAX, "the table is quadratic");
+    // `common[i][j]` is the length of that subsequence for `old[i..]` and `new[j..]`.
+    let mut common = vec![vec![0_usize; new.len() + 1]; old.len() + 1];
+    for i in (0..old.len()).rev() {
+        for j in (0..new.len()).rev() {
+            let is_pair = old[i].opening == new[j].opening;
+            common[i][j] =
+                if is_pair { common[i + 1][j + 1] + 1 } else { common[i + 1][j].max(common[i][j + 1]) };
+        }
     }
-    let (mut pairs, mut i, mut j) = (Vec::new(), 0, 0);
+    let mut pairs = Vec::new();
+    let mut i = 0;
+    let mut j = 0;
     while i < old.len() || j < new.len() {
         let pair = match (old.get(i), new.get(j)) {
-            (Some(a), Some(b)) if a.1 == b.1 => (Some(a), Some(b)),
+            (Some(a), Some(b)) if a.opening == b.opening => (Some(a), Some(b)),
             (Some(a), Some(_)) if common[i + 1][j] >= common[i][j + 1] => (Some(a), None),
             (a, None) => (a, None),
             (_, b) => (None, b),
         };
-        (i, j) = (i + usize::from(pair.0.is_some()), j + usize::from(pair.1.is_some()));
+        i += usize::from(pair.0.is_some());
+        j += usize::from(pair.1.is_some());
         pairs.push(pair);
     }
     pairs

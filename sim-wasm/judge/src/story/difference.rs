@@ -1,8 +1,9 @@
 //! Finds the first step in which two programs act differently. Only what both have in common counts: messages, kinds
 //! of disk operations, errors, and variables of the same name.
 
-use super::cause::StoryCause;
 use super::changes::{differing_part, differing_variables};
+use super::clues::StoryCause;
+use super::queries::StepMessage;
 use super::sentences::{StepTeller, describe_message};
 use super::steps::{RunStep, SteppedRun};
 use std::collections::{BTreeMap, BTreeSet};
@@ -25,7 +26,7 @@ impl<'a> SharedVariables<'a> {
 
     /// Returns what a step does, in a form in which the order of messages and of their fields doesn't matter.
     pub fn effects(&self, run: &SteppedRun, step: &RunStep) -> Vec<String> {
-        let outputs = step.outputs.iter().map(|output| match &run.event(output.index()).kind {
+        let outputs = step.outputs.iter().map(|output| match &run.event(*output).kind {
             EventKind::Send { to, payload, .. } => match &**payload {
                 Payload::Body(body) => format!("{to:?}{}", with_sorted_keys(body)),
                 text => format!("{to:?}{}", describe_message(text, true)),
@@ -58,172 +59,167 @@ fn with_sorted_keys(value: &Value) -> Value {
 
 /// Returns the bodies of a step's messages, in the order of their receivers.
 fn sent_bodies(run: &SteppedRun, step: usize) -> Vec<&Value> {
-    let sent = run
-        .sent(step)
-        .filter_map(|(to, payload)| if let Payload::Body(body) = payload { Some((to, body)) } else { None });
-    let mut sent: Vec<_> = sent.collect();
-    sent.sort_by_key(|(to, _)| *to);
-    sent.into_iter().map(|(_, body)| body).collect()
+    let mut sent: Vec<_> = run.sent(step).collect();
+    sent.sort_by_key(|message| message.to);
+    sent.into_iter().filter_map(StepMessage::body).collect()
 }
 
-/// Indices of steps in the program's run and in the reference's run.
-#[derive(Debug, Clone, Copy)]
-pub struct StepDifference {
-    pub own: usize,
-    /// This is `None` if the reference does nothing at that moment.
-    reference: Option<usize>,
+/// Two steps count as the same one if all of this is equal.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct StepKey {
+    at: Time,
+    process: Option<ProcessId>,
+    effects: Vec<String>,
 }
 
-/// The moment and the process of a step, and its effects.
-type StepKey = ((Time, Option<ProcessId>), Vec<String>);
+fn step_keys(run: &SteppedRun, shared: &SharedVariables<'_>) -> Vec<StepKey> {
+    let key =
+        |step: &RunStep| StepKey { at: step.at, process: step.process, effects: shared.effects(run, step) };
+    run.steps.iter().map(key).collect()
+}
 
 /// Returns the steps with effects that the other run doesn't have.
-fn unmatched<'a>(run: &'a [(usize, StepKey)], other: &[(usize, StepKey)]) -> Vec<&'a (usize, StepKey)> {
+fn unmatched(keys: &[StepKey], other_keys: &[StepKey]) -> Vec<usize> {
     let mut available: BTreeMap<&StepKey, usize> = BTreeMap::new();
-    other.iter().for_each(|(_, key)| *available.entry(key).or_default() += 1);
-    let mut take =
-        |key: &StepKey| available.get_mut(key).filter(|count| **count > 0).map(|count| *count -= 1);
-    run.iter().filter(|(_, key)| take(key).is_none()).collect()
+    for key in other_keys {
+        *available.entry(key).or_default() += 1;
+    }
+    let mut steps = Vec::new();
+    for (step, key) in keys.iter().enumerate() {
+        match available.get_mut(key) {
+            _ if key.effects.is_empty() => {}
+            Some(count) if *count > 0 => *count -= 1,
+            _ => steps.push(step),
+        }
+    }
+    steps
 }
 
-impl StepDifference {
-    pub fn first(own: &SteppedRun, reference: &SteppedRun) -> Option<Self> {
+fn is_same_moment(first: &RunStep, second: &RunStep) -> bool {
+    first.at == second.at && first.process == second.process
+}
+
+fn phrases_only_in(these: &[String], those: &[String]) -> Vec<String> {
+    these.iter().filter(|phrase| !those.contains(phrase)).take(PHRASES_MAX).cloned().collect()
+}
+
+#[derive(Clone, Copy)]
+pub struct StepDifference<'a> {
+    own: &'a SteppedRun,
+    reference: &'a SteppedRun,
+    pub own_step: usize,
+    /// This is `None` if the reference does nothing at that moment.
+    reference_step: Option<usize>,
+}
+
+impl<'a> StepDifference<'a> {
+    pub fn first(own: &'a SteppedRun, reference: &'a SteppedRun) -> Option<Self> {
         let shared = SharedVariables::of(own, reference);
-        let keys = |run: &SteppedRun| -> Vec<(usize, StepKey)> {
-            let steps = run.steps.iter().map(|step| ((step.at, step.process), shared.effects(run, step)));
-            steps.enumerate().filter(|(_, (_, effects))| !effects.is_empty()).collect()
-        };
-        let (own_keys, reference_keys) = (keys(own), keys(reference));
-        let (extra, missing) = (unmatched(&own_keys, &reference_keys), unmatched(&reference_keys, &own_keys));
-        let extra = extra.first().map(|(index, (place, _))| {
-            let counterpart = missing.iter().find(|(_, (other_place, _))| other_place == place);
-            Self { own: *index, reference: counterpart.map(|(other, _)| *other) }
-        });
-        let missing = missing.first().and_then(|(index, ((at, _), _))| {
-            Some((*at, Self::of_missing_step(own, reference, *index, &shared)?))
-        });
-        let (Some(extra), Some((at, missing))) = (extra, missing) else {
-            return extra.or(missing.map(|(_, missing)| missing));
-        };
-        let is_missing_first =
-            (at, missing.own) < (own.steps[extra.own].at, extra.own) && missing.reference != extra.reference;
-        Some(if is_missing_first { missing } else { extra })
+        let own_keys = step_keys(own, &shared);
+        let reference_keys = step_keys(reference, &shared);
+        let missing_steps = unmatched(&reference_keys, &own_keys);
+        let missing =
+            missing_steps.first().and_then(|step| Self::of_missing_step(own, reference, *step, &own_keys));
+        let Some(&own_step) = unmatched(&own_keys, &reference_keys).first() else { return missing };
+        let extra = &own.steps[own_step];
+        let reference_step =
+            missing_steps.iter().copied().find(|step| is_same_moment(extra, &reference.steps[*step]));
+        if let Some(missing) = missing
+            && missing.reference_step != reference_step
+            && (reference.steps[missing_steps[0]].at, missing.own_step) < (extra.at, own_step)
+        {
+            return Some(missing);
+        }
+        Some(Self { own, reference, own_step, reference_step })
     }
 
     /// The reference acts, and the program doesn't. If the program isn't even called, its previous call is to blame.
     fn of_missing_step(
-        own: &SteppedRun,
-        reference: &SteppedRun,
-        index: usize,
-        shared: &SharedVariables<'_>,
-    ) -> Option<Self> {
-        let missing =
-            Some(&reference.steps[index]).filter(|step| step.at <= own.report.statistics.duration)?;
-        let call = |run: &SteppedRun, step: &RunStep| {
-            (step.at, step.process, discriminant(&run.event(step.event).kind))
-        };
-        let is_idle = |step: &RunStep| {
-            call(own, step) == call(reference, missing) && shared.effects(own, step).is_empty()
-        };
-        let previous =
-            || own.steps.iter().rposition(|step| step.at <= missing.at && step.process == missing.process);
-        Some(Self { own: own.steps.iter().position(is_idle).or_else(previous)?, reference: Some(index) })
-    }
-
-    pub fn variables<'a>(
-        self,
         own: &'a SteppedRun,
         reference: &'a SteppedRun,
-    ) -> impl Iterator<Item = &'a str> {
-        let (mine, theirs) = (
-            &own.steps[self.own].changes,
-            self.reference.map_or(&[][..], |index| &reference.steps[index].changes),
-        );
-        differing_variables(mine, theirs)
+        index: usize,
+        own_keys: &[StepKey],
+    ) -> Option<Self> {
+        assert_eq!(own_keys.len(), own.steps.len(), "each step has a key");
+        let missing = &reference.steps[index];
+        if missing.at > own.report.statistics.duration {
+            return None;
+        }
+        let idle = (0..own.steps.len()).find(|step| {
+            is_same_moment(&own.steps[*step], missing)
+                && discriminant(own.trigger(*step)) == discriminant(reference.trigger(index))
+                && own_keys[*step].effects.is_empty()
+        });
+        let previous =
+            own.steps.iter().rposition(|step| step.at <= missing.at && step.process == missing.process);
+        Some(Self { own, reference, own_step: idle.or(previous)?, reference_step: Some(index) })
+    }
+
+    pub fn variables(self) -> impl Iterator<Item = &'a str> {
+        let theirs = self.reference_step.map_or(&[][..], |step| &self.reference.steps[step].changes);
+        differing_variables(&self.own.steps[self.own_step].changes, theirs)
     }
 
     /// Returns what only the program does, and what only the reference does.
-    fn phrases(
-        self,
-        own: &SteppedRun,
-        reference: &SteppedRun,
-        shows_ids: bool,
-    ) -> (Vec<String>, Vec<String>) {
-        let shared = SharedVariables::of(own, reference);
-        let phrases = |run: &SteppedRun, index: usize| {
-            let teller = StepTeller {
-                trace: &run.report.trace,
-                variables: &shared.names,
-                is_detailed: true,
-                shows_ids,
-                outlines: false,
-            };
-            [teller.changes(&run.steps[index]), teller.outputs(&run.steps[index])].concat()
+    fn phrases(self, shows_ids: bool) -> [Vec<String>; 2] {
+        let shared = SharedVariables::of(self.own, self.reference);
+        let phrases = |run: &SteppedRun, step: usize| {
+            let teller = StepTeller { shows_ids, ..StepTeller::new(run, &shared.names) };
+            [teller.changes(&run.steps[step]), teller.outputs(&run.steps[step])].concat()
         };
-        let (mine, theirs) = (
-            phrases(own, self.own),
-            self.reference.map(|index| phrases(reference, index)).unwrap_or_default(),
-        );
-        let only = |these: &[String], those: &[String]| {
-            these.iter().filter(|phrase| !those.contains(phrase)).cloned().collect()
-        };
-        (only(&mine, &theirs), only(&theirs, &mine))
+        let mine = phrases(self.own, self.own_step);
+        let theirs = self.reference_step.map_or(Vec::new(), |step| phrases(self.reference, step));
+        [phrases_only_in(&mine, &theirs), phrases_only_in(&theirs, &mine)]
     }
 
     /// Returns whether the two steps would read the same without the IDs of their messages.
-    pub fn is_only_in_ids(self, own: &SteppedRun, reference: &SteppedRun) -> bool {
-        self.phrases(own, reference, false) == (Vec::new(), Vec::new())
-    }
-
-    /// Names the part of a message that differs, for messages that read the same once they are shortened.
-    fn describe_detail(self, own: &SteppedRun, reference: &SteppedRun) -> Option<String> {
-        let (mine, theirs) = (sent_bodies(own, self.own), sent_bodies(reference, self.reference?));
-        mine.into_iter().zip(theirs).find_map(|(mine, theirs)| {
-            let (path, [own_part, reference_part]) = differing_part("", [mine, theirs])?;
-            let kind = theirs.get("type").and_then(Value::as_text).unwrap_or("message");
-            Some(format!(
-                "In the reference solution's `{kind}`, `{path}` is {reference_part}. Here it is {own_part}."
-            ))
-        })
+    pub fn is_only_in_ids(self) -> bool {
+        self.phrases(false).iter().all(Vec::is_empty)
     }
 
     /// If only given code runs in the differing step, it works with what the learner's code did last.
-    pub fn cause(self, own: &SteppedRun, reference: &SteppedRun) -> StoryCause {
-        let (differing, mut text) = (
-            &own.steps[self.own],
-            self.describe_reference(own, reference, self.is_only_in_ids(own, reference)),
-        );
+    pub fn cause(self) -> StoryCause {
+        let differing = &self.own.steps[self.own_step];
         let has_code = |step: &RunStep| step.process == differing.process && !step.lines.is_empty();
-        let step = own.steps[..=self.own].iter().rposition(has_code).unwrap_or(self.own);
-        if step != self.own {
+        let step = self.own.steps[..=self.own_step].iter().rposition(has_code).unwrap_or(self.own_step);
+        let mut text = self.describe();
+        if step != self.own_step {
             text = format!(
                 "Your code last runs here before the node's step at {}, which differs from the solution's. About that step: {text}",
                 differing.at
             );
         }
-        StoryCause::at(step, text).about(self.variables(own, reference))
+        StoryCause::at(step, text).about(self.variables())
     }
 
-    fn describe_reference(self, own: &SteppedRun, reference: &SteppedRun, shows_ids: bool) -> String {
-        let (mut mine, mut theirs) = self.phrases(own, reference, shows_ids);
-        mine.truncate(PHRASES_MAX);
-        theirs.truncate(PHRASES_MAX);
-        let (has_extra, mine, theirs) = (!mine.is_empty(), join_with_and(&mine), join_with_and(&theirs));
-        let later =
-            self.reference.map(|index| reference.steps[index].at).filter(|at| *at != own.steps[self.own].at);
-        match (self.reference, later) {
-            (None, _) => "In the run of the reference solution, this step has no such effect.".to_owned(),
-            (_, Some(at)) => {
-                format!("The reference solution does the same, but at {at} it wakes up and {theirs}.")
-            }
-            _ if theirs.is_empty() && has_extra => {
-                format!("Unlike the reference solution, this program {mine}.")
-            }
-            _ if theirs.is_empty() => self.describe_detail(own, reference).unwrap_or_else(|| {
-                "The reference solution does the same here, but not equally often.".to_owned()
-            }),
-            _ if has_extra => format!("Instead, the reference solution {theirs}."),
-            _ => format!("Here the reference solution also {theirs}."),
+    fn describe(self) -> String {
+        let Some(reference_step) = self.reference_step else {
+            return "In the run of the reference solution, this step has no such effect.".to_owned();
+        };
+        let [mine, theirs] = self.phrases(self.is_only_in_ids()).map(|phrases| join_with_and(&phrases));
+        let at = self.reference.steps[reference_step].at;
+        if at != self.own.steps[self.own_step].at {
+            return format!("The reference solution does the same, but at {at} it wakes up and {theirs}.");
         }
+        match (mine.is_empty(), theirs.is_empty()) {
+            (true, true) => self.describe_detail(reference_step),
+            (true, false) => format!("Here the reference solution also {theirs}."),
+            (false, true) => format!("Unlike the reference solution, this program {mine}."),
+            (false, false) => format!("Instead, the reference solution {theirs}."),
+        }
+    }
+
+    /// Names the part of a message that differs, for messages that read the same once they are shortened.
+    fn describe_detail(self, reference_step: usize) -> String {
+        let own_bodies = sent_bodies(self.own, self.own_step);
+        for (mine, theirs) in own_bodies.into_iter().zip(sent_bodies(self.reference, reference_step)) {
+            if let Some((path, [own_part, reference_part])) = differing_part("", [mine, theirs]) {
+                let kind = theirs.get("type").and_then(Value::as_text).unwrap_or("message");
+                return format!(
+                    "In the reference solution's `{kind}`, `{path}` is {reference_part}. Here it is {own_part}."
+                );
+            }
+        }
+        "The reference solution does the same here, but not equally often.".to_owned()
     }
 }

@@ -1,44 +1,51 @@
 //! Tells a failing run in a few sentences, and compares it with the run of another program.
 //!
-//! `steps` groups the events of a trace by the handler call that made them. The marked step is the first `difference`
-//! from the reference solution. Without one, `cause` follows the `value`, or uses the `contrast` with runs that pass.
-//! `lines` ranks the lines of that step. `selection` or `outside` picks the other steps, and `sentences` words them.
+//! 1. `steps` repeats the run, and `recorder` groups its events by the handler call that made them.
+//! 2. `failure` has what the check says about the run, and `value` follows the value that it names.
+//! 3. The marked step is the first `difference` from the reference solution. Without one, `clues` may find a step.
+//!    `lines` ranks the lines of that step.
+//! 4. `selection` picks the other steps, and `sentences` words them.
+//!
+//! Architecture Invariant: a story shows the check's message, but never reads it.
 
-mod cause;
 mod changes;
+mod clues;
 mod comparison;
-mod contrast;
 mod difference;
+mod failure;
 mod lines;
+mod notation;
 mod outline;
-mod outside;
+mod queries;
 mod recorder;
 mod selection;
 mod sentences;
 mod steps;
 mod value;
 
+pub use clues::ClueMark;
 pub use comparison::compare;
 pub(crate) use sentences::describe_message;
 
 use crate::prepared::PreparedTask;
 use crate::trial::limits_beyond;
-use cause::{StoryCause, UNKNOWN_CAUSE};
-use contrast::Contrast;
+use clues::{ClueFacts, StoryCause};
 use difference::StepDifference;
 use engine::Limits;
-use protocol::failure::{FailingRun, ProgramPair, RunPlan, Story, StoryGap, StoryStep, TaskProgram};
+use failure::StoryFailure;
+use protocol::failure::{FailingRun, ProgramPair, RunPlan, Story, StoryGap, StoryStep};
 use protocol::{ExternalFile, NodePrograms, SOLUTION_FILE};
-use selection::{end_of_fault, is_eventful, witness_steps};
+use selection::StepSelection;
 use sentences::StepTeller;
 use std::collections::BTreeSet;
 use steps::{RunEnd, SteppedRun};
-use trace::{Diagnostic, EventId, PartSelection, ScenarioReport, Time};
+use trace::{Diagnostic, PartSelection, ScenarioReport, Time};
 use value::{FollowedValue, ValueLife};
 
 const GAP_STEPS_MAX: usize = 500;
-/// The story of a task gets this many more steps for the followed value.
-const VALUE_STEPS_MAX: usize = 3;
+
+const UNKNOWN_CAUSE: &str =
+    "The cause isn't known, so no step is marked. It can be in any step before the failure.";
 
 /// Repeats a run up to its failure. The report has only the failing check, because the others may need parts that
 /// were left out.
@@ -49,147 +56,159 @@ pub fn explain(
     programs: &ProgramPair,
     failing: &FailingRun,
 ) -> Result<(ScenarioReport, Story), Vec<Diagnostic>> {
-    let task = PreparedTask::of(&programs.own)?;
-    let mut own =
-        SteppedRun::record(&task, &failing.plan, Limits::default(), RunEnd::AtFailureOf(&failing.check))?;
-    own.report.checks.retain(|check| check.name == failing.check);
-    let story =
-        match own.failure(&failing.check).map(|(witness, reason)| (witness.to_vec(), reason.to_owned())) {
-            Some((witness, reason)) => {
-                // Another design differs from the reference in every step, so any difference would mislead.
-                let has_own_design = task.is_project
-                    || task.is_maelstrom
-                    || ExternalFile::parse(&programs.own.source).is_some();
-                ExplainedFailure { programs, failing, witness, reason, has_own_design }.story(&mut own)?
-            }
-            None => Story::default(),
-        };
+    let explained = ExplainedRun::record(programs, failing)?;
+    let story = explained.story()?;
+    let mut report = explained.run.report;
+    report.checks.retain(|check| check.name == failing.check);
     if matches!(failing.plan, RunPlan::Seeded { parts: PartSelection::Only(_), .. }) {
-        own.report.title = format!("Shrunk from: {}", own.report.title);
+        report.title = format!("Shrunk from: {}", report.title);
     }
-    Ok((own.report, story))
+    Ok((report, story))
 }
 
-struct ExplainedFailure<'a> {
+/// Returns the mark of every clue that applies to a run, so that a benchmark can judge each clue alone.
+///
+/// # Errors
+/// Fails like [`crate::run`].
+pub fn marks_of_clues(
+    programs: &ProgramPair,
+    failing: &FailingRun,
+) -> Result<Vec<ClueMark>, Vec<Diagnostic>> {
+    let explained = ExplainedRun::record(programs, failing)?;
+    Ok(explained.facts().iter().flat_map(ClueFacts::all_marks).collect())
+}
+
+struct ExplainedRun<'a> {
     programs: &'a ProgramPair,
-    failing: &'a FailingRun,
-    witness: Vec<EventId>,
-    reason: String,
+    plan: &'a RunPlan,
+    run: SteppedRun,
+    /// This is `None` if the check doesn't fail in this run.
+    failure: Option<StoryFailure>,
+    value: Option<FollowedValue>,
+    /// Another design differs from the reference in every step, so any difference would mislead.
     has_own_design: bool,
 }
 
-impl ExplainedFailure<'_> {
-    fn story(self, own: &mut SteppedRun) -> Result<Story, Vec<Diagnostic>> {
-        let (TaskProgram { spec, source }, shown) = (&self.programs.own, witness_steps(own, &self.witness));
-        let value = FollowedValue::choose(own, &shown, &self.reason);
-        // The reports can take a program past a limit. Its story then has no lines.
-        let reporting = PreparedTask::new(spec, &python::with_line_reports(source)).ok();
-        reporting.iter().try_for_each(|task| own.add_details(task, self.failing, value.as_ref()))?;
-        let (own, reference) = (&*own, self.reference_run(own)?);
-        let has_lines = own.steps.iter().any(|step| !step.lines.is_empty());
-        let life = value.as_ref().and_then(|value| ValueLife::of(own, value));
-        let contrast = Contrast::new(own, self.failing, reporting.as_ref().filter(|_| has_lines));
-        let difference =
-            reference.as_ref().and_then(|other| Some((StepDifference::first(own, other)?, other)));
-        let cause = difference.map(|(difference, other)| difference.cause(own, other));
-        let cause = cause.or_else(|| cause::find(own, (&shown, &self.reason), life.as_ref(), &contrast));
-        let differing =
-            difference.into_iter().flat_map(|(difference, other)| difference.variables(own, other));
-        let variables = match spec.node_programs {
-            NodePrograms::Module(_) => own.variable_names.iter().map(String::as_str).collect(),
-            _ => variables_in(own, source).chain(differing).collect(),
-        };
-        let shows_ids = difference.is_some_and(|(difference, other)| difference.is_only_in_ids(own, other));
-        let teller = StepTeller {
-            trace: &own.report.trace,
-            variables: &variables,
-            is_detailed: true,
-            shows_ids,
-            outlines: true,
-        };
-        let suspect = cause.as_ref().map(|cause| cause.step);
-        let detailed = Vec::from_iter(suspect.into_iter().chain(difference.map(|(first, _)| first.own)));
-        let chosen = self.select(own, life.as_ref(), &detailed);
+impl<'a> ExplainedRun<'a> {
+    fn record(programs: &'a ProgramPair, failing: &'a FailingRun) -> Result<Self, Vec<Diagnostic>> {
+        let task = PreparedTask::of(&programs.own)?;
+        let end = RunEnd::AtFailureOf(&failing.check);
+        let mut run = SteppedRun::record(&task, &failing.plan, Limits::default(), end)?;
+        let failure = StoryFailure::of(&run, &failing.check);
+        let mut value = None;
+        if let Some(failure) = &failure {
+            value = FollowedValue::of(&run, failure);
+            run.add_details(&programs.own, failing, value.as_ref())?;
+        }
+        let is_external = ExternalFile::parse(&programs.own.source).is_some();
+        let has_own_design = task.is_project || task.is_maelstrom || is_external;
+        Ok(Self { programs, plan: &failing.plan, run, failure, value, has_own_design })
+    }
+
+    fn facts(&self) -> Option<ClueFacts<'_>> {
+        let life = self.value.as_ref().and_then(|value| ValueLife::of(&self.run, value));
+        Some(ClueFacts { run: &self.run, failure: self.failure.as_ref()?, life })
+    }
+
+    fn story(&self) -> Result<Story, Vec<Diagnostic>> {
+        let Some(facts) = self.facts() else { return Ok(Story::default()) };
+        let reference = self.reference_run()?;
+        let difference = reference.as_ref().and_then(|other| StepDifference::first(&self.run, other));
+        let cause = difference.map(StepDifference::cause).or_else(|| facts.first_cause());
+        let marked = cause.as_ref().map(|cause| cause.step);
+        let mut detailed = Vec::from_iter(marked);
+        detailed.extend(difference.map(|difference| difference.own_step));
+        let selection = StepSelection::new(&facts, &detailed);
+        let chosen =
+            if self.has_own_design { selection.for_any_design() } else { selection.for_task(self.plan) };
+        let suspect = marked.map(|step| chosen.binary_search(&step).expect("the marked step is chosen"));
         Ok(Story {
-            steps: tell(own, &chosen, (&detailed, &teller), life.as_ref()),
-            suspect: chosen.iter().position(|step| Some(*step) == suspect),
-            suspect_lines: self.suspect_lines(own, cause.as_ref().filter(|_| has_lines))?,
-            cause: cause.map_or_else(|| UNKNOWN_CAUSE.to_owned(), |cause| cause.text),
-            reason: Some(self.reason),
+            steps: self.tell(&facts, &chosen, &detailed, difference),
+            suspect,
+            suspect_lines: self.suspect_lines(cause.as_ref())?,
+            cause: self.cause_text(cause.as_ref()),
+            reason: Some(facts.failure.reason.clone()),
         })
     }
 
-    fn suspect_lines(
-        &self,
-        own: &SteppedRun,
-        cause: Option<&StoryCause>,
-    ) -> Result<Vec<u32>, Vec<Diagnostic>> {
-        let Some(cause) = cause else { return Ok(Vec::new()) };
-        let statements = python::code_statements(&self.programs.own.source).map_err(|error| vec![error])?;
-        Ok(lines::likeliest_lines(own, cause, &statements, &self.reason))
-    }
-
     /// A prebuilt module has other variables and other details than the solution, so it isn't compared either.
-    fn reference_run(&self, own: &SteppedRun) -> Result<Option<SteppedRun>, Vec<Diagnostic>> {
-        if self.has_own_design
-            || self.programs.own.spec.node_programs.module().is_some_and(|module| module != SOLUTION_FILE)
-        {
+    fn reference_run(&self) -> Result<Option<SteppedRun>, Vec<Diagnostic>> {
+        let module = self.programs.own.spec.node_programs.module();
+        if self.has_own_design || module.is_some_and(|module| module != SOLUTION_FILE) {
             return Ok(None);
         }
-        let (plan, known) = (&self.failing.plan, &own.report.statistics);
-        let limits = match plan {
+        let known = &self.run.report.statistics;
+        let limits = match self.plan {
             RunPlan::Seeded { .. } => Limits { time_max: known.duration + Time(1), ..limits_beyond(known) },
             RunPlan::Moves { .. } => Limits::default(),
         };
-        SteppedRun::record(&PreparedTask::of(&self.programs.reference)?, plan, limits, RunEnd::Whole)
-            .map(Some)
+        let reference = PreparedTask::of(&self.programs.reference)?;
+        SteppedRun::record(&reference, self.plan, limits, RunEnd::Whole).map(Some)
     }
 
-    /// Returns the steps to tell in ascending order. The marked step is the first of `detailed`.
-    fn select(&self, own: &SteppedRun, life: Option<&ValueLife<'_>>, detailed: &[usize]) -> Vec<usize> {
-        let (mut of_value, suspect) =
-            (life.map(ValueLife::main_steps).unwrap_or_default(), detailed.first().copied());
-        let chosen = if self.has_own_design {
-            outside::select(own, &witness_steps(own, &self.witness), of_value, suspect)
-        } else {
-            of_value.truncate(VALUE_STEPS_MAX);
-            [selection::select(own, &self.failing.plan, &self.witness, suspect), of_value, detailed.to_vec()]
-                .concat()
+    fn suspect_lines(&self, cause: Option<&StoryCause>) -> Result<Vec<u32>, Vec<Diagnostic>> {
+        let Some(cause) = cause.filter(|cause| !self.run.steps[cause.step].lines.is_empty()) else {
+            return Ok(Vec::new());
         };
-        let faults = (0..own.steps.len()).filter_map(|start| Some([start, end_of_fault(own, start)?]));
-        let told = faults.filter(|fault| fault.iter().any(|step| chosen.contains(step))).flatten();
-        BTreeSet::from_iter(told.chain(chosen.iter().copied())).into_iter().collect()
+        let statements = python::code_statements(&self.programs.own.source).map_err(|error| vec![error])?;
+        Ok(lines::likeliest_lines(&self.run, cause, &statements))
     }
-}
 
-/// `teller` is for the `detailed` steps.
-fn tell(
-    run: &SteppedRun,
-    chosen: &[usize],
-    (detailed, teller): (&[usize], &StepTeller<'_>),
-    life: Option<&ValueLife<'_>>,
-) -> Vec<StoryStep> {
-    let brief = StepTeller { is_detailed: false, shows_ids: false, ..*teller };
-    let tell_step = |index: usize| {
-        let teller = if detailed.contains(&index) { teller } else { &brief };
-        StoryStep { note: life.and_then(|life| life.note(index)), ..teller.step(&run.steps[index]) }
-    };
-    let with_gap = |(position, index): (usize, &usize)| {
-        let untold = position.checked_sub(1).map_or(0, |previous| chosen[previous] + 1)..*index;
-        let untold = untold.filter(|index| is_eventful(run, *index));
-        let gap_before = StoryGap {
-            count: untold.clone().count(),
-            steps: untold.take(GAP_STEPS_MAX).map(tell_step).collect(),
+    fn cause_text(&self, cause: Option<&StoryCause>) -> String {
+        let text = cause.map_or(UNKNOWN_CAUSE, |cause| &cause.text);
+        match &self.run.details_problem {
+            Some(problem) => format!("{text} The story couldn't record which lines ran: {problem}."),
+            None => text.to_owned(),
+        }
+    }
+
+    fn tell(
+        &self,
+        facts: &ClueFacts<'_>,
+        chosen: &[usize],
+        detailed: &[usize],
+        difference: Option<StepDifference<'_>>,
+    ) -> Vec<StoryStep> {
+        assert!(chosen.is_sorted(), "a story is told in the order of its run");
+        let mut variables = self.told_variables();
+        variables.extend(difference.into_iter().flat_map(StepDifference::variables));
+        let brief = StepTeller { outlines: true, ..StepTeller::new(&self.run, &variables) };
+        let shows_ids = difference.is_some_and(StepDifference::is_only_in_ids);
+        let in_detail = StepTeller { is_detailed: true, shows_ids, ..brief };
+        let tell_step = |index: usize| {
+            let teller = if detailed.contains(&index) { &in_detail } else { &brief };
+            StoryStep { note: self.note(facts, index), ..teller.step(&self.run.steps[index]) }
         };
-        StoryStep { gap_before, ..tell_step(*index) }
-    };
-    chosen.iter().enumerate().map(with_gap).collect()
-}
+        let mut told = Vec::new();
+        let mut gap_start = 0;
+        for &index in chosen {
+            let untold = self.run.steps_where(gap_start..index, SteppedRun::is_eventful);
+            let steps = untold.iter().copied().take(GAP_STEPS_MAX).map(tell_step).collect();
+            told.push(StoryStep { gap_before: StoryGap { count: untold.len(), steps }, ..tell_step(index) });
+            gap_start = index + 1;
+        }
+        told
+    }
 
-/// Returns the variables that a source mentions. Given code has many more, which the learner needn't follow.
-fn variables_in<'a>(run: &'a SteppedRun, source: &str) -> impl Iterator<Item = &'a str> {
-    let words: BTreeSet<&str> = lines::words(source).collect();
-    let is_mentioned =
-        move |name: &&str| name.split(['.', '[']).next().is_some_and(|root| words.contains(root));
-    run.variable_names.iter().map(String::as_str).filter(is_mentioned)
+    fn told_variables(&self) -> BTreeSet<&str> {
+        match self.programs.own.spec.node_programs {
+            NodePrograms::Module(_) => self.run.variable_names.iter().map(String::as_str).collect(),
+            _ => self.run.variables_in(&self.programs.own.source),
+        }
+    }
+
+    /// Says what a step has to do with the failure.
+    fn note(&self, facts: &ClueFacts<'_>, step: usize) -> Option<String> {
+        let mut sentences = Vec::new();
+        if let Some(value) = self.value.as_ref().filter(|value| value.origin == step) {
+            sentences.push(format!("This request brings the value {}.", value.word));
+        }
+        if let Some(life) = &facts.life {
+            sentences.extend(life.notes(step));
+        }
+        if facts.failure.promise.is_some_and(|promise| promise.response == step) {
+            sentences.push("This response makes the promise that is broken.".to_owned());
+        }
+        (!sentences.is_empty()).then(|| sentences.join(" "))
+    }
 }

@@ -1,6 +1,6 @@
 //! Outlines the value of a message's field, so that a step reads as a sentence. The run view has the whole message.
 
-use super::changes::{python_text, shorten};
+use super::notation::{python_text, shorten};
 use trace::Value;
 
 /// A collection starts no further item after this many characters, and a text ends there.

@@ -1,13 +1,13 @@
 //! Groups the events of a run into steps while it runs, and reads each node after its handler.
 
-use super::changes::{changes_between, differences_after_restart};
+use super::changes::{VariableChange, changes_between, differences_after_restart};
 use super::steps::{RunStep, SteppedRun};
 use super::value::FollowedValue;
-use engine::{CrashedDisk, LostMemory, World};
+use engine::{CrashedDisk, Disk, World};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::{
-    DiskOp, Event, EventId, EventKind, FaultId, FaultKind, OpOutcome, ProcessId, ScenarioReport, StreamEvent,
-    Time, Value, Variable,
+    DiskOp, Event, EventId, EventKind, FaultId, FaultKind, OpOutcome, ProcessId, ProcessKind, ScenarioReport,
+    StreamEvent, Time, Value, Variable,
 };
 
 /// The variables of a run may take this many bytes to read. Later steps are told without them.
@@ -23,65 +23,78 @@ pub enum StepDetail<'a> {
     SightingsOf(&'a FollowedValue),
 }
 
-#[derive(Default)]
-pub struct StepRecorder {
-    steps: BTreeMap<usize, RunStep>,
-    seen: usize,
+pub struct StepRecorder<'a> {
+    detail: StepDetail<'a>,
+    steps: BTreeMap<EventId, RunStep>,
+    next_event: EventId,
     /// The receiver of each message.
     receivers: Vec<ProcessId>,
+    /// The variables of each process after its last handler.
     variables: BTreeMap<ProcessId, Vec<Variable>>,
+    variable_names: BTreeSet<String>,
+    /// The faults whose end is worth telling.
     lasting_faults: BTreeSet<FaultId>,
-    spent: usize,
-    first_unread: Option<usize>,
+    spent_bytes: usize,
+    first_unread: Option<EventId>,
 }
 
-impl StepRecorder {
-    pub fn catch_up(&mut self, world: &mut World, detail: StepDetail<'_>) {
-        let events: Vec<Event> = world.recorder().log.iter_from(self.seen).cloned().collect();
-        let crashes = world.take_crashed_disks();
-        for (index, event) in (self.seen..).zip(&events) {
-            if let EventKind::Send { to, .. } = event.kind {
-                self.receivers.push(to);
-            }
-            if let Some(process) = self.handling_process(event, world) {
-                let is_start = matches!(event.kind, EventKind::Start { .. });
-                let crash =
-                    crashes.iter().find(|crash| crash.process == process && crash.event.index() > index);
-                let step = self.read_handler(world, process, crash, (index, is_start), detail);
-                self.steps.insert(index, step);
-            } else if is_output(event, world) {
-                let step = event.cause.and_then(|cause| self.steps.get_mut(&cause.index()));
-                step.filter(|step| step.process.is_some())
-                    .into_iter()
-                    .for_each(|step| step.outputs.push(EventId(index as u32)));
-            } else if self.ends_incident(event) || is_incident(event) {
-                self.steps.insert(index, RunStep { event: index, ..RunStep::default() });
-            }
+impl<'a> StepRecorder<'a> {
+    pub fn new(world: &mut World, detail: StepDetail<'a>) -> Self {
+        // The world keeps crashed disks only after the first request for them.
+        world.take_crashed_disks();
+        Self {
+            detail,
+            steps: BTreeMap::new(),
+            next_event: EventId(0),
+            receivers: Vec::new(),
+            variables: BTreeMap::new(),
+            variable_names: BTreeSet::new(),
+            lasting_faults: BTreeSet::new(),
+            spent_bytes: 0,
+            first_unread: None,
         }
-        self.seen += events.len();
-        for crashed in crashes {
-            let lost = crashed
-                .before
-                .list()
-                .filter(|file| crashed.before.content(file) != crashed.after.content(file));
-            if let Some(step) = self.steps.get_mut(&crashed.event.index()) {
+    }
+
+    /// Records the events since the last call.
+    pub fn catch_up(&mut self, world: &mut World) {
+        let events: Vec<Event> = world.recorder().log.iter_from(self.next_event.index()).cloned().collect();
+        let crashes = world.take_crashed_disks();
+        for event in &events {
+            self.record_event(world, event, &crashes);
+            self.next_event.0 += 1;
+        }
+        for CrashedDisk { event, before, after, .. } in crashes {
+            // A process that exits by itself does so within the step of its handler.
+            if let Some(step) = self.steps.get_mut(&event) {
+                let lost = before.list().filter(|file| before.content(file) != after.content(file));
                 step.lost_files = lost.map(str::to_owned).collect();
             }
         }
     }
 
-    /// Remembers the starts of faults. The jump of a clock and damage to a disk have no end that is worth telling.
-    fn ends_incident(&mut self, event: &Event) -> bool {
-        if let EventKind::FaultStart { fault, kind } = &event.kind
-            && is_incident(event)
-            && !matches!(
-                kind,
-                FaultKind::ClockJump { .. } | FaultKind::ClockSmear { .. } | FaultKind::Disk { .. }
-            )
-        {
-            self.lasting_faults.insert(*fault);
+    fn record_event(&mut self, world: &mut World, event: &Event, crashes: &[CrashedDisk]) {
+        let id = self.next_event;
+        match &event.kind {
+            EventKind::Send { to, .. } => self.receivers.push(*to),
+            EventKind::FaultStart { fault, kind } if is_incident(event) && is_lasting(kind) => {
+                self.lasting_faults.insert(*fault);
+            }
+            _ => {}
         }
-        matches!(&event.kind, EventKind::FaultEnd { fault } if self.lasting_faults.contains(fault))
+        let ends_fault =
+            matches!(&event.kind, EventKind::FaultEnd { fault } if self.lasting_faults.contains(fault));
+        if let Some(process) = self.handling_process(event, world) {
+            let crash = crashes.iter().find(|crash| crash.process == process && crash.event > id);
+            let step = self.read_handler(world, event, process, crash);
+            self.steps.insert(id, step);
+        } else if is_output(event, world) {
+            let step = event.cause.and_then(|cause| self.steps.get_mut(&cause));
+            if let Some(handler) = step.filter(|step| step.process.is_some()) {
+                handler.outputs.push(id);
+            }
+        } else if ends_fault || is_incident(event) {
+            self.steps.insert(id, RunStep::new(id, None));
+        }
     }
 
     /// Clients have no handlers. Actors count as processes whose variables are unknown.
@@ -94,86 +107,118 @@ impl StepRecorder {
             | EventKind::Stream { detail: StreamEvent::Handle { by: process }, .. } => process,
             _ => return None,
         };
-        (world.kind(process) != Some(trace::ProcessKind::Client)).then_some(process)
+        (world.kind(process) != Some(ProcessKind::Client)).then_some(process)
     }
 
     /// `crash` is set if the process has crashed right after this handler.
     fn read_handler(
         &mut self,
         world: &mut World,
+        event: &Event,
         process: ProcessId,
         crash: Option<&CrashedDisk>,
-        (event, is_start): (usize, bool),
-        detail: StepDetail<'_>,
     ) -> RunStep {
-        let lost = crash.map(|crash| &crash.memory);
-        let lines = lost.map_or_else(|| take_lines(world, process), |lost| lost.executed_lines.clone());
-        let mut step = RunStep { event, process: Some(process), lines, ..RunStep::default() };
-        if self.spent > BUDGET_BYTES || matches!(detail, StepDetail::Lines) {
-            self.first_unread.get_or_insert(event);
+        let mut step = RunStep::new(self.next_event, Some(process));
+        step.lines = match crash {
+            Some(crash) => crash.memory.executed_lines.clone(),
+            None => take_lines(world, process),
+        };
+        step.timed_out_request =
+            world.inspect(process, |program, _| program.take_timed_out_request()).flatten();
+        if self.spent_bytes > BUDGET_BYTES {
+            self.first_unread.get_or_insert(step.event);
             return step;
         }
-        let variables =
-            lost.map_or_else(|| variables_or_view(world, process), |lost| self.before_crash(process, lost));
-        // A view may have run lines of the program.
-        take_lines(world, process);
-        self.spent += READ_BYTES_MIN.max(variables.iter().map(|variable| variable.value.footprint()).sum());
-        if !variables.is_empty()
-            && let Some(before) = self.variables.insert(process, variables)
-        {
-            let compare = if is_start { differences_after_restart } else { changes_between };
-            step.changes = compare(&before, &self.variables[&process]);
-        }
-        if let StepDetail::SightingsOf(value) = detail {
-            let disk = crash.map(|crash| &crash.before).or_else(|| world.disk(process));
-            self.spent += disk
-                .iter()
-                .flat_map(|disk| disk.list().filter_map(|file| disk.content(file)))
-                .map(<[u8]>::len)
-                .sum::<usize>();
-            step.sightings =
-                value.sightings_on_node(self.variables.get(&process).map_or(&[], Vec::as_slice), disk);
+        match self.detail {
+            StepDetail::Lines => {}
+            StepDetail::Changes => {
+                let variables = self.read_variables(world, process, crash);
+                step.changes = self.replace_variables(event, process, variables);
+            }
+            StepDetail::SightingsOf(value) => {
+                let variables = self.read_variables(world, process, crash);
+                let disk = crash.map(|crash| &crash.before).or_else(|| world.disk(process));
+                self.spent_bytes += disk.map_or(0, used_bytes);
+                step.sightings = value.sightings_on_node(&variables, disk);
+            }
         }
         step
     }
 
-    /// A lost object is only a text, so its attributes keep their last known values.
-    fn before_crash(&self, process: ProcessId, lost: &LostMemory) -> Vec<Variable> {
-        let known = self.variables.get(&process).into_iter().flatten();
-        known
-            .map(|known| lost.variables.iter().find(|last| last.name == known.name).unwrap_or(known).clone())
-            .collect()
+    fn read_variables(
+        &mut self,
+        world: &mut World,
+        process: ProcessId,
+        crash: Option<&CrashedDisk>,
+    ) -> Vec<Variable> {
+        let mut variables = match crash {
+            Some(crash) => python::lost_variables_with_attributes(&crash.memory),
+            None => python::variables_with_attributes(world, process),
+        };
+        // A module has no variables, but it may have a view.
+        if variables.is_empty()
+            && let Some(Value::Map(fields)) =
+                crash.map_or_else(|| world.view(process), |crash| crash.memory.view.clone())
+        {
+            variables.extend(fields.into_iter().map(|(name, value)| Variable { name, value, size: None }));
+        }
+        // A view may have run lines of the program.
+        take_lines(world, process);
+        let bytes = variables.iter().map(|variable| variable.value.footprint()).sum();
+        self.spent_bytes += READ_BYTES_MIN.max(bytes);
+        variables
     }
 
+    /// Returns how the variables have changed.
+    fn replace_variables(
+        &mut self,
+        event: &Event,
+        process: ProcessId,
+        after: Vec<Variable>,
+    ) -> Vec<VariableChange> {
+        if after.is_empty() {
+            return Vec::new();
+        }
+        self.variable_names.extend(after.iter().map(|variable| variable.name.clone()));
+        let before = self.variables.entry(process).or_default();
+        let changes = match event.kind {
+            EventKind::Start { .. } => differences_after_restart(before, &after),
+            _ => changes_between(before, &after),
+        };
+        *before = after;
+        changes
+    }
+
+    /// The times come from the report, because a run of moves has no common clock while it runs.
     pub fn finish(self, report: ScenarioReport) -> SteppedRun {
-        let at = |event: usize| report.trace.events[event].at;
+        let at = |event| report.trace.time_of(event).expect("the report has every recorded event");
         SteppedRun {
             steps: self.steps.into_values().map(|step| RunStep { at: at(step.event), ..step }).collect(),
-            variable_names: self.variables.into_values().flatten().map(|variable| variable.name).collect(),
+            variable_names: self.variable_names,
             changes_until: self.first_unread.map_or(Time(u64::MAX), at),
+            details_problem: None,
             report,
         }
     }
 }
 
+/// A process that isn't running has no lines.
 fn take_lines(world: &mut World, process: ProcessId) -> Vec<u32> {
     world.inspect(process, |program, context| program.take_executed_lines(context)).unwrap_or_default()
 }
 
-/// A module has no variables, but it may have a view.
-fn variables_or_view(world: &mut World, process: ProcessId) -> Vec<Variable> {
-    let variables = python::variables_with_attributes(world, process);
-    match variables.is_empty().then(|| world.view(process)) {
-        Some(Some(Value::Map(fields))) => {
-            fields.into_iter().map(|(name, value)| Variable { name, value, size: None }).collect()
-        }
-        _ => variables,
-    }
+fn used_bytes(disk: &Disk) -> usize {
+    disk.list().filter_map(|file| disk.content(file)).map(<[u8]>::len).sum()
+}
+
+/// The jump of a clock and damage to a disk have no end that is worth telling.
+const fn is_lasting(fault: &FaultKind) -> bool {
+    !matches!(fault, FaultKind::ClockJump { .. } | FaultKind::ClockSmear { .. } | FaultKind::Disk { .. })
 }
 
 fn is_output(event: &Event, world: &World) -> bool {
     match event.kind {
-        EventKind::Send { from, .. } => world.kind(from) != Some(trace::ProcessKind::Client),
+        EventKind::Send { from, .. } => world.kind(from) != Some(ProcessKind::Client),
         EventKind::Disk { op, .. } => op != DiskOp::Read,
         EventKind::ProgramError { .. } | EventKind::Exit { .. } => true,
         _ => false,
@@ -185,7 +230,7 @@ fn is_incident(event: &Event) -> bool {
     match &event.kind {
         EventKind::FaultStart { kind, .. } => {
             kind.target().is_some() && !matches!(kind, FaultKind::Down { .. } | FaultKind::Paused { .. })
-                || matches!(kind, FaultKind::Cut { .. })
+                || matches!(kind, FaultKind::Cut { .. } | FaultKind::Outage(_))
         }
         EventKind::Return { outcome, .. } => {
             event.cause.is_none() && matches!(outcome, OpOutcome::Unknown { code: 0 })

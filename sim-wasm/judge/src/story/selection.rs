@@ -1,142 +1,180 @@
-//! Picks the few steps that a story tells, in order of importance.
+//! Picks the steps that a story tells: the marked step, the faults, and a few others in order of importance.
 
+use super::clues::ClueFacts;
 use super::steps::SteppedRun;
+use super::value::ValueLife;
 use protocol::failure::RunPlan;
-use std::collections::BTreeSet;
-use trace::{DropReason, EventId, EventKind, ProcessKind};
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+use trace::EventKind;
 
-const STEPS_MAX: usize = 10;
+/// Beside its faults, the story of a task has at most this many steps.
+const TASK_STEPS_MAX: usize = 9;
+const PROJECT_STEPS_MAX: usize = 14;
 /// A run with at most this many steps is told in full.
 const SHORT_RUN_STEPS_MAX: usize = 8;
+/// A search finds a shortest run, so every one of its steps is needed.
 const SEARCH_STEPS_MAX: usize = 25;
+/// A run has more faults than these only if it hardly shrinks. The earlier ones are then in the gaps.
+const FAULTS_MAX: usize = 40;
+const MESSAGE_FAULTS_MAX: usize = 12;
+/// A list is a log, and not a queue, if it changes at least this many times for each cut.
+const CHANGES_PER_CUT_MIN: usize = 3;
 
-/// Returns the indices of the chosen steps in ascending order. `suspect` is the marked one.
-pub fn select(run: &SteppedRun, plan: &RunPlan, witness: &[EventId], suspect: Option<usize>) -> Vec<usize> {
-    let all: Vec<usize> =
-        (0..run.steps.len()).filter(|index| is_eventful(run, *index) || Some(*index) == suspect).collect();
-    // A search finds a shortest run, so every one of its steps is needed.
-    let is_short = all.len()
-        <= if matches!(plan, RunPlan::Moves { .. }) { SEARCH_STEPS_MAX } else { SHORT_RUN_STEPS_MAX };
-    if is_short { all } else { most_important(run, witness, suspect) }
+pub struct StepSelection<'a> {
+    run: &'a SteppedRun,
+    facts: &'a ClueFacts<'a>,
+    marked: Option<usize>,
+    /// Steps from here on come after the failure and the mark.
+    end: usize,
+    /// The candidates, the most important first.
+    ranked: Vec<usize>,
 }
 
-fn most_important(run: &SteppedRun, witness: &[EventId], suspect: Option<usize>) -> Vec<usize> {
-    let shown = witness_steps(run, witness);
-    let end = shown.last().map_or(run.steps.len(), |last| suspect.unwrap_or_default().max(*last) + 1);
-    let latest = |end: usize, selects: &dyn Fn(usize) -> bool| -> Vec<usize> {
-        (0..end).rev().filter(|index| selects(*index)).take(STEPS_MAX).collect()
-    };
-    let anchor = suspect.or(shown.last().copied()).unwrap_or(end.saturating_sub(1));
-    let shares_node = |index: usize| {
-        run.steps[index].process == run.steps[anchor].process && !run.steps[index].changes.is_empty()
-    };
-    let faults = latest(end, &|index| is_fault(run, index));
-    let groups: [(Vec<usize>, usize); 9] = [
-        (Vec::from_iter(suspect), 1),
-        (shown.iter().rev().copied().collect(), 3),
-        (shown.clone(), 1),
-        (faults.clone(), 4),
-        (faults.iter().filter_map(|fault| last_step_before_crash(run, *fault)).collect(), 1),
-        (latest(anchor, &shares_node), 2),
-        (latest(end, &|index| is_request(run, index)), 3),
-        (causes(run, shown.last().copied()), 3),
-        (latest(end, &|index| is_eventful(run, index)), 1),
-    ];
-    let mut chosen = BTreeSet::new();
-    for index in groups.into_iter().flat_map(|(indices, count)| indices.into_iter().take(count)) {
-        if chosen.len() < STEPS_MAX {
-            chosen.insert(index);
+impl<'a> StepSelection<'a> {
+    /// The `detailed` steps are always told. The first of them is the marked one.
+    pub fn new(facts: &'a ClueFacts<'a>, detailed: &[usize]) -> Self {
+        let marked = detailed.first().copied();
+        let end = facts.failure.end(facts.run).max(marked.map_or(0, |step| step + 1));
+        let mut selection = Self { run: facts.run, facts, marked, end, ranked: Vec::new() };
+        selection.add(detailed.len(), detailed.iter().copied());
+        selection.add(1, facts.failure.promise.map(|promise| promise.response));
+        selection
+    }
+
+    /// Returns the chosen steps in ascending order.
+    pub fn for_task(mut self, plan: &RunPlan) -> Vec<usize> {
+        let run = self.run;
+        let eventful = run.steps_where(0..run.steps.len(), SteppedRun::is_eventful);
+        let is_search = matches!(plan, RunPlan::Moves { .. });
+        if eventful.len() <= if is_search { SEARCH_STEPS_MAX } else { SHORT_RUN_STEPS_MAX } {
+            self.add(eventful.len(), eventful);
+            return self.with_faults(usize::MAX);
+        }
+        let witness = &self.facts.failure.witness;
+        self.add(3, witness.iter().rev().copied());
+        self.add(1, witness.iter().copied());
+        self.add(1, self.last_output_before_crash());
+        self.add(2, self.earlier_changes_of_node(self.marked.unwrap_or(self.end - 1)));
+        self.add(3, self.steps_of_value());
+        self.add(3, self.latest(SteppedRun::is_request));
+        self.add(3, witness.last().into_iter().flat_map(|last| run.causes(*last)));
+        self.add(1, self.latest(SteppedRun::is_eventful));
+        self.with_faults(TASK_STEPS_MAX)
+    }
+
+    /// Like [`Self::for_task`], for a program in which most steps may be heartbeats. It prefers steps that are rare.
+    pub fn for_any_design(mut self) -> Vec<usize> {
+        let run = self.run;
+        let witness = &self.facts.failure.witness;
+        self.add(4, witness.iter().rev().copied());
+        self.add(3, self.cuts_of_logs());
+        self.add(5, self.steps_of_value());
+        if let Some(marked) = self.marked.filter(|step| !run.is_request(*step)) {
+            self.add(1, run.causes(marked));
+        }
+        self.add(2, witness.iter().copied());
+        if self.facts.life.is_none() {
+            self.add(1, self.lost_consequence());
+        }
+        self.add(1, self.last_output_before_crash());
+        self.add(4, self.rare_changes());
+        self.add(2, self.latest(|run, step| run.is_request(step) && run.has_changes(step)));
+        self.with_faults(PROJECT_STEPS_MAX)
+    }
+
+    /// Adds the first `count` of these steps.
+    fn add(&mut self, count: usize, steps: impl IntoIterator<Item = usize>) {
+        for step in steps.into_iter().take(count) {
+            assert!(step < self.run.steps.len(), "a candidate is a step of the run");
+            if !self.ranked.contains(&step) {
+                self.ranked.push(step);
+            }
         }
     }
-    chosen.into_iter().collect()
-}
 
-/// A delivered message is also told where it is sent, because the sender chose its content.
-pub fn witness_steps(run: &SteppedRun, witness: &[EventId]) -> Vec<usize> {
-    let events = witness.iter().filter_map(|event| run.report.trace.events.get(event.index()));
-    let sends = events
-        .filter(|event| matches!(event.kind, EventKind::Deliver { .. }))
-        .filter_map(|event| event.cause);
-    let steps: BTreeSet<usize> =
-        witness.iter().copied().chain(sends).filter_map(|event| step_showing(run, event)).collect();
-    steps.into_iter().collect()
-}
-
-/// Returns the step in which an event is told: its own, the one that caused it, or the one that it causes.
-fn step_showing(run: &SteppedRun, event: EventId) -> Option<usize> {
-    let events = &run.report.trace.events;
-    let is_from_client = |event: &trace::Event| match event.kind {
-        EventKind::Send { from, .. } => run.report.trace.processes[from.index()].kind == ProcessKind::Client,
-        _ => matches!(event.kind, EventKind::Invoke { .. }),
-    };
-    let found = events.get(event.index())?;
-    if is_from_client(found) {
-        let send = EventId(event.0 + u32::from(matches!(found.kind, EventKind::Invoke { .. })));
-        return run.steps.iter().position(|step| run.event(step.event).cause == Some(send));
-    }
-    if matches!(found.kind, EventKind::Violation { .. }) {
-        return run.steps.iter().rposition(|step| step.event < event.index());
-    }
-    std::iter::successors(Some(event), |event| events[event.index()].cause)
-        .find_map(|event| run.step_at(event))
-}
-
-pub fn last_step_before_crash(run: &SteppedRun, fault: usize) -> Option<usize> {
-    let EventKind::Kill { process } = run.event(run.steps[fault].event).kind else { return None };
-    run.steps[..fault].iter().rposition(|step| step.process == Some(process) && !step.outputs.is_empty())
-}
-
-/// Returns the steps that led to this one, the latest first.
-pub fn causes(run: &SteppedRun, step: Option<usize>) -> Vec<usize> {
-    let first = step.and_then(|step| run.event(run.steps[step].event).cause);
-    let events = std::iter::successors(first, |event| run.event(event.index()).cause);
-    events.filter_map(|event| run.step_at(event)).take(STEPS_MAX).collect()
-}
-
-pub fn is_fault(run: &SteppedRun, index: usize) -> bool {
-    match &run.event(run.steps[index].event).kind {
-        EventKind::Drop { reason, .. } => *reason == DropReason::Loss,
-        EventKind::Deliver { copy, altered, .. } => {
-            *copy > 0 || altered.is_some() || run.steps[index].has_late_message
+    /// Shrinking has left only the faults that the failure needs, so all of them are told.
+    fn with_faults(self, steps_max: usize) -> Vec<usize> {
+        let mut chosen: BTreeSet<usize> = self.ranked.iter().copied().take(steps_max).collect();
+        let faults = self.run.steps_where(0..self.run.steps.len(), SteppedRun::is_fault);
+        for fault in faults.into_iter().rev().take(FAULTS_MAX) {
+            chosen.insert(fault);
+            chosen.extend(self.run.end_of_fault(fault));
         }
-        EventKind::Start { incarnation, .. } => *incarnation > 1,
-        EventKind::Return { .. } | EventKind::Stream { .. } | EventKind::FaultEnd { .. } => false,
-        _ => run.steps[index].process.is_none(),
+        chosen.extend(self.latest(SteppedRun::is_message_fault).into_iter().take(MESSAGE_FAULTS_MAX));
+        chosen.into_iter().collect()
     }
-}
 
-/// Returns the step that ends the fault of another one.
-pub fn end_of_fault(run: &SteppedRun, index: usize) -> Option<usize> {
-    let kind = |index: usize| &run.event(run.steps[index].event).kind;
-    if !matches!(kind(index), EventKind::FaultStart { .. } | EventKind::Kill { .. } | EventKind::Pause { .. })
-    {
-        return None;
+    fn latest(&self, selects: fn(&SteppedRun, usize) -> bool) -> Vec<usize> {
+        let mut steps = self.run.steps_where(0..self.end, selects);
+        steps.reverse();
+        steps
     }
-    (index..run.steps.len()).find(|later| match (kind(index), kind(*later)) {
-        (EventKind::FaultStart { fault, .. }, EventKind::FaultEnd { fault: ended }) => fault == ended,
-        (EventKind::Kill { process }, EventKind::Start { process: other, .. })
-        | (EventKind::Pause { process }, EventKind::Resume { process: other }) => process == other,
-        _ => false,
-    })
-}
 
-pub fn is_restart(run: &SteppedRun, index: usize) -> bool {
-    matches!(run.event(run.steps[index].event).kind, EventKind::Start { incarnation: 2.., .. })
-}
+    fn steps_of_value(&self) -> Vec<usize> {
+        self.facts.life.iter().flat_map(ValueLife::main_steps).collect()
+    }
 
-pub fn is_request(run: &SteppedRun, index: usize) -> bool {
-    run.steps[index].process.is_some()
-        && run.received(index).is_some_and(|(from, _)| run.kind(from) == ProcessKind::Client)
-}
+    fn earlier_changes_of_node(&self, anchor: usize) -> Vec<usize> {
+        let mut steps = self.latest(SteppedRun::has_changes);
+        steps
+            .retain(|step| *step < anchor && self.run.steps[*step].process == self.run.steps[anchor].process);
+        steps
+    }
 
-/// A start or a timer that does nothing is not worth a sentence.
-pub fn is_eventful(run: &SteppedRun, index: usize) -> bool {
-    let step = &run.steps[index];
-    let is_routine = matches!(
-        run.event(step.event).kind,
-        EventKind::Start { incarnation: 1, .. }
-            | EventKind::Timer { .. }
-            | EventKind::Stream { detail: trace::StreamEvent::Handle { .. }, .. }
-    );
-    !(is_routine && step.outputs.is_empty() && step.changes.is_empty())
+    fn last_output_before_crash(&self) -> Option<usize> {
+        (0..self.end).rev().find_map(|crash| {
+            let EventKind::Kill { process } = *self.run.trigger(crash) else { return None };
+            self.run.steps[..crash]
+                .iter()
+                .rposition(|step| step.process == Some(process) && !step.outputs.is_empty())
+        })
+    }
+
+    /// Returns a dropped message that a step of the witness has caused. Many programs send from a timer instead, so
+    /// any dropped message of the first step's node will do.
+    fn lost_consequence(&self) -> Option<usize> {
+        let witness = &self.facts.failure.witness;
+        let first = *witness.first()?;
+        let drops = self.run.steps_where(first..self.end, SteppedRun::is_drop);
+        let is_caused = |drop: &&usize| {
+            self.run.causes(**drop).take_while(|step| *step >= first).any(|step| witness.contains(&step))
+        };
+        let is_from_node = |drop: &&usize| {
+            self.run.received(**drop).map(|message| message.from) == self.run.steps[first].process
+        };
+        drops.iter().find(is_caused).or_else(|| drops.iter().find(is_from_node)).copied()
+    }
+
+    /// Returns the steps that cut the end off a list that otherwise grows, the latest first.
+    fn cuts_of_logs(&self) -> Vec<usize> {
+        let mut cuts: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
+        for (index, step) in self.run.steps[..self.end].iter().enumerate() {
+            for change in step.changes.iter().filter(|change| change.cuts_list) {
+                cuts.entry(&change.variable).or_default().push(index);
+            }
+        }
+        let counts = self.run.change_counts();
+        cuts.retain(|variable, steps| counts[*variable] >= CHANGES_PER_CUT_MIN * steps.len());
+        let steps: BTreeSet<usize> = cuts.into_values().flatten().collect();
+        steps.into_iter().rev().collect()
+    }
+
+    /// Returns the last change of each variable since the witness began, unless it is told anyway. Variables that change
+    /// least often come first, such as a node's role.
+    fn rare_changes(&self) -> Vec<usize> {
+        let start = self.facts.failure.witness.first().copied().unwrap_or(0);
+        let counts = self.run.change_counts();
+        let mut last_changes = BTreeMap::new();
+        for index in
+            (start..self.end).filter(|step| !self.ranked.contains(step) && !self.run.is_restart(*step))
+        {
+            let variables = self.run.steps[index].changes.iter().map(|change| &change.variable);
+            if let Some(rarest) = variables.min_by_key(|variable| counts[*variable]) {
+                last_changes.insert(rarest, (counts[rarest], Reverse(index)));
+            }
+        }
+        let ranked: BTreeSet<_> = last_changes.into_values().collect();
+        ranked.into_iter().map(|(_, Reverse(index))| index).collect()
+    }
 }

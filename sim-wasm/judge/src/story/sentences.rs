@@ -1,14 +1,14 @@
 //! Puts a step into one or two sentences. Names of variables and messages stand between backticks.
 
-use super::changes::{python_text, shorten};
+use super::notation::{python_text, shorten};
 use super::outline::outline;
-use super::steps::RunStep;
+use super::queries::StepMessage;
+use super::steps::{RunStep, SteppedRun};
 use protocol::failure::{StoryGap, StoryStep};
 use std::cmp::Reverse;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use trace::{
-    DiskOp, DropReason, EventId, EventKind, FaultId, FaultKind, Payload, ProcessId, Time, Trace, Value,
-    join_with_and,
+    DiskOp, DropReason, EventKind, FaultId, FaultKind, Payload, ProcessId, Time, Value, join_with_and,
 };
 
 const MESSAGE_CHARS_MAX: usize = 150;
@@ -40,7 +40,7 @@ fn message_as_call(payload: &Payload, shows_ids: bool, show: fn(&Value) -> Strin
 }
 
 pub struct StepTeller<'a> {
-    pub trace: &'a Trace,
+    pub run: &'a SteppedRun,
     /// Changes of other variables are left out.
     pub variables: &'a BTreeSet<&'a str>,
     pub is_detailed: bool,
@@ -49,16 +49,21 @@ pub struct StepTeller<'a> {
     pub outlines: bool,
 }
 
-impl StepTeller<'_> {
+impl<'a> StepTeller<'a> {
+    pub const fn new(run: &'a SteppedRun, variables: &'a BTreeSet<&'a str>) -> Self {
+        Self { run, variables, is_detailed: false, shows_ids: false, outlines: false }
+    }
+
     pub fn step(&self, step: &RunStep) -> StoryStep {
         let limit = if self.is_detailed { 2 * PHRASES_MAX } else { PHRASES_MAX };
-        let (mut phrases, mut outputs) = (self.changes(step), self.outputs(step));
+        let mut phrases = self.changes(step);
         phrases.truncate(limit);
+        let mut outputs = self.outputs(step);
         if outputs.len() > limit + 1 {
             let omitted = outputs.split_off(limit).len();
             outputs.push(format!("does {omitted} more things"));
         }
-        let is_start = matches!(self.trace.events[step.event].kind, EventKind::Start { .. });
+        let is_start = matches!(self.run.event(step.event).kind, EventKind::Start { .. });
         if outputs.is_empty() && self.is_detailed && step.process.is_some() && !is_start {
             outputs.push("sends nothing".to_owned());
         }
@@ -66,7 +71,7 @@ impl StepTeller<'_> {
         let effects =
             if phrases.is_empty() { String::new() } else { format!(" It {}.", join_with_and(&phrases)) };
         StoryStep {
-            event: EventId(step.event as u32),
+            event: step.event,
             at: step.at,
             text: self.opening(step) + &effects,
             lines: step.lines.clone(),
@@ -85,14 +90,14 @@ impl StepTeller<'_> {
     }
 
     fn name(&self, process: ProcessId) -> &str {
-        &self.trace.processes[process.index()].name
+        self.run.name(process)
     }
 
     /// Equal messages to several receivers become one phrase.
     pub fn outputs(&self, step: &RunStep) -> Vec<String> {
         let mut phrases: Vec<(String, Vec<String>)> = Vec::new();
         for output in &step.outputs {
-            let (text, receiver) = match &self.trace.events[output.index()].kind {
+            let (text, receiver) = match &self.run.event(*output).kind {
                 EventKind::Send { to, payload, .. } => {
                     (format!("sends `{}` to ", self.message(payload)), Some(self.name(*to).to_owned()))
                 }
@@ -117,12 +122,10 @@ impl StepTeller<'_> {
 
     /// Returns the sentence that says what causes a step.
     pub fn opening(&self, step: &RunStep) -> String {
-        match &self.trace.events[step.event].kind {
+        match &self.run.event(step.event).kind {
             EventKind::Start { process, incarnation: 1 } => format!("{} starts.", self.name(*process)),
             EventKind::Start { process, .. } => format!("{} restarts.", self.name(*process)),
-            EventKind::Timer { process } => {
-                format!("{} wakes up, because a timer fires.", self.name(*process))
-            }
+            EventKind::Timer { process } => self.timer(step, *process),
             EventKind::Synced { process, file, ok: true } => {
                 format!("{} has finished syncing `{file}`.", self.name(*process))
             }
@@ -142,50 +145,89 @@ impl StepTeller<'_> {
             EventKind::FaultEnd { fault } if let Some(start) = self.start_of_partition(*fault) => {
                 format!("The partition that began at {start} ends.")
             }
-            EventKind::Deliver { .. } | EventKind::Drop { .. } => self.arrival(step).unwrap_or_default(),
+            EventKind::Deliver { .. } | EventKind::Drop { .. } => self.arrival(step),
             _ => self.plain_sentence(step),
         }
     }
 
+    fn timer(&self, step: &RunStep, process: ProcessId) -> String {
+        let node = self.name(process);
+        match self.timed_out_request(step) {
+            Some(request) => {
+                let message = self.message(request.payload);
+                format!("{node}'s request `{message}` to {} times out.", self.name(request.to))
+            }
+            None => format!("{node} wakes up, because a timer fires."),
+        }
+    }
+
+    fn timed_out_request(&self, step: &RunStep) -> Option<StepMessage<'_>> {
+        let id = Value::Int(step.timed_out_request?);
+        let index = self.run.step_at(step.event).expect("the step belongs to this run");
+        let mut earlier = (0..index).rev().flat_map(|earlier| self.run.sent(earlier));
+        earlier.find(|sent| Some(sent.from) == step.process && sent.field("msg_id") == Some(&id))
+    }
+
+    /// The name of a process keeps its small letter at the start of a sentence.
     fn plain_sentence(&self, step: &RunStep) -> String {
-        let text = trace::describe(self.trace, EventId(step.event as u32));
-        let is_named =
-            self.trace.processes.iter().any(|process| text.starts_with(&format!("{} ", process.name)));
-        let (first, rest) = text.split_at(text.ceil_char_boundary(usize::from(!is_named)));
-        format!("{}{rest}.", first.to_uppercase())
+        let trace = &self.run.report.trace;
+        let text = trace::describe(trace, step.event) + ".";
+        let is_named = trace.processes.iter().any(|process| text.starts_with(&format!("{} ", process.name)));
+        if is_named { text } else { trace::capitalize(&text) }
     }
 
     fn start_of_partition(&self, ended: FaultId) -> Option<Time> {
-        let is_start = |kind: &EventKind| matches!(kind, EventKind::FaultStart { fault, kind: FaultKind::Cut { .. } } if *fault == ended);
-        self.trace.events.iter().find(|event| is_start(&event.kind)).map(|event| event.at)
+        self.run.report.trace.events.iter().find_map(|event| match event.kind {
+            EventKind::FaultStart { fault, kind: FaultKind::Cut { .. } } if fault == ended => Some(event.at),
+            _ => None,
+        })
     }
 
     fn partition(&self, links: &[(ProcessId, ProcessId)]) -> String {
-        let mut blocked: Vec<(ProcessId, Vec<String>)> = Vec::new();
         let is_symmetric = links.iter().all(|(from, to)| links.contains(&(*to, *from)));
         let degree =
             |process: ProcessId| (links.iter().filter(|link| link.0 == process).count(), Reverse(process));
-        for (from, to) in links.iter().filter(|(from, to)| !is_symmetric || degree(*from) > degree(*to)) {
-            match blocked.last_mut().filter(|(last, _)| last == from) {
-                Some((_, names)) => names.push(self.name(*to).to_owned()),
-                None => blocked.push((*from, vec![self.name(*to).to_owned()])),
+        let mut blocked: BTreeMap<ProcessId, Vec<String>> = BTreeMap::new();
+        for &(from, to) in links {
+            // A link that is cut in both directions is told once, from the side that loses more links.
+            if !is_symmetric || degree(from) > degree(to) {
+                blocked.entry(from).or_default().push(self.name(to).to_owned());
             }
         }
-        let (verb, before, between) =
-            if is_symmetric { ("separates", "", "from") } else { ("blocks messages", "from ", "to") };
-        let phrase = |(from, names): &(ProcessId, Vec<String>)| {
-            format!("{before}{} {between} {}", self.name(*from), join_with_and(names))
-        };
-        let phrases: Vec<_> = blocked.iter().map(phrase).collect();
+        let mut phrases = Vec::new();
+        for (from, receivers) in blocked {
+            let from = self.name(from);
+            let to = join_with_and(&receivers);
+            phrases.push(if is_symmetric {
+                format!("{from} from {to}")
+            } else {
+                format!("from {from} to {to}")
+            });
+        }
+        let verb = if is_symmetric { "separates" } else { "blocks messages" };
         format!("A partition {verb} {}.", shorten(phrases.join(", and "), MESSAGE_CHARS_MAX))
     }
 
-    fn arrival(&self, step: &RunStep) -> Option<String> {
-        let event = &self.trace.events[step.event];
-        let send = &self.trace.events[event.cause?.index()];
-        let EventKind::Send { from, to, payload, .. } = &send.kind else { return None };
-        let (from, to, message) = (self.name(*from), self.name(*to), self.message(payload));
-        Some(match &event.kind {
+    /// Returns the end of the sentence about a message that took long.
+    fn age(step: &RunStep, sent_at: Time) -> String {
+        if step.has_late_message {
+            format!(". The message is late: it was sent at {sent_at}")
+        } else if step.at.since(sent_at) > LATE_AFTER {
+            format!(", sent at {sent_at}")
+        } else {
+            String::new()
+        }
+    }
+
+    fn arrival(&self, step: &RunStep) -> String {
+        let event = self.run.event(step.event);
+        let Some(sent) = event.cause.and_then(|cause| self.run.message(cause)) else {
+            return self.plain_sentence(step);
+        };
+        let from = self.name(sent.from);
+        let to = self.name(sent.to);
+        let message = self.message(sent.payload);
+        match &event.kind {
             EventKind::Deliver { altered: Some(altered), .. } => {
                 format!(
                     "{to} receives a corrupted message from {from}: `{}`.",
@@ -194,13 +236,7 @@ impl StepTeller<'_> {
             }
             EventKind::Deliver { copy, .. } => {
                 let copy = if *copy > 0 { "a duplicate of " } else { "" };
-                let age = if step.has_late_message {
-                    format!(". The message is late: it was sent at {}", send.at)
-                } else if step.at.since(send.at) > LATE_AFTER {
-                    format!(", sent at {}", send.at)
-                } else {
-                    String::new()
-                };
+                let age = Self::age(step, self.run.event(sent.send).at);
                 format!("{to} receives {copy}`{message}` from {from}{age}.")
             }
             EventKind::Drop { reason: DropReason::Cut, .. } => {
@@ -213,6 +249,6 @@ impl StepTeller<'_> {
                 format!("The scenario intercepts `{message}` from {from} to {to}.")
             }
             _ => format!("The network loses `{message}` from {from} to {to}."),
-        })
+        }
     }
 }

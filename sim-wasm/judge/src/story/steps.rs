@@ -6,12 +6,9 @@ use super::value::{FollowedValue, Sighting};
 use crate::planned_run::PlannedRun;
 use crate::prepared::PreparedTask;
 use engine::Limits;
-use protocol::failure::{FailingRun, RunPlan};
-use std::collections::{BTreeMap, BTreeSet};
-use trace::{
-    Diagnostic, Event, EventId, EventKind, OpOutcome, Outcome, Payload, ProcessId, ProcessKind,
-    ScenarioReport, Time,
-};
+use protocol::failure::{FailingRun, RunPlan, TaskProgram};
+use std::collections::BTreeSet;
+use trace::{Diagnostic, EventId, ProcessId, ScenarioReport, Time};
 
 /// A message is late if it takes this much longer than twice the median.
 const LATE_MARGIN: Time = Time::from_ms(25);
@@ -20,10 +17,9 @@ const LATE_MARGIN: Time = Time::from_ms(25);
 pub type CodeEdge = (u32, Option<u32>);
 
 /// A handler call, or something that the scenario or the network does.
-#[derive(Debug, Clone, Default)]
+#[derive(Debug, Clone)]
 pub struct RunStep {
-    /// The index of its first event.
-    pub event: usize,
+    pub event: EventId,
     pub at: Time,
     /// The process whose handler ran.
     pub process: Option<ProcessId>,
@@ -35,11 +31,28 @@ pub struct RunStep {
     /// Where the process has the followed value afterwards, if that is known.
     pub sightings: Option<Vec<Sighting>>,
     pub has_late_message: bool,
+    /// For the timeout of an `rpc`, the `msg_id` of its request.
+    pub timed_out_request: Option<i64>,
     /// For a crash, the files that lost changes.
     pub lost_files: Vec<String>,
 }
 
 impl RunStep {
+    pub const fn new(event: EventId, process: Option<ProcessId>) -> Self {
+        Self {
+            event,
+            at: Time::ZERO,
+            process,
+            outputs: Vec::new(),
+            changes: Vec::new(),
+            lines: Vec::new(),
+            sightings: None,
+            has_late_message: false,
+            timed_out_request: None,
+            lost_files: Vec::new(),
+        }
+    }
+
     pub fn edges(&self) -> impl Iterator<Item = CodeEdge> {
         self.lines.iter().enumerate().map(|(index, line)| (*line, self.lines.get(index + 1).copied()))
     }
@@ -53,57 +66,23 @@ pub enum RunEnd<'a> {
 
 pub struct SteppedRun {
     pub report: ScenarioReport,
+    /// The steps are in the order of their events.
     pub steps: Vec<RunStep>,
     pub variable_names: BTreeSet<String>,
     /// Steps from this time on have no changes, because the budget was spent.
     pub changes_until: Time,
+    /// The reason why [`Self::add_details`] couldn't add anything.
+    pub details_problem: Option<String>,
 }
 
 impl SteppedRun {
-    /// The lines come from a second run, because reporting them changes the columns in error messages, and could make a
-    /// handler too slow. If that run goes another way, the steps get none.
-    pub fn add_details(
-        &mut self,
-        reporting: &PreparedTask,
-        failing: &FailingRun,
-        value: Option<&FollowedValue>,
-    ) -> Result<(), Vec<Diagnostic>> {
-        let (end, detail) =
-            (RunEnd::AtFailureOf(&failing.check), value.map_or(StepDetail::Lines, StepDetail::SightingsOf));
-        let second = Self::record_with(reporting, &failing.plan, Limits::default(), end, detail)?;
-        if second.steps.len() == self.steps.len() {
-            for (step, same) in self.steps.iter_mut().zip(second.steps) {
-                (step.lines, step.sightings) = (same.lines, same.sightings);
-            }
-        }
-        Ok(())
-    }
-
     pub fn record(
         task: &PreparedTask,
         plan: &RunPlan,
         limits: Limits,
         end: RunEnd<'_>,
     ) -> Result<Self, Vec<Diagnostic>> {
-        Self::record_with(task, plan, limits, end, StepDetail::Changes)
-    }
-
-    pub fn record_with(
-        task: &PreparedTask,
-        plan: &RunPlan,
-        limits: Limits,
-        end: RunEnd<'_>,
-        detail: StepDetail<'_>,
-    ) -> Result<Self, Vec<Diagnostic>> {
-        let mut run = PlannedRun::new(task, plan, limits)?;
-        let mut recorder = StepRecorder::default();
-        run.world().take_crashed_disks();
-        let mut continues = true;
-        while continues {
-            continues = run.step() && !matches!(end, RunEnd::AtFailureOf(check) if run.has_failed(check));
-            recorder.catch_up(run.world(), detail);
-        }
-        let mut run = recorder.finish(run.into_report());
+        let mut run = Self::record_with(PlannedRun::new(task, plan, limits)?, end, StepDetail::Changes);
         if matches!(plan, RunPlan::Seeded { .. }) {
             run.mark_late_messages();
         }
@@ -113,85 +92,68 @@ impl SteppedRun {
         Ok(run)
     }
 
-    /// Returns how often each variable changes.
-    pub fn change_counts(&self) -> BTreeMap<String, usize> {
-        let mut counts = BTreeMap::new();
-        for change in self.steps.iter().flat_map(|step| &step.changes) {
-            *counts.entry(change.variable.clone()).or_default() += 1;
+    fn record_with(mut run: PlannedRun, end: RunEnd<'_>, detail: StepDetail<'_>) -> Self {
+        let mut recorder = StepRecorder::new(run.world(), detail);
+        let mut continues = true;
+        while continues {
+            continues = run.step() && !matches!(end, RunEnd::AtFailureOf(check) if run.has_failed(check));
+            recorder.catch_up(run.world());
         }
-        counts
+        recorder.finish(run.into_report())
+    }
+
+    /// Adds lines and sightings. They come from a second run, because reporting lines changes the columns in error
+    /// messages. It can also take a program past a limit, and then the steps are still worth telling.
+    pub fn add_details(
+        &mut self,
+        program: &TaskProgram,
+        failing: &FailingRun,
+        value: Option<&FollowedValue>,
+    ) -> Result<(), Vec<Diagnostic>> {
+        let reporting = match PreparedTask::new(&program.spec, &python::with_line_reports(&program.source)) {
+            Ok(task) => task,
+            Err(errors) => {
+                let error = errors.into_iter().next().expect("a refused program has a diagnostic");
+                self.details_problem = Some(error.message);
+                return Ok(());
+            }
+        };
+        let detail = value.map_or(StepDetail::Lines, StepDetail::SightingsOf);
+        let planned = PlannedRun::new(&reporting, &failing.plan, Limits::default())?;
+        let second = Self::record_with(planned, RunEnd::AtFailureOf(&failing.check), detail);
+        if second.steps.len() != self.steps.len() {
+            self.details_problem = Some("recording them changes the run".to_owned());
+            return Ok(());
+        }
+        for (step, same) in self.steps.iter_mut().zip(second.steps) {
+            step.lines = same.lines;
+            step.sightings = same.sightings;
+        }
+        Ok(())
     }
 
     /// A step is told with its first few changes, and a node's new role says more than its next deadline.
     fn put_rare_changes_first(&mut self) {
         let counts = self.change_counts();
-        self.steps.iter_mut().for_each(|step| step.changes.sort_by_key(|change| counts[&change.variable]));
-    }
-
-    fn mark_late_messages(&mut self) {
-        let latency = |(index, step): (usize, &RunStep)| {
-            self.received(index)
-                .filter(|(from, _)| step.process.is_some() && self.kind(*from) != ProcessKind::Client)?;
-            Some((step.at.since(self.event(self.event(step.event).cause?.index()).at), index))
-        };
-        let mut latencies: Vec<_> = self.steps.iter().enumerate().filter_map(latency).collect();
-        latencies.sort_unstable();
-        for (latency, index) in &latencies {
-            let (median, _) = latencies[(latencies.len() - 1) / 2];
-            self.steps[*index].has_late_message = *latency > median + median + LATE_MARGIN;
+        for step in &mut self.steps {
+            step.changes.sort_by_key(|change| (!change.cuts_list, counts[&change.variable]));
         }
     }
 
-    /// Returns the witness and the message of a failed check.
-    pub fn failure(&self, check: &str) -> Option<(&[EventId], &str)> {
-        let outcome = &self.report.checks.iter().find(|other| other.name == check)?.outcome;
-        if let Outcome::Fail { witness, reason, .. } = outcome { Some((witness, reason)) } else { None }
-    }
-
-    pub fn name(&self, process: ProcessId) -> &str {
-        &self.report.trace.processes[process.index()].name
-    }
-
-    pub fn kind(&self, process: ProcessId) -> ProcessKind {
-        self.report.trace.processes[process.index()].kind
-    }
-
-    /// Returns the sender and the content of the message that is delivered or dropped in a step.
-    pub fn received(&self, step: usize) -> Option<(ProcessId, &Payload)> {
-        let cause = self.event(self.event(self.steps[step].event).cause?.index());
-        if let EventKind::Send { from, payload, .. } = &cause.kind { Some((*from, payload)) } else { None }
-    }
-
-    /// Returns the receiver and the content of each message that a step sends.
-    pub fn sent(&self, step: usize) -> impl Iterator<Item = (ProcessId, &Payload)> {
-        self.steps[step].outputs.iter().filter_map(|output| {
-            if let EventKind::Send { to, payload, .. } = &self.event(output.index()).kind {
-                Some((*to, &**payload))
-            } else {
-                None
+    fn mark_late_messages(&mut self) {
+        let mut latencies = Vec::new();
+        for (index, step) in self.steps.iter().enumerate() {
+            if let Some(message) = self.received(index)
+                && step.process.is_some()
+                && !self.is_client(message.from)
+            {
+                latencies.push((step.at.since(self.event(message.send).at), index));
             }
-        })
-    }
-
-    /// Returns the step that responds to a client's request, and the outcome.
-    pub fn response_to(&self, request: usize) -> Option<(usize, &OpOutcome)> {
-        let send = self.event(self.steps[request].event).cause?.index();
-        let EventKind::Invoke { op, .. } = self.event(send.checked_sub(1)?).kind else { return None };
-        self.report.trace.events[send..].iter().find_map(|event| {
-            let EventKind::Return { op: returned, outcome } = &event.kind else { return None };
-            let mut causes = std::iter::successors(event.cause.filter(|_| *returned == op), |cause| {
-                self.event(cause.index()).cause
-            });
-            Some((causes.find_map(|cause| self.step_at(cause))?, outcome))
-        })
-    }
-
-    /// Returns the index of the step that begins with an event.
-    pub fn step_at(&self, event: EventId) -> Option<usize> {
-        self.steps.binary_search_by_key(&event.index(), |step| step.event).ok()
-    }
-
-    pub fn event(&self, index: usize) -> &Event {
-        &self.report.trace.events[index]
+        }
+        latencies.sort_unstable();
+        let Some(&(median, _)) = latencies.get(latencies.len().saturating_sub(1) / 2) else { return };
+        for (latency, index) in latencies {
+            self.steps[index].has_late_message = latency > median + median + LATE_MARGIN;
+        }
     }
 }

@@ -1,117 +1,139 @@
 //! Finds a value in JSON, in Python's notation or in the lines of a file, without parsing any of them strictly.
 
 use super::FollowedValue;
-use crate::story::changes::{has_mailbox, variable_text};
+use crate::story::notation::{is_shortened, variable_text};
 use engine::Disk;
-use trace::Variable;
+use trace::{Payload, Variable};
 
-const IGNORED_FIELDS: [&str; 7] = ["type", "msg_id", "in_reply_to", "code", "text", "key", "offset"];
+/// These fields hold no copy of a value. In a `cas`, `from` only mentions one.
+const IGNORED_FIELDS: [&str; 8] = ["type", "msg_id", "in_reply_to", "code", "text", "key", "offset", "from"];
 /// A counter that reaches a number has passed its neighbours. That tells it from a client's value.
 const NEIGHBOUR_DISTANCE: u64 = 2;
 
-/// A number or a word in a text.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub struct TextScalar<'a> {
-    pub text: &'a str,
-    pub is_key: bool,
-    /// The closest key above it that is the name of a field.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub enum ValuePlace {
+    /// A variable, or its part for another node, as in `pending["n1"]`.
+    Variable(String),
+    File(String),
+}
+
+impl ValuePlace {
+    pub fn describe(&self) -> String {
+        match self {
+            Self::Variable(path) => format!("`{path}`"),
+            Self::File(name) => format!("the file `{name}`"),
+        }
+    }
+}
+
+/// One occurrence on a node of the followed value, or of a number next to it.
+#[derive(Debug, Clone)]
+pub struct Sighting {
+    pub(super) place: ValuePlace,
+    pub(super) word: String,
+}
+
+/// The closest keys above a word.
+#[derive(Debug, Clone, Copy, Default)]
+struct WordContext<'a> {
     field: &'a str,
-    /// The closest key above it that is the name of a node.
+    /// A key that is the name of a node.
     peer: Option<&'a str>,
+}
+
+impl<'a> WordContext<'a> {
+    fn enter(&mut self, key: &'a str) {
+        if key.strip_prefix('n').is_some_and(|number| number.parse::<u32>().is_ok()) {
+            self.peer = Some(key);
+        } else if !key.contains(|next: char| next.is_ascii_digit()) {
+            self.field = key;
+        }
+    }
 }
 
 fn is_in_word(character: char) -> bool {
     character.is_alphanumeric() || "_.-".contains(character)
 }
 
-pub fn words(text: &str) -> impl Iterator<Item = &str> {
-    text.split(|next| !is_in_word(next))
-        .map(|word| word.trim_end_matches('.'))
-        .filter(|word| !word.is_empty())
+pub fn first_word(text: &str) -> Option<&str> {
+    words_in_context(text).first().map(|(word, _)| *word)
 }
 
-pub fn scalars(text: &str) -> Vec<TextScalar<'_>> {
-    let (mut found, mut outer, mut context, mut rest) = (Vec::new(), Vec::new(), TextScalar::default(), text);
+fn words_in_context(text: &str) -> Vec<(&str, WordContext<'_>)> {
+    let mut words = Vec::new();
+    let mut context = WordContext::default();
+    // A file can hold anything, so its brackets needn't match.
+    let mut outer_contexts = Vec::new();
+    let mut rest = text;
     while let Some(first) = rest.chars().next() {
-        let (word, after) =
-            rest.split_at(rest.find(|next| !is_in_word(next)).unwrap_or(rest.len()).max(first.len_utf8()));
-        let is_key = is_in_word(first) && after.trim_start_matches(['"', '\'', '\\']).starts_with([':', '=']);
+        let word_length = rest.find(|next| !is_in_word(next)).unwrap_or(rest.len());
+        let (token, after) = rest.split_at(word_length.max(first.len_utf8()));
         match first {
-            '[' | '{' | '(' => outer.push(context),
-            ']' | '}' | ')' => context = outer.pop().unwrap_or_default(),
-            ',' | '\n' => context = outer.last().copied().unwrap_or_default(),
-            _ if is_in_word(first) && !IGNORED_FIELDS.contains(&context.field) => {
-                found.push(TextScalar { text: word, is_key, ..context });
+            '[' | '{' | '(' => outer_contexts.push(context),
+            ']' | '}' | ')' => context = outer_contexts.pop().unwrap_or_default(),
+            ',' | '\n' => context = outer_contexts.last().copied().unwrap_or_default(),
+            _ if word_length > 0 => {
+                words.push((token.trim_end_matches('.'), context));
+                if after.trim_start_matches(['"', '\'', '\\']).starts_with([':', '=']) {
+                    context.enter(token);
+                }
             }
             _ => {}
         }
-        if is_key && !word.contains(|next: char| next.is_ascii_digit()) {
-            context.field = word;
-        } else if is_key && word.strip_prefix('n').is_some_and(|number| number.parse::<u32>().is_ok()) {
-            context.peer = Some(word);
-        }
         rest = after;
     }
-    found
-}
-
-#[derive(Debug, Clone, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct ValuePlace {
-    pub is_file: bool,
-    /// The name of a variable or a file. It is empty for a message.
-    pub name: String,
-    /// The part of a variable that belongs to another node, as in `pending["n1"]`.
-    pub peer: Option<String>,
-}
-
-impl ValuePlace {
-    pub fn describe(&self) -> String {
-        match &self.peer {
-            _ if self.is_file => format!("the file `{}`", self.name),
-            Some(peer) => format!("`{}[{peer:?}]`", self.name),
-            None => format!("`{}`", self.name),
-        }
-    }
-}
-
-/// One occurrence of the followed value, or of a number next to it.
-#[derive(Debug, Clone)]
-pub struct Sighting {
-    pub(super) place: ValuePlace,
-    /// The field, and whether the occurrence is a key.
-    pub(super) role: (String, bool),
-    pub(super) text: String,
+    words
 }
 
 impl FollowedValue {
-    pub(super) fn sightings_in(&self, text: &str, name: &str, is_file: bool) -> Vec<Sighting> {
-        let number = self.text.parse::<i64>().ok();
-        let is_near = |text: &str| {
-            number.zip(text.parse().ok()).is_some_and(|(a, b)| a.abs_diff(b) <= NEIGHBOUR_DISTANCE)
+    fn is_same_or_neighbour(&self, word: &str) -> bool {
+        match (self.word.parse::<i64>(), word.parse::<i64>()) {
+            (Ok(own), Ok(other)) => own.abs_diff(other) <= NEIGHBOUR_DISTANCE,
+            _ => word == self.word,
+        }
+    }
+
+    fn find_in<'a>(&self, text: &'a str) -> Vec<(&'a str, WordContext<'a>)> {
+        let mut words = words_in_context(text);
+        words.retain(|(word, context)| {
+            self.is_same_or_neighbour(word) && !IGNORED_FIELDS.contains(&context.field)
+        });
+        words
+    }
+
+    /// Returns each occurrence of the value, or of a number next to it.
+    pub(super) fn words_in_message(&self, payload: &Payload) -> Vec<String> {
+        let text = match payload {
+            Payload::Body(body) => &body.to_json(),
+            Payload::Text(text) => text,
         };
-        let found =
-            scalars(text).into_iter().filter(|scalar| scalar.text == self.text || is_near(scalar.text));
-        let sighting = |scalar: TextScalar<'_>| Sighting {
-            place: ValuePlace {
-                is_file,
-                name: name.to_owned(),
-                peer: scalar.peer.filter(|_| !is_file).map(str::to_owned),
-            },
-            role: (scalar.field.to_owned(), scalar.is_key),
-            text: scalar.text.to_owned(),
-        };
-        found.map(sighting).collect()
+        self.find_in(text).into_iter().map(|(word, _)| word.to_owned()).collect()
+    }
+
+    pub fn is_in(&self, payload: &Payload) -> bool {
+        self.words_in_message(payload).contains(&self.word)
     }
 
     /// Returns `None` if a collection is too large to read whole.
     pub fn sightings_on_node(&self, variables: &[Variable], disk: Option<&Disk>) -> Option<Vec<Sighting>> {
         let mut found = Vec::new();
-        for variable in variables.iter().filter(|variable| !has_mailbox(variable)) {
-            let text = Some(variable_text(variable)).filter(|text| !text.ends_with('…'))?;
-            found.extend(self.sightings_in(&text, &variable.name, false));
+        for variable in variables {
+            let text = variable_text(variable);
+            if is_shortened(&text) {
+                return None;
+            }
+            for (word, context) in self.find_in(&text) {
+                let part = context.peer.map_or(String::new(), |peer| format!("[{peer:?}]"));
+                let place = ValuePlace::Variable(format!("{}{part}", variable.name));
+                found.push(Sighting { place, word: word.to_owned() });
+            }
         }
-        for file in disk.iter().flat_map(|disk| disk.list()) {
-            found.extend(self.sightings_in(&String::from_utf8_lossy(disk?.content(file)?), file, true));
+        let Some(disk) = disk else { return Some(found) };
+        for file in disk.list() {
+            let text = String::from_utf8_lossy(disk.content(file).expect("the disk has listed this file"));
+            for (word, _) in self.find_in(&text) {
+                found.push(Sighting { place: ValuePlace::File(file.to_owned()), word: word.to_owned() });
+            }
         }
         Some(found)
     }
