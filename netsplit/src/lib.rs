@@ -18,6 +18,7 @@ pub mod files;
 mod grade;
 pub mod hunt;
 mod init;
+mod invariant;
 pub mod judging;
 mod list;
 pub mod maelstrom;

@@ -23,6 +23,9 @@ pub fn format_report(file: &ProgramPaths, report: &ScenarioReport) -> String {
     for check in &report.checks {
         write_check(&mut out, &report.trace, check);
     }
+    if let Some(broken) = &report.broken_invariant {
+        let _ = write!(out, "  BUG   {}\n{}", broken.reason(), crate::invariant::format_values(broken));
+    }
     for figure in &report.figures {
         let line = format!("  {}: {} {}", figure.name, figure.value, figure.unit);
         let _ = writeln!(out, "{}", line.trim_end());
@@ -191,6 +194,9 @@ pub fn report_as_json(file: &ProgramPaths, report: &ScenarioReport, with_events:
         "statistics": report.statistics,
         "digest": report.digest.to_string(),
     });
+    if let Some(broken) = &report.broken_invariant {
+        fields["broken_invariant"] = crate::invariant::as_json(broken);
+    }
     if with_events {
         let event = |(event, id): (&trace::Event, u32)| json!({"at_us": event.at.0, "text": event_text(&report.trace, EventId(id))});
         fields["events"] = report.trace.events.iter().zip(0..).map(event).collect();
@@ -320,6 +326,7 @@ mod tests {
             checks: vec![check("activity", unknown), check("echoed", fail), check("other", Outcome::Pass)],
             diagnostics: vec![error],
             statistics: Statistics::default(),
+            broken_invariant: None,
             figures: Vec::new(),
             digest: Digest::of(&trace),
             trace,

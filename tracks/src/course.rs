@@ -238,7 +238,13 @@ impl Task {
             node_programs: NodePrograms::Learner,
             solution: if variation.is_some() { self.solution.clone() } else { String::new() },
             variation,
+            skips_invariants: false,
         }
+    }
+
+    #[must_use]
+    pub fn spec_for_grading(&self) -> TaskSpec {
+        TaskSpec { skips_invariants: true, ..self.spec() }
     }
 
     /// Returns a program together with the solution, which runs in the same scenarios.

@@ -111,7 +111,13 @@ pub fn without_tests<'a>(files: &'a [AttemptFile], tasks: &[&str]) -> Vec<&'a At
     let work = || files.iter().filter(|file| file.content.is_work());
     let fewest = work().map(|file| count_names(file, tasks, is_test)).min();
     let programs = work().filter(|file| Some(count_names(file, tasks, is_test)) == fewest);
+    let programs = programs.filter(|file| !holds_invariants(file));
     programs.filter(|file| !["__init__", "setup"].contains(&stem(&file.place.own_path))).collect()
+}
+
+fn holds_invariants(file: &AttemptFile) -> bool {
+    let UploadedContent::Python { text, .. } = &file.content else { return false };
+    stem(&file.place.own_path) == stem(protocol::INVARIANTS_FILE) && protocol::declares_invariants(text)
 }
 
 /// Returns the task in the name of the file, or else of the nearest folder.

@@ -26,7 +26,8 @@ pub fn read_module(path: &Path, arguments: &[String]) -> Result<Option<LocalProg
         python::allow_other_memory(wasi::RUN_MEMORY_MAX);
         judge::register_program(&file, Ok(Arc::new(move || program.node())));
     }
-    Ok(Some(LocalProgram { text: file.text(), paths: ProgramPaths::single(&name) }))
+    let program = LocalProgram { text: file.text(), paths: ProgramPaths::single(&name) };
+    crate::run::program::with_invariants(program, path).map(Some)
 }
 
 pub fn module_bytes(path: &Path) -> Result<Vec<u8>, String> {

@@ -150,7 +150,7 @@ fn grade_all(
     let book = Mutex::new(book);
     let lock = || book.lock().unwrap_or_else(PoisonError::into_inner);
     let results = judging::with_progress("programs", &cells, |&(row, column)| {
-        let spec = lock().tasks[column].task.spec();
+        let spec = lock().tasks[column].task.spec_for_grading();
         let hunt = hunting.plan(options.seed, None, lock().tasks[column].task.project.is_some());
         let program = lock().program((row, column)).to_owned();
         let scenarios = scenarios[column].clone();

@@ -4,7 +4,7 @@ use crate::files;
 use crate::init::PROGRAM_FILE;
 use crate::judging::on_judge_thread;
 use crate::program_paths::ProgramPaths;
-use protocol::Submission;
+use protocol::{INVARIANTS_FILE, Submission};
 use std::path::{Path, PathBuf};
 use tracks::{PROJECT_FILE, SOLUTION_FOLDERS, Task};
 
@@ -57,10 +57,25 @@ pub fn read(task: &Task, main: &Path) -> Result<LocalProgram, String> {
 
 pub fn read_with_imports(main: &Path) -> Result<LocalProgram, String> {
     let text = files::read(main)?;
-    Ok(match on_judge_thread(|| join(main, &text))? {
+    let program = match on_judge_thread(|| join(main, &text))? {
         Some(text) => LocalProgram { paths: ProgramPaths::joined(main, &text), text },
         None => LocalProgram { paths: ProgramPaths::single(&main.display().to_string()), text },
-    })
+    };
+    with_invariants(program, main)
+}
+
+/// Adds the invariants that lie beside the main file, unless the program's text has some.
+pub fn with_invariants(program: LocalProgram, main: &Path) -> Result<LocalProgram, String> {
+    let path = main.with_file_name(INVARIANTS_FILE);
+    if path == main || !is_file(&path) || protocol::invariants_of(&program.text).is_some() {
+        return Ok(program);
+    }
+    let invariants = files::read(&path)?;
+    if !protocol::declares_invariants(&invariants) {
+        return Ok(program);
+    }
+    let text = program.text + &protocol::join_files("", [(INVARIANTS_FILE, invariants.as_str())]);
+    Ok(LocalProgram { paths: ProgramPaths::joined(main, &text), text })
 }
 
 /// The course's reader has built the programs in a project's own folder, from edits and from other projects' files.

@@ -12,7 +12,7 @@ use std::io::IsTerminal as _;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use trace::{Diagnostic, EventId, EventKind, ScenarioReport};
 
-/// The report of the first seed that fails, or else that of the first seed.
+/// The report of the first seed that fails, or else of the first that breaks an invariant, or else of the first seed.
 pub(super) struct ScenarioVerdict {
     pub report: ScenarioReport,
     pub other_passing_seeds: Vec<u64>,
@@ -32,6 +32,14 @@ pub(super) fn run(job: &RunJob<'_>) -> Result<RunResult, RunError> {
         let (flooded, count) = (&last.report.scenario, results.len());
         result.text +=
             &format!("Stopped after {count} of {total} scenarios, because {FLOOD} in {flooded}.\n");
+    }
+    if let Some(report) =
+        results.iter().map(|result| &result.report).find(|report| report.broken_invariant.is_some())
+    {
+        result.text += &format!(
+            "An invariant breaks in {}. That fails nothing, but it is an open bug. Add --story to shrink it.\n",
+            report.scenario
+        );
     }
     result.text += &format!("{passed} passed, {} failed", results.len() - passed);
     Ok(result)
@@ -101,7 +109,8 @@ fn run_seeds(
             break;
         }
         match run(seed)? {
-            report if report.passed() => result.other_passing_seeds.push(seed),
+            report if report.is_flawless() => result.other_passing_seeds.push(seed),
+            report if report.passed() && !result.report.is_flawless() => {}
             report => result = ScenarioVerdict { report, other_passing_seeds: Vec::new() },
         }
     }
@@ -136,7 +145,8 @@ pub(super) fn summarize(job: &RunJob<'_>, results: &[ScenarioVerdict]) -> RunRes
     text.extend(results.iter().map(|result| format_result(job, result)));
     let runs = reports().map(|report| report::report_as_json(job.file, report, job.options.trace));
     let described = failed().filter(|report| job.task.opens.as_ref() == Some(&report.scenario));
-    let shown = described.chain(failed()).chain(reports()).next();
+    let flawed = reports().filter(|report| !report.is_flawless());
+    let shown = described.chain(failed()).chain(flawed).chain(reports()).next();
     RunResult {
         passed: failed().next().is_none(),
         text,
@@ -186,10 +196,11 @@ fn format_result(
     text + "\n"
 }
 
-/// Names a run and its first failed check, if any.
+/// Names a run and its first failed check, if any. A broken invariant comes first, because it is nearer to the cause.
 pub fn run_of(report: &ScenarioReport) -> FailingRun {
     let check = report.checks.iter().find(|check| check.outcome.is_fail());
-    let check = check.map(|check| check.name.clone()).unwrap_or_default();
+    let invariant = report.broken_invariant.as_ref().map(trace::BrokenInvariant::check_name);
+    let check = invariant.or_else(|| check.map(|check| check.name.clone())).unwrap_or_default();
     FailingRun { plan: RunPlan::whole(&report.scenario, report.seed), check }
 }
 

@@ -250,6 +250,14 @@ impl ProbeRunner<'_> {
             let reason = report::failure_reason(report);
             return self.add_problem(Problem::SolutionFails { program, scenario, seeds, reason });
         }
+        if let Some(broken) = &report.broken_invariant {
+            return self.add_problem(Problem::SolutionFails {
+                program,
+                scenario,
+                seeds,
+                reason: broken.reason(),
+            });
+        }
         for error in report.diagnostics.iter().filter(|diagnostic| diagnostic.severity != Severity::Note) {
             let (scenario, seeds) = (scenario.clone(), seeds.clone());
             let (line, message) = (error.line(), error.message.clone());

@@ -7,6 +7,7 @@ use crate::disk::{Disk, DiskRules};
 use crate::faults::triggers::ArmedTrigger;
 use crate::network::Network;
 use crate::network::segments::{ConnectionKey, DataArrival};
+use crate::process::observers::StepObserver;
 use crate::process::signer::Signer;
 use crate::process::table::{ProcessEntry, ProcessState};
 use crate::process::views::ViewRecorder;
@@ -54,6 +55,7 @@ pub struct World {
     pub(crate) retained_bytes: usize,
     pub(crate) triggers: Vec<ArmedTrigger>,
     pub(crate) views: ViewRecorder,
+    pub(crate) observers: Vec<Box<dyn StepObserver>>,
     pub(crate) crashed_disks: Option<Vec<CrashedDisk>>,
     /// The tokens of fired triggers, which the director handles before time advances.
     pub(crate) due_wakeups: VecDeque<u64>,
@@ -96,6 +98,7 @@ impl World {
             retained_bytes: 0,
             triggers: Vec::new(),
             views: ViewRecorder::default(),
+            observers: Vec::new(),
             crashed_disks: None,
             due_wakeups: VecDeque::new(),
             chooser,
@@ -130,6 +133,7 @@ impl World {
             effects: Vec::new(),
             triggers: self.triggers.clone(),
             views: self.views.clone(),
+            observers: self.observers.iter().map(|observer| observer.fork()).collect::<Option<_>>()?,
             crashed_disks: self.crashed_disks.clone(),
             due_wakeups: self.due_wakeups.clone(),
             chooser: self.chooser.fork(),

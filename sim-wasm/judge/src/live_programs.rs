@@ -9,7 +9,7 @@ use engine::{Director, DirectorInput, Engine, Limits, Process, World};
 use live::{LiveScenario, LiveSimulator, LoadedScenario};
 use protocol::failure::TaskProgram;
 use protocol::live::{EVENTS_MAX, LiveSetup, ScenarioSetup};
-use python::{NodeProgram, NodeRules, ScriptDirector, ScriptNodes};
+use python::{Invariants, NodeProgram, NodeRules, ScriptDirector, ScriptNodes};
 use trace::{Diagnostic, ProcessId};
 
 /// A session can outlast its scenario, so it is drawn no more often than a judged run of this length.
@@ -19,7 +19,14 @@ const DRAWN_EVENTS_MIN: u64 = 4_000;
 #[must_use]
 pub fn live_simulator() -> LiveSimulator {
     LiveSimulator::with_loader(|source, count| load_nodes(source, count, |_| {}))
+        .with_invariants(attach_invariants)
         .with_scenarios(|setup, scenario| load_scenario(setup, scenario, |_| {}))
+}
+
+fn attach_invariants(source: &str, world: &mut World) {
+    if let Some(invariants) = Invariants::of_program(source) {
+        invariants.attach(world, &[]);
+    }
 }
 
 /// `edit` may change the parsed program.
@@ -45,7 +52,8 @@ pub fn load_scenario(
 ) -> Result<LoadedScenario, Vec<Diagnostic>> {
     let source = setup.program.clone().expect("the setup of a scenario has a program");
     let program = TaskProgram { spec: scenario.spec.clone(), source };
-    let task = PreparedTask::with_edit(&program.spec, &program.source, edit)?;
+    let task =
+        PreparedTask::with_edit(&program.spec, &program.source, edit)?.with_invariants(&program.source);
     let limits = Limits { events_max: scenario.events + EVENTS_MAX, ..Limits::default() };
     let Engine { mut world, director, .. } =
         task.engine(&scenario.name, chooser(setup.seed, &scenario.parts), limits);

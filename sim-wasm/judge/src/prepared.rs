@@ -7,9 +7,11 @@ use crate::programs::{SubmittedProgram, TaskPrograms};
 use engine::{Chooser, Engine, Limits, World};
 use protocol::failure::{TaskProgram, Variation};
 use protocol::{GivenFile, NodePrograms, SOLUTION_FILE, Submission, TaskSpec};
-use python::{NodeProgram, PythonScript, ScenarioDeclaration, Scenarios, ScriptDirector, ScriptNodes};
+use python::{
+    Invariants, NodeProgram, PythonScript, ScenarioDeclaration, Scenarios, ScriptDirector, ScriptNodes,
+};
 use std::sync::{Arc, OnceLock};
-use trace::Diagnostic;
+use trace::{BrokenInvariant, Diagnostic};
 
 /// The path of the task that `netsplit test` makes up. It counts as a project, because the program has a design of its own.
 pub const MAELSTROM_TASK: &str = "projects/maelstrom";
@@ -25,6 +27,8 @@ pub struct PreparedTask {
     pub programs: TaskPrograms,
     /// Every run reports these notes on the program.
     notes: Vec<Diagnostic>,
+    /// The learner's own invariants.
+    invariants: Option<Invariants>,
     /// The program of a project has a design of its own, so it shares no message or variable with the reference.
     pub is_project: bool,
     pub is_maelstrom: bool,
@@ -71,6 +75,7 @@ impl PreparedTask {
             scenarios,
             programs,
             notes,
+            invariants: None,
             is_project,
             is_maelstrom,
             spec: spec.clone(),
@@ -80,6 +85,22 @@ impl PreparedTask {
 
     pub fn of(program: &TaskProgram) -> Result<Self, Vec<Diagnostic>> {
         Self::new(&program.spec, &program.source)
+    }
+
+    /// Makes the runs of this program check its invariants, and those of the scenario. They speak of the program's
+    /// variables, so they stay off if any node runs something else.
+    pub fn with_invariants(mut self, program: &str) -> Self {
+        if !self.spec.skips_invariants && self.spec.node_programs == NodePrograms::Learner {
+            self.programs.checks_invariants = true;
+            self.invariants = Invariants::of_program(program);
+        }
+        self
+    }
+
+    /// Prepares the runs that repeat the failure of a check, which may be an invariant.
+    pub fn for_check(program: &TaskProgram, check: &str) -> Result<Self, Vec<Diagnostic>> {
+        let task = Self::of(program)?;
+        Ok(if BrokenInvariant::is_check_name(check) { task.with_invariants(&program.source) } else { task })
     }
 
     pub fn declarations(&self) -> Result<Vec<ScenarioDeclaration>, Vec<Diagnostic>> {
@@ -139,6 +160,9 @@ impl PreparedTask {
         let mut world = World::new(chooser, limits);
         self.notes.iter().for_each(|note| world.diagnose(note.clone()));
         let director = ScriptDirector::new(self.scenarios.clone(), scenario, Box::new(programs.clone()));
+        if let Some(invariants) = self.invariants.as_ref().filter(|_| programs.checks_invariants) {
+            invariants.attach(&mut world, &[]);
+        }
         Engine::new(world, if self.is_project { director.with_retries_as_one_part() } else { director })
     }
 }

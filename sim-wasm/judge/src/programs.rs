@@ -9,7 +9,7 @@ use crate::external::ExternalProgram;
 use engine::Process;
 use modules::{ModuleRole, module, modules};
 use protocol::{NodePrograms, SOLUTION_FILE, TaskSpec};
-use python::{LibraryNodes, NodeRules, ProgramProvider, ProvidedProgram, ScriptNodes};
+use python::{Invariants, LibraryNodes, NodeRules, ProgramProvider, ProvidedProgram, ScriptNodes};
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
 use trace::{Diagnostic, Origin, Severity, Value};
@@ -38,6 +38,10 @@ pub struct TaskPrograms {
     library: Arc<[(String, String)]>,
     /// Library programs are parsed on first use and cached here by name.
     library_programs: BTreeMap<String, Arc<LibraryNodes>>,
+    /// Most replays have no use for invariants, so they are off by default.
+    pub checks_invariants: bool,
+    /// The invariants of the library are parsed on first use, and all clones share them.
+    library_invariants: Arc<Mutex<BTreeMap<String, Invariants>>>,
     /// The module of each node that a clone has created, by name.
     created: Arc<Mutex<BTreeMap<String, Option<String>>>>,
 }
@@ -51,6 +55,8 @@ impl TaskPrograms {
             node_programs: spec.node_programs.clone(),
             library: spec.library.clone().into(),
             library_programs: BTreeMap::new(),
+            checks_invariants: false,
+            library_invariants: Arc::default(),
             created: Arc::default(),
         }
     }
@@ -103,6 +109,16 @@ impl ProgramProvider for TaskPrograms {
 
     fn service(&mut self, name: &str, options: &[(String, Value)]) -> ProvidedProgram {
         module_process("service", ModuleRole::Service, name, options)
+    }
+
+    fn invariants(&self, path: &str) -> Result<Option<Invariants>, String> {
+        let found = self.library.iter().find(|(name, _)| path == format!("lib/{name}.py"));
+        let (_, text) = found.ok_or_else(|| format!("there is no file tracks/{path}"))?;
+        if !self.checks_invariants {
+            return Ok(None);
+        }
+        let mut parsed = self.library_invariants.lock().expect("nothing panics with the lock");
+        Ok(Some(parsed.entry(path.to_owned()).or_insert_with(|| Invariants::of_library(path, text)).clone()))
     }
 
     fn fork(&self) -> Option<Box<dyn ProgramProvider>> {

@@ -28,10 +28,11 @@ pub fn run(
     scenario: &str,
     seed: u64,
 ) -> Result<ScenarioReport, Vec<Diagnostic>> {
-    Ok(run_prepared(&PreparedTask::new(spec, program)?, scenario, seed))
+    Ok(run_prepared(&PreparedTask::new(spec, program)?.with_invariants(program), scenario, seed))
 }
 
-/// Like [`run`], but doesn't look for the lines of exceptions. That takes most of the time of a program that raises many.
+/// Like [`run`], but checks no invariants, and doesn't look for the lines of exceptions. That
+/// takes most of the time of a program that raises many.
 ///
 /// # Errors
 /// Fails like [`run`].
@@ -82,7 +83,8 @@ pub fn run_paced(
 /// # Errors
 /// Fails like [`run`].
 pub fn run_plan(program: &TaskProgram, plan: &RunPlan) -> Result<ScenarioReport, Vec<Diagnostic>> {
-    let mut run = PlannedRun::new(&PreparedTask::of(program)?, plan, Limits::default())?;
+    let task = PreparedTask::of(program)?.with_invariants(&program.source);
+    let mut run = PlannedRun::new(&task, plan, Limits::default())?;
     while run.step() {}
     Ok(run.into_report())
 }
@@ -122,6 +124,7 @@ pub(crate) fn build_report_without_digest(
         title,
         seed,
         checks,
+        broken_invariant: record.broken_invariant,
         diagnostics: record.diagnostics,
         statistics: record.statistics,
         figures,

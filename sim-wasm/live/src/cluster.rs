@@ -14,11 +14,15 @@ use workloads::{FinishMode, Load, LoadPlan, Rate, Topology, build_workload};
 /// Creates this many processes that run a learner's source.
 pub type ProgramLoader = fn(&str, usize) -> Result<Vec<Box<dyn Process>>, Diagnostic>;
 
+/// Makes a world check the invariants in a learner's source.
+pub type InvariantLoader = fn(&str, &mut World);
+
 /// The programs that a simulator can run.
 #[derive(Debug, Clone, Copy)]
 pub struct LivePrograms {
     pub families: &'static [ModuleFamily],
     pub loader: Option<ProgramLoader>,
+    pub invariants: Option<InvariantLoader>,
     pub scenarios: Option<ScenarioLoader>,
     /// Whether modules add pictures to their views.
     pub has_pictures: bool,
@@ -26,7 +30,7 @@ pub struct LivePrograms {
 
 impl LivePrograms {
     pub const fn of(families: &'static [ModuleFamily]) -> Self {
-        Self { families, loader: None, scenarios: None, has_pictures: true }
+        Self { families, loader: None, invariants: None, scenarios: None, has_pictures: true }
     }
 }
 
@@ -76,6 +80,9 @@ pub fn build_engine(
     let mut world = World::new(Box::new(Random { seed: setup.seed }), limits);
     set_latency(&mut world, setup.latency_ms);
     world.record_views(&[], &[]);
+    if let (Some(load), Some(source)) = (available.invariants, &setup.program) {
+        load(source, &mut world);
+    }
     let mut programs = programs(setup, available, edited)?.into_iter();
     let join = |ProcessInfo { name, kind }| {
         world.join(&name, kind, programs.next()).ok_or_else(|| format!("{name} can't join the cluster."))

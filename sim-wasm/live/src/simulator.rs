@@ -2,7 +2,7 @@
 //! the last snapshot before the first difference, and replays from there. If a program can't be copied, there
 //! are no snapshots, and the replay begins at the start.
 
-use crate::cluster::{LivePrograms, ProgramLoader, StartError, build};
+use crate::cluster::{InvariantLoader, LivePrograms, ProgramLoader, StartError, build};
 use crate::ending::{self, EndedLoad};
 use crate::playback::{LivePlayback, limit_message};
 use crate::scenario::ScenarioLoader;
@@ -60,6 +60,12 @@ impl LiveSimulator {
     #[must_use]
     pub const fn with_scenarios(mut self, loader: ScenarioLoader) -> Self {
         self.programs.scenarios = Some(loader);
+        self
+    }
+
+    #[must_use]
+    pub const fn with_invariants(mut self, loader: InvariantLoader) -> Self {
+        self.programs.invariants = Some(loader);
         self
     }
 
@@ -203,6 +209,7 @@ impl OpenSession {
             links: links.filter(|(node, other)| node < other).collect(),
             results: self.playback.results.clone(),
             diagnostics: diagnostics.cloned().collect(),
+            broken_invariant: world.recorder().broken_invariant.clone(),
             scenario,
             end: self.playback.end.clone(),
             ..LiveSlice::default()

@@ -28,10 +28,12 @@ impl ExternalFile {
         }
     }
 
-    /// Returns `None` for a program in Python.
+    /// Returns `None` for a program in Python. Further lines can hold invariants.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
-        let Value::List(words) = Value::from_json(text.strip_prefix(PREFIX)?).ok()? else { return None };
+        let Value::List(words) = Value::from_json(text.strip_prefix(PREFIX)?.lines().next()?).ok()? else {
+            return None;
+        };
         let mut words = words.iter().filter_map(Value::as_text).map(str::to_owned);
         Some(Self { name: words.next()?, digest: words.next()?, arguments: words.collect() })
     }

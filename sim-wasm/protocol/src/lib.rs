@@ -17,7 +17,10 @@ mod task;
 
 pub use external::{ExternalFile, FinishedRun, MODULE_BYTES_MAX};
 pub use picture::{PICTURE_FIELD, PictureFrame, PictureSpec};
-pub use program_files::{IMPORT_LEVELS_MAX, PROGRAM_BYTES_MAX, ProgramFile, join_files, split_files};
+pub use program_files::{
+    IMPORT_LEVELS_MAX, INVARIANTS_FILE, PROGRAM_BYTES_MAX, ProgramFile, declares_invariants, invariants_of,
+    join_files, split_files, without_invariants,
+};
 pub use register::{RegisterAccess, TimedAccess};
 pub use task::{GivenFile, NodePrograms, SOLUTION_FILE, Submission, TaskSpec};
 

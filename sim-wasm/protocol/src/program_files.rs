@@ -10,6 +10,9 @@ pub const PROGRAM_BYTES_MAX: usize = 256 * 1024;
 /// A program can import from this many folders above that of its main file.
 pub const IMPORT_LEVELS_MAX: usize = 4;
 
+/// This file of a program runs outside the nodes, if [`declares_invariants`] accepts its text.
+pub const INVARIANTS_FILE: &str = "invariants.py";
+
 /// One file in the text of a program.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ProgramFile<'a> {
@@ -52,6 +55,36 @@ pub fn join_files<'a>(main: &'a str, others: impl IntoIterator<Item = (&'a str, 
         }
     }
     program
+}
+
+/// A program may also have an ordinary module called [`INVARIANTS_FILE`]. The text needn't parse, because a mistake in an
+/// invariant must not reach the nodes.
+#[must_use]
+pub fn declares_invariants(text: &str) -> bool {
+    let declares = |line: &str| {
+        let code = line.split('#').next().unwrap_or(line).trim_start_matches('\u{FEFF}').trim_end();
+        let is_import = code.starts_with("from sim import") && code.contains("invariant");
+        is_import
+            || code.starts_with("raft_invariants(")
+            || (code == "@invariant" && !text.contains("def invariant("))
+    };
+    text.lines().any(declares)
+}
+
+#[must_use]
+pub fn invariants_of(program: &str) -> Option<ProgramFile<'_>> {
+    split_files(program)
+        .into_iter()
+        .find(|file| file.path == INVARIANTS_FILE && declares_invariants(file.text))
+}
+
+/// Returns what the nodes run: the program with empty lines in place of its invariants.
+#[must_use]
+pub fn without_invariants(program: &str) -> String {
+    let Some(file) = invariants_of(program) else { return program.to_owned() };
+    let start: usize = program.split_inclusive('\n').take(file.line_offset).map(str::len).sum();
+    let empty_lines = "\n".repeat(file.text.lines().count());
+    [&program[..start], &empty_lines, &program[start + file.text.len()..]].concat()
 }
 
 /// Returns the path in a line that has the form of a marker.

@@ -27,6 +27,9 @@ pub struct TaskSpec {
     pub solution: String,
     /// Projects and fault schedules have none.
     pub variation: Option<VariationRules>,
+    /// Grading sets this, so that no invariant can end a hunt or use up its time.
+    #[serde(default)]
+    pub skips_invariants: bool,
 }
 
 /// A file of code that learners read but do not write.

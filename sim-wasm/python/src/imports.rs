@@ -111,6 +111,11 @@ impl<'a> Imports<'a> {
     fn report_unknown_name(&mut self, range: TextRange, imported: &str) {
         let available: Vec<&str> = self.table.iter().map(|available| available.name).collect();
         let advice = match api::nearest(self.table, imported) {
+            _ if self.table == api::NODE
+                && api::internal_name(crate::invariants::EXPORTS, imported).is_some() =>
+            {
+                format!("Invariants belong in a file of their own, called {}.", protocol::INVARIANTS_FILE)
+            }
             Some(suggestion) => format!("Did you mean `{suggestion}`?"),
             None => format!("Available: {}.", available.join(", ")),
         };

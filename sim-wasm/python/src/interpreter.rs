@@ -3,8 +3,8 @@
 
 use crate::print_buffer::PrintBuffer;
 use crate::resource_limits::{final_exception, tracker};
-use metering::InstructionLimit;
-use monty::{Dump, MontyRepl, ReplProgress, ReplStartError, SessionRef};
+use metering::{InstructionLimit, ResourceTracker};
+use monty::{Dump, MontyRepl, PeekedSession, ReplProgress, ReplStartError, SessionRef};
 use monty_types::{
     CallArgs, CompileOptions, DateTimeSource, ExcType, ExtFunctionResult, MontyException, MontyObject,
     NameLookupResult, OsFunctionCall, OsPolicy, PrintWriter, RandomSeed, RandomStart, SleepMode, TimeCaller,
@@ -114,6 +114,10 @@ type ReplResult = Result<ReplProgress, Box<ReplStartError>>;
 impl Interpreter {
     /// Creates an interpreter whose `random` module starts from `seed`.
     pub fn new(seed: u64, limit: InstructionLimit) -> Self {
+        Self::with_tracker(seed, tracker(limit))
+    }
+
+    pub fn with_tracker(seed: u64, tracker: ResourceTracker) -> Self {
         let policy = OsPolicy {
             datetime: DateTimeSource::CallHost,
             sleep: SleepMode::CallHost,
@@ -121,7 +125,7 @@ impl Interpreter {
             ..OsPolicy::default()
         };
         let options = CompileOptions { source_scan_threshold: 0, ..CompileOptions::default() };
-        let repl = MontyRepl::new(SCRIPT_NAME, tracker(limit), options).with_os_policy(policy);
+        let repl = MontyRepl::new(SCRIPT_NAME, tracker, options).with_os_policy(policy);
         Self { state: InterpreterState::Idle(Box::new(repl)) }
     }
 
@@ -179,6 +183,13 @@ impl Interpreter {
         let blocked = self.take_blocked()?.into_resolve_futures()?;
         let exception = MontyException::new(ExcType::RuntimeError, Some(TOP_LEVEL_AWAIT.to_owned()));
         blocked.abort(exception, PrintWriter::Disabled).err().map(|failure| failure.error)
+    }
+
+    /// Returns the variables of a program that waits.
+    pub fn peek(&mut self) -> Option<PeekedSession<'_>> {
+        self.deserialize();
+        let InterpreterState::Blocked(progress) = &self.state else { return None };
+        progress.peek()
     }
 
     fn take_blocked(&mut self) -> Option<Box<ReplProgress>> {

@@ -6,6 +6,7 @@
 //! - `source` parses and rewrites a file before it runs.
 //! - `polyfill` supplies parts of Python that the interpreter lacks.
 //! - `debug` records the lines that a replay runs.
+//! - `invariants` checks a learner's invariants on the copies that `mirror` keeps.
 //! - `interpreter` suspends and resumes an interpreter.
 //! - `node` and `director` are the hosts for the two kinds of programs.
 //!
@@ -26,6 +27,8 @@ mod given_code;
 mod hidden_state;
 mod imports;
 mod interpreter;
+mod invariants;
+mod mirror;
 mod mutants;
 mod node;
 mod outline;
@@ -52,6 +55,7 @@ pub use director::{
     Scenarios, ScriptDirector, TraceOracle, outcome_of,
 };
 pub use explain::is_missing_feature;
+pub use invariants::Invariants;
 pub use mutants::{Mutant, mutants};
 pub use node::{NodeRules, ScriptNodes, ScriptProcess};
 pub use own_files::join_imported_files;

@@ -20,7 +20,7 @@ use crate::source::{PythonScript, SourceText};
 use protocol::GivenFile;
 use ruff_python_ast::ModModule;
 use ruff_text_size::TextRange;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use trace::{Diagnostic, Origin};
 
 /// The files of a node's program, ready to run.
@@ -28,6 +28,8 @@ use trace::{Diagnostic, Origin};
 pub struct NodeProgram {
     /// The files in load order: the learner's modules, the given files, and the learner's main file.
     pub(crate) files: Vec<PythonScript>,
+    /// Leads from `nodes` to `ring.nodes`, if only a module has that variable.
+    pub(crate) full_names: BTreeMap<String, String>,
     /// Whether the program may keep state outside its top-level variables.
     pub(crate) may_hide_state: bool,
     /// A note about given code that the program runs without.
@@ -77,12 +79,14 @@ impl NodeProgram {
         let files = ParsedFiles { own: &own, sources: &sources, modules: &modules, outlines: &outlines };
         let mut program = Self {
             files: files.scripts(replaced)?,
+            full_names: BTreeMap::new(),
             may_hide_state: true,
             omission,
             recorder: None,
             locates_errors: true,
             has_default_view: false,
         };
+        program.full_names = crate::own_files::full_names(&program.variables());
         // Any file can add an attribute to a module.
         program.may_hide_state =
             module_count > 0 || program.has_event_loop() || may_hide_state(&modules, program.variables());

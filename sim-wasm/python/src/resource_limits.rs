@@ -14,6 +14,9 @@ pub const LEARNER_LIMIT: InstructionLimit = InstructionLimit::PerResume(600_000_
 /// A scenario's code is trusted, but it reads whole traces, which a learner's program can make long.
 pub const SCENARIO_LIMIT: InstructionLimit = InstructionLimit::PerSource(3_000_000_000);
 
+/// The invariants of one run share this limit, so that slow ones can't hold up its verdict.
+const INVARIANTS_LIMIT: InstructionLimit = InstructionLimit::PerSource(100_000_000);
+
 /// The messages of the exceptions with which the instruction limit and the clock stop a program.
 pub const TOO_MANY_INSTRUCTIONS: &str = "instruction limit exceeded";
 pub const TOO_SLOW: &str = "wall time limit exceeded";
@@ -45,7 +48,16 @@ pub fn with_instruction_percent<T>(percent: u64, work: impl FnOnce() -> T) -> T 
 }
 
 pub fn tracker(limit: InstructionLimit) -> ResourceTracker {
-    let memory_max = MEMORY_MAX.saturating_add(OTHER_MEMORY.load(Ordering::Relaxed));
+    tracker_with_memory(limit, MEMORY_MAX)
+}
+
+/// The invariants reach their limit on memory long before a node does.
+pub fn invariants_tracker() -> ResourceTracker {
+    tracker_with_memory(INVARIANTS_LIMIT, MEMORY_MAX / 2)
+}
+
+fn tracker_with_memory(limit: InstructionLimit, bytes: usize) -> ResourceTracker {
+    let memory_max = bytes.saturating_add(OTHER_MEMORY.load(Ordering::Relaxed));
     let limits = ResourceLimits::default().max_memory(memory_max).max_recursion_depth(RECURSION_MAX);
     let scaled = |max: u64| max / 100 * INSTRUCTION_PERCENT.get();
     let (limits, limit) = match limit {

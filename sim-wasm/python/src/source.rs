@@ -143,7 +143,7 @@ impl PythonScript {
         )
     }
 
-    fn parse(
+    pub(crate) fn parse(
         source: SourceText<'_>,
         table: &'static [Export],
         features: ProgramFeatures,

@@ -12,6 +12,7 @@ mod encoding;
 mod event;
 mod fault;
 mod id;
+mod invariant;
 mod line;
 mod outcome;
 mod part;
@@ -32,6 +33,7 @@ pub use event::{
 };
 pub use fault::OutageFilter;
 pub use id::{ConnectionId, EventId, MessageId, MessageRef, OpId, ProcessId};
+pub use invariant::{BrokenInvariant, NodeColumn, ValueRow};
 pub use outcome::{CheckReport, FailureSubject, Outcome};
 pub use part::{LinkCopy, MessageFault, PartSelection, RunPart};
 pub use report::{

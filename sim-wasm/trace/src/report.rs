@@ -1,6 +1,6 @@
 //! The report of a run: check outcomes, diagnostics, statistics and the trace.
 
-use crate::{CheckReport, Digest, EventId, ProcessId, Time, Trace, Value};
+use crate::{BrokenInvariant, CheckReport, Digest, EventId, ProcessId, Time, Trace, Value};
 use serde::{Deserialize, Serialize};
 
 /// The result of running one scenario with one seed.
@@ -13,6 +13,8 @@ pub struct ScenarioReport {
     pub seed: u64,
     /// All checks that the scenario declares, in the order of declaration.
     pub checks: Vec<CheckReport>,
+    /// The first invariant that broke. The run can pass all the same.
+    pub broken_invariant: Option<BrokenInvariant>,
     /// Problems in the program or the scenario. Repeated problems are merged and counted.
     pub diagnostics: Vec<Diagnostic>,
     pub statistics: Statistics,
@@ -28,6 +30,12 @@ impl ScenarioReport {
         !self.checks.is_empty()
             && self.checks.iter().all(|check| check.outcome.is_pass())
             && self.fatal_error().is_none()
+    }
+
+    /// Returns whether the run passed, and broke no invariant.
+    #[must_use]
+    pub fn is_flawless(&self) -> bool {
+        self.passed() && self.broken_invariant.is_none()
     }
 
     /// Returns the error that aborted the run, if any did.

@@ -6,7 +6,7 @@ use crate::system::{Interruption, SystemFunction, SystemState};
 use engine::{Context, Effect, INIT_TIME_MAX, Input, Process};
 use std::collections::BTreeSet;
 use std::sync::Arc;
-use trace::Time;
+use trace::{Time, Value};
 
 /// The memory of all modules in one run. Each node gets an equal share, up to [`NODE_MEMORY_MAX`].
 pub const RUN_MEMORY_MAX: usize = 2047 * 1024 * 1024;
@@ -85,6 +85,10 @@ impl Process for WasiNode {
     /// No runtime can copy a suspended stack.
     fn fork(&self) -> Option<Box<dyn Process>> {
         None
+    }
+
+    fn view(&mut self, _context: &mut Context<'_>) -> Option<Value> {
+        self.running.as_ref()?.system.stdio.view.clone()
     }
 
     fn reads_text(&self) -> bool {

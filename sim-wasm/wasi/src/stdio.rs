@@ -3,10 +3,13 @@
 
 use engine::{Context, Delivery, Effect, LineProtocol, UNSENT_TIME_MAX, quote_line};
 use std::collections::VecDeque;
-use trace::{Diagnostic, Origin, Payload, Severity};
+use trace::{Diagnostic, Origin, Payload, Severity, Value};
 
 /// The timer for [`StdioProtocol::report_silence`]. The node sets it for `init`.
 pub const SILENCE_TOKEN: u64 = 1;
+
+/// A line on stderr with this prefix and a JSON object sets the view, and isn't logged.
+const VIEW_PREFIX: &str = "#view ";
 
 const UNREAD_BYTES_MAX: usize = 16 * 1024 * 1024;
 /// The message of a crash quotes the end of the log, from these lines.
@@ -18,6 +21,7 @@ const LAST_LINES_SHOWN: usize = 4;
 pub struct StdioProtocol {
     /// The bytes that the program can read.
     pub stdin: VecDeque<u8>,
+    pub view: Option<Value>,
     /// Requests wait here until the program has responded to `init`. Responses don't, because that handler may call a service.
     early: VecDeque<u8>,
     stdout: Vec<u8>,
@@ -83,6 +87,10 @@ impl StdioProtocol {
 
     pub fn write_stderr(&mut self, bytes: &[u8], context: &mut Context<'_>) {
         for line in take_lines(&mut self.stderr, bytes, context.limits.message_bytes_max) {
+            if let Some(Ok(view @ Value::Map(_))) = line.strip_prefix(VIEW_PREFIX).map(Value::from_json) {
+                self.view = Some(view);
+                continue;
+            }
             if self.last_lines.len() == LAST_LINES_KEPT {
                 self.last_lines.pop_front();
             }

@@ -29,12 +29,15 @@ impl CourseReader {
                 files.insert(file, text);
             }
         }
+        files.sort_keys();
         for FolderEntry { name, .. } in self.read_folder(&folder) {
-            if name != MAIN_FILE && !files.contains_key(&name) {
+            if name == protocol::INVARIANTS_FILE {
+                files.extend(self.read_text(&format!("{folder}/{name}")).map(|text| (name, text)));
+            } else if name != MAIN_FILE && !files.contains_key(&name) {
                 self.report_unexpected_file(&format!("{folder}/{name}"), "the solution doesn't import it");
             }
         }
-        files.sort_keys();
+
         protocol::join_files(&main, files.iter().map(|(path, text)| (path.as_str(), text.as_str())))
     }
 
@@ -73,7 +76,11 @@ fn edited_program(path: &str, file: &MistakeFile, solutions: &[String; 2]) -> Re
             "write `of = \"second\"`, or leave it out",
         ));
     };
-    apply_edits(path, &file.edits, &format!("{name}/"), &solutions[index])
+    // The checks alone must catch a mistake, so it lacks the invariants, which are the last file.
+    let solution = &solutions[index];
+    let line_count = protocol::invariants_of(solution).map_or(usize::MAX, |file| file.line_offset - 1);
+    let program: String = solution.split_inclusive('\n').take(line_count).collect();
+    apply_edits(path, &file.edits, &format!("{name}/"), &program)
 }
 
 /// Applies the edits of the file `path` to the program called `name`.

@@ -113,7 +113,7 @@ impl Grader {
 
     fn request(&self, GradingJob { cell, is_hunt, .. }: GradingJob) -> Request {
         let (book, GradingRules { seed, seeds, .. }) = (self.book.borrow(), self.rules);
-        let (spec, program) = (book.tasks[cell.1].task.spec(), book.program(cell).to_owned());
+        let (spec, program) = (book.tasks[cell.1].task.spec_for_grading(), book.program(cell).to_owned());
         if is_hunt {
             let plan = HuntPlan { first_seed: seed, budget: self.budget(cell.1) };
             return Request::Failure(Box::new(FailureRequest::Hunt {

@@ -232,6 +232,7 @@ impl World {
         if matches!(state, ProcessState::Dead | ProcessState::Removed) {
             return;
         }
+        self.notify_observers(process, None);
         self.resume(process);
         let fault = self.start_fault(FaultKind::Down { process });
         self.recorder.record(self.now, || EventKind::Kill { process });
@@ -245,6 +246,7 @@ impl World {
 
     /// Ends a process at its own request, which doesn't count as a fault.
     pub(crate) fn exit(&mut self, process: ProcessId) {
+        self.notify_observers(process, None);
         self.recorder.record(self.now, || EventKind::Exit { process });
         self.streams.on_exit(process);
         self.end_incarnation(process, false);

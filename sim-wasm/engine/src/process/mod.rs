@@ -11,6 +11,7 @@ pub mod effect;
 mod envelope;
 pub mod inbox;
 pub mod lines;
+pub mod observers;
 pub mod signer;
 pub mod table;
 pub mod views;
@@ -57,6 +58,11 @@ pub trait Process: Send {
 
     /// Returns the variables in the types of the program's own language, for a director that knows them.
     fn native_variables(&mut self, _context: &mut Context<'_>) -> Option<Box<dyn Any + Send + Sync>> {
+        None
+    }
+
+    /// Returns the program itself, for a caller that can read its variables in place.
+    fn as_any(&mut self) -> Option<&mut dyn Any> {
         None
     }
 

@@ -141,25 +141,27 @@ impl World {
         self.apply_effects(process, event, &mut effects);
         self.flush_streams();
         self.record_view(process, event);
+        self.notify_observers(process, Some(event));
     }
 
     /// Runs a handler and applies its effects. If its disk operations take time, the effects are deferred
     /// until they finish.
     pub(crate) fn handle(&mut self, process: ProcessId, input: Input<'_>, event: EventId) {
-        if self.views.is_enabled() {
-            self.run_handler_and_record_view(process, input, event);
+        if self.views.is_enabled() || !self.observers.is_empty() {
+            self.run_observed_handler(process, input, event);
         } else {
             self.run_handler(process, input, event);
         }
     }
 
-    /// This is a separate function to keep view recording out of the hot path.
+    /// This is a separate function to keep views and observers out of the hot path.
     #[cold]
-    fn run_handler_and_record_view(&mut self, process: ProcessId, input: Input<'_>, event: EventId) {
+    fn run_observed_handler(&mut self, process: ProcessId, input: Input<'_>, event: EventId) {
         self.run_handler(process, input, event);
         // The view of a blocked process is recorded with its deferred effects.
         if self.processes[process.index()].blocked_until <= self.now {
             self.record_view(process, event);
+            self.notify_observers(process, Some(event));
         }
     }
 

@@ -2,7 +2,7 @@
 
 use super::limits::Limits;
 use super::log::EventLog;
-use trace::{Diagnostic, Event, EventId, EventKind, ProcessInfo, Statistics, Time, Trace};
+use trace::{BrokenInvariant, Diagnostic, Event, EventId, EventKind, ProcessInfo, Statistics, Time, Trace};
 
 #[derive(Debug, Clone, Default)]
 pub struct Recorder {
@@ -12,6 +12,7 @@ pub struct Recorder {
     pub log: EventLog,
     /// Equal diagnostics are merged and counted.
     pub diagnostics: Vec<Diagnostic>,
+    pub broken_invariant: Option<BrokenInvariant>,
     pub statistics: Statistics,
     /// The event being handled. It becomes the cause of newly recorded events, so it precedes them.
     pub(crate) cause: Option<EventId>,
@@ -25,6 +26,7 @@ pub struct RunRecord {
     pub trace: Trace,
     /// Equal diagnostics are merged and counted.
     pub diagnostics: Vec<Diagnostic>,
+    pub broken_invariant: Option<BrokenInvariant>,
     pub statistics: Statistics,
 }
 
@@ -33,6 +35,7 @@ impl From<Recorder> for RunRecord {
         Self {
             trace: Trace { processes: recorder.processes, events: recorder.log.into_events() },
             diagnostics: recorder.diagnostics,
+            broken_invariant: recorder.broken_invariant,
             statistics: recorder.statistics,
         }
     }

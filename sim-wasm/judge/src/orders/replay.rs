@@ -132,6 +132,7 @@ impl MoveRun {
             checks,
             diagnostics: record.diagnostics,
             statistics: record.statistics,
+            broken_invariant: None,
             figures: Vec::new(),
             digest: Digest::of(&record.trace),
             trace: record.trace,

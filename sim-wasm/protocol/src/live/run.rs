@@ -6,7 +6,9 @@ use super::{
 };
 use std::cell::RefCell;
 use std::fmt;
-use trace::{CurrentViews, Diagnostic, Digest, EventId, ProcessId, Time, Trace, Value, ViewSnapshot};
+use trace::{
+    BrokenInvariant, CurrentViews, Diagnostic, Digest, EventId, ProcessId, Time, Trace, Value, ViewSnapshot,
+};
 
 const UNDO_MAX: usize = 100;
 /// Events per link of the hash chain.
@@ -21,6 +23,7 @@ pub struct LiveRun {
     /// One result for each action that the run has reached.
     pub results: Vec<ActionResult>,
     pub diagnostics: Vec<Diagnostic>,
+    pub broken_invariant: Option<BrokenInvariant>,
     /// Explains to the viewer why the run can't start or continue.
     pub end: Option<String>,
     record: SessionRecord,
@@ -78,6 +81,7 @@ impl LiveRun {
             links: Vec::new(),
             results: Vec::new(),
             diagnostics: Vec::new(),
+            broken_invariant: None,
             end: None,
             record,
             history: Vec::new(),
@@ -271,6 +275,7 @@ impl LiveRun {
         if slice.revision == self.revision {
             (self.is_current, self.known_until, self.end) = (true, slice.known_until, slice.end);
             (self.links, self.results, self.diagnostics) = (slice.links, slice.results, slice.diagnostics);
+            self.broken_invariant = slice.broken_invariant;
             let last_event = self.trace.events.last().map_or(Time::ZERO, |event| event.at);
             self.known_place = Place::after(&self.trace, last_event.max(self.known_until));
         }

@@ -3,7 +3,7 @@
 use super::{Place, SessionRecord};
 use crate::RunBadges;
 use serde::{Deserialize, Serialize};
-use trace::{Diagnostic, Event, ProcessId, ProcessInfo, Time, ViewSnapshot};
+use trace::{BrokenInvariant, Diagnostic, Event, ProcessId, ProcessInfo, Time, ViewSnapshot};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SliceRequest {
@@ -34,6 +34,7 @@ pub struct LiveSlice {
     pub results: Vec<ActionResult>,
     /// All problems of the learner's program since the start.
     pub diagnostics: Vec<Diagnostic>,
+    pub broken_invariant: Option<BrokenInvariant>,
     /// Explains to the viewer why the run can't start or continue.
     pub end: Option<String>,
     pub scenario: Option<ScenarioSlice>,

@@ -35,6 +35,7 @@ pub const DIRECTOR: &[Export] = &[
     name("measure", "_sim_measure_object"),
     name("figure", "_sim_figure"),
     name("watch", "_sim_watch"),
+    name("invariants", "_sim_invariants"),
     name("activity", "_sim_activity"),
     name("heal", "_sim_heal_and_settle"),
     name("sleep", "_sim_sleep"),

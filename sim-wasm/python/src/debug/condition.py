@@ -1,5 +1,5 @@
 # Evaluates a condition whenever a node has changed. ./condition.rs appends the function `_sim_condition`, in which
-# names and fields are read through the functions below. A node and an instance are dicts here.
+# names and fields are read through the functions below. A node and an instance are named tuples here.
 
 _sim_nodes = {}
 _sim_current = {}
@@ -9,8 +9,8 @@ def _sim_name(name: str) -> Any:
     node = _sim_current["node"]
     if name in _sim_nodes:
         return _sim_nodes[name]
-    if name in node:
-        return node[name]
+    if hasattr(node, name):
+        return getattr(node, name)
     if name == "node":
         return node
     if name == "nodes":
@@ -22,21 +22,21 @@ def _sim_name(name: str) -> Any:
 
 
 def _sim_field(owner: Any, name: str) -> Any:
-    if not isinstance(owner, dict):
-        return getattr(owner, name)
-    if name not in owner:
+    if isinstance(owner, dict) and name in owner:
+        return owner[name]
+    if not hasattr(owner, name):
         raise AttributeError(f"there is no variable or field `{name}`")
-    return owner[name]
+    return getattr(owner, name)
 
 
 async def _sim_watch() -> None:
     while True:
-        name, variables = await _sim_next()
-        if variables is None:
+        name, patch = await _sim_next()
+        if patch is None:
             _sim_nodes.pop(name, None)
         else:
-            _sim_nodes[name] = {"id": name, **variables}
-        _sim_current["node"] = _sim_nodes.get(name, {})
+            _sim_nodes[name] = _sim_patched(_sim_nodes.get(name), patch)
+        _sim_current["node"] = _sim_nodes.get(name)
         try:
             _sim_result(bool(_sim_condition()))
         except Exception as error:

@@ -1,13 +1,13 @@
 //! Evaluates a Python expression on copies of the nodes' variables. It has an interpreter of its own, so it can't
 //! change a node.
 
-use super::copies::copy_variables;
 use crate::interpreter::{Host, HostResponse, Interpreter};
+use crate::mirror::{MirroredNames, NodeMirror, PATCH_SOURCE};
 use crate::resource_limits::LEARNER_LIMIT;
 use crate::rewrite::{TextEdit, apply, insert};
 use crate::scan::words_of;
 use crate::source::SourceText;
-use engine::World;
+use engine::{ProcessState, World};
 use monty_types::{CallArgs, MontyException, MontyObject, ObjectRef};
 use protocol::debug::CONDITION_CHARS_MAX;
 use ruff_python_ast::helpers::any_over_expr;
@@ -15,7 +15,7 @@ use ruff_python_ast::visitor::{Visitor, walk_expr};
 use ruff_python_ast::{Expr, Stmt};
 use ruff_text_size::{Ranged, TextRange, TextSize};
 use std::collections::{BTreeMap, BTreeSet};
-use trace::{Origin, ProcessId};
+use trace::{Origin, ProcessId, Value};
 
 const HOST_CALLS_MAX: u32 = 10_000;
 
@@ -24,8 +24,8 @@ pub struct NodeCondition {
     interpreter: Interpreter,
     host: ConditionHost,
     /// Only variables whose names occur in the condition are copied.
-    words: BTreeSet<String>,
-    latest: BTreeMap<ProcessId, MontyObject>,
+    words: MirroredNames,
+    running: BTreeMap<ProcessId, NodeMirror>,
 }
 
 /// Why a condition has no value.
@@ -52,7 +52,7 @@ impl NodeCondition {
         let mut reader = NameReader { bound: bound_names(expression), edits: Vec::new() };
         reader.visit_expr(expression);
         let source = format!(
-            "{}\ndef _sim_condition():\n    return ({}\n)\nawait _sim_watch()\n",
+            "{PATCH_SOURCE}{}\ndef _sim_condition():\n    return ({}\n)\nawait _sim_watch()\n",
             include_str!("condition.py"),
             apply(text, reader.edits)
         );
@@ -60,20 +60,24 @@ impl NodeCondition {
         let mut host = ConditionHost::default();
         interpreter.feed(&source, &mut host).map_err(message_of)?;
         let words = words_of(text).map(str::to_owned).collect();
-        Ok(Self { interpreter, host, words, latest: BTreeMap::new() })
+        Ok(Self { interpreter, host, words, running: BTreeMap::new() })
     }
 
     /// Reads a node again and evaluates the condition for it. Returns `None` if the node hasn't changed.
     pub fn update(&mut self, world: &mut World, process: ProcessId) -> Option<Result<bool, ConditionError>> {
-        let variables =
-            copy_variables(world, process, &self.words).map_or_else(MontyObject::none, |copy| copy.0);
-        if self.latest.get(&process) == Some(&variables) {
-            return None;
-        }
-        self.latest.insert(process, variables.clone());
-        let name = MontyObject::string(world.directory().name(process));
+        let name = world.directory().name(process).to_owned();
+        let patch = if matches!(world.state(process), Some(ProcessState::Running | ProcessState::Paused)) {
+            let mirror = self.running.entry(process).or_default();
+            match mirror.update(world, process, &self.words, &[("id", Value::text(&name))]) {
+                Ok(patch) => patch?,
+                Err(message) => return Some(Err(ConditionError::Fatal(message))),
+            }
+        } else {
+            self.running.remove(&process)?;
+            MontyObject::none()
+        };
         let call = self.host.waiting.take()?;
-        let update = HostResponse::Value(MontyObject::tuple([name, variables]));
+        let update = HostResponse::Value(MontyObject::tuple([MontyObject::string(name), patch]));
         self.host.calls = 0;
         match self.interpreter.resolve(call, update, &mut self.host) {
             Ok(()) => self.host.result.take().map(|result| result.map_err(ConditionError::Raised)),

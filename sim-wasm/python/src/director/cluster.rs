@@ -19,6 +19,11 @@ pub trait ProgramProvider: Send {
     /// Creates the program for a prebuilt service.
     fn service(&mut self, module: &str, options: &[(String, Value)]) -> ProvidedProgram;
 
+    /// Returns the invariants in a file such as `lib/rules.py`, or `None` if this run checks no invariants.
+    fn invariants(&self, _path: &str) -> Result<Option<crate::Invariants>, String> {
+        Ok(None)
+    }
+
     /// Copies the provider for a snapshot, or returns `None` if that is impossible.
     fn fork(&self) -> Option<Box<dyn ProgramProvider>>;
 }

@@ -139,6 +139,7 @@ const FUNCTIONS: &[(&str, HostImplementation)] = &[
     // Checks
     ("figure", |host, _, arguments| host.figure(arguments)),
     ("watch", |host, _, arguments| host.watch_views(arguments)),
+    ("invariants", |host, _, arguments| host.check_invariants(arguments)),
     ("check.NAME", |host, _, arguments| host.run_check(arguments)),
     ("measure.NAME", |host, _, arguments| host.measure(arguments)),
     // Trace queries

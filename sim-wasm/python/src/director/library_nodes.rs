@@ -83,6 +83,10 @@ impl Process for LibraryProcess {
         self.node.native_variables(context)
     }
 
+    fn as_any(&mut self) -> Option<&mut dyn std::any::Any> {
+        self.node.as_any()
+    }
+
     fn view(&mut self, context: &mut Context<'_>) -> Option<Value> {
         let view = self.node.view(context);
         self.reattribute_errors(context);

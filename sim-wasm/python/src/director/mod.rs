@@ -47,6 +47,7 @@ pub use fault_schedule::FORBIDDEN as FORBIDDEN_IN_SCHEDULE;
 pub use library_nodes::LibraryNodes;
 pub use mangling::{LIBRARY_PREFIX, demangle};
 pub use picture::PictureFunction;
+pub use picture::names::reachable_words;
 pub use scenarios::{ScenarioDeclaration, ScenarioKind, Scenarios};
 pub use script::ScriptDirector;
 pub use variation::TraceOracle;

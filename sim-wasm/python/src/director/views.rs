@@ -37,6 +37,23 @@ impl DirectorHost<'_> {
         Ok(HostResponse::none())
     }
 
+    /// Implements `invariants("lib/rules.py", ["one_leader"])`.
+    pub(super) fn check_invariants(&mut self, arguments: &Arguments<'_>) -> HostResult {
+        if self.world.recorder().log.iter().any(|event| matches!(event.kind, trace::EventKind::Start { .. }))
+        {
+            return Err(arguments.value_error("a process has already started, so call it earlier"));
+        }
+        let expected = "a list of the names of invariants";
+        let names = arguments.items("names", expected)?.unwrap_or_default();
+        let names: Option<Vec<String>> = names.iter().map(|name| name.as_str().map(str::to_owned)).collect();
+        let names = names.ok_or_else(|| arguments.expected_error("names", expected))?;
+        let invariants = self.provider.invariants(arguments.text("file")?);
+        if let Some(invariants) = invariants.map_err(|message| arguments.value_error(message))? {
+            invariants.attach(self.world, &names);
+        }
+        Ok(HostResponse::none())
+    }
+
     /// Returns the recorded views, reduced to the fields that the check may read.
     pub(super) fn view_records(
         &mut self,

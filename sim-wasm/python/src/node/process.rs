@@ -63,6 +63,11 @@ impl ScriptProcess {
         }
     }
 
+    /// Returns `None` if the program has ended.
+    pub(crate) fn peek(&mut self) -> Option<(&NodeProgram, monty::PeekedSession<'_>)> {
+        Some((&self.program, self.runtime.as_mut()?.interpreter.peek()?))
+    }
+
     fn start(&mut self, context: &mut Context<'_>) {
         self.input_log = self.program.locates_errors.then(|| InputLog::new(context));
         let runtime = self.runtime.insert(NodeRuntime::new(context, &self.rules, None));
@@ -334,6 +339,10 @@ impl Process for ScriptProcess {
         context: &mut Context<'_>,
     ) -> Option<Box<dyn std::any::Any + Send + Sync>> {
         Some(Box::new(self.runtime.as_mut()?.variables(context)))
+    }
+
+    fn as_any(&mut self) -> Option<&mut dyn std::any::Any> {
+        Some(self)
     }
 
     fn state_key(&mut self, context: &mut Context<'_>) -> Option<String> {

@@ -24,7 +24,7 @@ pub const TOO_MANY_WAKEUPS: &str = "too many wakeups at one instant";
 
 #[derive(Debug)]
 pub struct NodeRuntime {
-    interpreter: Interpreter,
+    pub interpreter: Interpreter,
     pub state: IncarnationState,
     /// The number of handlers that may wait concurrently.
     workers: usize,

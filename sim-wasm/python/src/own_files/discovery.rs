@@ -162,7 +162,7 @@ fn is_all(target: &Expr) -> bool {
 }
 
 /// Returns the statements of a body at every depth.
-pub(super) fn statements(body: &[Stmt]) -> Vec<&Stmt> {
+pub fn statements(body: &[Stmt]) -> Vec<&Stmt> {
     struct StatementList<'a>(Vec<&'a Stmt>);
     impl<'a> StatementVisitor<'a> for StatementList<'a> {
         fn visit_stmt(&mut self, stmt: &'a Stmt) {

@@ -13,17 +13,18 @@ mod scopes;
 mod statements;
 mod wildcards;
 
-pub use discovery::join_imported_files;
+pub use discovery::{join_imported_files, statements};
 pub use namespace::without_namespaces;
 
 use crate::outline::assigned_names;
 use crate::scan::for_each_expression;
 use crate::source::{PythonScript, SourceText};
 use discovery::ModuleFinder;
+use monty::{PeekedSession, PeekedValue};
 use protocol::{ProgramFile, split_files};
 use ruff_python_ast::{Expr, ModModule};
 use ruff_python_parser::parse_expression;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use trace::{Diagnostic, Origin};
 
 /// The rewritten sources refer to `importing.py` by this name.
@@ -84,7 +85,7 @@ impl OwnFiles {
     pub fn parse(program: &str) -> Result<Self, Diagnostic> {
         SourceText::new(program, Origin::Program).check_length()?;
         // The interpreter would keep the "\r" in a string of several lines.
-        let program = program.replace("\r\n", "\n");
+        let program = protocol::without_invariants(program).replace("\r\n", "\n");
         match Self::of_several(&program)? {
             Some(files) => Ok(files),
             None => Ok(Self(vec![OwnFile::main(program)?])),
@@ -175,6 +176,27 @@ pub fn variable_expression(name: &str) -> String {
         Some((module, name)) => format!("{IMPORTING}.variable('{module}', '{name}')"),
         None => name.to_owned(),
     }
+}
+
+/// Reads what [`variable_expression`] would, but runs no code.
+pub fn peek_variable<'a>(session: &'a PeekedSession<'_>, name: &str) -> Option<PeekedValue<'a>> {
+    match name.rsplit_once('.') {
+        Some((module, name)) => session.global(IMPORTING)?.get("modules")?.get(module)?.get(name),
+        None => session.global(name),
+    }
+}
+
+/// Returns the variables of modules by their short names, except those that the main file hides.
+pub fn full_names(variables: &BTreeSet<&str>) -> BTreeMap<String, String> {
+    let mut names = BTreeMap::new();
+    for full_name in variables {
+        if let Some((_, name)) = full_name.rsplit_once('.')
+            && !variables.contains(name)
+        {
+            names.insert(name.to_owned(), (*full_name).to_owned());
+        }
+    }
+    names
 }
 
 /// Returns `a` and `c` for `a.b.c = ...` and for `setattr(a.b, "c", ...)`.

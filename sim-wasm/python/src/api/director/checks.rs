@@ -107,6 +107,13 @@ pub const CHECKS: ApiSection = ApiSection {
             "watch(fields=[\"role\", \"term\", \"log\", \"commit\"])",
         ),
         function(
+            "invariants",
+            "(file, names=None)",
+            "Checks the [invariants](invariants.md#for-authors-of-tasks) of a shared module after each step, or only those \
+             in `names`. Call it before any node starts. A broken one is a find of the hunt, but never fails a task.",
+            "invariants(\"lib/raft_rules.py\", [\"election_safety\"])",
+        ),
+        function(
             "activity",
             "(ok, reason=\"\")",
             "Checks that enough happened in the run, for example enough requests or crashes. Every scenario \

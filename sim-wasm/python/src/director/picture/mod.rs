@@ -1,7 +1,7 @@
 //! Runs a task's picture function. It lies in a module of `lib`, like the helpers of scenarios. But it has an
 //! interpreter of its own and gets only copies, so it can't change a run.
 
-mod names;
+pub mod names;
 mod records;
 
 use super::files::ScenarioFiles;

@@ -1,0 +1,33 @@
+//! Formats a broken invariant as text and as JSON.
+
+use crate::table::table;
+use serde_json::{Value as Json, json};
+use trace::{BrokenInvariant, NodeColumn, ValueRow};
+
+/// Returns the nodes' values side by side, as indented lines.
+pub fn format_values(broken: &BrokenInvariant) -> String {
+    if broken.rows.is_empty() {
+        return String::new();
+    }
+    let mut heads = vec![String::new()];
+    heads.extend(broken.columns.iter().map(NodeColumn::label));
+    let mut rows = vec![heads];
+    rows.extend(broken.rows.iter().map(|row| cells_of(row, broken)));
+    table(&rows).lines().map(|line| format!("          {line}\n")).collect()
+}
+
+fn cells_of(row: &ValueRow, broken: &BrokenInvariant) -> Vec<String> {
+    let mut cells = vec![row.path.clone()];
+    for (value, column) in row.values.iter().zip(&broken.columns) {
+        cells.push(match &row.before {
+            Some(before) if column.node == broken.node => format!("{before} → {value}"),
+            _ => value.clone(),
+        });
+    }
+    cells
+}
+
+pub fn as_json(broken: &BrokenInvariant) -> Json {
+    let BrokenInvariant { name, message, at, node, columns, rows, .. } = broken;
+    json!({"name": name, "message": message, "at_us": at.0, "node": node, "columns": columns, "rows": rows})
+}

@@ -1,0 +1,131 @@
+//! Runs a file of invariants in an interpreter of its own, with `driver.py`.
+
+use super::{EXPORTS, InvariantFile};
+use crate::explain;
+use crate::interpreter::{Host, HostResponse, Interpreter};
+use crate::mirror::PATCH_SOURCE;
+use crate::resource_limits::invariants_tracker;
+use crate::values::to_text;
+use monty_types::{CallArgs, ExcType, MontyException, MontyObject};
+use std::collections::BTreeSet;
+use trace::Diagnostic;
+
+const HOST_CALLS_MAX: u32 = 10_000;
+const MESSAGE_CHARS_MAX: usize = 600;
+
+/// The name of an invariant, and the text of its exception.
+pub type InvariantMessage = (String, String);
+
+#[derive(Debug, Clone, Default)]
+pub struct StepVerdict {
+    pub broken: Option<InvariantMessage>,
+    /// The exceptions that are no failed assertions.
+    pub raised: Vec<InvariantMessage>,
+}
+
+pub struct InvariantChecker {
+    interpreter: Interpreter,
+    host: CheckerHost,
+    /// The name of the file in tracebacks.
+    script_name: String,
+}
+
+impl InvariantChecker {
+    pub fn start(file: &InvariantFile, selected: &[String]) -> Result<Self, Diagnostic> {
+        let mut checker = Self {
+            interpreter: Interpreter::with_tracker(0, invariants_tracker()),
+            host: CheckerHost { selected: selected.to_vec(), ..CheckerHost::default() },
+            script_name: String::new(),
+        };
+        checker.load(file).map_err(|exception| checker.explain(&exception, file))?;
+        Ok(checker)
+    }
+
+    fn load(&mut self, file: &InvariantFile) -> Result<(), MontyException> {
+        for source in [PATCH_SOURCE, include_str!("driver.py"), include_str!("raft.py")] {
+            self.interpreter.feed(source, &mut self.host)?;
+        }
+        crate::polyfill::load([&file.script], &mut self.interpreter, &mut self.host)?;
+        self.script_name = self.interpreter.next_script_name();
+        self.interpreter.feed(&file.script.text, &mut self.host)?;
+        self.interpreter.feed("_sim_check_steps()", &mut self.host)
+    }
+
+    /// Returns whether any invariant has this parameter.
+    pub fn takes(&self, parameter: &str) -> bool {
+        self.host.parameters.contains(parameter)
+    }
+
+    /// After an error, the checker has ended.
+    pub fn check(&mut self, step: MontyObject, file: &InvariantFile) -> Result<StepVerdict, Diagnostic> {
+        self.host.calls = 0;
+        let result = self.interpreter.resolve(self.host.waiting, HostResponse::Value(step), &mut self.host);
+        result.map_err(|exception| self.explain(&exception, file))?;
+        Ok(std::mem::take(&mut self.host.verdict))
+    }
+
+    fn explain(&self, exception: &MontyException, file: &InvariantFile) -> Diagnostic {
+        let mut error =
+            explain::diagnostic(exception, &[(&file.script, &self.script_name)], EXPORTS, &|| None);
+        if explain::limit_explanation(exception, "an invariant").is_some() {
+            error.message = "they need too much time or memory".to_owned();
+            error.advice =
+                Some("Look for an endless loop, and check only what the step has changed.".to_owned());
+        }
+        error
+    }
+
+    pub fn fork(&self) -> Option<Self> {
+        Some(Self {
+            interpreter: self.interpreter.fork()?,
+            host: self.host.clone(),
+            script_name: self.script_name.clone(),
+        })
+    }
+}
+
+#[derive(Clone, Default)]
+struct CheckerHost {
+    selected: Vec<String>,
+    parameters: BTreeSet<String>,
+    /// The driver's call for the next step.
+    waiting: u32,
+    calls: u32,
+    verdict: StepVerdict,
+}
+
+impl Host for CheckerHost {
+    fn call(&mut self, id: u32, name: &str, args: &CallArgs) -> HostResponse {
+        let text = |value| to_text(value, MESSAGE_CHARS_MAX);
+        match (name, args.arg(0), args.arg(1)) {
+            ("_sim_next_step", ..) => {
+                self.waiting = id;
+                return HostResponse::Held;
+            }
+            ("_sim_selection", ..) => {
+                return HostResponse::Value(MontyObject::list(self.selected.iter().map(MontyObject::string)));
+            }
+            ("_sim_takes", Some(names), _) => {
+                self.parameters.extend(names.items().into_iter().flatten().map(text))
+            }
+            ("_sim_broken", Some(name), Some(message)) => {
+                self.verdict.broken.get_or_insert((text(name), text(message)));
+            }
+            ("_sim_raised", Some(name), Some(message)) => {
+                self.verdict.raised.push((text(name), text(message)))
+            }
+            _ => {
+                return HostResponse::Raise(
+                    ExcType::RuntimeError,
+                    "an invariant can't act or wait".to_owned(),
+                );
+            }
+        }
+        HostResponse::none()
+    }
+
+    fn admit_call(&mut self) -> bool {
+        self.calls += 1;
+        self.calls <= HOST_CALLS_MAX
+    }
+}

@@ -1,0 +1,153 @@
+//! Checks a file of invariants after each step of a node. `docs/invariants.md` is its manual.
+//!
+//! This module parses the file, and `checker` runs it in an interpreter of its own. `observer` follows the run, and
+//! passes each step on. If an invariant breaks, `table` puts the nodes' values side by side.
+//!
+//! Architecture Invariant: nothing here changes a trace or a verdict. Every problem with the file becomes a note.
+
+mod checker;
+mod observer;
+mod table;
+
+use crate::api::Export;
+use crate::director::reachable_words;
+use crate::mirror::MirroredNames;
+use crate::own_files::statements;
+use crate::polyfill::ProgramFeatures;
+use crate::rewrite::{apply, insert};
+use crate::scan::for_each_expression;
+use crate::source::{PythonScript, SourceText};
+use engine::World;
+use observer::InvariantObserver;
+use ruff_python_ast::{Expr, Stmt, StmtFunctionDef};
+use ruff_text_size::Ranged;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use trace::{Diagnostic, Origin, Severity, TracebackFrame};
+
+pub const EXPORTS: &[Export] = &[
+    Export { name: "invariant", internal_name: "_sim_invariant" },
+    Export { name: "raft_invariants", internal_name: "_sim_raft_invariants" },
+];
+
+const PARAMETERS: [&str; 6] = ["node", "nodes", "crashed", "sent", "received", "now"];
+
+/// A parsed file of invariants, or the reason why it doesn't parse.
+#[derive(Debug, Clone)]
+pub struct Invariants(Result<Arc<InvariantFile>, Box<Diagnostic>>);
+
+impl Invariants {
+    /// Returns `None` if a learner's program has no invariants.
+    #[must_use]
+    pub fn of_program(program: &str) -> Option<Self> {
+        let file = protocol::invariants_of(program)?;
+        // Line numbers count through the whole program.
+        let padded = "\n".repeat(file.line_offset) + &file.text.replace("\r\n", "\n");
+        Some(Self::parse(SourceText::new(&padded, Origin::Program)))
+    }
+
+    #[must_use]
+    pub fn of_library(path: &str, text: &str) -> Self {
+        Self::parse(SourceText { file: Some(path), text, origin: Origin::Scenario })
+    }
+
+    fn parse(source: SourceText<'_>) -> Self {
+        Self(InvariantFile::parse(source).map(Arc::new).map_err(Box::new))
+    }
+
+    /// Makes a world check the `selected` invariants, or all of them if none is named.
+    pub fn attach(&self, world: &mut World, selected: &[String]) {
+        let file = self.0.clone().map_err(|error| *error);
+        match file.and_then(|file| InvariantObserver::new(file, selected)) {
+            Ok(observer) => world.add_observer(Box::new(observer)),
+            Err(error) => {
+                let message = format!("the invariants weren't checked: {}", error.message);
+                world.diagnose(Diagnostic { severity: Severity::Note, message, ..error });
+            }
+        }
+    }
+}
+
+#[derive(Debug)]
+struct InvariantFile {
+    script: PythonScript,
+    /// All attributes that the file reads.
+    names: MirroredNames,
+    /// The first line of each function with `@invariant`.
+    definitions: BTreeMap<String, TracebackFrame>,
+}
+
+impl InvariantFile {
+    /// The interpreter can't tell a function's parameters, so each `@invariant` gets them as arguments.
+    fn parse(source: SourceText<'_>) -> Result<Self, Diagnostic> {
+        let module = source.parse()?;
+        let mut edits = Vec::new();
+        let mut definitions = BTreeMap::new();
+        for function in statements(&module.body).into_iter().filter_map(Stmt::as_function_def_stmt) {
+            let mut decorators =
+                function.decorator_list.iter().filter_map(|found| found.expression.as_name_expr());
+            let Some(decorator) = decorators.find(|name| name.id == "invariant") else { continue };
+            insert(&mut edits, decorator.end(), decorator_arguments(function, source)?);
+            definitions.insert(function.name.to_string(), source.frame(function.name.range));
+        }
+        let text = apply(source.text, edits);
+        let mut script = PythonScript::parse(
+            SourceText { text: &text, ..source },
+            EXPORTS,
+            ProgramFeatures::find([source.text]),
+        )?;
+        script.original = source.text.into();
+        Ok(Self { script, names: attribute_names(&module.body), definitions })
+    }
+
+    /// Returns the attributes that one invariant can read.
+    fn names_of(&self, invariant: &str) -> MirroredNames {
+        if !self.definitions.contains_key(invariant) {
+            return self.names.clone();
+        }
+        let words = reachable_words(invariant, &[(String::new(), self.script.original.to_string())]);
+        self.names.iter().filter(|name| words.contains(*name)).cloned().collect()
+    }
+
+    fn note(&self, message: String, advice: &str) -> Diagnostic {
+        Diagnostic::new(Severity::Note, self.script.origin, message, Some(advice.to_owned()))
+    }
+}
+
+/// Returns the arguments of `_sim_invariant` in `driver.py`.
+fn decorator_arguments(function: &StmtFunctionDef, source: SourceText<'_>) -> Result<String, Diagnostic> {
+    if function.is_async {
+        let message = "an invariant can't wait".to_owned();
+        return Err(source.diagnostic_at(function.name.range, message, "Remove `async`.".to_owned()));
+    }
+    let mut names = Vec::new();
+    for parameter in function.parameters.iter() {
+        let name = parameter.name();
+        if !PARAMETERS.contains(&name.as_str()) {
+            let message = format!("an invariant has no parameter `{name}`");
+            return Err(source.diagnostic_at(
+                name.range,
+                message,
+                format!("Available: {}.", PARAMETERS.join(", ")),
+            ));
+        }
+        names.push(name.as_str());
+    }
+    let arguments: String = names.iter().map(|name| format!("_sim_step_{name},")).collect();
+    Ok(format!("('{}',{names:?},lambda: ({arguments}))", function.name))
+}
+
+/// A text can be the name in a call of `getattr`.
+fn attribute_names(body: &[Stmt]) -> MirroredNames {
+    let mut attributes = Vec::new();
+    let mut texts = Vec::new();
+    let mut reads_by_text = false;
+    for_each_expression(body, |expr| match expr {
+        Expr::Attribute(attribute) => attributes.push(attribute.attr.to_string()),
+        Expr::StringLiteral(text) => texts.push(text.value.to_string()),
+        Expr::Name(name) => reads_by_text |= name.id == "getattr" || name.id == "hasattr",
+        _ => {}
+    });
+    texts.retain(|text| reads_by_text && !text.contains([' ', '.']));
+    attributes.into_iter().chain(texts).collect()
+}
