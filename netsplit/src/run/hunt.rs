@@ -19,6 +19,10 @@ pub(super) fn run(job: &RunJob<'_>, plan: HuntPlan) -> Result<RunResult, RunErro
     if !result.passed {
         return Ok(result);
     }
+    if result.shown.as_ref().is_some_and(|run| trace::BrokenInvariant::is_check_name(&run.check)) {
+        result.text += "\nThe hunt didn't start, because an invariant is already broken.";
+        return Ok(RunResult { passed: false, ..result });
+    }
     let report = hunt::run(plan, &job.programs.own, job.options.scenario.as_slice())?;
     result.details.push(("hunt", hunt::as_json(&report)));
     if report.runs == 0 {

@@ -196,11 +196,10 @@ fn format_result(
     text + "\n"
 }
 
-/// Names a run and its first failed check, if any. A broken invariant comes first, because it is nearer to the cause.
+/// Names a run and its broken invariant or first failed check, if any.
 pub fn run_of(report: &ScenarioReport) -> FailingRun {
-    let check = report.checks.iter().find(|check| check.outcome.is_fail());
-    let invariant = report.broken_invariant.as_ref().map(trace::BrokenInvariant::check_name);
-    let check = invariant.or_else(|| check.map(|check| check.name.clone())).unwrap_or_default();
+    let check = report.checks_with_invariant().into_iter().find(|check| check.outcome.is_fail());
+    let check = check.map(|check| check.name).unwrap_or_default();
     FailingRun { plan: RunPlan::whole(&report.scenario, report.seed), check }
 }
 

@@ -45,6 +45,7 @@ pub(crate) fn tell_story(
         let lines = format_operations(&report.trace, witness).unwrap_or_default();
         text.extend(lines.iter().map(|line| format!("    {line}\n")));
     }
+    text.extend(report.broken_invariant.as_ref().map(crate::invariant::format_values));
     let place = |line: &u32| json!({"file": file.locate(*line).0, "line": file.locate(*line).1});
     let json = json!({
         "check": failing.check,

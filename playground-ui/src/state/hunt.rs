@@ -1,6 +1,6 @@
 //! The hunt that follows a green Run. Its find becomes one more failed scenario of that Run, and is shrunk at once.
 
-use super::{FailureAction, RunViewTab, SharedReport, TaskState, ToolProblem};
+use super::{FailureAction, RunResults, RunViewTab, ScenarioStatus, SharedReport, TaskState, ToolProblem};
 use crate::supervisor::JobUpdate;
 use protocol::failure::{FailingRun, OrderedRuns, RunPlan, hunt_budget};
 use protocol::{Response, UNCAUGHT_ERROR};
@@ -74,6 +74,15 @@ impl HuntState {
     }
 }
 
+impl RunResults {
+    /// Returns the first run that breaks an invariant, if all runs pass.
+    pub fn run_with_broken_invariant(&self) -> Option<&SharedReport> {
+        let all_pass = !self.is_busy() && self.count(ScenarioStatus::Passed) == self.scenarios.len();
+        let mut reports = self.scenarios.iter().filter_map(|result| result.report.as_ref());
+        reports.find(|report| all_pass && report.broken_invariant.is_some())
+    }
+}
+
 impl TaskState {
     pub(super) fn start_hunt(&mut self) {
         self.hunt.budget = hunt_budget(self.stage.is_some());
@@ -94,13 +103,17 @@ impl TaskState {
         }
     }
 
-    /// The columns stay as they are, because the learner may be reading.
     fn show_find(&mut self, report: &SharedReport) {
         self.runs.add_find(report.clone());
+        self.tell_unasked(report);
+    }
+
+    /// The columns stay as they are, because the learner may be reading.
+    pub(super) fn tell_unasked(&mut self, report: &SharedReport) {
         self.run_view.show(report);
         self.workbench.shows_all_results = false;
-        let failed =
-            report.checks.iter().find(|check| check.outcome.is_fail() && check.name != UNCAUGHT_ERROR);
+        let checks = report.checks_with_invariant();
+        let failed = checks.iter().find(|check| check.outcome.is_fail() && check.name != UNCAUGHT_ERROR);
         if let (Some(check), Some(config)) = (failed, self.runs.config.clone()) {
             let run =
                 FailingRun { plan: RunPlan::whole(&report.scenario, report.seed), check: check.name.clone() };

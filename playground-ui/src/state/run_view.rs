@@ -262,7 +262,7 @@ impl RunViewState {
 
     /// Selects the events that show why a check failed.
     pub fn show_witness(&mut self, check: &str) {
-        let events = self.run.as_ref().and_then(|run| witness_of(&run.report.checks, check));
+        let events = self.run.as_ref().and_then(|run| witness_of(&run.report.checks_with_invariant(), check));
         let (Some(events), Some(run)) = (events, &self.run) else { return };
         self.viewport = self.viewport.map(|viewport| viewport.fit_events(&run.report.trace, &events));
         let failure = failure_event(&events);

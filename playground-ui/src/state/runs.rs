@@ -176,11 +176,12 @@ impl RunResults {
         let is_starter = self.is_of_starter();
         if !self.is_busy() {
             results.sort_by_cached_key(|result| match &result.report {
+                Some(report) if report.is_flawless() => 4,
                 Some(report) if report.passed() => 3,
                 Some(report) if !is_starter && report.exception().is_some() => 0,
                 Some(report) if self.opens.as_ref() == Some(&report.scenario) => 1,
                 Some(_) => 2,
-                None => 4,
+                None => 5,
             });
         }
         results

@@ -65,7 +65,9 @@ impl TaskState {
         let is_unassisted = self.runs.config.as_ref().is_some_and(RunConfig::is_unassisted);
         let solved = is_unassisted && has_passed;
         self.progress = self.progress.with_run(if solved { SEEDS_PER_RUN } else { 0 });
-        if solved && !self.runs.hunts.is_empty() {
+        if let Some(report) = self.runs.run_with_broken_invariant().cloned() {
+            self.tell_unasked(&report);
+        } else if solved && !self.runs.hunts.is_empty() {
             self.start_hunt();
         }
         if solved {

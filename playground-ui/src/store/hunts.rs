@@ -7,6 +7,15 @@ use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use tracks::TaskCard;
 
+/// An invariant that breaks in a Run counts as the find of a hunt with this name and the stage's number. No such hunt
+/// exists, because the next Run repeats that scenario anyway.
+const RUN_OF_STAGE: &str = "run of stage ";
+
+fn stage_of(card: &TaskCard, hunt: &str) -> usize {
+    let of_run = hunt.strip_prefix(RUN_OF_STAGE).and_then(|number| number.parse().ok());
+    of_run.unwrap_or_else(|| card.stage_of_hunt(hunt))
+}
+
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct HuntRecord {
     pub finds: BTreeSet<HuntRun>,
@@ -55,7 +64,15 @@ impl HuntRecord {
 
     /// `self` must be the record from the start of the hunt, because the hunt says nothing about later finds.
     pub fn with_survival(&self, card: &TaskCard, stage: usize) -> Self {
-        let mut next = Self { survived: self.survived.max(stage), ..self.clone() };
+        Self { survived: self.survived.max(stage), ..self.with_closed_bugs(card, stage) }
+    }
+
+    pub fn with_broken_invariant(self, stage: usize, seed: u64) -> Self {
+        self.with_find((format!("{RUN_OF_STAGE}{stage}"), seed))
+    }
+
+    pub fn with_closed_bugs(&self, card: &TaskCard, stage: usize) -> Self {
+        let mut next = self.clone();
         for hunt in self.open_hunts(card, stage) {
             next.bugs.insert(hunt.clone(), self.revision(card, hunt).saturating_add(1));
         }
@@ -64,7 +81,7 @@ impl HuntRecord {
 
     fn open_hunts(&self, card: &TaskCard, stage: usize) -> impl Iterator<Item = &String> {
         let hunts = self.finds.iter().map(|(hunt, _)| hunt);
-        hunts.filter(move |hunt| card.stage_of_hunt(hunt) <= stage && self.revision(card, hunt) % 2 == 1)
+        hunts.filter(move |hunt| stage_of(card, hunt) <= stage && self.revision(card, hunt) % 2 == 1)
     }
 
     /// Format 4 has no revisions. Its find is open unless the find's stage has survived.
@@ -104,6 +121,14 @@ mod tests {
         assert_eq!([2, 3, 4].map(|stage| found.has_open_bug(&card, stage)), [false, true, true]);
         assert!(found.with_survival(&card, 2).has_open_bug(&card, 3));
         assert!(!found.with_survival(&card, 4).has_open_bug(&card, 3));
+    }
+
+    #[test]
+    fn a_broken_invariant_is_a_bug_of_its_stage_and_closing_it_earns_no_shield() {
+        let found = HuntRecord::default().with_broken_invariant(2, 1);
+        assert_eq!([1, 2].map(|stage| found.has_open_bug(&card(), stage)), [false, true]);
+        let closed = found.with_closed_bugs(&card(), 2);
+        assert_eq!((closed.has_open_bug(&card(), 2), closed.survived), (false, 0));
     }
 
     #[test]

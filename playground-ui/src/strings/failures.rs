@@ -138,6 +138,16 @@ pub mod comparison {
     }
 }
 
+pub mod invariant {
+    pub const BROKEN: &str = "An invariant broke";
+    pub const KEEPS_PASS: &str =
+        "The scenarios pass, but one of their runs breaks an invariant. You keep your progress.";
+    pub const DESCRIPTION: &str =
+        "Either the program or the invariant is wrong. This alone doesn't fail the scenario.";
+    pub const VALUES: &str = "The nodes' values after this step";
+    pub const GO_TO_STEP: &str = "Go to that step";
+}
+
 pub mod hunt {
     use super::count;
 

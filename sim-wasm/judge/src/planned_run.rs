@@ -16,7 +16,10 @@ use engine::{Chooser, Engine, Limits, PartChooser, Random, StopReason, World};
 use protocol::failure::RunPlan;
 use python::ScriptDirector;
 use std::collections::BTreeSet;
-use trace::{Diagnostic, EventId, PartSelection, RunPart, ScenarioReport, Statistics, Time};
+use trace::{
+    BrokenInvariant, CheckReport, Diagnostic, EventId, Outcome, PartSelection, RunPart, ScenarioReport,
+    Statistics, Time,
+};
 
 /// Loading a scenario and starting its nodes takes about as long as this many events.
 pub const START_WORK: u64 = 3_000;
@@ -32,6 +35,8 @@ pub struct SeededRun {
     scenario: String,
     seed: u64,
     stop_reason: StopReason,
+    /// A broken invariant, which counts as a failed check here.
+    broken: Option<CheckReport>,
 }
 
 pub fn chooser(seed: u64, parts: &PartSelection) -> Box<dyn Chooser> {
@@ -56,6 +61,7 @@ impl SeededRun {
             scenario: scenario.to_owned(),
             seed,
             stop_reason: StopReason::Paused,
+            broken: None,
         }
     }
 
@@ -64,11 +70,22 @@ impl SeededRun {
         if self.stop_reason == StopReason::Paused {
             self.stop_reason = self.engine.run_to(self.engine.world.recorder().statistics.events + 1);
         }
+        if self.broken.is_none() {
+            self.broken =
+                self.engine.world.recorder().broken_invariant.as_ref().map(BrokenInvariant::as_check);
+        }
         self.stop_reason == StopReason::Paused
     }
 
     pub fn failure(&self, check: &str) -> Option<&str> {
-        self.engine.director.outcomes().get(check)?.failure_reason()
+        self.outcome(check)?.failure_reason()
+    }
+
+    pub fn outcome(&self, check: &str) -> Option<&Outcome> {
+        match &self.broken {
+            Some(broken) if broken.name == check => Some(&broken.outcome),
+            _ => self.engine.director.outcomes().get(check),
+        }
     }
 
     /// Returns each part once, although the log has it again for every retry.

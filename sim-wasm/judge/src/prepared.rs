@@ -99,8 +99,12 @@ impl PreparedTask {
 
     /// Prepares the runs that repeat the failure of a check, which may be an invariant.
     pub fn for_check(program: &TaskProgram, check: &str) -> Result<Self, Vec<Diagnostic>> {
-        let task = Self::of(program)?;
-        Ok(if BrokenInvariant::is_check_name(check) { task.with_invariants(&program.source) } else { task })
+        Ok(Self::of(program)?.checking(check, &program.source))
+    }
+
+    /// Like [`Self::for_check`], for a task whose nodes run an instrumented copy of `program`.
+    pub fn checking(self, check: &str, program: &str) -> Self {
+        if BrokenInvariant::is_check_name(check) { self.with_invariants(program) } else { self }
     }
 
     pub fn declarations(&self) -> Result<Vec<ScenarioDeclaration>, Vec<Diagnostic>> {

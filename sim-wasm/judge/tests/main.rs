@@ -13,6 +13,7 @@ mod errors;
 mod fault_schedules;
 mod given;
 mod hostile;
+mod invariants;
 mod load_services;
 mod node_api;
 mod node_crypto;

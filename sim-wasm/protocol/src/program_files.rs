@@ -78,13 +78,13 @@ pub fn invariants_of(program: &str) -> Option<ProgramFile<'_>> {
         .find(|file| file.path == INVARIANTS_FILE && declares_invariants(file.text))
 }
 
-/// Returns what the nodes run: the program with empty lines in place of its invariants.
+/// Returns what the nodes run: the program with spaces in place of its invariants, so that no offset moves.
 #[must_use]
 pub fn without_invariants(program: &str) -> String {
     let Some(file) = invariants_of(program) else { return program.to_owned() };
     let start: usize = program.split_inclusive('\n').take(file.line_offset).map(str::len).sum();
-    let empty_lines = "\n".repeat(file.text.lines().count());
-    [&program[..start], &empty_lines, &program[start + file.text.len()..]].concat()
+    let blank: String = file.text.bytes().map(|byte| if byte == b'\n' { '\n' } else { ' ' }).collect();
+    [&program[..start], &blank, &program[start + file.text.len()..]].concat()
 }
 
 /// Returns the path in a line that has the form of a marker.

@@ -69,4 +69,6 @@ impl BrokenInvariant {
     /// Returns the form in which the tools for failures handle it.
     #[must_use]
     pub fn as_check(&self) -> CheckReport {
-        CheckReport::new(&self.check_name(), Outcome::fail(vec![self.event], self.reason()))}}
+        CheckReport::new(&self.check_name(), Outcome::fail(vec![self.event], self.reason()))
+    }
+}

@@ -38,6 +38,13 @@ impl ScenarioReport {
         self.passed() && self.broken_invariant.is_none()
     }
 
+    /// Returns the checks after a broken invariant, which comes first because it is nearer to the cause.
+    #[must_use]
+    pub fn checks_with_invariant(&self) -> Vec<CheckReport> {
+        let invariant = self.broken_invariant.iter().map(BrokenInvariant::as_check);
+        invariant.chain(self.checks.iter().cloned()).collect()
+    }
+
     /// Returns the error that aborted the run, if any did.
     #[must_use]
     pub fn fatal_error(&self) -> Option<&Diagnostic> {

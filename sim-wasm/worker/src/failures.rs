@@ -64,9 +64,14 @@ impl FailureSession {
 }
 
 fn repeat_finds(program: &TaskProgram, finds: &[HuntRun], post: &mut ResponseSink<'_>) -> ToolResult<()> {
-    let find = judge::repeat_finds(program, finds)?;
-    post_find(program, find.as_ref(), post)?;
-    post(Response::Judged { passed: find.is_none() });
+    let mut passed = true;
+    if let Some((scenario, seed)) = judge::repeat_finds(program, finds)? {
+        let report = judge::run(&program.spec, &program.source, &scenario, seed)?;
+        // A broken invariant must not keep a stage from passing.
+        passed = report.broken_invariant.is_some() && report.passed();
+        post_in_parts(report, post);
+    }
+    post(Response::Judged { passed });
     Ok(())
 }
 

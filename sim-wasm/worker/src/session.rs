@@ -136,7 +136,7 @@ fn judge_all(job: &JudgeJob, scenarios: Vec<ScenarioInfo>, selected: &[String], 
 }
 
 /// Returns whether the run passed, or `None` if the program can't be loaded. The report is posted only for a
-/// failure or if `always_report` is set.
+/// failure, a broken invariant, or if `always_report` is set.
 fn run_scenario(
     job: &JudgeJob,
     scenario: &str,
@@ -149,7 +149,7 @@ fn run_scenario(
     match judge::run(&job.spec, &job.program, scenario, seed) {
         Ok(report) => {
             let passed = ScenarioReport::passed(&report);
-            if always_report || !passed {
+            if always_report || !report.is_flawless() {
                 post_in_parts(report, post);
             }
             Some(passed)

@@ -2,8 +2,8 @@
 
 use super::ToolContext;
 use crate::components::{Icon, IconKind};
-use crate::state::{HuntAction, HuntPhase, HuntState, RunConfig};
-use crate::strings::failures::hunt as texts;
+use crate::state::{HuntAction, HuntPhase, HuntState, RunConfig, RunResults};
+use crate::strings::failures::{hunt as texts, invariant};
 use protocol::failure::HuntReport;
 use yew::prelude::*;
 
@@ -51,7 +51,12 @@ fn result(total: &HuntReport) -> Html {
 }
 
 /// If the hunt has no find, then Run has repeated an earlier one.
-pub fn find_notice(total: &HuntReport) -> Html {
-    let text = if total.find.is_some() { texts::found(total.runs) } else { texts::FAILS_AGAIN.to_owned() };
+pub fn find_notice(runs: &RunResults, total: &HuntReport) -> Html {
+    let text = match runs.find() {
+        Some(_) if total.find.is_some() => texts::found(total.runs),
+        Some(_) => texts::FAILS_AGAIN.to_owned(),
+        None if runs.run_with_broken_invariant().is_some() => invariant::KEEPS_PASS.to_owned(),
+        None => return Html::default(),
+    };
     html! { <p class="hunt-find" role="alert" data-test="hunt-find">{ text }</p> }
 }

@@ -2,6 +2,7 @@
 
 mod comparison;
 mod hunt;
+mod invariant;
 mod operations;
 mod play;
 mod search;
@@ -9,6 +10,7 @@ mod story;
 mod story_keys;
 
 pub use hunt::{find_notice, hunt_progress};
+pub use invariant::value_table;
 pub use operations::OperationBars;
 pub use search::SearchList;
 pub use story::{StorySteps, story_reason};

@@ -5,12 +5,12 @@ use crate::components::controls::icon::{Icon, IconKind};
 use crate::components::controls::markdown::render_code_spans;
 use crate::components::failures::OperationBars;
 use crate::state::SharedReport;
-use crate::strings::failures::{EXPLAIN, EXPLAIN_TITLE};
+use crate::strings::failures::{EXPLAIN, EXPLAIN_TITLE, invariant};
 use crate::strings::task::results as texts;
 use protocol::failure::SAME_AS_SOLUTION;
 use protocol::{Submission, UNCAUGHT_ERROR};
 use std::rc::Rc;
-use trace::{CheckReport, EventId, Outcome};
+use trace::{BrokenInvariant, CheckReport, EventId, Outcome};
 use tracks::Task;
 use yew::prelude::*;
 
@@ -70,6 +70,7 @@ fn check_description(task: &Task, name: &str) -> String {
         ACTIVITY => texts::ACTIVITY,
         UNCAUGHT_ERROR => texts::UNCAUGHT_ERROR,
         SAME_AS_SOLUTION => texts::SAME_AS_SOLUTION,
+        _ if BrokenInvariant::is_check_name(name) => invariant::DESCRIPTION,
         _ => "",
     };
     listed.unwrap_or_else(|| built_in.to_owned())

@@ -3,6 +3,7 @@
 use crate::components::controls::icon::{Icon, IconKind};
 use crate::state::{RunResults, RunStatus, ScenarioStatus};
 use crate::strings::failures::hunt;
+use crate::strings::failures::invariant;
 use crate::strings::task::{results, run as texts};
 use crate::supervisor::JobOutcome;
 use web_sys::HtmlInputElement;
@@ -117,6 +118,9 @@ pub fn RunProgress(props: &RunProgressProps) -> Html {
         RunStatus::Finished { .. } if props.is_changed => ("run-progress", texts::CHANGED.to_owned()),
         RunStatus::Finished { passed: true, .. } if props.has_failed_order => {
             ("run-progress is-failed", texts::ORDER_FAILED.to_owned())
+        }
+        RunStatus::Finished { .. } if runs.run_with_broken_invariant().is_some() => {
+            ("run-progress is-open", invariant::BROKEN.to_owned())
         }
         RunStatus::Finished { passed: true, .. } if props.has_open_bug => {
             ("run-progress is-open", hunt::OLD_RUN_PASSES.to_owned())

@@ -40,11 +40,12 @@ pub fn ScenarioRow(props: &ScenarioRowProps) -> Html {
     let style = status_style(result.status);
     let is_finished = !matches!(result.status, ScenarioStatus::Waiting | ScenarioStatus::Running);
     let report = result.report.as_ref().filter(|_| is_finished);
+    let has_bug = report.is_some_and(|report| report.broken_invariant.is_some());
     let show = report
         .cloned()
         .map(|report| props.on_show.reform(move |_: MouseEvent| TaskAction::ShowRun(report.clone())));
     html! {
-        <li class={classes!("scenario", style.class, props.selected.then_some("is-selected"))}
+        <li class={classes!("scenario", style.class, props.selected.then_some("is-selected"), has_bug.then_some("has-bug"))}
             data-scenario={result.info.name.clone()} data-outcome={style.outcome}
             data-seed={report.map(|report| report.seed.to_string())}
             data-digest={report.map(|report| report.digest.to_string())}>
@@ -90,14 +91,14 @@ fn check_list(props: &ScenarioRowProps, report: &SharedReport) -> Html {
     };
     html! {
         <ul key="checks" class="checks" aria-label={texts::checks_of(&props.result.info.title)}>
-            { for checks_by_severity(report).into_iter().map(row) }
+            { for checks_by_severity(report).iter().map(row) }
         </ul>
     }
 }
 
 /// Returns failed checks first, then unknown ones, then passed ones.
-fn checks_by_severity(report: &SharedReport) -> Vec<&CheckReport> {
-    let mut checks: Vec<_> = report.checks.iter().collect();
+fn checks_by_severity(report: &SharedReport) -> Vec<CheckReport> {
+    let mut checks = report.checks_with_invariant();
     checks.sort_by_key(|check| match check.outcome {
         Outcome::Fail { .. } => 0,
         Outcome::Unknown { .. } => 1,

@@ -7,6 +7,7 @@ mod dialogs;
 mod embed;
 mod guide;
 mod inspection;
+mod invariant;
 mod items;
 mod menu;
 mod pair;
@@ -234,6 +235,7 @@ fn overlay(controls: &Rc<SessionControls>, beside: Option<&Rc<LiveSession>>) -> 
             if controls.shows_timeline.get() && !controls.is_pane.get() {
                 <div class="session-timelines">{ timeline(&controls.session) }{ beside.map(timeline) }</div>
             }
+            if controls.session.state().run.broken_invariant.is_some() { <invariant::InvariantNotice session={&controls.session} /> }
             { status::problem(controls) }
             { status::stage_notes(&controls.session.state()) }
             if let Some(kind) = controls.menu.get() { <ActionMenu {controls} {kind} /> }

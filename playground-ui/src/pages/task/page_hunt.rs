@@ -2,7 +2,9 @@
 
 use super::background_hunts::{BackgroundAction, use_background_hunts};
 use super::hunt_jobs::{HuntJob, save_find, use_hunt};
-use crate::state::{HuntPhase, TaskAction, TaskState};
+use crate::hooks::announce_hunt;
+use crate::state::{HuntPhase, RunConfig, RunStatus, TaskAction, TaskState};
+use crate::store::HuntRecord;
 use std::rc::Rc;
 use tracks::Task;
 use yew::prelude::*;
@@ -19,6 +21,7 @@ pub fn use_page_hunt(task: &Rc<Task>, state: &UseReducerHandle<TaskState>) {
         Callback::from(move |action| dispatcher.dispatch(TaskAction::Hunt(action))),
     );
     use_handover((*job).clone(), state);
+    use_invariant_bugs(task, state);
     // An earlier find that fails again opens its bug again.
     let repeated = state.runs.find().filter(|_| hunt.phase == HuntPhase::Idle).cloned();
     use_effect_with((repeated, task.id.clone()), |(repeated, task)| {
@@ -39,5 +42,28 @@ fn use_handover(job: Option<Rc<HuntJob>>, state: &TaskState) {
     });
     use_effect_with(state.hunt.job, move |_| {
         job.into_iter().for_each(|job| background.emit(BackgroundAction::Supersede(job)));
+    });
+}
+
+/// A Run that passes but breaks an invariant opens a bug. Where there is no hunt to close it, a later Run does.
+#[hook]
+fn use_invariant_bugs(task: &Rc<Task>, state: &TaskState) {
+    let runs = &state.runs;
+    let has_passed = matches!(runs.status, RunStatus::Finished { passed: true, .. });
+    let is_solved =
+        has_passed && runs.find().is_none() && runs.config.as_ref().is_some_and(RunConfig::is_unassisted);
+    let broken_seed = runs.run_with_broken_invariant().map(|report| report.seed);
+    let has_no_hunt = runs.is_listed && runs.hunts.is_empty();
+    let stage = state.stage.unwrap_or(1);
+    let task = Rc::clone(task);
+    use_effect_with(is_solved && (broken_seed.is_some() || has_no_hunt), move |has_news| {
+        if *has_news {
+            let record = HuntRecord::load(&task.id);
+            match broken_seed {
+                Some(seed) => record.with_broken_invariant(stage, seed).save(&task.id),
+                None => record.with_closed_bugs(&task.card, stage).save(&task.id),
+            }
+            announce_hunt();
+        }
     });
 }

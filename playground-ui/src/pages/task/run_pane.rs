@@ -37,7 +37,7 @@ impl Panes<'_> {
         html! {
             <ResultsPane verdict={self.verdict()} {is_brief} {on_toggle} has_figures={!state.runs.figures.is_empty()}>
                 if recalls_bug { <div class="results-body">{ open_bug_notice() }</div> }
-                if state.runs.find().is_some() { { find_notice(&state.hunt.runs.total) } }
+                { find_notice(&state.runs, &state.hunt.runs.total) }
                 { state.shown_story().filter(|_| is_brief).and_then(story_reason).unwrap_or_default() }
                 { self.scenarios() }{ self.rare_failures().unwrap_or_default() }
             </ResultsPane>

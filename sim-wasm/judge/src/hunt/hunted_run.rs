@@ -65,9 +65,10 @@ impl HuntedRun {
         failed.map(|check| check.name.clone()).collect()
     }
 
-    /// Returns what the run's own checks say, which is never [`HuntVerdict::Discarded`].
+    /// Returns what the run's own checks and invariants say, which is never [`HuntVerdict::Discarded`].
     pub fn verdict(&self) -> HuntVerdict {
-        if self.stop_reason == StopReason::Aborted || !self.failed_checks().is_empty() {
+        let has_failed = self.stop_reason == StopReason::Aborted || !self.failed_checks().is_empty();
+        if has_failed || self.report.broken_invariant.is_some() {
             HuntVerdict::Find
         } else if self.checks().all(|check| check.outcome.is_pass()) {
             HuntVerdict::Survived

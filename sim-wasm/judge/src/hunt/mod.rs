@@ -41,7 +41,8 @@ impl Hunter {
     /// Fails like [`crate::run`].
     pub fn new(program: &TaskProgram, scenarios: &[String]) -> Result<Option<Self>, Vec<Diagnostic>> {
         let task =
-            PreparedTask::with_edit(&program.spec, &program.source, |parsed| parsed.locates_errors = false)?;
+            PreparedTask::with_edit(&program.spec, &program.source, |parsed| parsed.locates_errors = false)?
+                .with_invariants(&program.source);
         let turns = if scenarios.is_empty() { weighted_hunts(&task)? } else { scenarios.to_vec() };
         let varied = match &program.spec.variation {
             Some(rules) => Some(VariedHunts::new(&task, rules)?),

@@ -126,6 +126,7 @@ impl VariedHunts {
     fn is_failure_certain(&self, task: &PreparedTask, variation: Variation, failed: &HuntedRun) -> bool {
         assert_eq!(failed.verdict(), HuntVerdict::Find);
         match variation {
+            _ if failed.report.broken_invariant.is_some() => true,
             Variation::Requests => true,
             Variation::Seeds => self.is_no_bad_luck(task, failed) && self.fails_reliable_check(task, failed),
             // The rules promise only that their checks hold at other times.

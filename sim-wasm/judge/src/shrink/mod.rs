@@ -47,7 +47,7 @@ pub fn shrink(
 ) -> Result<Option<ShrinkProgress>, Vec<Diagnostic>> {
     // A search finds only shortest runs.
     let RunPlan::Seeded { scenario, seed, parts } = failing.plan.clone() else { return Ok(None) };
-    let own = PreparedTask::of(&programs.own)?;
+    let own = PreparedTask::for_check(&programs.own, &failing.check)?;
     let reference = PreparedTask::of(&programs.reference)?;
     let mut trial = Trial::new(&scenario, seed, parts);
     let original = trial.run_while(&own, |run| run.failure(&failing.check).is_none());
@@ -63,7 +63,10 @@ pub fn shrink(
         is_minimal: false,
         may_name_omitted_parts: false,
     };
-    let reference = (!programs.reference.source.is_empty()).then(|| ReferenceTrials::new(reference, &trial));
+    // An invariant must hold with any parts left out.
+    let needs_reference =
+        !programs.reference.source.is_empty() && !trace::BrokenInvariant::is_check_name(&failing.check);
+    let reference = needs_reference.then(|| ReferenceTrials::new(reference, &trial));
     let mut shrinker = Shrinker {
         own,
         reference,

@@ -18,7 +18,7 @@ pub struct FailureShape {
 impl FailureShape {
     /// Returns `None` unless the check has failed.
     pub fn of(run: &SeededRun, check: &str) -> Option<Self> {
-        let Outcome::Fail { witness, subject, .. } = run.engine.director.outcomes().get(check)? else {
+        let Outcome::Fail { witness, subject, .. } = run.outcome(check)? else {
             return None;
         };
         let symptom = subject.symptom.and_then(|event| run.engine.world.recorder().log.get(event));

@@ -29,10 +29,10 @@ pub fn compare(
     edited: &TaskProgram,
     failing: &FailingRun,
 ) -> Result<(ScenarioReport, RunComparison), Vec<Diagnostic>> {
-    let task = PreparedTask::of(edited)?;
+    let task = PreparedTask::for_check(edited, &failing.check)?;
+    let own = PreparedTask::for_check(&programs.own, &failing.check)?;
     let end = RunEnd::AtFailureOf(&failing.check);
-    let before =
-        SteppedRun::record(&PreparedTask::of(&programs.own)?, &failing.plan, Limits::default(), end)?;
+    let before = SteppedRun::record(&own, &failing.plan, Limits::default(), end)?;
     let (plan, after) = match failing.plan.clone() {
         RunPlan::Moves { search, moves } => {
             let plan = RunPlan::Moves { moves: with_completion(&task, &search, &moves)?, search };
@@ -74,7 +74,7 @@ impl ComparedRun {
         edited: &PreparedTask,
         check: &str,
     ) -> Result<Self, Vec<Diagnostic>> {
-        let own = PreparedTask::of(&programs.own)?;
+        let own = PreparedTask::for_check(&programs.own, check)?;
         let reference = PreparedTask::of(&programs.reference)?;
         let old = trial.run_while(&own, |run| run.failure(check).is_none());
         let mut for_reference = trial.clone();
@@ -96,6 +96,9 @@ impl ComparedRun {
     /// Returns the original check, and every other one that the edit has broken.
     fn meaningful_checks(&self, check: &str) -> Vec<CheckReport> {
         let Self { old, new, reference, .. } = self;
+        if let Some(broken) = &new.engine.world.recorder().broken_invariant {
+            return vec![broken.as_check()];
+        }
         let director = &new.engine.director;
         let is_past_failure = director.evaluations(check) > old.engine.director.evaluations(check);
         let outcome = match director.outcomes().get(check) {
@@ -104,6 +107,7 @@ impl ComparedRun {
             }
             Some(Outcome::Pass) if !is_confirmed(check, old, new) => unreached(),
             Some(outcome) => outcome.clone(),
+            None if trace::BrokenInvariant::is_check_name(check) && director.is_done() => Outcome::Pass,
             None => unreached(),
         };
         let others = failures(new).filter(|(name, _)| *name != check && is_confirmed(name, new, reference));

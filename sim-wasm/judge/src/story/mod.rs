@@ -47,6 +47,8 @@ const GAP_STEPS_MAX: usize = 500;
 const UNKNOWN_CAUSE: &str =
     "The cause isn't known, so no step is marked. It can be in any step before the failure.";
 
+const INVARIANT_CAUSE: &str = "The mistake is in the last step, in an earlier one, or in the invariant.";
+
 /// Repeats a run up to its failure. The report has only the failing check, because the others may need parts that
 /// were left out.
 ///
@@ -91,9 +93,10 @@ struct ExplainedRun<'a> {
 
 impl<'a> ExplainedRun<'a> {
     fn record(programs: &'a ProgramPair, failing: &'a FailingRun) -> Result<Self, Vec<Diagnostic>> {
-        let task = PreparedTask::of(&programs.own)?;
+        let task = PreparedTask::for_check(&programs.own, &failing.check)?;
         let end = RunEnd::AtFailureOf(&failing.check);
         let mut run = SteppedRun::record(&task, &failing.plan, Limits::default(), end)?;
+        run.report.checks = run.report.checks_with_invariant();
         let failure = StoryFailure::of(&run, &failing.check);
         let mut value = None;
         if let Some(failure) = &failure {
@@ -155,7 +158,9 @@ impl<'a> ExplainedRun<'a> {
     }
 
     fn cause_text(&self, cause: Option<&StoryCause>) -> String {
-        let text = cause.map_or(UNKNOWN_CAUSE, |cause| &cause.text);
+        let unknown =
+            if self.run.report.broken_invariant.is_some() { INVARIANT_CAUSE } else { UNKNOWN_CAUSE };
+        let text = cause.map_or(unknown, |cause| &cause.text);
         match &self.run.details_problem {
             Some(problem) => format!("{text} The story couldn't record which lines ran: {problem}."),
             None => text.to_owned(),
@@ -208,6 +213,15 @@ impl<'a> ExplainedRun<'a> {
         }
         if facts.failure.promise.is_some_and(|promise| promise.response == step) {
             sentences.push("This response makes the promise that is broken.".to_owned());
+        }
+        if self
+            .run
+            .report
+            .broken_invariant
+            .as_ref()
+            .is_some_and(|broken| broken.event == self.run.steps[step].event)
+        {
+            sentences.push("This step breaks the invariant.".to_owned());
         }
         (!sentences.is_empty()).then(|| sentences.join(" "))
     }

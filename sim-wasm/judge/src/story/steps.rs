@@ -111,7 +111,7 @@ impl SteppedRun {
         value: Option<&FollowedValue>,
     ) -> Result<(), Vec<Diagnostic>> {
         let reporting = match PreparedTask::new(&program.spec, &python::with_line_reports(&program.source)) {
-            Ok(task) => task,
+            Ok(task) => task.checking(&failing.check, &program.source),
             Err(errors) => {
                 let error = errors.into_iter().next().expect("a refused program has a diagnostic");
                 self.details_problem = Some(error.message);

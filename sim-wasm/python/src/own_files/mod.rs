@@ -148,7 +148,7 @@ impl OwnFiles {
 
     /// Returns the names that a file may add to a module from outside, as in `config.size = 1`.
     fn assigned_attributes(&self) -> BTreeSet<String> {
-        let statements = self.0.iter().flat_map(|file| discovery::statements(&file.syntax.body));
+        let statements = self.0.iter().flat_map(|file| statements(&file.syntax.body));
         let imported: BTreeSet<&str> = statements.flat_map(scopes::imported_locals).collect();
         let mut names = BTreeSet::new();
         for file in &self.0 {
