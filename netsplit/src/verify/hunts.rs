@@ -77,6 +77,9 @@ fn find_problem(context: &TaskContext<'_>, name: &str) -> Result<(), String> {
     for seed in (FIRST_SEED..).take(seeds) {
         let report = guarded(|| judge::run(&context.spec, &context.task.solution, name, seed))
             .map_err(|errors| format!("the solution can't be run:\n{}", format_diagnostics(&errors)))?;
+        if report.broken_invariant.is_some() {
+            return Err(format!("the solution breaks an invariant with seed {seed}."));
+        }
         // At other times, a scenario may end without reaching a check. The hunt then discards that run.
         let is_only_undecided = matches!(Variation::parse(name), Some((_, Variation::Times)))
             && report.checks.iter().all(|check| !check.outcome.is_fail())

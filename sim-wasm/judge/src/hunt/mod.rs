@@ -2,7 +2,7 @@
 //!
 //! | runs | what decides |
 //! | --- | --- |
-//! | the hunts that `scenarios.py` declares | their own checks, in `hunted_run` |
+//! | the hunts that `scenarios.py` declares | their own checks, in `hunted_run`; in a task, the solution must pass them |
 //! | the `variations` of a task's scenarios | the checks that the solution passes, or a `comparison` with its `traffic` |
 //! | the `fault_subsets` of `--seeds` | the checks that the solution passes |
 
@@ -17,7 +17,7 @@ pub use comparison::SolutionOracle;
 pub use fault_subsets::SeedRunner;
 
 use crate::prepared::PreparedTask;
-use hunted_run::HuntedRun;
+use hunted_run::{HuntVerdict, HuntedRun};
 use protocol::failure::{HuntPlan, HuntReport, HuntRun, TaskProgram, Variation};
 use python::ScenarioKind;
 use trace::Diagnostic;
@@ -77,7 +77,14 @@ impl Hunter {
             return varied.run(&self.task, scenario, variation, seed);
         }
         let run = HuntedRun::declared(&self.task, scenario, seed);
-        run.summarize(run.verdict(), run.report.statistics.events.max(RUN_EVENTS_MIN))
+        let mut verdict = run.verdict();
+        if verdict == HuntVerdict::Find
+            && let Some(varied) = &self.varied
+            && !varied.solution_survives(&self.task, scenario, seed)
+        {
+            verdict = HuntVerdict::Discarded;
+        }
+        run.summarize(verdict, run.report.statistics.events.max(RUN_EVENTS_MIN))
     }
 }
 

@@ -60,10 +60,13 @@ impl VariedHunts {
     pub fn turn(&self, task: &PreparedTask, hunts: &[String], seed: u64) -> usize {
         // Multiples of the golden ratio spread evenly, however few they are.
         const GOLDEN_RATIO: u64 = 0x9E37_79B9_7F4A_7C15;
+        let shares: Vec<_> = hunts.iter().map(|hunt| self.share(task, hunt, seed)).collect();
+        // Each turn of a hunt that the task declares gets as many events as all variations together.
+        let declared_share = shares.iter().flatten().sum::<u64>().max(1);
         let mut total = 0;
         let mut ends = Vec::new();
-        for hunt in hunts {
-            total += self.weight(task, hunt, seed);
+        for (hunt, share) in hunts.iter().zip(shares) {
+            total += self.weight(task, hunt, share.unwrap_or(declared_share));
             ends.push(total);
         }
         assert!((1..1 << 32).contains(&total), "there is a hunt, and the next product fits");
@@ -71,20 +74,29 @@ impl VariedHunts {
         ends.partition_point(|end| *end <= point)
     }
 
-    /// A short scenario gets more runs than a long one, and other requests find more than other seeds.
-    fn weight(&self, task: &PreparedTask, hunt: &str, seed: u64) -> u64 {
-        let (scenario, variation) = Variation::parse(hunt).unwrap_or((hunt, Variation::Times));
-        let survey = self.survey(task, scenario);
-        let share = match variation {
+    /// Returns a variation's share of the events, and `None` for any other hunt. Other requests find more than other seeds.
+    fn share(&self, task: &PreparedTask, hunt: &str, seed: u64) -> Option<u64> {
+        let (scenario, variation) = Variation::parse(hunt)?;
+        Some(match variation {
             Variation::Seeds => 1,
             Variation::Times => 2,
             Variation::Requests | Variation::Nudged => {
-                let is_useful = survey.has_varied_request
+                let is_useful = self.survey(task, scenario).has_varied_request
                     && (seed.is_multiple_of(OWN_DESIGN_SEEDS) || !self.has_own_design(task));
                 if is_useful { 3 } else { 0 }
             }
-        };
-        1 + share * WEIGHT_SCALE / (survey.cost + 2 * START_EVENTS)
+        })
+    }
+
+    /// For the same share, a short scenario gets more runs than a long one.
+    fn weight(&self, task: &PreparedTask, hunt: &str, share: u64) -> u64 {
+        let scenario = Variation::parse(hunt).map_or(hunt, |(scenario, _)| scenario);
+        1 + share * WEIGHT_SCALE / (self.survey(task, scenario).cost + 2 * START_EVENTS)
+    }
+
+    /// A hunt that the task declares may meet a bug of the given code or of its own, which the solution then meets too.
+    pub fn solution_survives(&self, task: &PreparedTask, hunt: &str, seed: u64) -> bool {
+        HuntedRun::varied(task, &self.solution, hunt, seed).verdict() == HuntVerdict::Survived
     }
 
     fn survey(&self, task: &PreparedTask, scenario: &str) -> ScenarioSurvey {

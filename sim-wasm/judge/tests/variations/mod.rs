@@ -123,3 +123,40 @@ fn a_check_that_may_be_unlucky_must_fail_on_a_second_seed() {
     };
     assert_eq!([finds(20, ""), finds(2_000, ""), finds(2_000, "kept")], [true, false, true]);
 }
+
+/// Only the solution returns the value 0, and no program returns another value.
+fn with_own_hunt(expected: u32) -> Hunter {
+    let mut program = edited(VariationRules::default(), LOSES_ZERO);
+    let hunt = format!(
+        r#"
+from sim import hunt
+
+async def play():
+    cluster(nodes=1)
+    await client().call("n1", dict(type="put", key="a", value=0))
+    op = await client().call("n1", dict(type="get", key="a"))
+    check("kept", op.ok and op.body["value"] == {expected}, "The value is gone.", op)
+    activity(True)
+
+hunt("hunt_zero", "A client stores 0", ["kept"], play, weight=3)
+"#
+    );
+    program.spec.scenarios.push_str(&hunt);
+    Hunter::new(&program, &[]).unwrap().unwrap()
+}
+
+#[test]
+fn a_tasks_own_hunt_shares_the_seeds_with_the_variations() {
+    let hunter = with_own_hunt(0);
+    let finds = (1..=SEEDS).filter_map(|seed| hunter.run(seed).find).count() as u64;
+    // Its weight gives it three quarters of the events, and its runs are slightly shorter.
+    assert!((SEEDS * 7 / 10..SEEDS * 8 / 10 + 1).contains(&finds), "{finds}");
+}
+
+#[test]
+fn a_tasks_own_hunt_discards_a_run_that_the_solution_fails_too() {
+    let hunter = with_own_hunt(1);
+    let reports: Vec<_> = (1..=SEEDS).map(|seed| hunter.run(seed)).collect();
+    assert!(reports.iter().all(|report| report.find.is_none()));
+    assert!(reports.iter().any(|report| report.discarded == 1));
+}
