@@ -198,6 +198,7 @@ pub mod results {
     pub const NOT_RUN: &str = "Not run";
     pub const SAME_AS_SOLUTION: &str =
         "Where the lesson fixes a result, yours is the same as that of the reference solution.";
+    pub const FOLLOWS_LESSON: &str = "Your nodes keep the rules and the promises of the lesson.";
     pub const UNCAUGHT_ERROR: &str =
         "Your program raises no programming error, such as `KeyError` or `TypeError`.";
     pub const ACTIVITY: &str = "Enough happened in this run to test your program.";

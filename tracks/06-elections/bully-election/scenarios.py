@@ -1,4 +1,6 @@
 """The highest node crashes, returns, misses a message, or is cut off."""
+from lib.cluster_hunts import adversary_hunt
+from lib.election_clusters import BullyCluster
 from lib.evidence import happened
 from lib.faults import cut_for
 from lib.raft import kill, restart, state
@@ -149,3 +151,6 @@ async def long_outage():
         await sleep(250)
         expect_highest(nodes, "n9 timed out while it couldn't reach n10. n10 had to challenge any announcement of n9.")
     happened(restarts=2)
+
+
+adversary_hunt(BullyCluster)

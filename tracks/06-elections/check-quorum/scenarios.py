@@ -1,6 +1,10 @@
 """A leader loses its majority in several ways, or only just keeps it."""
+from lib.cluster_hunts import adversary_hunt
+from lib.election_clusters import ElectionCluster
+from lib.election_models import CheckQuorumModel
 from lib.election_script import Script, sleep_until
 from lib.evidence import happened
+from lib.node_model import model_hunt
 from lib.raft import Raft, kill, latest_event, state
 from lib.staged import check_stage
 from sim import check, clock, exponential, heal, net, now, random, scenario, sleep, wait_for
@@ -98,3 +102,7 @@ async def three_terms():
     await respond(script, ["n4", "n4"], 3, 4)
     await expect_end(script, last, 3, f"Two peers responded until {last:,.0f} ms, and then only n4, which makes 2 of 4 nodes.")
     happened(messages=1)
+
+
+model_hunt(CheckQuorumModel)
+adversary_hunt(ElectionCluster)

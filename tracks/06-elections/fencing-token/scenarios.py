@@ -1,4 +1,6 @@
 """Three nodes elect a leader, which writes to a storage server. Writes of former leaders arrive late."""
+from lib.cluster_hunts import adversary_hunt
+from lib.election_clusters import FencedCluster
 from lib.evidence import happened
 from lib.faults import crash
 from lib.raft import ROUND_TRIP_MS, Raft, delay, kill
@@ -148,3 +150,6 @@ async def old_copies():
         await sleep(1)
         await judge_value(user, 0, "The storage server restarted. ")
     happened(restarts=3)
+
+
+adversary_hunt(FencedCluster)

@@ -1,6 +1,10 @@
 """Heartbeats must keep a working leader in office, and must not hide a failed one."""
+from lib.cluster_hunts import adversary_hunt
+from lib.election_clusters import ElectionCluster
 from lib.evidence import happened, most_within
+from lib.node_model import model_hunt
 from lib.raft import Raft, delay, kill, latest_event, state
+from lib.raft_model import ElectionModel
 from sim import check, figure, heal, net, now, scenario, sleep, trace, wait_for
 
 # One heartbeat every 50 ms makes 20 per second. Two loops at once make 40.
@@ -109,3 +113,7 @@ async def long_term():
     reason = f"n1 had led for 7 seconds when its followers returned. 350 ms later it was a {role} in term {term} "
     check("stable-leader", (role, term) == ("leader", 1), reason + "(expected: still the leader of term 1).", latest_event())
     happened(restarts=2)
+
+
+model_hunt(ElectionModel)
+adversary_hunt(ElectionCluster)

@@ -1,7 +1,11 @@
 """Rivals try to win while the old leader's lease lasts. Scripted peers then test the exact limits."""
+from lib.cluster_hunts import adversary_hunt
+from lib.election_clusters import LeaseCluster
+from lib.election_models import LeaseModel
 from lib.election_script import Script, sleep_until
 from lib.evidence import happened
 from lib.faults import crash
+from lib.node_model import model_hunt
 from lib.raft import ELECTION_MS, Raft, delay, latest_event, state
 from lib.staged import check_stage
 from sim import check, clock, exponential, heal, net, now, random, scenario, sleep, start
@@ -154,3 +158,7 @@ async def random_faults():
     await heal(0)
     await expect_takeover(raft)
     happened(faults=1)
+
+
+model_hunt(LeaseModel)
+adversary_hunt(LeaseCluster)

@@ -1,6 +1,10 @@
 """Voters crash at the worst moments, and their disks tear unsynced writes."""
+from lib.cluster_hunts import adversary_hunt
+from lib.election_clusters import ElectionCluster
+from lib.election_models import SavedVoteModel
 from lib.election_script import Script
 from lib.evidence import happened
+from lib.node_model import model_hunt
 from lib.raft import HEARTBEAT_MS, ROUND_TRIP_MS, Raft, kill, latest_event, restart, state
 from lib.raft_votes import judge_one_vote, rival_candidates
 from lib.searches import never
@@ -123,3 +127,7 @@ def two_candidates_and_a_crash():
     never("one-vote-per-term", double_vote)
     never("term-kept", forgotten_term)
     search.sometimes("votes", lambda state: len(votes_in(state)) > 0, "In no order of events does n1 grant a vote.")
+
+
+model_hunt(SavedVoteModel)
+adversary_hunt(ElectionCluster)

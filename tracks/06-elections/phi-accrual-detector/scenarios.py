@@ -5,7 +5,7 @@ from lib.evidence import happened
 from lib.requests import describe, text
 from lib.staged import check_stage
 from sim import (
-    check, client, clock, cluster, constant, fault, figure, heal, net, now, random, scenario, sleep, trace, uniform,
+    check, client, clock, cluster, constant, fault, figure, heal, hunt, net, now, random, scenario, sleep, trace, uniform,
 )
 
 VERDICTS = ["no-false-alarms", "detects"]
@@ -149,3 +149,16 @@ async def extremes():
     await peers.beat("p1", [10, 90_000])
     judge(peers.ops, exact=True)
     happened(operations=60)
+
+
+async def random_heartbeats():
+    peers, usual_ms, spread_ms = Peers(), random.choice([20, 50, 100]), random.choice([0, 10, 80])
+    for _ in range(random.choice([10, 80])):
+        interval = random.choice([usual_ms + random.randint(0, spread_ms)] * 6 + [0, random.randint(100, 600)])
+        await peers.beat(random.choice(["p1", "p1", "p2"]), [interval], ask=random.randrange(3) > 0)
+    await peers.ask(usual_ms)
+    judge(peers.ops, exact=True)
+    happened(operations=1)
+
+
+hunt("hunt_model", "Two peers send heartbeats at random intervals", [*VERDICTS, "phi"], random_heartbeats)

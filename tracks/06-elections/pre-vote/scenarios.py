@@ -1,6 +1,10 @@
 """Nodes lose contact with a working leader. Scripted peers then test both sides of a pre-vote."""
+from lib.cluster_hunts import adversary_hunt
+from lib.election_clusters import ElectionCluster
+from lib.election_models import PreVoteModel
 from lib.election_script import Script, sleep_until
 from lib.evidence import happened
+from lib.node_model import model_hunt
 from lib.raft import Raft, kill, latest_event, state
 from lib.staged import check_stage
 from sim import check, exponential, heal, net, now, scenario, sleep, trace, wait_for
@@ -145,3 +149,7 @@ async def long_outages():
         story = f"After {rounds} failed rounds, n3 and n4 agreed, which makes 3 of 5 nodes."
         script.expect("counts", story, role="candidate", term=term + 1)
     happened(messages=1)
+
+
+model_hunt(PreVoteModel)
+adversary_hunt(ElectionCluster)

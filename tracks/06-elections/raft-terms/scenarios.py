@@ -1,7 +1,11 @@
 """Nodes miss elections, and meet again in different terms."""
+from lib.cluster_hunts import adversary_hunt
+from lib.election_clusters import ElectionCluster
 from lib.election_script import Script
 from lib.evidence import happened
+from lib.node_model import model_hunt
 from lib.raft import HEARTBEAT_MS, ROUND_TRIP_MS, Raft, latest_event, state
+from lib.raft_model import ElectionModel
 from lib.raft_votes import elections_under_faults, judge_majorities, judge_one_vote, rival_candidates
 from sim import check, net, now, scenario, sleep, trace, wait_for, watch
 
@@ -102,3 +106,7 @@ async def large_terms():
         story = f"After term {term}, n1's timeout ended {elections} times. n3 {'granted' if wins else 'refused'} its vote."
         script.expect("new-term", story, term=term + elections, role=role, vote="n1" if elections else None)
     happened(messages=1)
+
+
+model_hunt(ElectionModel)
+adversary_hunt(ElectionCluster)

@@ -1,6 +1,10 @@
 """All links are equally slow, so only the timeouts can break a tie."""
+from lib.cluster_hunts import adversary_hunt
+from lib.election_clusters import ElectionCluster
 from lib.evidence import happened
+from lib.node_model import model_hunt
 from lib.raft import Raft, kill, latest_event, state
+from lib.raft_model import ElectionModel
 from sim import check, constant, figure, heal, now, scenario, sleep, trace, wait_for
 
 LINK_MS, FAILOVERS = 20, 6
@@ -95,3 +99,7 @@ async def long_outage():
             return
     reason = f"n1's last 30 timeouts all took {gaps[-1]} ms (expected: a new random one each time)."
     check("new-draw", len(set(gaps[-30:])) > 1, reason, latest_event())
+
+
+model_hunt(ElectionModel)
+adversary_hunt(ElectionCluster)

@@ -1,6 +1,10 @@
 """Elections with rivals, and with votes that are repeated or late."""
+from lib.cluster_hunts import adversary_hunt
+from lib.election_clusters import ElectionCluster
 from lib.evidence import happened
+from lib.node_model import model_hunt
 from lib.raft import ROUND_TRIP_MS, Raft, delay, kill, restart, state
+from lib.raft_model import ElectionModel
 from lib.raft_votes import elections_under_faults, granted_votes, judge_majorities, judge_one_vote, rival_candidates
 from lib.searches import never
 from lib.vote_searches import VOTE_MESSAGES, double_vote, votes_in
@@ -174,3 +178,7 @@ def two_candidates_in_all_orders():
 @search("n1 asks three nodes for votes, and one message arrives twice", duplicates=1, remember=VOTE_MESSAGES)
 def duplicate_in_all_orders():
     search_election(4, ["n1"])
+
+
+model_hunt(ElectionModel)
+adversary_hunt(ElectionCluster)

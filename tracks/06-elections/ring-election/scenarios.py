@@ -1,4 +1,6 @@
 """Elections on the ring n1, n4, n2, n3, n5, started by one or all nodes, and with crashed nodes."""
+from lib.cluster_hunts import adversary_hunt
+from lib.election_clusters import RingCluster
 from lib.evidence import happened
 from lib.raft import kill, latest_event, state
 from lib.ranked_elections import expect_highest
@@ -140,3 +142,6 @@ async def two_names():
     reason = "n3 had the names n4 and n5 to pass on, and n5 had crashed. It sent the name n5 to n1 (expected: that message ends)."
     check("ends", not passed, reason, passed)
     happened(kills=1)
+
+
+adversary_hunt(RingCluster)

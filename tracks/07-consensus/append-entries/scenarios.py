@@ -1,7 +1,11 @@
 """Followers miss entries, and leaders guess wrongly what they have."""
+from lib.cluster_hunts import adversary_hunt
+from lib.consensus_clusters import BankCluster
 from lib.faults import crash
 from lib.follower_model import changing_leaders
+from lib.node_model import model_hunt
 from lib.raft import HEARTBEAT_MS, ROUND_TRIP_MS, state
+from lib.raft_log_model import LogModel
 from lib.raft_logs import deposits_under_faults, diverge, judge_logs, judge_patience, start_bank, wait_for_agreement
 from sim import check, heal, net, scenario, sleep, trace
 
@@ -85,3 +89,7 @@ async def random_faults():
 @scenario("Seven leaders send n1 equal commands, and each request arrives twice", checks=["replicates"], seeds=1)
 async def many_leaders():
     await changing_leaders("replicates")
+
+
+model_hunt(LogModel)
+adversary_hunt(BankCluster)

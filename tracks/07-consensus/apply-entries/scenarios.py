@@ -1,6 +1,10 @@
 """Deposits and withdrawals, whose results depend on their order."""
+from lib.cluster_hunts import adversary_hunt
+from lib.consensus_clusters import BankCluster
 from lib.inputs import large, numbers
+from lib.node_model import model_hunt
 from lib.raft import ROUND_TRIP_MS, kill, latest_event, state
+from lib.raft_log_model import LogModel
 from lib.raft_logs import LoneFollower, commands, deposits_under_faults, judge_balances, start_bank, wait_for_agreement
 from lib.requests import describe, text
 from sim import check, gather, heal, net, scenario, sleep, start
@@ -94,3 +98,7 @@ async def backlog():
     reason = f"n1 learned that {len(amounts)} entries are committed, some with equal amounts. "
     reason += f"It applied {node.get('applied')}, and its balance is {node.get('balance')} (expected: {expected})."
     check("same-balance", node.get("balance") == expected, reason, latest_event())
+
+
+model_hunt(LogModel)
+adversary_hunt(BankCluster)

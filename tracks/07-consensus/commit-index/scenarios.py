@@ -1,8 +1,12 @@
 """Entries that look safe are replaced, so a node that commits them too early is caught."""
+from lib.cluster_hunts import adversary_hunt
+from lib.consensus_clusters import BankCluster
 from lib.election_script import Script
 from lib.evidence import happened
 from lib.inputs import large
+from lib.node_model import model_hunt
 from lib.raft import HEARTBEAT_MS, ROUND_TRIP_MS, state
+from lib.raft_log_model import LogModel
 from lib.raft_logs import Customer, deposits_under_faults, diverge, judge_balances, last_index, start_bank
 from sim import check, heal, net, now, scenario, sleep, trace, wait_for
 
@@ -107,3 +111,7 @@ async def backlog():
         story = f"n1 leads five nodes, and its term begins at index {noop}. One more follower, {peer}, confirmed index {match}."
         script.expect("commits", story, commit=expected)
     happened(operations=25)
+
+
+model_hunt(LogModel)
+adversary_hunt(BankCluster)

@@ -1,7 +1,11 @@
 """The node with the outdated log always gets the first chance to win."""
+from lib.cluster_hunts import adversary_hunt
+from lib.consensus_clusters import BankCluster
 from lib.evidence import happened
 from lib.inputs import large, numbers
+from lib.node_model import model_hunt
 from lib.raft import ROUND_TRIP_MS, latest_event, state
+from lib.raft_log_model import LogModel
 from lib.raft_logs import LoneFollower, deposits_under_faults, diverge, judge_confirmed, start_bank, wait_for_agreement
 from sim import check, scenario, sleep, trace
 
@@ -85,3 +89,7 @@ async def long_logs():
             sent = (request["body"].get("last_log_term"), request["body"].get("last_log_index"))
             reason = f"n1 asked for votes with {sent} as last_log_term and last_log_index (expected: {own})."
             check("elects", sent == own, reason, request)
+
+
+model_hunt(LogModel, "voter")
+adversary_hunt(BankCluster)

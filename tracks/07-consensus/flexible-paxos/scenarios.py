@@ -1,4 +1,6 @@
 """Seven nodes in two zones. A message takes 5 ms within a zone, and 20 ms between zones."""
+from lib.cluster_hunts import adversary_hunt
+from lib.consensus_clusters import ZoneCluster
 from lib.evidence import happened
 from lib.multi_paxos import MultiPaxos
 from lib.raft import delay, latest_event
@@ -87,3 +89,6 @@ async def all_sets():
         missed = next((write for write in writes if set(names).isdisjoint(write)), None)
         why = f"shares no node with the write quorum {missed}" if missed else "shares a node with every write quorum"
         check("exact-quorums", found == (missed is None), f"can_lead is {found} for {names}, but this set {why}.", op)
+
+
+adversary_hunt(ZoneCluster)

@@ -1,7 +1,11 @@
 """Snapshots reach followers whose logs are short, conflicting, matching or already further."""
+from lib.cluster_hunts import adversary_hunt
+from lib.consensus_clusters import CompactingCluster
 from lib.evidence import happened
 from lib.faults import crash
+from lib.node_model import model_hunt
 from lib.raft import HEARTBEAT_MS, ROUND_TRIP_MS, Raft, delay, kill, latest_event, restart, state
+from lib.raft_log_model import SnapshotModel
 from lib.raft_logs import Customer, LoneFollower, commands, deposits_under_faults, diverge, judge_balances, judge_patience, last_index, start_bank
 from lib.staged import check_stage
 from sim import check, gather, heal, net, now, random, scenario, sleep, trace, wait_for
@@ -165,3 +169,7 @@ async def later_snapshots():
             check_stage(name, found == expected, reason, latest_event())
             await crash("n1", 1)
             await sleep(1)
+
+
+model_hunt(SnapshotModel)
+adversary_hunt(CompactingCluster)

@@ -1,6 +1,10 @@
 """New leaders inherit entries, and don't know which of them are committed."""
+from lib.cluster_hunts import adversary_hunt
+from lib.consensus_clusters import BankCluster
 from lib.evidence import happened
+from lib.node_model import model_hunt
 from lib.raft import Raft, kill, state
+from lib.raft_log_model import LogModel
 from lib.raft_logs import (
     Customer, commands, deposits_under_faults, judge_balances, last_index, start_bank, wait_for_agreement,
 )
@@ -79,3 +83,7 @@ async def short_terms():
         await heal(0)
         await judge_balances("commits-old-entries", raft, sum(range(customer.sent + 1)), within=300)
     happened(operations=27)
+
+
+model_hunt(LogModel, "leader")
+adversary_hunt(BankCluster)

@@ -1,7 +1,11 @@
 """Nodes compact after 20 applied entries, with and without later entries in their logs."""
+from lib.cluster_hunts import adversary_hunt
+from lib.consensus_clusters import CompactingCluster
 from lib.faults import crash
 from lib.inputs import large, numbers
+from lib.node_model import model_hunt
 from lib.raft import HEARTBEAT_MS, ROUND_TRIP_MS, Raft, delay, kill, latest_event, restart, state
+from lib.raft_log_model import SnapshotModel
 from lib.raft_logs import (
     Customer, LoneFollower, commands, deposits_under_faults, diverge, judge_balances, wait_for_agreement,
 )
@@ -145,3 +149,7 @@ async def long_rest():
     reason = "n1 had to take two snapshots of the balance 0. After a restart, its snapshot_index, last_applied and balance "
     expected = [len(amounts), len(amounts), 0]
     check("snapshot-position", found == expected, reason + f"are {found} (expected: {expected}).", latest_event())
+
+
+model_hunt(SnapshotModel)
+adversary_hunt(CompactingCluster)

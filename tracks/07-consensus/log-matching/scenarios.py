@@ -1,7 +1,11 @@
 """Logs diverge, and old requests and responses arrive after newer ones."""
+from lib.cluster_hunts import adversary_hunt
+from lib.consensus_clusters import BankCluster
 from lib.follower_model import changing_leaders
 from lib.inputs import large, numbers
+from lib.node_model import model_hunt
 from lib.raft import delay, latest_event, state
+from lib.raft_log_model import LogModel
 from lib.raft_logs import LoneFollower, commands, deposits_under_faults, diverge, judge_logs, last_index, start_bank
 from sim import check, heal, now, random, scenario, sleep, trace, wait_for
 
@@ -142,3 +146,7 @@ async def long_conflict():
 @scenario("Seven leaders send n1 equal commands, and each request arrives twice", checks=["same-logs"], seeds=1)
 async def many_leaders():
     await changing_leaders("same-logs")
+
+
+model_hunt(LogModel)
+adversary_hunt(BankCluster)

@@ -1,7 +1,11 @@
 """n1 to n3 are the first members, and n4 and n5 start as learners."""
+from lib.cluster_hunts import adversary_hunt
+from lib.consensus_clusters import ChangingCluster
 from lib.election_script import Script
 from lib.evidence import happened
 from lib.inputs import large, numbers
+from lib.log_models import MembershipModel
+from lib.node_model import model_hunt
 from lib.raft import kill, latest_event, restart, state
 from lib.raft_logs import Customer, last_index, start_bank, wait_for_agreement
 from lib.requests import describe, text
@@ -152,3 +156,7 @@ async def old_change():
     await script.elect()
     await change(customer, "n1", {"remove": "n2"}, "n1 hadn't committed an entry of its second term as the leader")
     happened(operations=25)
+
+
+model_hunt(MembershipModel)
+adversary_hunt(ChangingCluster)

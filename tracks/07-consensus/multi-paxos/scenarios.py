@@ -1,7 +1,11 @@
 """New leaders inherit slots that are chosen, open or empty."""
+from lib.cluster_hunts import adversary_hunt
+from lib.consensus_clusters import MultiPaxosCluster
 from lib.evidence import happened
 from lib.inputs import large, numbers
 from lib.multi_paxos import MultiPaxos
+from lib.node_model import model_hunt
+from lib.paxos_models import MultiPaxosModel
 from lib.raft import ELECTION_MS, delay, latest_event, state
 from lib.requests import describe, text
 from sim import check, client, heal, scenario, sleep, start, trace
@@ -133,3 +137,7 @@ async def many_slots():
         reason = f"n1 became the leader, and a promise reported slot {last}. It then applied the slots up to "
         reason += f"{node.get('last_applied')} (expected: no-ops, and the reported command in slot {last})."
         check("takes-over", node.get("applied") == commands + [-1], reason, latest_event())
+
+
+model_hunt(MultiPaxosModel)
+adversary_hunt(MultiPaxosCluster)

@@ -1,6 +1,10 @@
 """Proposers compete for one seat. In some scenarios a client plays a proposer, to choose the exact ballots."""
+from lib.cluster_hunts import adversary_hunt
+from lib.consensus_clusters import PaxosCluster
 from lib.evidence import happened
 from lib.faults import cut_for
+from lib.node_model import model_hunt
+from lib.paxos_models import PaxosModel
 from lib.requests import describe, text
 from lib.staged import check_stage
 from sim import (
@@ -150,3 +154,7 @@ async def long_outage():
     await heal(0)
     judge([chosen] + [await call for call in calls])
     happened(operations=3)
+
+
+model_hunt(PaxosModel)
+adversary_hunt(PaxosCluster)

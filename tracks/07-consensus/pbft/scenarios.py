@@ -1,7 +1,9 @@
 """Byzantine primaries and backups lie before and during a view change."""
 from lib.byzantine import Adversary
+from lib.byzantine_models import ViewChangeModel
 from lib.evidence import happened
 from lib.inputs import large
+from lib.node_model import model_hunt
 from lib.raft import latest_event, state
 from lib.requests import ask_all, describe, text
 from lib.staged import check_stage
@@ -163,3 +165,6 @@ async def repeated_certificates():
         reason = f"n2 ignored a valid new_view for view {view} (expected: it enters that view). The sixth view change had {what}."
         check_stage("checks-primary", state("n2").get("view") == view, reason, latest_event())
     activity(trace.stats()["sent"] > 10, "The other nodes sent too few messages.")
+
+
+model_hunt(ViewChangeModel)

@@ -1,7 +1,11 @@
 """Nodes restart with whatever they have synced."""
+from lib.cluster_hunts import adversary_hunt
+from lib.consensus_clusters import BankCluster
 from lib.faults import crash
 from lib.follower_model import changing_leaders
 from lib.inputs import large, numbers
+from lib.log_models import SavedLogModel
+from lib.node_model import model_hunt
 from lib.raft import HEARTBEAT_MS, ROUND_TRIP_MS, latest_event, state
 from lib.raft_logs import (
     LoneFollower, commands, deposits_under_faults, diverge, judge_confirmed, start_bank, wait_for_agreement,
@@ -143,3 +147,7 @@ async def damaged_record():
 @scenario("Seven leaders send n1 equal commands, and n1 keeps restarting", checks=["same-log"], seeds=1)
 async def many_leaders():
     await changing_leaders("same-log", restarts=True)
+
+
+model_hunt(SavedLogModel)
+adversary_hunt(BankCluster)

@@ -1,6 +1,10 @@
 """A leader keeps several requests in flight. In one scenario an actor plays n2, to choose every response."""
+from lib.cluster_hunts import adversary_hunt
+from lib.consensus_clusters import BankCluster
 from lib.election_script import Script
 from lib.evidence import happened
+from lib.log_models import PipelineModel
+from lib.node_model import model_hunt
 from lib.raft import Raft, delay, latest_event, state
 from lib.raft_logs import Customer, deposits_under_faults, judge_logs
 from lib.staged import check_stage
@@ -142,3 +146,7 @@ async def repeated_success():
     story = "n2 refused index 2 and confirmed only index 0, so n1 had to keep probing entry 1."
     script.expect("probes", story, next_index={"n2": 2, "n3": 1})
     happened(operations=1)
+
+
+model_hunt(PipelineModel)
+adversary_hunt(BankCluster)

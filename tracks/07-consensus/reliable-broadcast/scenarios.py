@@ -1,7 +1,9 @@
 """The scenario decides what the Byzantine nodes send, and to whom."""
 from lib.byzantine import Adversary
+from lib.byzantine_models import BrachaModel
 from lib.evidence import happened
 from lib.inputs import large
+from lib.node_model import model_hunt
 from lib.raft import latest_event, state
 from lib.staged import check_stage
 from sim import activity, check, client, cluster, heal, net, now, random, scenario, sleep, trace, uniform
@@ -164,3 +166,6 @@ async def slow_broadcasts():
         reason += f"n1 delivered texts of the lengths {[len(str(it)) for it in found]} (expected: that text, once)."
         check_stage("thresholds", found == [text], reason, latest_event())
     activity(trace.stats()["sent"] > 100, "n4 sent too few messages.")
+
+
+model_hunt(BrachaModel)

@@ -2,7 +2,7 @@
 from lib.byzantine import Adversary
 from lib.raft import delay, latest_event, state
 from lib.staged import check_stage
-from sim import activity, check, constant, net, now, random, scenario, sleep, start, trace, uniform, wait_for
+from sim import activity, check, constant, hunt, net, now, random, scenario, sleep, start, trace, uniform, wait_for
 
 HONEST = ["n1", "n3", "n4"]
 
@@ -130,3 +130,27 @@ async def old_lock():
         (1105, "A", 1103, True, True, "that polka is later than the lock of round 1101", ["n1", "n2"], True),
         (1106, "B", 3, False, False, "n4 locked A in round 1105, after that polka", [], False),
     ])
+
+
+async def random_rounds():
+    """A round has at most one polka. Those that n4 has missed lie in the rounds that it skips."""
+    rounds, polkas, locked, locked_round = [], {}, None, -1
+    for number in [number for number in range(random.choice([6, 20])) if number % 4 != 3]:
+        block = random.choice(["A", "A", "B", "B", "C", "invalid"])
+        valid_round = random.choice([-1, number - number % 4 - 1, random.randrange(-1, number), *list(polkas)[-2:]])
+        missed = valid_round > 0 and valid_round % 4 == 3 and valid_round not in polkas and random.randrange(4) > 0
+        if missed:
+            polkas[valid_round] = block
+        is_proven = valid_round == -1 or polkas.get(valid_round) == block
+        allowed = block != "invalid" and is_proven and (block == locked or valid_round >= locked_round)
+        why = f"its lock must be {locked} of round {locked_round}, and it has seen polkas in these rounds: {polkas}"
+        supporters = [] if block == "invalid" else sorted(random.sample(["n1", "n2", "n3"], random.randint(1, 3)))
+        polka = sum([4 if name == "n1" else 2 for name in supporters]) + int(allowed) >= 7
+        rounds.append((number, block, valid_round, missed, allowed, why, supporters, polka))
+        if polka:
+            polkas[number] = block
+            locked, locked_round = block, number
+    await play(rounds)
+
+
+hunt("hunt_model", "n4 gets random proposals and prevotes", ["prevotes", "voting-power"], random_rounds, weight=2)

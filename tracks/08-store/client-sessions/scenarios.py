@@ -1,10 +1,14 @@
 """Copies of a request arrive at the next leader, at the same time, or after later requests."""
 import json
 
+from lib.cluster_hunts import adversary_hunt
 from lib.evidence import happened
 from lib.inputs import large, names, numbers
+from lib.node_model import model_hunt
 from lib.raft import HEARTBEAT_MS, kill, state
 from lib.raft_logs import LoneFollower
+from lib.store_clusters import SessionCluster
+from lib.store_models import SessionModel
 from lib.store_sessions import judge_sessions, numbered
 from lib.stores import append, append_ok, cas, error, expect, expect_store, read, read_ok, start_store, write
 from sim import check, client, fault, gather, net, scenario, sleep
@@ -86,3 +90,7 @@ async def many_clients():
     expect_store("exactly-once", {user: "tea" for user in users}, context)
     expect_store("exactly-once", {"tally": "I" * 6}, f"A client appended I with each seq of {rising}. Then a copy of each arrived.")
     expect_store("exactly-once", {"plain": "II"}, "Two commands without a client each appended I.")
+
+
+model_hunt(SessionModel)
+adversary_hunt(SessionCluster)

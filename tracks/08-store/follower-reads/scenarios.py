@@ -1,7 +1,11 @@
 """A follower is cut off, slow, restarted, or gets its read index late. Then all nodes serve reads under random faults."""
+from lib.cluster_hunts import adversary_hunt
 from lib.evidence import happened
+from lib.node_model import model_hunt
 from lib.raft import HEARTBEAT_MS, delay, kill, restart
+from lib.read_models import FollowerReadModel
 from lib.requests import describe, text
+from lib.store_clusters import ReadingCluster
 from lib.stores import error, expect, read, read_ok, start_store, write
 from sim import check, clock, fault, gather, heal, net, now, random, scenario, sleep, start, wait_for
 
@@ -195,3 +199,7 @@ async def long_waits():
     fault.resume("n2")
     for _ in range(12 if slow.ok else 0):
         expect_local(await shop.read("n2", 1_000_000), slow)
+
+
+model_hunt(FollowerReadModel)
+adversary_hunt(ReadingCluster)

@@ -1,10 +1,14 @@
 """Nodes continue from their own snapshot or from the leader's, and a large store shows what snapshots cost."""
 import json
 
+from lib.cluster_hunts import adversary_hunt
 from lib.evidence import happened
 from lib.inputs import large, names
+from lib.node_model import model_hunt
 from lib.raft import HEARTBEAT_MS, kill, latest_event, restart, state
 from lib.raft_logs import LoneFollower, wait_for_agreement
+from lib.replica_models import StoreSnapshotModel
+from lib.store_clusters import SessionCluster
 from lib.store_sessions import judge_sessions, numbered
 from lib.stores import append, cas, expect, expect_store, judge_stores, read, read_ok, start_store, write
 from sim import check, client, figure, heal, scenario, sleep
@@ -148,3 +152,7 @@ async def many_clients():
     expect_store("exactly-once", dict.fromkeys(empty, 1), f"n1 restarted with {empty}, and a cas changed each value to 1.")
     reason = "n1 replaced a snapshot of over 50,000 bytes after less than 20,000 bytes of log (expected: a factor of at least 0.5)."
     check("snapshot-cost", not before or state("n1").get("snapshot_index") == before, reason, latest_event())
+
+
+model_hunt(StoreSnapshotModel)
+adversary_hunt(SessionCluster)

@@ -1,6 +1,10 @@
 """Clients use followers whose leader is healthy, silent, replaced or unknown."""
+from lib.cluster_hunts import adversary_hunt
+from lib.node_model import model_hunt
 from lib.raft import HEARTBEAT_MS, Raft, delay
+from lib.request_models import ForwardingModel
 from lib.requests import describe, text
+from lib.store_clusters import StoreCluster
 from lib.stores import WRITE_OK, append, cas, error, expect, judge_lin_kv, read, read_ok, start_store, write
 from sim import check, client, gather, heal, net, scenario, sleep, start, trace
 
@@ -79,3 +83,7 @@ async def recurring_faults():
                 expect("any-node-works", op, {"type": "append_ok"}, f"The network works again, and all nodes follow {leader}.")
             total += copies
             expect("any-node-works", await user.call("n2", read("tally")), read_ok("I" * total), f"The client has sent {total} appends.")
+
+
+model_hunt(ForwardingModel)
+adversary_hunt(StoreCluster)

@@ -1,6 +1,10 @@
 """A lease is used, runs out, and is given up for a transfer. Then clocks drift while the network is partitioned."""
+from lib.cluster_hunts import adversary_hunt
+from lib.node_model import model_hunt
 from lib.raft import HEARTBEAT_MS, ROUND_TRIP_MS, delay, kill, state
+from lib.read_models import LeaseReadModel
 from lib.requests import describe
+from lib.store_clusters import LeasingCluster
 from lib.stores import error, expect, expect_fresh, judge_lin_kv, read, read_ok, start_store, write
 from sim import check, clock, fault, gather, net, now, random, scenario, sleep, start, wait_for
 
@@ -205,3 +209,7 @@ async def slow_transfer():
     net.heal(cut)
     await hand_over(user, "n1", "n2")
     await expect_leader("n2")
+
+
+model_hunt(LeaseReadModel)
+adversary_hunt(LeasingCluster)

@@ -1,7 +1,11 @@
 """Transactions overlap, abort halfway, reach a replaced leader, and are committed after their timeout."""
+from lib.cluster_hunts import adversary_hunt
 from lib.inputs import large, names
+from lib.node_model import model_hunt
 from lib.raft import HEARTBEAT_MS, kill, latest_event, state
 from lib.requests import describe, open_loop, text
+from lib.store_clusters import TransactionCluster
+from lib.store_models import TransactionModel
 from lib.store_transactions import get, judge_list_append, txn, txn_ok
 from lib.stores import error, expect, expect_store, judge_stores, start_store
 from sim import check, client, heal, random, scenario, sleep, start
@@ -138,3 +142,7 @@ async def old_stock():
     reason = f"The new leader n2 had confirmed a stock of 30, but {describe(op)} got error 14 (abort). "
     check("isolated", op.code != 14, reason + "Expected: no decision from n1's old values.", op)
     expect("right-responses", await user.call("n2", move(11)), {"type": "txn_ok"}, "The depot now holds enough.")
+
+
+model_hunt(TransactionModel)
+adversary_hunt(TransactionCluster)

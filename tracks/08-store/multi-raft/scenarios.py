@@ -1,7 +1,9 @@
 """Regions split under load, and each node gets the logs of different regions in its own order."""
 from lib.evidence import happened
 from lib.inputs import large, names
+from lib.node_model import model_hunt
 from lib.raft import latest_event, state
+from lib.replica_models import RegionModel
 from lib.requests import describe, text
 from lib.staged import check_stage
 from lib.stores import append, expect, expect_store, read, write
@@ -205,3 +207,6 @@ async def many_sessions():
     context = f"After a split at k9, each half got an append of its ID to each of the keys {keys}."
     expect_store("right-responses", {key: "1" if key < "k9" else "2" for key in keys}, context)
     activity(trace.stats()["sent"] > len(users), "Too few entries were committed.")
+
+
+model_hunt(RegionModel)

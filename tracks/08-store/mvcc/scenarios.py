@@ -1,10 +1,14 @@
 """Transactions stay open while others commit and while the garbage is collected."""
+from lib.cluster_hunts import adversary_hunt
 from lib.evidence import happened
 from lib.inputs import large, names
+from lib.node_model import model_hunt
 from lib.raft import HEARTBEAT_MS, kill, latest_event, restart, state
 from lib.raft_logs import LoneFollower, wait_for_agreement
 from lib.requests import describe
 from lib.staged import check_stage
+from lib.store_clusters import VersionCluster
+from lib.store_models import VersionModel
 from lib.stores import error, expect, read_ok, start_store
 from sim import check, client, clock, gather, heal, net, now, random, scenario, sleep, start
 
@@ -215,3 +219,7 @@ async def unordered_times():
         reason = "Only the commits of a 9 had conflicts. After a gc without open transactions, "
         reason += f"the versions of {key} on n1 have the values {found} (expected: {[value]})."
         check_stage("few-versions" if len(found) > 1 else "conflicts", found == [value], reason, latest_event())
+
+
+model_hunt(VersionModel)
+adversary_hunt(VersionCluster)

@@ -1,11 +1,16 @@
 """Transactions overlap in each way that validation must notice, and in some that it must allow."""
+from lib.attempt_model import AttemptModel
+from lib.cluster_hunts import adversary_hunt
 from lib.inputs import large, names
+from lib.node_model import model_hunt
 from lib.raft import HEARTBEAT_MS, Raft, kill, state
 from lib.raft_logs import commands, last_index
 from lib.requests import describe, open_loop, text
+from lib.store_clusters import TransactionCluster
+from lib.store_models import ValidationModel
 from lib.store_transactions import get, judge_list_append, txn, txn_ok
 from lib.stores import error, expect, expect_store, judge_stores, start_store
-from sim import check, client, gather, heal, now, scenario, sleep, start
+from sim import check, client, gather, heal, now, random, scenario, sleep, start
 
 ATTEMPTS = 5
 COMMIT_OK = {"type": "commit_ok"}
@@ -171,3 +176,7 @@ async def many_conflicts():
             return
         found = op.body["txn"][-1][2]
         check("serializable", found == value, f"{story} It returned {found} for that key (expected: {value}).", op)
+
+
+model_hunt(lambda: random.choice([ValidationModel, AttemptModel])())
+adversary_hunt(TransactionCluster)

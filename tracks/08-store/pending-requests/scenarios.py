@@ -1,6 +1,10 @@
 """A pending entry is replaced, committed by the next leader, or committed after its timeout."""
+from lib.cluster_hunts import adversary_hunt
+from lib.node_model import model_hunt
 from lib.raft import HEARTBEAT_MS, ROUND_TRIP_MS, Raft, kill, state
+from lib.request_models import PendingModel
 from lib.requests import describe, open_loop, text
+from lib.store_clusters import StoreCluster
 from lib.stores import WRITE_OK, append, append_ok, error, expect, judge_lin_kv, start_store, write
 from sim import check, client, gather, heal, net, scenario, sleep, start, trace
 
@@ -107,3 +111,7 @@ async def many_waiting():
     for length, op in enumerate(ops, 1):
         expect("own-result", op, append_ok(length), f"This is append number {length} of {count} that arrived together.")
     judge_cleanup()
+
+
+model_hunt(PendingModel)
+adversary_hunt(StoreCluster)

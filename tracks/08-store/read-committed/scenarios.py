@@ -1,8 +1,12 @@
 """Transactions overlap on one node, and commit on both sides of a partition."""
+from lib.cluster_hunts import adversary_hunt
 from lib.evidence import happened
 from lib.inputs import large, names
+from lib.node_model import model_hunt
 from lib.raft import delay, latest_event, state
+from lib.replica_models import ReadCommittedModel
 from lib.requests import describe, text
+from lib.store_clusters import AvailableCluster
 from lib.store_transactions import get, txn, txn_ok
 from lib.stores import expect, expect_store
 from sim import check, client, cluster, constant, exponential, heal, net, now, random, scenario, sleep, start, workload
@@ -166,3 +170,7 @@ async def equal_values():
         op = await user.call("n2", txn(*[get(key) for key in values]))
         expect("converges", op, txn_ok(*[get(key, value) for key, value in values.items()]), context)
     happened(operations=60)
+
+
+model_hunt(ReadCommittedModel)
+adversary_hunt(AvailableCluster)

@@ -1,8 +1,12 @@
 """Each cause of a stale read is staged. Then the complete store runs under random faults."""
+from lib.cluster_hunts import adversary_hunt
+from lib.node_model import model_hunt
 from lib.raft import HEARTBEAT_MS, ROUND_TRIP_MS, delay, kill
 from lib.raft_faults import inject_all_faults
 from lib.raft_logs import last_index
+from lib.read_models import ReadIndexModel
 from lib.requests import describe
+from lib.store_clusters import ReadingCluster
 from lib.store_sessions import SessionLoad
 from lib.stores import error, expect, expect_fresh, judge_lin_kv, judge_stores, read, read_ok, start_store, write
 from sim import check, fault, gather, net, random, scenario, sleep, start, wait_for, watch
@@ -138,3 +142,7 @@ async def second_term():
     context = "n2 confirmed a write of 4. n1 leads again, and needs 100 ms to apply it."
     expect("responds", await user.call("n1", read("tea")), read_ok(4), context)
     expect_fresh("linearizable", await early, 4, context)
+
+
+model_hunt(ReadIndexModel)
+adversary_hunt(ReadingCluster)

@@ -1,8 +1,12 @@
 """Clients use every command, and keep using the store while its leader changes."""
+from lib.cluster_hunts import adversary_hunt
 from lib.inputs import large, names
+from lib.node_model import model_hunt
 from lib.raft import HEARTBEAT_MS, kill
 from lib.raft_logs import LoneFollower
 from lib.requests import describe, text
+from lib.store_clusters import StoreCluster
+from lib.store_models import StoreModel
 from lib.stores import (
     CAS_OK, WRITE_OK, append, append_ok, cas, error, expect, expect_fresh, expect_store, judge_lin_kv, judge_stores,
     read, read_ok, start_store, write,
@@ -106,3 +110,7 @@ async def equal_requests():
         op = await user.call("n1", request, timeout=20)
         reason = f"n2 has confirmed writes of 4 to tea and milk, and n1 is cut off. {describe(op)} got {text(op.body)} "
         check("linearizable", op.code in (0, 11, 13), reason + "(expected: no result from n1's old store).", op)
+
+
+model_hunt(StoreModel)
+adversary_hunt(StoreCluster)

@@ -70,6 +70,8 @@ fn check_description(task: &Task, name: &str) -> String {
         ACTIVITY => texts::ACTIVITY,
         UNCAUGHT_ERROR => texts::UNCAUGHT_ERROR,
         SAME_AS_SOLUTION => texts::SAME_AS_SOLUTION,
+        // `tracks/lib/node_model.py` names this check.
+        "follows-lesson" => texts::FOLLOWS_LESSON,
         _ if BrokenInvariant::is_check_name(name) => invariant::DESCRIPTION,
         _ => "",
     };

@@ -1,5 +1,5 @@
 # A read runs without its session.
-def apply(command):
+def apply(command: dict) -> dict:
     if "client" not in command or command["type"] == "read":
         return execute(command)
     client, seq = command["client"], command["seq"]
