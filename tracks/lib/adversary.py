@@ -2,41 +2,36 @@
 #
 # It plays in rounds. In each, the cluster works until a chosen moment, such as its next confirmed write. Then the
 # adversary strikes: it ends the last outage, and starts another one, usually at the node that has just acted.
-# Different habits find different bugs, so each run draws its own from its seed.
+# habits.py has the moments and the probabilities.
 from typing import Any
 
 from lib.contracts import Contract, Faults
-from sim import activity, client, net, now, random, sleep, start, trace
+from lib.habits import ANNOUNCED, CONFIRMED, IN_HANDLER, RARE, SERVED, SILENCE, STEP, STREAM, TIMER, UNSYNCED, UNUSUAL
+from lib.habits import Habits, Odds, Round, busiest_of, chance, is_announcement, some_of
+from sim import activity, client, fault, net, now, random, sleep, start, trace, wait_for
 
 # No node is cut off for longer, not even by several outages in a row.
 STORM_MS = 19_000
 QUIET_MS = 250
+# A round begins this much after a strike or a restart. Otherwise, other events of that instant would end it at once.
+GAP_MS = 0.5
 # Only a burst sends more to a node that doesn't respond.
 USUAL_WAITING = 4
 REQUESTS_PER_ROUND = 80
+# A cluster that has confirmed so many writes in a round will hardly do anything unusual.
+SETTLED_WRITES = 3
 # A right program may keep a handler waiting for each request whose client has given up. So give this to `cluster`.
 HUNT_WORKERS = 512
-
-# One of these moments ends a round. A stream is a long series of confirmed writes, and a step is any action after a request.
-# An action is unusual if its node hasn't lately done it, and rare if the whole run has hardly seen it.
-MOMENTS = ["confirmed", "stream", "unusual", "step", "rare", "timer"]
 # These disk operations destroy old content, so a crash right after them can lose the most.
 REWRITES = ["rename", "truncate", "delete", "write"]
-
-
-def chance(probability: float) -> bool:
-    return random.random() < probability
-
-
-def some_of(items: list) -> list:
-    return random.sample(items, random.randint(1, len(items))) if items else []
 
 
 class Callers:
     """Clients that each have one request under way. Some runs retry early, and others judge very late responses."""
 
     def __init__(self) -> None:
-        self.idle, self.timeout = [], random.choice([300, 300, 1000, 1000, 4000])
+        self.idle: list = []
+        self.timeout = random.choice([300, 300, 1000, 1000, 4000])
 
     async def call(self, node: str, body: dict, timeout: float | None = None) -> Any:
         caller = self.idle.pop() if self.idle else client()
@@ -45,55 +40,45 @@ class Callers:
         return op
 
 
-class Habits:
-    """The adversary's tendencies in one run. The fractions are probabilities."""
-
-    def __init__(self, terms: dict) -> None:
-        self.rounds = min(terms["faults"], random.choice([1, 2, 3, 4, 6, 8, 12]))
-        self.moments = some_of(MOMENTS) + ["confirmed"] * random.randint(0, 3)
-        self.outages = some_of(terms["outages"]) + terms["outages"][:1] * random.choice([0, 4])
-        self.crash_kinds = some_of(terms["crashes"])
-        self.crashes = random.choice([0.15, 0.4, 0.9]) if self.outages else 1
-        self.ambushes = random.choice([0, 0.2, 0.7]) if self.crash_kinds else 0
-        self.distrust = random.choice([0, 0.2, 0.8])
-        self.aims = random.choice([0.4, 0.7, 0.9])
-        self.replays = random.choice([0, 0.2, 0.7]) if terms["late_ms"] else 0
-        self.writes = random.choice([0.1, 0.4, 1])
-        self.reads = random.choice([0.1, 1, 1])
-        self.bursts = random.choice([0, 0, 0.1, 0.5])
-        self.holds = random.choice([0, 0, 0, 0.5])
-        self.tick_ms = random.choice([20, 70, 150, 150])
-
-
 class Adversary:
     """`await write(node)` sends a request that changes something, and returns whether it was confirmed.
     `await read(node)` sends one that only looks. Without these two, the scenario must keep the nodes busy.
     """
 
     def __init__(self, nodes: list[str], contract: Contract, write: Any = None, read: Any = None) -> None:
-        self.nodes, self.terms, self.write, self.read = nodes, contract.terms, write, read
+        self.nodes = nodes
+        self.terms = contract.terms
+        self.write = write
+        self.read = read
         self.groups = self.terms["groups"] or [nodes]
         self.targets = [node for group in self.groups for node in group]
         self.entries = self.terms["entries"] or nodes
-        self.faults, self.habits = Faults(nodes, self.terms), Habits(self.terms)
-        self.rounds_left, self.is_over = self.habits.rounds, False
-        self.seed, self.began = random.randrange(2**40), now()
+        self.faults = Faults(nodes, self.terms)
+        self.habits = Habits(self.terms)
+        self.rounds_left = self.habits.rounds
+        self.is_over = False
+        self.seed = random.randrange(2**40)
+        self.storm_end = now() + STORM_MS
         self.strikes: list[float] = []
         self.waiting: list[str] = []
         self.server: Any = None  # The node that has confirmed the last write.
-        self.choose_moment(0)
+        self.rewrites: list[str] = []  # The kinds of rewrites that the program has used.
+        self.round = self.next_round(0)
 
     async def run(self) -> list[str]:
         """Returns the nodes that must now recover. The others are in a tolerated outage, which lasts until `heal`."""
         self.faults.disturb_messages()
         start(self.watch())
         while not self.is_over:
-            if now() >= self.deadline:
+            at = now()
+            if at >= self.round.deadline:
                 self.strike(self.server or random.choice(self.targets))
-            elif self.ready_at <= now() < self.ready_at + self.terms["recovery_ms"] and self.moment != "silence":
-                self.keep_busy()
-            await sleep(max(1, min(self.habits.tick_ms, self.deadline - now())))
-        if self.terms["late_ms"] and self.faults.kind and chance(0.5 * self.habits.replays):
+            elif 0 <= at - self.round.ready_at < self.terms["recovery_ms"] and self.round.moment is not SILENCE:
+                self.tick()
+            # A round that drags on gets fewer requests.
+            pause = max(self.habits.tick_ms, (at - self.round.ready_at) / 3)
+            await sleep(max(1, min(pause, self.round.deadline - at)))
+        if self.faults.kind and chance(Odds.RECOVERY_REPLAY * self.habits.replays):
             await self.disturb_recovery()
         await self.faults.calm_messages()
         while self.waiting or [node for node in self.faults.working() if node in self.faults.absent]:
@@ -115,122 +100,194 @@ class Adversary:
 
     # When to strike
 
-    def choose_moment(self, pause: float) -> None:
-        self.moment, self.ready_at = random.choice(self.habits.moments), now() + pause
-        self.countdown = random.choice([1, 1, 1, 2, 5] if self.moment in ("confirmed", "rare") else range(1, 9))
-        self.is_streaming = self.moment == "stream"
-        if self.is_streaming:
-            self.moment, self.countdown = "confirmed", random.choice([10, 30])
-        longest = self.terms["outage_ms"] - pause - 1 if self.faults.kind else self.terms["recovery_ms"]
+    def next_round(self, pause: float) -> Round:
+        moment = SILENCE if self.is_over and chance(Odds.SILENT_END) else random.choice(self.habits.moments)
+        ready_at = now() + pause
         patience = self.terms["recovery_ms"]
-        if self.moment == "timer":
-            self.moment, patience = random.choice(["timer", "silence"]), random.choice([30, 300, patience, longest])
-        if self.faults.kind and self.habits.holds and chance(self.habits.holds):
-            # Only a long outage makes a node give up on what it has begun.
-            self.moment, patience = random.choice(["timer", "silence", "silence"]), longest
+        longest = self.faults.latest_end - ready_at if self.faults.kind else patience
+        if moment is IN_HANDLER and self.terms["calm_ms"] and self.faults.kind:
+            # The crash would be a second fault.
+            moment = STEP
+        if moment is SERVED and self.read is None:
+            moment = CONFIRMED
+        if self.faults.links or moment in (RARE, IN_HANDLER):
+            # The moment may never come.
+            patience = random.choice([patience / 3, patience / 2, patience])
+        if moment is TIMER or moment is SILENCE:
+            patience = random.choice([10, 30, 100, 300, patience / 2, patience])
+        if self.faults.kind and chance(self.habits.holds):
+            moment = random.choice([TIMER, SILENCE, SILENCE])
+            patience = longest
         if not self.terms["calm_ms"]:
-            longest = min(longest, self.began + STORM_MS - now())
-        self.deadline = self.ready_at + max(0, min(patience, longest))
-        self.is_stepping, self.must_crash, self.requests = False, False, 0
+            longest = min(longest, self.storm_end - ready_at)
+        return Round(moment, ready_at, ready_at + max(0, min(patience, longest)))
+
+    def tick(self) -> None:
+        if self.round.moment is IN_HANDLER and not self.round.has_ticked:
+            self.plan_crash(random.choice([busiest_of(self.targets), random.choice(self.targets)]))
+        self.round.has_ticked = True
+        self.keep_busy()
+
+    def plan_crash(self, node: str) -> None:
+        if node in self.faults.absent:
+            return
+        if self.rewrites and chance(self.habits.ambushes):
+            fault.crash(node, after=f"disk.{random.choice(self.rewrites)}", disk=self.terms["disk"])
+        else:
+            fault.crash(node, after="send", nth=self.round.countdown, disk=self.terms["disk"])
+        self.round.doomed = node
+        start(self.await_crash(node, self.round))
+
+    async def await_crash(self, node: str, planned_in: Round) -> None:
+        if await wait_for(crashed=node) and self.round is planned_in:
+            self.strike(node, must_crash=True)
 
     def count_down(self, actor: str, peer: str | None = None) -> None:
-        if now() >= self.ready_at and not self.is_over:
-            self.countdown -= 1
-            if self.countdown == 0:
-                self.strike(actor, peer)
+        self.round.countdown -= 1
+        if self.round.countdown == 0:
+            self.strike(actor, peer, self.round.moment is UNSYNCED)
 
     async def watch(self) -> None:
         while not self.is_over:
-            sees_all = self.is_stepping or (self.write is None and self.moment in ("confirmed", "step"))
-            action = await trace.unusual(quiet=0 if sees_all else QUIET_MS)
+            sees_all = self.is_stepping() or self.counts_responses()
+            action = await trace.unusual(0 if sees_all else QUIET_MS)
             if action is None or self.is_over:
                 continue
-            if action["kind"] != "response" and not sees_all:
+            if not sees_all and (is_announcement(action) if self.habits.is_frugal else action["kind"] != "response"):
                 self.react(action["node"])
-            is_rewrite = action["kind"] == "disk" and action["shape"].split()[0] in REWRITES
-            if is_rewrite and self.server and now() >= self.ready_at and chance(self.habits.ambushes):
-                self.must_crash = True
-                self.strike(action["node"])
-            elif self.is_awaited(action):
+            is_rewrite = action["kind"] == "disk" and action["type"] in REWRITES
+            if is_rewrite and action["type"] not in self.rewrites:
+                self.rewrites.append(action["type"])
+            if is_rewrite and self.server and chance(self.habits.ambushes):
+                await self.ambush(action["node"])
+            elif self.is_awaited(action) and self.may_strike():
                 self.count_down(action["node"], action["peer"])
 
+    async def ambush(self, node: str) -> None:
+        if 0 < self.round.ready_at - now() < 2 * GAP_MS:
+            # The node has just restarted, so the crash interrupts its recovery.
+            await sleep(1.5 * GAP_MS)
+        if self.may_strike():
+            self.strike(node, must_crash=True)
+
+    def may_strike(self) -> bool:
+        return not self.is_over and self.round.doomed is None and now() >= self.round.ready_at
+
+    def is_stepping(self) -> bool:
+        return self.round.moment is STEP and (self.round.has_ticked or self.write is None)
+
+    def counts_responses(self) -> bool:
+        """Without requests of its own, the adversary takes each success for a confirmed write."""
+        return self.write is None and self.round.moment in (CONFIRMED, STREAM)
+
     def is_awaited(self, action: dict) -> bool:
-        if action["node"] in self.faults.victims and chance(0.8):
+        moment = self.round.moment
+        if action["node"] in self.faults.victims and chance(Odds.IGNORE_VICTIM):
             return False
+        if moment is UNSYNCED:
+            return action["unsynced"]
         if action["kind"] == "response":
-            return self.write is None and self.moment == "confirmed" and "_ok" in action["shape"]
-        if self.moment == "rare":
-            return action["count"] <= len(self.nodes) and chance(0.5)
-        return self.moment == "unusual" or (self.moment == "step" and (self.is_stepping or self.write is None))
+            return (moment is SERVED or self.counts_responses()) and action["type"].endswith("_ok")
+        if moment is ANNOUNCED:
+            return is_announcement(action)
+        if moment is RARE:
+            return action["count"] <= len(self.nodes) and chance(Odds.COUNT_RARE)
+        return moment is UNUSUAL or self.is_stepping()
 
     # How to strike
 
-    def strike(self, actor: str, peer: str | None = None) -> None:
+    def choose_aim(self, actor: str, peer: str | None) -> str | None:
+        if not chance(self.habits.aims):
+            return random.choice([peer, None])
+        return busiest_of(self.targets) if chance(self.habits.prefers_busiest) else actor
+
+    def strike(self, actor: str, peer: str | None = None, must_crash: bool = False) -> None:
+        assert not self.is_over
         # Each round has its own random choices, so that shrinking an earlier one changes less.
         random.seed(self.seed + len(self.strikes))
-        aim = actor if self.must_crash or chance(self.habits.aims) else random.choice([peer, None])
-        ended = self.faults.kind
-        victims = [actor] if actor in self.faults.affected() and actor in self.targets else self.faults.victims
-        self.faults.end()
-        self.replay([actor] if chance(0.5) else self.nodes)
-        self.strikes.append(now())
-        if self.terms["jump_ms"] and chance(0.7):
+        if self.round.doomed:
+            fault.cancel(self.round.doomed)
+        aim = actor if must_crash else self.choose_aim(actor, peer)
+        if self.terms["jump_ms"] and chance(Odds.CLOCK_JUMP):
             self.faults.jump_clock(actor if actor in self.targets else random.choice(self.targets))
         if self.terms["calm_ms"]:
-            has_crashed = self.strike_calmly(aim, ended, victims)
+            has_crashed = self.strike_calmly(actor, aim, must_crash)
         else:
-            self.rounds_left = self.rounds_left - 1 if now() < self.began + STORM_MS else 0
-            has_crashed = self.maybe_crash(aim)
-            if chance(0.85):
-                self.begin_outage(aim, ended)
+            has_crashed = self.strike_in_storm(actor, aim, must_crash)
+        self.strikes.append(now())
         self.is_over = self.rounds_left == 0 and self.faults.kind in [None, *self.terms["tolerated"]]
-        pause = self.terms["down_ms"] + 1 if has_crashed or self.faults.kind == "down" else 0
-        self.choose_moment(pause if self.faults.kind else pause + self.terms["calm_ms"] + 1)
-        start(self.probe_all(actor, pause))
+        pause = self.terms["down_ms"] + GAP_MS if has_crashed or self.faults.kind == "down" else 0
+        self.round = self.next_round(max(pause, GAP_MS) + (0 if self.faults.kind else self.terms["calm_ms"]))
+        if self.round.moment is not SILENCE:
+            start(self.probe_all(actor, pause))
 
-    def strike_calmly(self, aim: str | None, ended: str | None, victims: list[str]) -> bool:
+    def strike_in_storm(self, actor: str, aim: str | None, must_crash: bool) -> bool:
+        """Replaces the outage, or adds a crash to it. Returns whether nodes have crashed."""
+        self.rounds_left = self.rounds_left - 1 if now() < self.storm_end else 0
+        if self.rounds_left > 0 and self.faults.can_outlast_crash() and chance(self.habits.overlaps):
+            return self.maybe_crash(aim, True)
+        spared = self.faults.victims if chance(Odds.NEW_VICTIMS) else []
+        ended = self.end_outage(actor)
+        if chance(self.habits.losses):
+            self.faults.lose_message()
+        has_crashed = self.maybe_crash(aim, must_crash)
+        if has_crashed and aim and chance(Odds.SPARE_CRASHED):
+            self.begin_outage(None, ended, [aim, *spared])
+        elif chance(Odds.NEW_OUTAGE):
+            self.begin_outage(aim, ended, spared)
+        return has_crashed
+
+    def strike_calmly(self, actor: str, aim: str | None, must_crash: bool) -> bool:
         """Starts or ends one fault. A cut link may grow into a partition, and a cut may end with a crash."""
-        if ended == "link" and "partition" in self.terms["outages"] and chance(0.6):
+        victims = [actor] if actor in self.faults.affected() and actor in self.targets else self.faults.victims
+        ended = self.end_outage(actor)
+        if ended == "link" and "partition" in self.terms["outages"] and chance(Odds.LINK_GROWS):
             self.faults.begin("partition", victims)
             return False
         if ended:
-            return ended != "down" and self.maybe_crash(victims[0])
+            return ended != "down" and self.maybe_crash(victims[0], must_crash)
         self.rounds_left -= 1
-        if (self.must_crash or not self.habits.outages or chance(0.5)) and self.maybe_crash(aim):
+        if (must_crash or not self.habits.outages or chance(Odds.CRASH_AFTER_CALM)) and self.maybe_crash(aim, must_crash):
             return True
-        self.begin_outage(aim, None)
+        self.begin_outage(aim, None, [])
         return False
 
-    def maybe_crash(self, aim: str | None) -> bool:
-        if not self.habits.crash_kinds or not (self.must_crash or chance(self.habits.crashes)):
+    def end_outage(self, actor: str) -> str | None:
+        ended = self.faults.kind
+        self.faults.end()
+        if chance(self.habits.replays):
+            self.replay(self.nodes if chance(Odds.REPLAY_TO_ALL) else [actor])
+        return ended
+
+    def maybe_crash(self, aim: str | None, must_crash: bool) -> bool:
+        if not self.habits.crash_kinds or not (must_crash or chance(self.habits.crashes)):
             return False
-        one = aim if aim in self.targets else random.choice(self.targets)
-        nodes = {"one": [one], "several": some_of(self.targets), "all": self.targets}
+        one = aim if aim is not None and aim in self.targets else random.choice(self.targets)
+        others = [node for node in self.targets if node != one]
+        nodes = {"one": [one], "several": [one, *some_of(others)[1:]], "all": self.targets}
         self.faults.crash(nodes[random.choice(self.habits.crash_kinds)])
         return True
 
-    def begin_outage(self, aim: str | None, ended: str | None) -> None:
+    def begin_outage(self, aim: str | None, ended: str | None, spared: list[str]) -> None:
         kinds = self.habits.outages
         if self.rounds_left == 0 and (not self.terms["calm_ms"] or not kinds):
             kinds = self.terms["tolerated"]
         # Two pauses in a row could be longer than the contract allows.
         kinds = [kind for kind in kinds if kind != "pause" or ended != "pause"]
-        victims = [node for group in self.groups for node in self.victims_in(group, aim)]
+        victims = [node for group in self.groups for node in self.victims_in(group, aim, spared)]
         if kinds and victims:
             self.faults.begin(random.choice(kinds), victims)
 
-    def victims_in(self, group: list[str], aim: str | None) -> list[str]:
+    def victims_in(self, group: list[str], aim: str | None, spared: list[str]) -> list[str]:
         most = min(len(self.nodes) - 1, self.terms["victims"] or max(1, (len(group) - 1) // 2))
-        order = sorted(random.sample(group, len(group)), key=lambda node: node != aim)
-        return order[: most if chance(0.7) else min(1, most)]
+        order = sorted(random.sample(group, len(group)), key=lambda node: (node != aim, node in spared))
+        return order[: most if chance(Odds.MOST_VICTIMS) else min(1, most)]
 
     def replay(self, nodes: list[str]) -> None:
         """Prefers the messages that were on their way at an earlier strike."""
-        if not chance(self.habits.replays):
-            return
         since = max(0, now() - self.terms["late_ms"])
         recent = max(since, now() - random.choice([10, 50, 250]))
-        until = random.choice([at + 10 for at in self.strikes[-3:] if at > since] + [recent])
+        until = random.choice([at + 10 for at in self.strikes[-5:] if at > since] + [recent])
         is_cut_off = bool(self.faults.cuts) and nodes[0] in self.faults.victims and not self.terms["calm_ms"]
         if is_cut_off:
             self.faults.reconnect()
@@ -239,32 +296,42 @@ class Adversary:
         if is_cut_off:
             self.faults.cut()
 
+    async def replay_after_requests(self, nodes: list[str]) -> None:
+        """A node may take an old message for the response that a new request needs."""
+        await sleep(1)
+        if not self.is_over:
+            self.replay(nodes)
+
     # Requests
 
     def keep_busy(self) -> None:
-        working = [node for node in self.faults.working() if node in self.entries] or self.entries
-        node = self.server if self.server in working and chance(0.7) else random.choice(working)
+        victims = self.faults.victims
+        node = self.server
+        if node is None or node in victims or not chance(Odds.ASK_SERVER):
+            working = [entry for entry in self.entries if entry not in victims] or self.entries
+            node = busiest_of(working) if chance(Odds.ASK_BUSIEST) else random.choice(working)
         self.send(self.write, node)
-        self.maybe_burst(node, 0.3)
-        if self.faults.victims and chance(0.4 * self.habits.writes):
-            self.send(self.write, random.choice(self.faults.victims))
-        if chance(0.3 * self.habits.reads):
+        self.maybe_burst(node, Odds.TICK_BURST)
+        if self.habits.is_frugal and self.round.requests > USUAL_WAITING:
+            return
+        if victims and chance(Odds.TICK_WRITE_TO_VICTIM * self.habits.writes):
+            self.send(self.write, random.choice(victims))
+        if chance(Odds.TICK_READ * self.habits.reads):
             self.send(self.read, random.choice(self.entries))
-        self.is_stepping = self.moment == "step"
 
     def react(self, node: str) -> None:
         """A node that does something unusual may be between two roles."""
-        if self.moment != "silence" and chance(0.7):
+        if self.round.moment is not SILENCE and chance(Odds.PROBE_UNUSUAL):
             self.probe(node)
-        if chance(0.3):
-            self.replay([node])
+        if chance(Odds.UNUSUAL_REPLAY * self.habits.replays):
+            start(self.replay_after_requests([node]))
 
     async def probe_all(self, actor: str, pause: float) -> None:
-        if self.moment != "silence":
-            await sleep(pause)
-            for node in self.nodes:
+        await sleep(pause)
+        for node in self.nodes:
+            if not self.habits.is_frugal or node == actor or node == self.server:
                 self.probe(node)
-            self.maybe_burst(actor, 1)
+        self.maybe_burst(actor, 1)
 
     def probe(self, node: str) -> None:
         if chance(self.habits.reads):
@@ -278,11 +345,14 @@ class Adversary:
                 self.send(self.write, node, self.terms["waiting"])
 
     def send(self, request: Any, node: str, most: int = USUAL_WAITING) -> None:
-        is_full = len(self.waiting) >= self.terms["waiting"] or self.requests >= max(most, REQUESTS_PER_ROUND)
-        is_busy = self.waiting.count(node) >= min(most, self.terms["waiting_per_node"])
-        if request is not None and node in self.entries and not is_full and not is_busy:
+        if request is self.write and self.round.moment is SERVED and node not in self.faults.victims:
+            request = self.read
+        is_full = len(self.waiting) >= self.terms["waiting"] or self.round.requests >= max(most, REQUESTS_PER_ROUND)
+        if is_full or request is None or node not in self.entries:
+            return
+        if self.waiting.count(node) < min(most, self.terms["waiting_per_node"]):
             self.waiting.append(node)
-            self.requests += 1
+            self.round.requests += 1
             start(self.await_response(request, node))
 
     async def await_response(self, request: Any, node: str) -> None:
@@ -292,20 +362,24 @@ class Adversary:
             self.waiting.remove(node)
         if is_confirmed:
             self.server = node
-            self.on_confirmed(node)
+            if self.may_strike():
+                self.on_confirmed(node)
 
     def on_confirmed(self, node: str) -> None:
-        if self.is_over or now() < self.ready_at:
-            return
-        if node in self.faults.affected() and chance(self.habits.distrust):
-            # The node may have confirmed a write that only it knows.
-            self.must_crash = chance(0.8)
-            return self.strike(node)
-        if self.is_streaming and self.countdown > 1:
+        suspect = self.faults.suspect(node)
+        if suspect and chance(self.habits.distrust):
+            return self.strike(suspect, must_crash=chance(Odds.CRASH_OF_SUSPECT))
+        if (self.round.moment is STREAM and self.round.countdown > 1) or self.round.moment is UNSYNCED:
             self.send(self.write, node)
-        elif chance(0.5 * self.habits.reads):
+        elif self.faults.victims and chance(Odds.CONFIRMED_READ_AT_VICTIMS * self.habits.reads):
             # The nodes in an outage can't know of this write.
             for victim in self.faults.victims:
-                self.send(self.read, victim)
-        if self.moment == "confirmed":
+                self.send(self.read, victim, 2 * USUAL_WAITING)
+            if chance(self.habits.replays):
+                start(self.replay_after_requests(self.faults.victims))
+        if self.round.moment is CONFIRMED or self.round.moment is STREAM:
             self.count_down(node)
+        elif self.round.moment in (UNUSUAL, ANNOUNCED, RARE):
+            self.round.confirmations += 1
+            if self.round.confirmations == SETTLED_WRITES:
+                self.strike(node)

@@ -17,7 +17,8 @@ const KEYS_MAX: u32 = 32;
 /// No run has this many writes, because each takes several events.
 const WRITES_MAX: u32 = 1_000_000;
 
-const LIBRARY: [(&str, &str); 3] = [
+const LIBRARY: [(&str, &str); 4] = [
+    ("habits", include_str!("../../../tracks/lib/habits.py")),
     ("contracts", include_str!("../../../tracks/lib/contracts.py")),
     ("adversary", include_str!("../../../tracks/lib/adversary.py")),
     ("maelstrom_test", include_str!("maelstrom_test.py")),

@@ -208,7 +208,8 @@ async def unreliable():
 
 
 async def hunt_agreement(is_atomic):
-    clients = begin_with_wrong_clocks()
+    # Only clocks that agree give equal timestamps.
+    clients = begin_with_wrong_clocks() if random.random() < 0.7 else begin(3)
     if await attack(clients, UNRELIABLE):
         await recover(clients)
         if is_atomic:

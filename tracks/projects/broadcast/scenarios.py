@@ -3,6 +3,7 @@ from lib.adversary import Adversary
 from lib.available import LONG_PARTITION_MS, RECOVERY_MS, UNRELIABLE
 from lib.available import changing_partitions, unreliable_network, without_storm
 from lib.broadcasts import Clients
+from lib.contracts import Contract
 from lib.evidence import happened
 from lib.outside import FIRST_VALUE, show_recovery
 from lib.requests import open_loop
@@ -119,14 +120,22 @@ async def long_partition():
     await play(clients, work(), operations=40, cuts=1)
 
 
-async def hunt_values():
-    clients, values = begin(5), random.sample(range(FIRST_VALUE, FIRST_VALUE + 1000), random.choice([2, 10, 100]))
+async def hunt_values(sizes, contract, latency=None):
+    clients = begin(random.choice(sizes), latency)
+    values = random.sample(range(FIRST_VALUE, FIRST_VALUE + 1000), random.choice([2, 10, 100, 400]))
+    topologies = random.choice([0, 0, 0.3])
 
     async def broadcast(node):
         return bool(values) and await clients.broadcast(node, values.pop())
 
+    async def look(node):
+        if random.random() < topologies:
+            await clients.send_grid([node])
+        elif random.random() < 0.2:
+            await clients.read(node)
+
     await clients.send_grid()
-    await Adversary(clients.nodes, UNRELIABLE, broadcast).run()
+    await Adversary(clients.nodes, contract, broadcast, look).run()
     await recover(clients)
     clients.judge()
     if not clients.confirmed():
@@ -134,7 +143,7 @@ async def hunt_values():
         check("exact", True)
 
 
-hunt("hunt_network", "The network fails at any moment", CHECKS, hunt_values)
+hunt("hunt_network", "The network fails at any moment", CHECKS, hunt_values, [2, 3, 4, 5, 5, 5], UNRELIABLE, weight=30)
 
 
 # Stage 4
@@ -203,6 +212,10 @@ async def large_partition():
         await recover(clients)
 
     await play(clients, work(), operations=25, cuts=1)
+
+
+ONE_PARTITION = Contract(outages=["partition"], calm_ms=1, faults=1, recovery_ms=500, waiting=2, waiting_per_node=1)
+hunt("hunt_large", "25 nodes are partitioned at any moment", CHECKS, hunt_values, [25], ONE_PARTITION, constant(100))
 
 
 # Stage 5

@@ -4,6 +4,7 @@ from lib.available import LONG_PARTITION_MS, PARTITIONS, RECOVERY_MS, UNRELIABLE
 from lib.available import changing_partitions, unreliable_network, without_storm
 from lib.counters import Clients
 from lib.evidence import happened
+from lib.habits import some_of
 from lib.outside import show_costs, show_recovery
 from sim import check, cluster, constant, disks, fault, figure, gather, heal, hunt, measure, net, random, scenario
 from sim import service, sleep, start, uniform, wait_for, workload
@@ -68,19 +69,21 @@ async def three_nodes():
 
 
 async def hunt_total(contract, lowest=0, has_store=False):
-    clients = begin(3 if has_store else random.choice([2, 3, 3, 5]), sync_ms=10 if contract.terms["crashes"] else 1)
+    clients = begin(3 if has_store else random.choice([2, 2, 3, 3, 3, 4, 5]), sync_ms=10 if contract.terms["crashes"] else 1)
     if has_store:
         service("seq-kv")
+    # With small deltas, a sum often returns to an earlier value.
+    highest = random.choice([1, 9, 9])
 
     def add(node):
-        return clients.add(node, random.randint(lowest, 9))
+        return clients.add(node, random.randint(max(lowest, -highest), highest))
 
     await Adversary(clients.nodes, contract.but(waiting_per_node=3), add, lambda node: clients.read([node])).run()
     await recover(clients)
-    if contract.terms["crashes"] and random.random() < 0.05:
-        # Nodes that have been idle for long must still help one that restarts.
-        await sleep(60_000)
-        fault.kill(random.choice(clients.nodes))
+    if contract.terms["crashes"] and random.random() < 0.25:
+        # Nodes that have been idle, even for long, must still help those that restart.
+        await sleep(random.choice([0, 0, 0, 0, 60_000]))
+        fault.power_cut(some_of(clients.nodes))
         await recover(clients)
     clients.judge(bounded=lowest == 0 and not has_store)
 
@@ -206,7 +209,9 @@ async def crashes_while_adding():
     await play(clients, work(), bounded=True, operations=6, kills=3)
 
 
-RESTARTS = UNRELIABLE.but(crashes=["one", "several", "all"], outage_ms=2000)
+RESTARTS = UNRELIABLE.but(
+    outages=[*UNRELIABLE.terms["outages"], "down"], outage_ms=2000, crashes=["one", "several", "all"], crashes_in_handlers=True,
+)
 hunt("hunt_crashes", "Nodes crash at any moment", [*HUNTED, "reads"], hunt_total, RESTARTS, weight=3)
 hunt("hunt_everything", "The counter goes up and down while nodes crash", HUNTED, hunt_total, RESTARTS, -9)
 

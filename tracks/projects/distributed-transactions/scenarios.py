@@ -77,18 +77,29 @@ async def hunt_transactions(contract, is_strict=False):
         first = len(clients.history) // uses_per_key % (len(keys) - 4)
         return random.sample(keys[first : first + 4], random.randint(1, 3))
 
+    def used_keys() -> list[int]:
+        return sorted({step[1] for op in clients.history for step in op.request["txn"]})
+
     async def write(node):
-        return (await clients.run(node, [*reads(some_keys()[1:]), *clients.appends(some_keys())], timeout)).ok
+        # A transaction may append to a key twice, and read it before or after that.
+        steps = [*reads(some_keys()[1:]), *clients.appends(some_keys() + some_keys()[2:])]
+        return (await clients.run(node, random.sample(steps, len(steps)), timeout)).ok
 
     await write("n1")
     adversary = Adversary(nodes, contract, write, lambda node: clients.run(node, reads(some_keys()), timeout))
     working = await adversary.run()
     await clients.audit(working, now() + RECOVER_MS, f"{adversary.situation()} More than 3 s later,")
+    # A lock that is left over may stop only appends.
+    await clients.insist(working, lambda: clients.appends(used_keys()), now() + RECOVER_MS, f"{adversary.situation()} More than 3 s later,")
+    if contract.terms["crashes"] and random.random() < 0.3:
+        fault.power_cut(nodes)
+        await heal(0)
+        await clients.audit(nodes, now() + RECOVER_MS, f"All nodes have been up since {now():,.0f} ms. More than 3 s later,")
     if is_strict:
         check.txn_list_append("serializable", models=["strict-serializable"])
 
 
-CUTS = Contract(outages=["isolation"], waiting=1, faults=6)
+CUTS = Contract(outages=["isolation"], outage_ms=4000, waiting=1, faults=6)
 hunt("hunt_partitions", "A node is cut off at any step of a transaction", [*BASIC, "atomic"], hunt_transactions, CUTS)
 
 
@@ -129,7 +140,7 @@ async def crashes():
     happened(operations=10, kills=10)
 
 
-CRASHES = CUTS.but(outages=["down", "isolation"], crashes=["one", "all"])
+CRASHES = CUTS.but(outages=["down", "isolation"], crashes=["one", "all"], crashes_in_handlers=True)
 hunt("hunt_crashes", "Nodes crash at any step of a transaction", [*BASIC, "atomic"], hunt_transactions, CRASHES, weight=2)
 
 
@@ -266,5 +277,7 @@ async def replicated():
     happened(operations=8, kills=6)
 
 
-FAILOVER = Contract(groups=[["n1", "n2", "n3"], ["n4", "n5", "n6"]], crashes=["all"], tolerated=["down"], faults=3)
+FAILOVER = Contract(
+    groups=[["n1", "n2", "n3"], ["n4", "n5", "n6"]], outages=["isolation", "down"], tolerated=["down"], crashes=["all"], faults=3,
+)
 hunt("hunt_groups", "The power fails, and each group loses a node", STRICT, hunt_transactions, FAILOVER, True)

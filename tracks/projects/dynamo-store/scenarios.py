@@ -1,10 +1,12 @@
 """Clients put and get values while nodes crash, lose their disks, are cut off and join."""
 from lib.adversary import HUNT_WORKERS, Adversary
+from lib.available import crashed_during
 from lib.contracts import Contract
 from lib.outside import show_costs
+from lib.outside import all_served
 from lib.sibling_clients import Clients
 from sim import check, clock, cluster, disks, fault, figure, gather, heal, hunt, join, net, now, random, scenario, sleep
-from sim import trace, uniform
+from sim import start, trace, uniform
 
 CHECKS = ["responses", "kept", "current", "available"]
 STARTUP_MS = 1000
@@ -154,12 +156,14 @@ async def attack(nodes, clients, contract):
 async def hunt_up_to_date(contract):
     nodes, clients = await begin(5, HUNT_WORKERS)
     keys, working = await attack(nodes, clients, contract)
+    if contract.terms["crashes"] == ["one"]:
+        all_served("available", [op for op in clients.ops if op.ok or not crashed_during(op)], "At most one node was down.")
     clients.expect_up_to_date(f"No fault began or ended after {now():,.0f} ms.")
     await gather(*[clients.update(random.choice(working), key) for key in keys])
     await clients.read_all(working, keys)
 
 
-POWER_CUTS = Contract(crashes=["all"], calm_ms=STARTUP_MS, startup_ms=STARTUP_MS, faults=3, waiting=40)
+POWER_CUTS = Contract(crashes=["all"], crashes_in_handlers=True, calm_ms=STARTUP_MS, startup_ms=STARTUP_MS, faults=3, waiting=40)
 hunt("hunt_power_cuts", "The power fails at any moment", CHECKS, hunt_up_to_date, POWER_CUTS)
 
 
@@ -242,6 +246,12 @@ async def hunt_agreement(contract, replaces_disks=False):
     if working != nodes:
         clients.expect_within_groups([working, [node for node in nodes if node not in working]])
         await gather(*[clients.update(random.choice(nodes), key) for key in keys])
+    elif contract.terms["tolerated"] and random.random() < 0.5:
+        order = random.sample(nodes, 5)
+        groups = [order[:2], order[2:4], order[4:]]
+        net.partition(*groups)
+        clients.expect_within_groups(groups)
+        await gather(*[shop(clients, group, keys[:3], 3) for group in groups])
     await settle(clients)
     # No request helps the nodes to notice the copies that are missing.
     for victim in random.sample(nodes, 5) if replaces_disks else []:
@@ -350,3 +360,24 @@ async def new_node():
     await clients.read_all([newcomer], random.sample(keys, 10) + busy)
     await clients.read_all(nodes, random.sample(keys, 10) + busy)
     clients.finish()
+
+
+async def hunt_newcomer() -> None:
+    nodes, clients = await begin(5, HUNT_WORKERS)
+    clients.allow_stale_gets("")
+    working = start(attack(nodes, clients, Contract(faults=4, recovery_ms=500, waiting=40)))
+    await sleep(random.randint(10, 500))
+    everyone = [*nodes, join()]
+    await sleep(STARTUP_MS)
+    keys, _ = await working
+    await shop(clients, everyone, keys, 6)
+    await settle(clients)
+    if random.random() < 0.5:
+        # A restart gives a node the new list of nodes.
+        await crash(random.choice(everyone), disk=random.choice(["keep", "erase"]))
+        await settle(clients)
+    for key in keys:
+        await clients.compare(everyone, key)
+
+
+hunt("hunt_join", "A sixth node joins at any moment", CHECKS + ["agree"], hunt_newcomer)

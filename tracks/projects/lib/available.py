@@ -11,9 +11,9 @@ RECOVERY_MS = 10_000
 LONG_PARTITION_MS = 20_000
 STORM_MESSAGES = 5000
 
-PARTITIONS = Contract(outages=["partition", "isolation", "link"], victims=2, recovery_ms=500)
+PARTITIONS = Contract(outages=["partition", "isolation", "link", "scatter"], victims=2, recovery_ms=500)
 UNRELIABLE = PARTITIONS.but(
-    outages=["partition", "isolation", "link", "one-way"], outage_ms=LONG_PARTITION_MS,
+    outages=["partition", "isolation", "link", "one-way", "scatter", "type"], outage_ms=LONG_PARTITION_MS,
     loss=(1, 4), duplicates=(1, 5), delays=(1, 3), late_ms=300,
 )
 

@@ -5,8 +5,15 @@ from lib.available import RESPONSE_MS, responses, run_load
 from lib.requests import ask_all, describe, wrong_type
 from sim import check, client, now, sleep, workload
 
-# Maelstrom's grid of five. The workload sends the grids of larger clusters.
-GRID = {"n1": ["n4", "n2"], "n2": ["n5", "n3", "n1"], "n3": ["n2"], "n4": ["n5", "n1"], "n5": ["n4", "n2"]}
+
+def grid_of(nodes: list[str]) -> dict:
+    """Maelstrom's grid: the neighbours below, above, to the right and to the left."""
+    width = next(side for side in range(1, len(nodes) + 1) if side * side >= len(nodes))
+    grid = {}
+    for index, node in enumerate(nodes):
+        in_row = [other for other in (index + 1, index - 1) if other // width == index // width]
+        grid[node] = [nodes[other] for other in [index + width, index - width, *in_row] if 0 <= other < len(nodes)]
+    return grid
 
 
 def has_list(read: Any) -> bool:
@@ -29,9 +36,13 @@ class Clients:
         # The first value that missed a deadline: the last arguments of its `check`.
         self.late: tuple | None = None
 
-    async def send_grid(self) -> None:
-        grid = GRID if len(self.nodes) == len(GRID) else {"n1": []}
-        self.ops += await ask_all(self.caller, self.nodes, {"type": "topology", "topology": grid})
+    async def send_grid(self, nodes: list[str] | None = None) -> None:
+        ops = await ask_all(self.caller, nodes or self.nodes, {"type": "topology", "topology": grid_of(self.nodes)})
+        self.ops += ops
+
+    async def read(self, node: str) -> None:
+        op = await self.caller.call(node, {"type": "read"}, timeout=RESPONSE_MS)
+        self.ops.append(op)
 
     async def broadcast(self, node: str, value: int) -> bool:
         op = await self.caller.call(node, {"type": "broadcast", "message": value}, timeout=RESPONSE_MS)

@@ -1,8 +1,9 @@
 # The requests that an adversary sends to a lock service.
 from typing import Any
 
-from lib.adversary import Callers, chance
+from lib.adversary import Callers
 from lib.elected import PROGRESS_MS
+from lib.habits import chance
 from lib.lock_clients import LockService, acquire, release, revision_of, token_of, watch
 from sim import check, random, sleep
 

@@ -101,11 +101,22 @@ class Operator:
 
     def __init__(self, group: str) -> None:
         self.group, self.kind, self.caller, self.is_busy = group, "leave", client(), False
+        self.is_certain = True  # No request of this operator can still take effect.
 
     async def send(self, node: str) -> bool:
         self.is_busy = True
         op = await self.caller.call(node, {"type": self.kind, "group": self.group}, timeout=CHANGE_MS)
         self.is_busy = False
+        self.is_certain = self.is_certain and (op.ok or op.code == 11 or not op.events)
         if op.ok:
             self.kind = "join" if self.kind == "leave" else "leave"
         return op.ok
+
+
+async def audit_changes(nodes: list[str], groups: list[str], operators: list[Operator]) -> None:
+    """After the faults, no confirmed change is lost, and one more change succeeds."""
+    if all(operator.is_certain for operator in operators):
+        await sleep(CHANGE_MS)
+        absent = [operator.group for operator in operators if operator.kind == "join"]
+        await query_owners(nodes, [group for group in groups if group not in absent])
+    await change(nodes, operators[0].kind, operators[0].group, 3 * CHANGE_MS)

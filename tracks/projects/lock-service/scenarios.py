@@ -1,12 +1,13 @@
 """Scripts try to get a lock at the worst moments. The checks of the history decide whether a success was too early."""
 from lib.contracts import Contract
 from lib.elected import SLOW_SYNC_MS, expect, finish
+from lib.habits import chance
 from lib.lock_clients import REFUSED, LockService, acquire, events_of, longest, release, revision_of, sleep_until
 from lib.lock_clients import token_of, watch
 from lib.lock_requests import LockRequests
 from lib.outside import all_served, outcome, show_recovery
 from lib.requests import describe
-from lib.store_hunts import RESTARTS, attack
+from lib.store_hunts import RESTARTS, SECOND_AUDIT, attack, replace_leader
 from sim import check, client, clock, constant, disks, figure, gather, hunt, now, random, scenario, sleep, start, trace
 from sim import workload
 
@@ -87,6 +88,9 @@ async def hunt_locks(sizes, checks, contract, has_watches=False):
         set_clocks(service.nodes)
         requests = LockRequests(service, has_watches)
         await attack(service, contract.but(waiting=10 if has_watches else 30), requests.write, requests.read)
+        if contract.terms["crashes"] and chance(SECOND_AUDIT):
+            await service.serve(requests.any_acquire())
+            await replace_leader(service, contract)
         await requests.audit()
 
 

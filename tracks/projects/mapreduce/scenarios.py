@@ -155,19 +155,26 @@ async def bad_network():
 
 
 def any_job():
-    return standard_job() if random.random() < 0.5 else random_job("small", random.choice([2, 4, 6]), 6, 4)
+    return standard_job() if random.random() < 0.5 else random_job("small", random.choice([2, 4, 6]), random.choice([1, 6, 6]), 4)
 
 
 async def attack(job, contract):
     await sleep(random.randint(0, 130 * len(job.splits)))
-    await Adversary(["n1", *WORKERS], contract.but(recovery_ms=500)).run()
+    await Adversary(["n1", *WORKERS], contract.but(recovery_ms=500, crashes_in_handlers=True)).run()
+
+
+async def run_other_job(runner: Runner) -> None:
+    """Its splits have the same names as those of the first job."""
+    await sleep(random.randint(0, 2000))
+    await runner.run(random_job("other", 4, 6, 4), HUNT_MS)
 
 
 async def hunt_job(contract):
     runner, job = await begin(), any_job()
-    running = start(runner.run(job, HUNT_MS))
-    await attack(job, contract)
-    await running
+    if contract.terms["crashes"] and random.random() < 0.25:
+        contract = contract.but(victims=2, faults=1)
+    others = [run_other_job(runner)] if random.random() < 0.4 else []
+    await gather(runner.run(job, HUNT_MS), attack(job, contract), *others)
 
 
 # A hunt looks for jobs that are wrong or stuck, so it allows more time than the budgets.
@@ -249,15 +256,26 @@ async def repeated_request():
     runner.check_waste(job)
 
 
+async def crash_with_coordinator() -> None:
+    worker = random.choice(WORKERS)
+    if await wait_for(crashed="n1"):
+        await crash_worker(worker, restarts=random.random() < 0.5)
+
+
 async def hunt_restarts():
     runner, job = await begin(), any_job()
+    jobs = [job, random_job("other", 4, 6, 4)] if random.random() < 0.3 else [job]
     for _ in range(random.randint(1, 2)):
-        start(runner.request(job, HUNT_MS))
+        for each in jobs:
+            start(runner.request(each, HUNT_MS))
+        if random.random() < 0.4:
+            start(crash_with_coordinator())
         await attack(job, Contract(groups=[["n1"]], crashes=["one"], down_ms=500, faults=1))
-    first = start(runner.run(job, HUNT_MS))
+    first = start(gather(*[runner.run(each, HUNT_MS) for each in jobs]))
     await sleep(random.randint(0, 130 * len(job.splits)))
     await runner.run(job, HUNT_MS)
     await first
+    await runner.run(job, HUNT_MS)
 
 
 hunt("hunt_coordinator", "The coordinator crashes at any moment", CHECKS, hunt_restarts, weight=2)

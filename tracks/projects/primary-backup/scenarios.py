@@ -132,7 +132,7 @@ async def attack(count, contract):
     """Returns the servers that must work, the clients, and the adversary's requests."""
     servers, clients = await begin(count, HUNT_WORKERS)
     requests = KvRequests(clients.record, has_retries=True)
-    contract = contract.but(groups=[servers], entries=servers, disk="erase", waiting=12)
+    contract = contract.but(groups=[servers], entries=servers, disk="erase", crashes_in_handlers=True, waiting=12)
     working = await Adversary(["n1", *servers], contract, requests.write, requests.read).run()
     return [name for name in servers if name in working], clients, requests
 
@@ -224,7 +224,9 @@ async def growing_partition():
     happened(operations=10, cuts=2)
 
 
-SPLITS = Contract(outages=["partition", "link", "pause"], tolerated=["partition"], calm_ms=BETWEEN_FAULTS_MS, faults=2)
+SPLITS = Contract(
+    outages=["partition", "link", "pause"], tolerated=["partition"], outage_ms=3000, calm_ms=BETWEEN_FAULTS_MS, faults=2,
+)
 hunt("hunt_split_brain", "A server is cut off or paused at any moment", HUNTED, hunt_store, 2, SPLITS, weight=3)
 
 
@@ -331,8 +333,11 @@ async def all_lost():
 
 
 async def hunt_safety(contract):
-    servers, clients, requests = await attack(3, contract)
+    servers, clients, requests = await attack(random.choice([2, 3, 3, 3]), contract)
     await sleep(RECOVER_MS)
+    if len(servers) > 1 and random.random() < 0.5:
+        fault.kill(servers.pop(random.randrange(len(servers))), disk="erase")
+        await sleep(RECOVER_MS)
     await clients.read_all(servers, requests.keys(), None)
     await requests.audit_retries(servers)
     check("responses", True)
@@ -340,6 +345,10 @@ async def hunt_safety(contract):
 
 
 UNRELIABLE = Contract(tolerated=["down"], loss=(1, 20), duplicates=(1, 10), delays=(1, 10), late_ms=300)
-TOO_FAST = Contract(outages=["link", "partition", "pause", "down"], tolerated=["down"], crashes=["one", "several"], faults=4)
+# Rule 1 holds whatever fails. Most crashes hit one server, because a store that has lost all copies can't be wrong.
+TOO_FAST = UNRELIABLE.but(
+    outages=["link", "partition", "pause", "down", "one-way", "type"], crashes=["one", "one", "one", "several"],
+    duplicates=(1, 1), faults=4,
+)
 hunt("hunt_network", "A server crashes on an unreliable network", HUNTED, hunt_store, 3, UNRELIABLE, weight=2)
 hunt("hunt_bad_days", "Faults come too fast", ["responses", "linearizable", "once"], hunt_safety, TOO_FAST, weight=4)

@@ -7,7 +7,8 @@ from lib.kv_clients import Clients, Retries, check_meaning, check_twins, send_du
 from lib.kv_requests import KvRequests
 from lib.outside import all_served, outcome, show_costs, show_recovery
 from lib.shard_operator import (
-    CHANGE_MS, SHARDS, Operator, change, check_disk_freed, group_of, query_owners, work_during, write_large_values,
+    CHANGE_MS, SHARDS, Operator, audit_changes, change, check_disk_freed, group_of, query_owners, work_during,
+    write_large_values,
 )
 from lib.traffic import busiest
 from sim import actor, actor_send, check, client, cluster, disks, fault, gather, heal, hunt, net, now, random, scenario
@@ -90,8 +91,14 @@ async def restarts():
     happened(operations=20, restarts=4)
 
 
-async def attack(nodes, clients, contract, groups):
-    """Each of these groups has an operator."""
+def lose_at_service(nodes: list[str], loss: tuple) -> None:
+    for node in nodes:
+        net.link(node, "lin-kv", loss=loss)
+        net.link("lin-kv", node, loss=loss)
+
+
+async def attack(nodes, clients, contract, members, groups):
+    """Of the `members`, each of the `groups` has an operator."""
     requests = KvRequests(clients.record, has_retries=True, has_late_copies=False)
     operators = [Operator(group) for group in groups]
     size = random.choice([0, 0, 3000])
@@ -105,20 +112,34 @@ async def attack(nodes, clients, contract, groups):
         return await (random.choice(idle).send(node) if idle and random.random() < 0.3 else requests.write(node))
 
     adversary = Adversary(nodes, contract, write, requests.read)
+    lossy = nodes if contract.terms["loss"] and random.random() < 0.5 else []
+    lose_at_service(lossy, contract.terms["loss"])
     working = await adversary.run()
+    lose_at_service(lossy, (0, 1))
     context, keys = adversary.situation(), {*SHARDS, *requests.keys()}
     await clients.insist(working, "read", sorted(keys), now() + RECOVER_MS + len(groups) * CHANGE_MS, context)
+    check("changes", True)
+    check("balanced", True)
+    if random.random() < 0.4:
+        if operators:
+            await audit_changes(working, members, operators)
+        if contract.terms["crashes"]:
+            await gather(*[crash(node, 20) for node in working])
+        context = f"No fault or change began after {now():,.0f} ms."
+        await clients.insist(working, "read", sorted(keys), now() + RECOVER_MS + len(groups) * CHANGE_MS, context)
     await requests.audit_retries(working)
     clients.judge()
 
 
-async def hunt_store(contract, operators=0, count=3):
-    nodes, clients = await begin(count, HUNT_WORKERS)
-    await attack(nodes, clients, contract, random.sample(["g1", "g2"] if count == 6 else groups_of(nodes), operators))
+async def hunt_store(contract, operators=0, count=None):
+    nodes, clients = await begin(count or (random.choice([3, 3, 4]) if operators else 3), HUNT_WORKERS)
+    members = ["g1", "g2"] if count == 6 else groups_of(nodes)
+    await attack(nodes, clients, contract, members, random.sample(members, operators))
 
 
 HUNTED = [*BASIC, "once"]
-RESTARTS = Contract(outages=["down"], crashes=["one", "all"], faults=6)
+HUNTED_MOVES = [*HUNTED, "changes", "balanced"]
+RESTARTS = Contract(outages=["down"], crashes=["one", "all"], crashes_in_handlers=True, faults=6)
 hunt("hunt_restarts", "Nodes restart at any moment", HUNTED, hunt_store, RESTARTS)
 
 
@@ -199,16 +220,12 @@ async def unreliable():
     net.loss(1, 20)
     net.duplicate(1, 10)
     net.reorder(1, 10, 300)
-    for node in nodes:
-        net.link(node, "lin-kv", loss=(1, 20))
-        net.link("lin-kv", node, loss=(1, 20))
+    lose_at_service(nodes, (1, 20))
     group = group_of(random.choice(nodes))
     for kind in ("leave", "join"):
         request = client().call(random.choice(nodes), {"type": kind, "group": group}, timeout=1500)
         await work_during(clients, nodes, SHARDS, request)
-    for node in nodes:
-        net.link(node, "lin-kv", loss=(0, 1))
-        net.link("lin-kv", node, loss=(0, 1))
+    lose_at_service(nodes, (0, 1))
     await heal(0)
     await change(nodes, "join", group, RECOVER_MS + CHANGE_MS, "The network works again.")
     await recover(clients, nodes, "The last change ended")
@@ -217,7 +234,7 @@ async def unreliable():
 
 
 UNRELIABLE = Contract(loss=(1, 20), duplicates=(1, 10), delays=(1, 10), late_ms=300)
-hunt("hunt_moves", "Shards move on an unreliable network", HUNTED, hunt_store, UNRELIABLE, 1)
+hunt("hunt_moves", "Shards move on an unreliable network", HUNTED_MOVES, hunt_store, UNRELIABLE, 1)
 
 
 # Stage 5
@@ -267,7 +284,7 @@ async def crashes():
     happened(operations=20, kills=6)
 
 
-hunt("hunt_crashes", "Nodes crash at any step of a change", HUNTED, hunt_store, RESTARTS, 1, weight=2)
+hunt("hunt_crashes", "Nodes crash at any step of a change", HUNTED_MOVES, hunt_store, RESTARTS, 1, weight=2)
 
 
 # Stage 6
@@ -337,11 +354,11 @@ async def hunt_outsider():
     others, clients, is_ready = await begin_with_outsider(HUNT_WORKERS)
     contract = Contract(groups=[["n1"]], outages=["pause", "down"], tolerated=["down"], late_ms=10_000)
     if is_ready:
-        await attack(["n1", *others], clients, contract, ["g3"])
+        await attack(["n1", *others], clients, contract, ["g2", "g3"], ["g3"])
 
 
-hunt("hunt_operators", "Three operators send changes at any moment", HUNTED, hunt_store, Contract(), 3, 4)
-hunt("hunt_controller", "A controller stops, and its old messages arrive", HUNTED, hunt_outsider, weight=2)
+hunt("hunt_operators", "Three operators send changes at any moment", HUNTED_MOVES, hunt_store, Contract(), 3, 4)
+hunt("hunt_controller", "A controller stops, and its old messages arrive", HUNTED_MOVES, hunt_outsider, weight=2)
 
 
 # Stage 7
@@ -369,4 +386,4 @@ async def replicated():
 
 GROUPS = [["n1", "n2", "n3"], ["n4", "n5", "n6"]]
 FAILOVER = Contract(groups=GROUPS, outages=["isolation", "down"], tolerated=["isolation", "down"], crashes=["all"], faults=4)
-hunt("hunt_groups", "Each group loses a node at any moment", HUNTED, hunt_store, FAILOVER, 1, 6)
+hunt("hunt_groups", "Each group loses a node at any moment", HUNTED_MOVES, hunt_store, FAILOVER, 1, 6)

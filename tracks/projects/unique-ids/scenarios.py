@@ -94,7 +94,7 @@ async def restarts():
     happened(operations=45, kills=4)
 
 
-RESTARTS = PARTITIONS.but(crashes=["one", "all"], down_ms=10)
+RESTARTS = PARTITIONS.but(outages=["partition", "isolation", "down"], crashes=["one", "all"], down_ms=10)
 hunt("hunt_restarts", "Nodes restart at any moment", CHECKS, hunt_unique, RESTARTS)
 
 
@@ -140,7 +140,7 @@ async def sortable_restart():
 
 
 async def hunt_sorted(contract, sync_ms=1, crash="lost"):
-    clients = begin(3)
+    clients = begin(random.choice([3] * 7 + [12]))
     disks.rules(sync_ms=sync_ms, sector=4, crash=random.choice(["lost", crash]))
     for node in clients.nodes:
         clock.skew(node, random.choice([-50, 0, 50]))
@@ -227,5 +227,5 @@ async def torn_writes():
     happened(operations=25, kills=7)
 
 
-EVERYTHING = RESTARTS.but(jump_ms=HOUR_MS)
+EVERYTHING = RESTARTS.but(jump_ms=HOUR_MS, crashes_in_handlers=True)
 hunt("hunt_everything", "Nodes crash and clocks jump at any moment", SORTABLE, hunt_sorted, EVERYTHING, 10, "torn", weight=4)

@@ -14,7 +14,7 @@ for pause in (5, 5, 300):
     await sleep(pause)
     c.send('n1', {'type': 'notify', 'to': ['n2'], 'msg_id': 1})
     seen.append(await trace.unusual(timeout=10))
-first = {'node': 'n1', 'peer': 'n2', 'kind': 'message', 'type': 'note', 'shape': 'note', 'count': 1}
+first = {'node': 'n1', 'peer': 'n2', 'kind': 'message', 'type': 'note', 'shape': 'note', 'unsynced': False, 'count': 1}
 works(seen == [first, None, {**first, 'count': 3}], seen)
 ",
     );
@@ -32,6 +32,24 @@ for _ in range(2):
     fault.kill('n1')
     fault.restart('n1')
     await sleep(5)
+",
+    );
+}
+
+#[test]
+fn a_message_says_whether_its_sender_has_unsynced_data() {
+    assert_passes(
+        r"
+cluster(nodes=1)
+disks.rules(sync_ms=2)
+seen = []
+for syncs in (True, False):
+    client().send('n1', {'type': 'put', 'file': 'f', 'text': 'x', 'sync': syncs, 'msg_id': 1})
+    action = await trace.unusual()
+    while action['kind'] == 'disk':
+        action = await trace.unusual()
+    seen.append(action['unsynced'])
+works(seen == [False, True], seen)
 ",
     );
 }
@@ -69,12 +87,13 @@ for expected in ([1, 1], [1, 2], [2, 2], [2, 2]):
 fn the_adversary_keeps_its_contract() {
     let mut spec = crate::common::spec(include_str!("hunts.py"));
     spec.library = vec![
+        ("habits".to_owned(), include_str!("../../../../tracks/lib/habits.py").to_owned()),
         ("contracts".to_owned(), include_str!("../../../../tracks/lib/contracts.py").to_owned()),
         ("adversary".to_owned(), include_str!("../../../../tracks/lib/adversary.py").to_owned()),
     ];
     let program = TaskProgram { spec, source: include_str!("node.py").to_owned() };
     let (hunter, mut total) = (Hunter::new(&program, &[]).unwrap().unwrap(), HuntReport::default());
-    (1..=150).for_each(|seed| total.add(hunter.run(seed)));
+    (1..=300).for_each(|seed| total.add(hunter.run(seed)));
     assert_eq!((total.find, total.undecided), (None, Vec::new()));
     assert!([total.crashes, total.cuts, total.pauses].iter().all(|count| *count > 10));
 }

@@ -25,15 +25,35 @@ pub struct ActionWatch {
     /// The number of events that have been read.
     position: usize,
     shapes: BTreeMap<String, ShapeHistory>,
+    /// The files with changes that a crash could lose.
+    unsynced_files: BTreeSet<(ProcessId, String)>,
     waiter: Option<ActionWaiter>,
     has_triggers: bool,
+}
+
+impl ActionWatch {
+    fn update_unsynced_files(&mut self, world: &World) {
+        for event in world.recorder().log.iter_from(self.position) {
+            if let EventKind::Disk { process, file, .. } = &event.kind {
+                self.unsynced_files.insert((*process, file.clone()));
+            }
+        }
+        self.unsynced_files.retain(|(process, file)| {
+            world.disk(*process).is_some_and(|disk| disk.content(file) != disk.durable(file))
+        });
+    }
+
+    /// Returns whether the action is a message that may tell of data that a crash would lose.
+    fn is_unsynced(&self, action: &NodeAction) -> bool {
+        action.peer.is_some() && self.unsynced_files.iter().any(|(process, _)| *process == action.node)
+    }
 }
 
 #[derive(Debug, Default, Clone)]
 struct ShapeHistory {
     count: i64,
-    /// When each node last acted in this shape. A restart removes the node.
-    last_seen: BTreeMap<ProcessId, Time>,
+    /// When each node last acted in this shape, with and without unsynced data. A restart removes the node.
+    last_seen: BTreeMap<(ProcessId, bool), Time>,
 }
 
 #[derive(Debug, Clone, Copy)]
@@ -133,6 +153,7 @@ impl DirectorHost<'_> {
                 ("node", self.name_of(action.node)),
                 ("peer", action.peer.map_or_else(MontyObject::none, |peer| self.name_of(peer))),
                 ("kind", MontyObject::string(action.kind)),
+                ("unsynced", MontyObject::bool(self.state.actions.is_unsynced(&action))),
                 ("type", MontyObject::string(action.operation)),
                 ("shape", MontyObject::string(action.shape)),
                 ("count", MontyObject::int(count)),
@@ -150,17 +171,19 @@ impl DirectorHost<'_> {
     fn rarest_new_action(&mut self) -> Option<(NodeAction, i64)> {
         let log = &self.world.recorder().log;
         let watch = &mut self.state.actions;
+        watch.update_unsynced_files(self.world);
         let mut unusual = Vec::new();
         for event in log.iter_from(watch.position) {
             if let EventKind::Start { process, .. } = &event.kind {
                 for history in watch.shapes.values_mut() {
-                    history.last_seen.remove(process);
+                    history.last_seen.retain(|(node, _), _| node != process);
                 }
             }
             let Some(action) = NodeAction::of(&event.kind, self.world) else { continue };
+            let is_unsynced = watch.is_unsynced(&action);
             let history = watch.shapes.entry(action.shape.clone()).or_default();
             history.count += 1;
-            let last = history.last_seen.insert(action.node, event.at);
+            let last = history.last_seen.insert((action.node, is_unsynced), event.at);
             if let Some(waiter) = watch.waiter
                 && last.is_none_or(|last| last + waiter.quiet <= event.at)
             {

@@ -22,7 +22,8 @@ pub const HUNTS: ApiSection = ApiSection {
              `peer`, and the `kind`: `message`, `response` or `disk`. `type` is that of the message, or the name of the \
              disk operation. A message's `shape` is its type, with its flags \
              and which of its lists are empty. A disk operation's is its name and its file. `count` says how often \
-             the run has had this shape. Only one call can wait at a time.",
+             the run has had this shape. `unsynced` says whether the sender of a message has unsynced data, which \
+             counts as doing something else. Only one call can wait at a time.",
             "action = await trace.unusual(timeout=100)",
         ),
         function(
