@@ -16,6 +16,7 @@ mod samples;
 mod search;
 mod stories;
 mod task_hunt;
+mod why;
 
 use clap::{Parser, ValueEnum};
 use netsplit::files;
@@ -31,7 +32,7 @@ use task_hunt::ProgramSet;
     after_help = "Exit code: 0 if all budgets are met, 1 if one is missed, 2 if a benchmark can't run."
 )]
 struct BenchArguments {
-    /// The benchmarks to run (default: all but those of the hunt and of stories)
+    /// The benchmarks to run (default: all but those of the hunt, of stories and of "Why?")
     benchmarks: Vec<BenchmarkName>,
     /// Also write the results as JSON
     #[arg(long, value_name = "FILE")]
@@ -55,6 +56,7 @@ enum BenchmarkName {
     HuntMutants,
     HuntPrograms,
     Stories,
+    Why,
 }
 
 impl BenchmarkName {
@@ -68,6 +70,7 @@ impl BenchmarkName {
                 | Self::HuntMutants
                 | Self::HuntPrograms
                 | Self::Stories
+                | Self::Why
         )
     }
 
@@ -78,6 +81,7 @@ impl BenchmarkName {
             Self::Costs => costs::rows(),
             Self::Search => search::row().map(|row| vec![row]),
             Self::Histories => histories::rows(),
+            Self::Why => why::rows(),
             Self::Peers => peers::rows(),
             Self::Modules => modules::rows(),
             Self::Browser => browser::rows(),

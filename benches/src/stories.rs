@@ -28,7 +28,7 @@ struct StoryScore {
 }
 
 /// Returns the whole program, as a learner would have it.
-fn programs_of(task: &Task, mistake: &Mistake) -> ProgramPair {
+pub fn programs_of(task: &Task, mistake: &Mistake) -> ProgramPair {
     match mistake.stage {
         Some(stage) => task.program_pair(task.at_stage(stage).spec(), &mistake.program),
         None => task.program_pair(task.spec(), &source::with_definitions(&task.solution, &mistake.program)),
@@ -56,7 +56,11 @@ fn first_failure(
     Ok(None)
 }
 
-fn shrunk_run(task: &Task, mistake: &Mistake, programs: &ProgramPair) -> Result<Option<FailingRun>, String> {
+pub fn shrunk_run(
+    task: &Task,
+    mistake: &Mistake,
+    programs: &ProgramPair,
+) -> Result<Option<FailingRun>, String> {
     let name = format!("{}.{}.json", task.id.replace('/', "."), mistake.slug);
     let kept = env::var("STORY_RUNS").ok().map(|folder| Path::new(&folder).join(name));
     if let Some(path) = kept.as_ref().filter(|path| path.exists()) {
@@ -71,6 +75,13 @@ fn shrunk_run(task: &Task, mistake: &Mistake, programs: &ProgramPair) -> Result<
         files::write(&path, serde_json::json!(run).to_string())?;
     }
     Ok(run)
+}
+
+/// Compares a program with the solution that is most like it.
+pub fn edits_of(task: &Task, source: &str) -> Vec<u32> {
+    let solutions = task.project.iter().map(|project| &project.second_solution).chain([&task.solution]);
+    let edits = solutions.map(|solution| edited_lines(solution, source));
+    edits.min_by_key(Vec::len).expect("every task has a solution")
 }
 
 fn score(story: &Story, statements: &[CodeStatement<'_>], edited: &[u32]) -> StoryScore {
@@ -92,9 +103,7 @@ fn measure(task: &Task, mistake: &Mistake) -> Result<Option<StoryScore>, String>
     let Some(run) = shrunk_run(task, mistake, &programs)? else { return Ok(None) };
     let statements =
         python::code_statements(&programs.own.source).map_err(|error| format_diagnostics(&[error]))?;
-    let solutions = task.project.iter().map(|project| &project.second_solution).chain([&task.solution]);
-    let edits = solutions.map(|solution| edited_lines(solution, &programs.own.source));
-    let edited = edits.min_by_key(Vec::len).expect("every task has a solution");
+    let edited = edits_of(task, &programs.own.source);
     let (_, story) =
         guarded(|| judge::explain(&programs, &run)).map_err(|errors| format_diagnostics(&errors))?;
     Ok(Some(score(&story, &statements, &edited)))

@@ -1,4 +1,4 @@
-//! Tests that recording lines for the debugger doesn't change a run. It takes one task of each track, or all tasks in
+//! Tests that recording lines or values for the debugger doesn't change a run. It takes one task of each track, or all tasks in
 //! `./dev test --all`.
 
 use crate::COURSE;
@@ -17,14 +17,18 @@ fn a_recorded_replay_of_a_solution_has_the_digest_of_its_run() {
     let is_changed = |task: &&&tracks::Task| {
         let program = TaskProgram { spec: task.spec(), source: task.solution.clone() };
         let plan = RunPlan::whole(&judge::list(&program.spec).unwrap()[0].name, 1);
-        let digest = judge::run_plan(&program, &plan).unwrap().digest;
+        let report = judge::run_plan(&program, &plan).unwrap();
         let request = DebugRequest {
             run: RepeatedRun::planned(program, plan),
             events: u64::MAX,
             query: DebugQuery::Handlers(Vec::new()),
         };
-        judge::debugged_report(&request, (0..RECORDED_EVENTS).map(EventId).collect()).unwrap().digest
-            != digest
+        let with_values = judge::recorded_events(&request.run, EventId(RECORDED_EVENTS)).unwrap();
+        let is_different =
+            with_values.iter().zip(&report.trace.events).any(|(recorded, plain)| recorded != plain);
+        is_different
+            || judge::debugged_report(&request, (0..RECORDED_EVENTS).map(EventId).collect()).unwrap().digest
+                != report.digest
     };
     let changed: Vec<_> = tasks.iter().filter(is_changed).map(|task| &task.id).collect();
     assert!(!tasks.is_empty() && changed.is_empty(), "{changed:?}");

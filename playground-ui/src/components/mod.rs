@@ -31,7 +31,7 @@ pub use controls::notice::{Notice, NoticeLevel, elective_tag, load_failure, thir
 pub use controls::pane::pane_tab;
 pub use controls::splitter::{PaneEdge, Splitter};
 pub use controls::{dom, form, markdown};
-pub use debugger::{Debugger, DebuggerProps, debug_button, traced_lines};
+pub use debugger::{Debugger, DebuggerProps, debug_button, traced_lines, why_button};
 pub use drawing::DataDrawing;
 pub use editor::Editor;
 pub use editor::files::FilesPane;

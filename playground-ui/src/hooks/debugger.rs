@@ -1,9 +1,10 @@
-//! Connects a debugger to workers. A search has its own worker, so that stepping goes on meanwhile.
+//! Connects a debugger to workers. A search and "Why?" have their own workers, so that stepping goes on meanwhile.
 
 use super::use_job;
 use crate::state::{DebugOutcome, DebuggerAction, DebuggerState};
 use protocol::Request;
 use protocol::debug::{DebugQuery, DebugRequest, RepeatedRun};
+use protocol::why::WhyRequest;
 use yew::prelude::*;
 
 #[hook]
@@ -12,6 +13,7 @@ pub fn use_debugger_jobs(
     dispatch: &Callback<DebuggerAction>,
     run: &Callback<(), Option<RepeatedRun>>,
 ) {
+    use_why_job(debugger, dispatch, run);
     let events = debugger.run().map(|run| run.report.trace.events.len() as u64);
     let request = |query: Option<DebugQuery>| {
         let run = run.clone();
@@ -35,5 +37,21 @@ pub fn use_debugger_jobs(
         pending.map(|_| job),
         dispatch.reform(move |update| DebuggerAction::Searched(job, update)),
         request(pending.map(|search| search.query.clone())),
+    );
+}
+
+#[hook]
+fn use_why_job(
+    debugger: &DebuggerState,
+    dispatch: &Callback<DebuggerAction>,
+    run: &Callback<(), Option<RepeatedRun>>,
+) {
+    let job = debugger.why_job;
+    let question = debugger.why.pending.clone();
+    let run = run.clone();
+    use_job(
+        debugger.why.needs_worker.then_some(job),
+        dispatch.reform(move |update| DebuggerAction::Answered(job, update)),
+        move || Some(Request::Why(Box::new(WhyRequest { question: question?, run: run.emit(())? }))),
     );
 }

@@ -7,6 +7,7 @@ use super::{FailureFocus, StoryState, failure_event};
 use picture::RunCursor;
 use protocol::debug::{CodeLine, DebugQuery};
 use protocol::failure::{FailingRun, RunPlan};
+use protocol::why::WhyQuestion;
 use trace::{EventId, Outcome};
 
 impl TaskState {
@@ -34,8 +35,13 @@ impl TaskState {
     }
 
     pub(super) fn apply_to_debugger(&mut self, action: DebuggerAction) {
-        if matches!(action, DebuggerAction::Open | DebuggerAction::Search(_) | DebuggerAction::ShowSearch(_))
-        {
+        if matches!(
+            action,
+            DebuggerAction::Open
+                | DebuggerAction::Ask(_)
+                | DebuggerAction::Search(_)
+                | DebuggerAction::ShowSearch(_)
+        ) {
             self.show_beside_code(RunViewTab::Variables);
         }
         self.debugger.apply(action, &mut self.run_view);
@@ -101,6 +107,19 @@ impl TaskState {
         }
         let Outcome::Fail { witness, .. } = &told.outcome else { return None };
         failure_event(witness).or_else(|| RunCursor::after(&report.trace, usize::MAX).last_event())
+    }
+
+    /// Asks about the check whose story or witness is open, or else about the first failed one.
+    pub fn failure_question(&self) -> Option<WhyQuestion> {
+        // A run that the viewer has changed has no verdict.
+        let report = self.run_view.judged.as_ref().filter(|_| self.run_view.record.is_none())?;
+        let witnessed = self.run_view.witness.as_ref().map(|opened| opened.check.as_str());
+        let opened = witnessed.or(self.shown_story().map(|story| story.run.check.as_str()));
+        let mut checks = report
+            .checks_with_invariant()
+            .into_iter()
+            .filter(|check| opened.is_none_or(|name| check.name == name));
+        checks.find_map(|check| WhyQuestion::of_failure(&check.outcome))
     }
 
     pub(super) fn explain(&mut self, report: &SharedReport, check: String) {

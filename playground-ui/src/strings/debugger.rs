@@ -31,14 +31,16 @@ pub const WAITS: &str = "waits…";
 pub const REMOVED: &str = "removed";
 pub const LOCALS: &str = "Local variables";
 pub const GLOBALS: &str = "Top-level variables that this function uses";
+pub const ALL_VARIABLES: &str = "All top-level variables, after this handler";
+pub const SENT: &str = "This line sent";
+pub const BODY: &str = "sent body";
 pub const CHANGES: &str = "This line changed";
 pub const CONDITION: &str = "First moment when";
 pub const CONDITION_EXAMPLE: &str = "n1.total != n2.total";
 pub const FIND: &str = "Find";
 pub const SEARCH_HINT: &str = "Write a Python condition on top-level variables. `total > 3` asks about any node, \
                                `n1.total` reads one node, and `nodes` lists them all.";
-pub const LINE_HINT: &str =
-    "To list every time that a line ran, click its number in the editor or press F9 there.";
+pub const LINE_HINT: &str = "To list every time that a line ran, or to ask why it didn't, click its number in the editor or press F9 there.";
 pub const SEARCHING: &str = "Searching the run…";
 pub const SEARCH_FAILED: &str = "Couldn't finish this search. Try it again.";
 pub const NO_STATEMENT: &str = "Only statements inside functions are recorded. Choose another line.";

@@ -22,6 +22,7 @@ pub mod saving;
 pub mod session;
 pub mod standing;
 pub mod task;
+pub mod why;
 
 pub const NAME: &str = "Netsplit";
 pub const TAGLINE: &str = "Learn distributed systems by building them";
@@ -243,7 +244,7 @@ pub mod help {
     ];
     pub const SHORTCUTS: &str = "Keyboard shortcuts";
     /// Each entry is (keys, description). A plus joins keys that are pressed together.
-    pub const KEYS: [(&str, &str); 21] = [
+    pub const KEYS: [(&str, &str); 23] = [
         ("Ctrl+Enter", "Run your program (on a Mac also Cmd+Enter)"),
         ("Esc", "Stop the run"),
         ("F2", "Show the hidden column"),
@@ -262,6 +263,8 @@ pub mod help {
         ("PgUp PgDn", "In the cluster: go to the previous or next key moment"),
         ("← →", "In the cluster and the diagram: select the previous or next event"),
         ("← →", "In the debugger: go to the previous or next line"),
+        ("↑ ↓ Enter", "In the debugger's variables: choose a value, and ask why"),
+        ("Backspace", "In the debugger: return to the line where you asked"),
         ("+ −", "In the diagram: zoom in and out"),
         (", .", "In the diagram: move to an earlier or later time"),
         ("↑ ↓ Home End", "In the event table: select another event"),

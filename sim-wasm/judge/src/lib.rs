@@ -2,7 +2,7 @@
 //! report. The command-line tool and the browser's worker both call it, so a task behaves the same in both.
 //!
 //! The rest helps to find and understand a failure: `hunt` tries many seeds, `orders` tries all orders of
-//! events, `shrink` makes a failing run small, `story` tells it, and `debug` shows its lines.
+//! events, `shrink` makes a failing run small, `story` tells it, `debug` shows its lines, and `why` their causes.
 //!
 //! Architecture Invariant: judging never fails. Any input from a learner or an author results in a report or
 //! a diagnostic, so a panic is a bug in Netsplit. This crate renders nothing and measures no time.
@@ -35,6 +35,7 @@ mod stale;
 mod story;
 mod trial;
 mod uncaught;
+mod why;
 
 pub use badges::badges;
 pub use debug::{debug, debugged_report};
@@ -53,6 +54,7 @@ pub use recording::{RecordedRun, record, replay};
 pub use run::{run, run_for_verdict, run_paced, run_plan};
 pub use shrink::shrink;
 pub use story::{ClueMark, compare, explain, marks_of_clues};
+pub use why::{WhySession, recorded_events};
 
 /// The name of the check that every scenario has. It passes if enough happened in the run to test the
 /// program.

@@ -166,7 +166,7 @@ fn soft_keywords_and_a_bare_raise_can_be_recorded() {
     assert_eq!(steps[1..], ["2 Whole match = 1, type = 1", "3 Begin", "4 Begin Error"]);
 }
 
-const UNUSUAL: &str = r#"count = 0
+pub const UNUSUAL: &str = r#"count = 0
 def outer(*rest, key=None, **named):
     """Only a docstring follows."""
     def empty():

@@ -29,3 +29,4 @@ mod shared_code;
 mod storage;
 mod uncaught;
 mod variations;
+mod why;

@@ -89,7 +89,11 @@ pub struct HandlerSteps {
     pub at: Time,
     pub steps: Vec<LineStep>,
     /// The names and values that the steps refer to. Most values are the same in many steps.
-    pub texts: Vec<String>,
+    pub texts: Vec<ShownValue>,
+    /// The bodies of the handler's messages.
+    pub sent: Vec<ShownValue>,
+    /// All top-level variables after the handler.
+    pub variables: Vec<(String, ShownValue)>,
     /// Whether a limit ended the recording before the handler ended.
     pub is_cut: bool,
 }
@@ -100,6 +104,7 @@ pub struct LineStep {
     pub place: CodeLine,
     pub code: String,
     pub phase: LinePhase,
+    pub visit: LineVisit,
     /// The result in a few words, such as `3 < 2 → False`.
     pub note: String,
     pub changes: Vec<ValueChange>,
@@ -108,6 +113,29 @@ pub struct LineStep {
     /// The top-level variables that the function uses.
     pub globals: Vec<(u32, u32)>,
     pub effects: Vec<StepEffect>,
+}
+
+/// Tells apart the runs of one line in one handler. Those that began in an earlier handler count separately.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LineVisit {
+    pub is_resumed: bool,
+    pub nth: u32,
+}
+
+/// The text of a value, and its entries and fields at all depths in the order of that text.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct ShownValue {
+    pub text: String,
+    pub entries: Vec<ShownEntry>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct ShownEntry {
+    pub key: String,
+    pub depth: usize,
+    /// The bytes of the entry's text up to its own first entry. So no two ranges overlap.
+    pub start: usize,
+    pub end: usize,
 }
 
 /// A statement takes two steps if other lines run before it ends.
@@ -144,11 +172,38 @@ pub enum StepEffect {
 impl HandlerSteps {
     #[must_use]
     pub const fn empty(event: EventId) -> Self {
-        Self { event, at: Time::ZERO, steps: Vec::new(), texts: Vec::new(), is_cut: false }
+        Self {
+            event,
+            at: Time::ZERO,
+            steps: Vec::new(),
+            texts: Vec::new(),
+            sent: Vec::new(),
+            variables: Vec::new(),
+            is_cut: false,
+        }
     }
 
     #[must_use]
     pub fn text(&self, index: u32) -> &str {
-        self.texts.get(index as usize).map_or("", String::as_str)
+        self.texts.get(index as usize).map_or("", |shown| &shown.text)
+    }
+}
+
+impl From<String> for ShownValue {
+    fn from(text: String) -> Self {
+        Self { text, entries: Vec::new() }
+    }
+}
+
+impl ShownValue {
+    /// Returns the keys that lead to the entry with this index.
+    #[must_use]
+    pub fn path(&self, index: usize) -> Vec<String> {
+        let mut path = Vec::new();
+        for entry in self.entries.iter().take(index + 1) {
+            path.truncate(entry.depth);
+            path.push(entry.key.clone());
+        }
+        path
     }
 }

@@ -86,6 +86,7 @@ impl Request {
             | Self::CheckFile { program } => vec![program],
             Self::Badges { program, .. } | Self::Run { program, .. } => vec![&program.source],
             Self::Inspect { run, .. } => Vec::from_iter(run.source()),
+            Self::Why(request) => Vec::from_iter(request.run.source()),
             Self::Debug(request) => Vec::from_iter(request.run.source()),
             Self::Slice(request) => request.record.setup.program.iter().collect(),
             Self::JudgeLoad(record) => record.setup.program.iter().collect(),

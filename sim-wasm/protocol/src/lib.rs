@@ -14,6 +14,7 @@ mod picture;
 mod program_files;
 mod register;
 mod task;
+pub mod why;
 
 pub use external::{ExternalFile, FinishedRun, MODULE_BYTES_MAX};
 pub use picture::{PICTURE_FIELD, PictureFrame, PictureSpec};
@@ -117,6 +118,8 @@ pub enum Request {
     JudgeLoad(Box<SessionRecord>),
     /// Repeats a run for the debugger. The response is [`Response::Debugged`].
     Debug(Box<DebugRequest>),
+    /// The response is [`Response::Answered`].
+    Why(Box<why::WhyRequest>),
     /// Asks whether the task has nodes for two programs. The response is [`Response::CanMix`].
     CanMix(Box<TaskSpec>),
     /// Loads an [`ExternalFile`]. The only response is [`Response::LoadFailed`], if it can't be a node.
@@ -214,6 +217,7 @@ pub enum Response {
     Suggested(BreakingMove),
     LoadJudged(LoadVerdict),
     Debugged(DebugAnswer),
+    Answered(why::WhyAnswer),
     CanMix(bool),
     HistoriesChecked(Vec<bool>),
     Hunted(HuntReport),

@@ -49,7 +49,7 @@ mod withheld;
 pub use api::{ApiEntry, ApiPage, DIRECTOR_PAGE, Export, FAULT_SCHEDULE, NODE, NODE_PAGE, reference};
 pub use attributes::{lost_variables_with_attributes, variables_with_attributes};
 pub use code_statements::{CodeStatement, code_statements};
-pub use debug::{ConditionError, LineRecorder, NodeCondition, RecordingScope};
+pub use debug::{ConditionError, FlowRecorder, LineRecorder, NodeCondition, RecordingScope, RunFlow};
 pub use director::{
     LibraryNodes, PictureFunction, ProgramProvider, ProvidedProgram, ScenarioDeclaration, ScenarioKind,
     Scenarios, ScriptDirector, TraceOracle, outcome_of,

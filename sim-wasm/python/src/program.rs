@@ -8,7 +8,7 @@
 //! The learner's source may also hold modules, which have namespaces of their own (see [`crate::own_files`]).
 
 use crate::api::NODE;
-use crate::debug::LineRecorder;
+use crate::debug::ReplayRecorder;
 use crate::given_code::{is_self_contained, omission_note};
 use crate::hidden_state::may_hide_state;
 use crate::imports::Imports;
@@ -35,7 +35,7 @@ pub struct NodeProgram {
     /// A note about given code that the program runs without.
     omission: Option<Diagnostic>,
     /// This is set for a replay of the debugger.
-    pub(crate) recorder: Option<LineRecorder>,
+    pub(crate) recorder: Option<ReplayRecorder>,
     /// Whether an exception gets the replay that finds its line.
     pub locates_errors: bool,
     /// Whether the top-level variables are the view, unless the program defines one.

@@ -12,6 +12,7 @@ pub type ResponseSink<'a> = dyn FnMut(Response) + 'a;
 pub struct WorkerSession {
     simulator: Option<LiveSimulator>,
     failures: FailureSession,
+    why: judge::WhySession,
     /// The scenarios of the open task, which each run needs again.
     listed: Option<(TaskSpec, Vec<ScenarioInfo>)>,
 }
@@ -66,6 +67,9 @@ impl WorkerSession {
             Request::CheckFile { program } => check_file(&program)?,
             Request::CheckHistories(all) => post(Response::HistoriesChecked(judge::check_histories(&all))),
             Request::Debug(request) => post(Response::Debugged(judge::debug(&request)?)),
+            Request::Why(request) => {
+                post(Response::Answered(self.why.answer(&request.run, &request.question)?))
+            }
             Request::Failure(request) => self.failures.handle(*request, post)?,
         }
         Ok(())

@@ -85,3 +85,44 @@ test("on a phone, an exception opens at its line with the local variables", asyn
   await says(page, "debugger-variables", /name"n\d"/);
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), PHONE.viewport.width);
 }, PHONE);
+
+test.always("Why? leads from a failure to the guilty line, through a message, and back by keyboard", async ({ page, open }) => {
+  await runProgram(page, open, WRONG);
+  await part(page, "why-button").click();
+  await says(page, "debugger-line", "on_receive(");
+  await part(page, "why-inputs").getByRole("row", { name: /on_receive/ }).getByRole("button", { name: '"n1": 1' }).click();
+  await says(page, "why-status", /Why is on_receive\(…\)\["n1"\] = 1\? This line stored 1/);
+  await expect(currentLine(page)).toContainText(COPYING);
+  await says(page, "debugger-variables", /count1/);
+  await assertAccessible(page);
+
+  await page.keyboard.press("ArrowDown");
+  await expect(part(page, "why-inputs").getByRole("button", { name: "count" })).toBeFocused();
+  await page.keyboard.press("Enter");
+  await says(page, "why-status", "Why is count = 1?");
+  await says(page, "debugger-title", "n1 handles");
+  await part(page, "why-trail").getByRole("button", { name: /sent it/ }).click();
+  await expect(currentLine(page)).toContainText("send(");
+  await part(page, "debugger-variables").getByRole("row", { name: /sent body/ }).getByRole("button", { name: '"id"' }).click();
+  await says(page, "why-trail", /The trail ends at .*c1/);
+  await page.keyboard.press("Backspace");
+  await says(page, "debugger-line", "send(");
+  await button(page, "Back").click();
+  await expect(currentLine(page)).toContainText(COPYING);
+}, LAPTOP);
+
+test("Why? explains a line that didn't run, one that did, and any top-level variable", async ({ page, open }) => {
+  const guarded = WRONG.replace(COPYING, `if count > 99:\n            ${COPYING}`);
+  await runProgram(page, open, guarded);
+  await part(page, "editor").locator(".cm-content").press("Control+End");
+  await part(page, "editor").locator(".cm-lineNumbers").getByText(String(lineOf(guarded, COPYING)), { exact: true }).click();
+  await page.getByRole("button", { name: /Why didn't it run on n\d/ }).click();
+  await says(page, "why-status", /Why didn't line \d+ run\? This line was False/);
+  await expect(currentLine(page)).toContainText("if count > 99:");
+  await button(page, "Why did it run?").click();
+  await says(page, "why-trail", /took the next item.*called the function.*sent/);
+  await part(page, "debugger-all").getByText("All top-level variables").click();
+  await part(page, "debugger-all").getByRole("button", { name: "history" }).click();
+  await says(page, "debugger-line", "history.append(");
+  await assertAccessible(page);
+}, { ...LAPTOP, colorScheme: "dark" });

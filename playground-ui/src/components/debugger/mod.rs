@@ -2,15 +2,20 @@
 
 mod search;
 mod step;
+mod values;
+mod why;
 
 use super::controls::icon::{Icon, IconKind};
-use crate::components::controls::dom::{focus, has_modifier};
+use crate::components::controls::dom::{focus, has_modifier, targets};
 use crate::state::{DebuggerAction, DebuggerState, FileLines};
 use crate::strings::debugger as texts;
+use protocol::why::WhyQuestion;
 use search::SearchPanel;
 pub use step::traced_lines;
 use trace::{EventKind, Payload, Value};
-use web_sys::HtmlInputElement;
+use web_sys::{Element, HtmlInputElement};
+use why::AnswerView;
+pub use why::why_button;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq, Clone)]
@@ -19,6 +24,9 @@ pub struct DebuggerProps {
     pub has_given: bool,
     /// Whether the program in the editor differs from that of the run.
     pub is_edited: bool,
+    /// The question about the run's failed check.
+    #[prop_or_default]
+    pub failure: Option<WhyQuestion>,
     pub on_action: Callback<DebuggerAction>,
 }
 
@@ -37,8 +45,14 @@ pub fn Debugger(props: &DebuggerProps) -> Html {
     let DebuggerProps { debugger, on_action, .. } = props;
     let (next_button, lines) = (use_node_ref(), use_context::<FileLines>().unwrap_or_default());
     // A click in the gutter leaves the focus in the editor.
-    let (button, takes_focus) = (next_button.clone(), debugger.search.is_none());
-    use_effect_with((), move |()| focus(button.cast().filter(|_| takes_focus)));
+    let takes_focus = debugger.search.is_none();
+    let body = use_node_ref();
+    let first = if debugger.why.needs_worker { body.clone() } else { next_button.clone() };
+    use_effect_with((), move |()| focus(first.cast().filter(|_| takes_focus)));
+    use_effect_with((body.clone(), debugger.why_job, debugger.hop().map(|hop| hop.reading)), |(body, ..)| {
+        body.cast::<Element>().inspect(|body| body.set_scroll_top(0));
+    });
+    let answer = AnswerView { debugger, failure: props.failure.as_ref(), lines: &lines, on_action };
     html! {
         <section class="debugger" aria-label={texts::TITLE} data-test="debugger" onkeydown={on_key(on_action)}
             aria-busy={(debugger.handler().is_none() && debugger.requested.is_some()).to_string()}>
@@ -47,12 +61,12 @@ pub fn Debugger(props: &DebuggerProps) -> Html {
             </h3>
             <div class="debugger-bar">{ moves(props, &next_button) }{ given_switch(props) }{ search_button(props) }</div>
             { step::current_line(props, &lines) }
-            <div class="debugger-body" tabindex="0" role="group"
+            <div ref={body} class="debugger-body" tabindex="0" role="group"
                 aria-label={if debugger.shows_search { texts::SEARCH } else { texts::VARIABLES }}>
                 if debugger.shows_search {
                     <SearchPanel debugger={debugger.clone()} {on_action} />
                 } else {
-                    { step::values(debugger, on_action) }
+                    { answer.around(step::values(debugger, on_action)) }
                 }
             </div>
         </section>
@@ -72,14 +86,20 @@ fn on_key(on_action: &Callback<DebuggerAction>) -> Callback<KeyboardEvent> {
     maybe(on_action, |event: KeyboardEvent| {
         let is_typing =
             event.target_dyn_into::<HtmlInputElement>().is_some_and(|input| input.type_() == "text");
-        let is_plain = !(is_typing || has_modifier(&event));
-        let key = event.key();
-        if !is_plain || !matches!(key.as_str(), "ArrowLeft" | "ArrowRight") {
-            return None;
+        let action = match event.key().as_str() {
+            _ if is_typing || has_modifier(&event) => return None,
+            _ if values::handle_key(&event).is_some() => None,
+            "ArrowLeft" => Some(DebuggerAction::Step(false)),
+            "ArrowRight" => Some(DebuggerAction::Step(true)),
+            "Backspace" => Some(DebuggerAction::GoBack),
+            _ => return None,
+        };
+        if action.is_some() && targets(&event, ".why-part, .why-link, [data-row]") {
+            values::focus_body();
         }
         event.prevent_default();
         event.stop_propagation();
-        Some(DebuggerAction::Step(key == "ArrowRight"))
+        action
     })
 }
 

@@ -1,11 +1,14 @@
 //! The field for a condition, and the results of the debugger's latest search.
 
+use super::why::action_link;
 use crate::components::controls::dom::reveal;
 use crate::components::controls::form::FormValues;
 use crate::components::controls::markdown::render_code_spans;
 use crate::state::{DebugOutcome, DebugSearch, DebuggerAction, DebuggerState, FileLines, StepTarget};
 use crate::strings::debugger as texts;
+use crate::strings::why::ask_not;
 use protocol::debug::{ConditionResult, DebugQuery, LineStep};
+use protocol::why::WhyTopic;
 use std::ops::Range;
 use yew::prelude::*;
 
@@ -42,6 +45,7 @@ pub fn SearchPanel(props: &SearchPanelProps) -> Html {
                 <button type="submit" class="button is-small">{ texts::FIND }</button>
             </form>
             <p role="status" data-test="debugger-result">{ summary(debugger, &lines) }</p>
+            { why_not_link(props) }
             if let Some(DebugSearch { outcome: DebugOutcome::Visits(_), .. }) = &debugger.search {
                 <VisitList key={debugger.search_job} debugger={debugger.clone()} {on_action} />
             } else {
@@ -50,6 +54,17 @@ pub fn SearchPanel(props: &SearchPanelProps) -> Html {
             }
         </>
     }
+}
+
+fn why_not_link(SearchPanelProps { debugger, on_action }: &SearchPanelProps) -> Option<Html> {
+    let DebugOutcome::Visits(found) = &debugger.search.as_ref()?.outcome else { return None };
+    let question = debugger.question_after_handler(WhyTopic::NotRan(found.statement.clone()))?;
+    let node = debugger.handlers.as_ref()?.process(question.event)?;
+    Some(action_link(
+        &ask_not(debugger.run()?.describer().name(node)),
+        DebuggerAction::Ask(question),
+        on_action,
+    ))
 }
 
 fn summary(debugger: &DebuggerState, lines: &FileLines) -> Option<Html> {

@@ -1,22 +1,28 @@
 //! Shows the current step: its line, what it changed and sent, and the variables.
 
 use super::DebuggerProps;
+use super::values::value_row;
 use crate::components::controls::markdown::render_code_spans;
 use crate::editor::TracedLine;
 use crate::state::{DebuggerAction, DebuggerState, FileLines, RunHandlers, StepAnchor, StepTarget};
 use crate::strings::debugger as texts;
-use protocol::debug::{HandlerSteps, LinePhase, LineStep, StepEffect, ValueChange};
+use crate::strings::why;
+use protocol::debug::{CodeLine, HandlerSteps, LinePhase, LineStep, StepEffect, ValueChange};
+use protocol::why::{ValueRoot, WhyTopic};
 use std::collections::BTreeMap;
+use std::ops::Range;
 use trace::EventId;
 use yew::prelude::*;
-
-/// A longer value is folded.
-const FOLD_CHARS: usize = 110;
 
 /// Returns the lines of a file that the handler ran. Those up to the current step have their latest results.
 pub fn traced_lines(debugger: &DebuggerState, file: Option<&str>) -> Vec<TracedLine> {
     let (Some(handler), Some((current, _))) = (debugger.handler(), debugger.step()) else {
-        return Vec::new();
+        let place = debugger.place().filter(|place| place.file.as_deref() == file);
+        return Vec::from_iter(place.map(|place| TracedLine {
+            line: place.line,
+            note: String::new(),
+            is_current: true,
+        }));
     };
     let mut lines = BTreeMap::new();
     for (index, step) in
@@ -49,13 +55,17 @@ pub fn result(step: &LineStep) -> String {
 
 pub fn current_line(props: &DebuggerProps, lines: &FileLines) -> Html {
     let DebuggerProps { debugger, on_action, .. } = props;
-    let content = match (debugger.handler(), debugger.step()) {
-        (Some(handler), Some((index, step))) => html! {
+    let line = |place: &CodeLine, code: &str, note: String| {
+        html! {
             <>
-                <span class="debugger-place">{ texts::place(lines.place(step.place.file.as_deref(), step.place.line)) }</span>{ " " }
-                <code>{ &step.code }</code>{ " " }<code class="debugger-note">{ note(handler, index) }</code>
+                <span class="debugger-place">{ texts::place(lines.place(place.file.as_deref(), place.line)) }</span>{ " " }
+                <code>{ code }</code>{ " " }<code class="debugger-note">{ note }</code>
             </>
-        },
+        }
+    };
+    let content = match (debugger.handler(), debugger.step()) {
+        (Some(handler), Some((index, step))) => line(&step.place, &step.code, note(handler, index)),
+        _ if let Some(hop) = debugger.hop() => line(&hop.place, &hop.code, String::new()),
         (Some(_), None) => html! { { texts::NO_LINES } },
         (None, _) if debugger.has_failed => html! {
             <>
@@ -74,55 +84,80 @@ pub fn current_line(props: &DebuggerProps, lines: &FileLines) -> Html {
 }
 
 pub fn values(debugger: &DebuggerState, on_action: &Callback<DebuggerAction>) -> Html {
-    let (Some(handler), Some((index, step)), Some(all)) =
-        (debugger.handler(), debugger.step(), &debugger.handlers)
-    else {
-        return Html::default();
-    };
-    let rows = |variables: &[(u32, u32)]| -> Vec<Html> {
-        variables.iter().map(|(name, value)| row(handler.text(*name), folded(handler.text(*value)))).collect()
-    };
-    let group = |label: &'static str, class: &'static str, rows: Vec<Html>| {
-        (!rows.is_empty())
-            .then(|| html! { <tbody key={class} {class} aria-label={label}>{ for rows }</tbody> })
-    };
-    let groups = [
-        group(
-            texts::CHANGES,
-            "is-changed",
-            step.changes.iter().filter(|it| !is_repeated(it, handler, step)).map(change).collect(),
-        ),
-        group(texts::LOCALS, "is-local", rows(&step.locals)),
-        group(texts::GLOBALS, "is-global", rows(&step.globals)),
-    ];
+    let Some(handler) = debugger.handler() else { return Html::default() };
+    let rows = handler.variables.iter().map(|(name, value)| {
+        let question = debugger.question_after_handler(whole(ValueRoot::Variable(name.clone())));
+        value_row(name, value, question, on_action)
+    });
     html! {
         <>
+            { step_values(debugger, on_action) }
+            if !handler.variables.is_empty() {
+                <details class="debugger-all" data-test="debugger-all">
+                    <summary data-row="">{ texts::ALL_VARIABLES }</summary>
+                    <table><tbody>{ for rows }</tbody></table>
+                </details>
+            }
+            <p class="quiet">{ why::HINT }{ " " }{ texts::LINE_HINT }</p>
+        </>
+    }
+}
+
+const fn whole(root: ValueRoot) -> WhyTopic {
+    WhyTopic::Value { root, path: Vec::new() }
+}
+
+fn step_values(debugger: &DebuggerState, on_action: &Callback<DebuggerAction>) -> Option<Html> {
+    let handler = debugger.handler()?;
+    let (index, step) = debugger.step()?;
+    let variable = |(name, value): &(u32, u32)| {
+        let name = handler.text(*name);
+        let question = debugger.question(whole(ValueRoot::Variable(name.to_owned())));
+        Some(value_row(name, handler.texts.get(*value as usize)?, question, on_action))
+    };
+    let body = |nth: usize| {
+        let question = debugger.question(whole(ValueRoot::Sent(nth)));
+        Some(value_row(texts::BODY, handler.sent.get(nth)?, question, on_action))
+    };
+    let changes = step.changes.iter().filter(|change| !is_repeated(change, handler, step));
+    let groups = [
+        group(
+            texts::SENT,
+            "is-sent",
+            effect_numbers(handler, index, StepEffect::Send).filter_map(body).collect(),
+        ),
+        group(texts::CHANGES, "is-changed", changes.map(change).collect()),
+        group(texts::LOCALS, "is-local", step.locals.iter().filter_map(variable).collect()),
+        group(texts::GLOBALS, "is-global", step.globals.iter().filter_map(variable).collect()),
+    ];
+    let effects = effects(debugger.handlers.as_ref()?, handler, index, on_action);
+    Some(html! {
+        <>
             if handler.is_cut && index + 1 == handler.steps.len() { <p class="quiet">{ texts::cut() }</p> }
-            <ul class="debugger-effects" data-test="debugger-effects">{ for effects(all, handler, index, on_action) }</ul>
+            <ul class="debugger-effects" data-test="debugger-effects">{ for effects }</ul>
             if groups.iter().all(Option::is_none) {
                 <p class="quiet">{ texts::NO_VARIABLES }</p>
             } else {
                 <table data-test="debugger-variables">{ for groups.into_iter().flatten() }</table>
             }
-            <p class="quiet">{ texts::LINE_HINT }</p>
         </>
-    }
+    })
+}
+
+fn group(label: &'static str, class: &'static str, rows: Vec<Html>) -> Option<Html> {
+    (!rows.is_empty()).then(|| html! { <tbody key={class} {class} aria-label={label}>{ for rows }</tbody> })
+}
+
+/// Returns which of the handler's effects of one kind belong to a step.
+fn effect_numbers(handler: &HandlerSteps, index: usize, effect: StepEffect) -> Range<usize> {
+    let count =
+        |steps: &[LineStep]| steps.iter().flat_map(|step| &step.effects).filter(|it| **it == effect).count();
+    count(&handler.steps[..index])..count(&handler.steps[..=index])
 }
 
 /// A new local variable has a row of its own, and the line's note shows it too.
 fn is_repeated(change: &ValueChange, handler: &HandlerSteps, step: &LineStep) -> bool {
     change.old.is_none() && step.locals.iter().any(|(name, _)| handler.text(*name) == change.path)
-}
-
-fn row(name: &str, value: Html) -> Html {
-    html! { <tr key={name}><th scope="row"><code>{ name }</code></th><td>{ value }</td></tr> }
-}
-
-fn folded(text: &str) -> Html {
-    if text.len() <= FOLD_CHARS {
-        return html! { <code>{ text }</code> };
-    }
-    html! { <details><summary><code>{ text }</code></summary></details> }
 }
 
 fn change(change: &ValueChange) -> Html {
@@ -132,7 +167,7 @@ fn change(change: &ValueChange) -> Html {
             <mark>{ change.new.as_deref().unwrap_or(texts::REMOVED) }</mark>
         </code>
     };
-    row(&change.path, value)
+    html! { <tr><th scope="row"><code>{ &change.path }</code></th><td colspan="2">{ value }</td></tr> }
 }
 
 /// Lists the messages and log lines of a step, and the exception that it raised. A message leads to its handler.
@@ -144,11 +179,8 @@ fn effects(
 ) -> Vec<Html> {
     let describer = all.run.describer();
     let events = [StepEffect::Error, StepEffect::Send, StepEffect::Log].into_iter().flat_map(|effect| {
-        let count = |steps: &[LineStep]| {
-            steps.iter().flat_map(|step| &step.effects).filter(|it| **it == effect).count()
-        };
-        let (earlier, own) = (count(&handler.steps[..index]), count(&handler.steps[index..=index]));
-        all.outputs(handler.event, effect).skip(earlier).take(own)
+        let own = effect_numbers(handler, index, effect);
+        all.outputs(handler.event, effect).skip(own.start).take(own.len())
     });
     let item = |event: EventId| {
         let text = describer.summary(event).description;

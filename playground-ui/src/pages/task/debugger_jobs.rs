@@ -16,7 +16,7 @@ pub fn use_task_debugger(task: &Rc<Task>, state: &UseReducerHandle<TaskState>) {
 /// Shows the file of the debugger's step in the editor. A function of the reference solution has no tab.
 #[hook]
 pub fn use_traced_file(task: &Task, state: &UseReducerHandle<TaskState>) {
-    let file = state.debugger.step().and_then(|(_, step)| match &step.place.file {
+    let file = state.debugger.place().and_then(|place| match &place.file {
         Some(name) => task.given.iter().position(|file| file.name == *name).map(Some),
         None => Some(None),
     });

@@ -5,7 +5,7 @@ use super::figures::ProjectFigures;
 use super::panes::Panes;
 use crate::components::{
     DebuggerProps, FocusPane, Output, Results, ResultsPane, RunProgress, RunView, SearchList, ToolContext,
-    debug_button, find_notice, hunt_progress, open_bug_notice, story_reason,
+    debug_button, find_notice, hunt_progress, open_bug_notice, story_reason, why_button,
 };
 use crate::pages::{AppPart, Lazy};
 use crate::route::Route;
@@ -109,13 +109,15 @@ impl Panes<'_> {
         let origin =
             figure.map(|shown| if shown.is_starter { figure::OF_STARTER } else { figure::OF_SOLUTION });
         let can_debug = state.run_view.run.is_some() && state.can_debug();
-        let button = can_debug.then(|| debug_button(is_open, &on_action));
+        let failure = state.failure_question();
+        let why = failure.clone().filter(|_| !is_open).map(|question| why_button(question, &on_action));
+        let button = can_debug.then(|| html! { <>{ why }{ debug_button(is_open, &on_action) }</> });
         let on_inspect =
             state.shown_run().filter(|(config, _)| !config.is_external()).map(|_| inspect.clone());
         let debugger = is_open.then(|| {
             let (has_given, is_edited) = (!self.task.given.is_empty(), state.is_shown_run_edited());
             let debugger =
-                DebuggerProps { debugger: state.debugger.clone(), has_given, is_edited, on_action };
+                DebuggerProps { debugger: state.debugger.clone(), has_given, is_edited, failure, on_action };
             let config = state.shown_run().map(|(config, _)| config);
             self.with_lines(config.as_ref(), html! { <Lazy part={AppPart::Debugger} {debugger} /> })
         });

@@ -1,7 +1,7 @@
 //! Finds the handler behind an event, the handlers around it, and the step within a handler that an event is about.
 
 use crate::state::IndexedRun;
-use protocol::debug::{CodeLine, HandlerSteps, LinePhase, LineStep, StepEffect};
+use protocol::debug::{CodeLine, HandlerSteps, LinePhase, LineStep, LineVisit, StepEffect};
 use std::rc::Rc;
 use trace::{Event, EventId, EventKind, ProcessId, ProcessKind, StreamEvent};
 
@@ -25,11 +25,17 @@ pub enum StepAnchor {
     Visit(CodeLine, usize),
     /// The last step that changed something that this condition mentions.
     Change(Rc<str>),
+    /// A line of an answer to "Why?".
+    Hop {
+        place: CodeLine,
+        visit: Option<LineVisit>,
+        is_before: bool,
+    },
 }
 
 impl StepAnchor {
-    /// `stops` are the steps that the line buttons visit.
-    pub fn resolve(&self, handler: &HandlerSteps, stops: &[usize]) -> usize {
+    /// `stops` are the steps that the line buttons visit. Returns `None` for a hop that has no step.
+    pub fn resolve(&self, handler: &HandlerSteps, stops: &[usize]) -> Option<usize> {
         let steps = || handler.steps.iter().enumerate();
         let with_effect = |wanted: StepEffect| {
             steps().flat_map(move |(index, step)| {
@@ -46,6 +52,10 @@ impl StepAnchor {
                 let visit = steps().filter(|(_, step)| step.place == *line && is_visit(step)).nth(*nth);
                 visit.map(|(index, _)| stop_from(handler, stops, index))
             }
+            Self::Hop { place, visit, is_before } => {
+                let mut own = steps().filter(|(_, step)| step.place == *place && Some(step.visit) == *visit);
+                Some(if *is_before { own.next() } else { own.next_back() }?.0)
+            }
             Self::Change(condition) => {
                 let is_mentioned =
                     |path: &str| words(path).any(|word| words(condition).any(|used| used == word));
@@ -56,7 +66,7 @@ impl StepAnchor {
                 handler.steps.iter().rposition(is_change)
             }
         };
-        found.unwrap_or(usize::MAX).min(handler.steps.len().saturating_sub(1))
+        Some(found.unwrap_or(usize::MAX).min(handler.steps.len().saturating_sub(1)))
     }
 }
 

@@ -8,6 +8,7 @@
 
 mod handlers;
 mod search;
+mod why;
 
 pub use handlers::{RunHandlers, StepAnchor, StepTarget};
 pub use search::{DebugOutcome, DebugSearch};
@@ -16,9 +17,11 @@ use super::{IndexedRun, RunViewAction, RunViewState};
 use crate::supervisor::JobUpdate;
 use protocol::Response;
 use protocol::debug::{DebugAnswer, DebugQuery, HandlerSteps, LineStep, StepEffect};
+use protocol::why::WhyQuestion;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use trace::EventId;
+use why::WhyState;
 
 /// The first replay records few handlers, because the learner waits for it.
 const FIRST_REACH: isize = 8;
@@ -42,9 +45,11 @@ pub struct DebuggerState {
     /// The handlers that the worker is recording.
     pub requested: Option<Rc<[EventId]>>,
     pub search: Option<DebugSearch>,
+    pub why: WhyState,
     /// These numbers change with each request, so that an answer to an older one is ignored.
     pub recording_job: u32,
     pub search_job: u32,
+    pub why_job: u32,
     recorded: Rc<BTreeMap<EventId, Rc<HandlerSteps>>>,
     /// The selection of the run view that `target` belongs to.
     followed: Option<EventId>,
@@ -72,6 +77,10 @@ pub enum DebuggerAction {
     Search(DebugQuery),
     Recorded(u32, JobUpdate),
     Searched(u32, JobUpdate),
+    Ask(WhyQuestion),
+    Answered(u32, JobUpdate),
+    GoToHop(usize),
+    GoBack,
 }
 
 impl DebuggerState {
@@ -91,7 +100,16 @@ impl DebuggerState {
             }
             DebuggerAction::Recorded(job, update) if job == self.recording_job => self.store(update),
             DebuggerAction::Searched(job, update) if job == self.search_job => self.finish_search(update),
-            DebuggerAction::Recorded(..) | DebuggerAction::Searched(..) => return,
+            DebuggerAction::Ask(question) => {
+                self.open(run_view);
+                self.ask(question);
+            }
+            DebuggerAction::GoToHop(index) => self.go_to_hop(index),
+            DebuggerAction::GoBack => self.go_back(),
+            DebuggerAction::Answered(job, update) if job == self.why_job => self.show_answer(update),
+            DebuggerAction::Recorded(..) | DebuggerAction::Searched(..) | DebuggerAction::Answered(..) => {
+                return;
+            }
         }
         self.settle();
         if let Some(handler) =
@@ -115,6 +133,7 @@ impl DebuggerState {
             return;
         }
         (self.followed, self.seeks_own_line) = (run_view.selected, is_new_run && !self.shows_given);
+        self.why.hop = None;
         self.target =
             self.handlers.as_ref().and_then(|all| all.locate(run_view.selected.unwrap_or(EventId(0))));
         self.settle();
@@ -123,6 +142,7 @@ impl DebuggerState {
     fn go_to(&mut self, target: Option<StepTarget>) {
         if target.is_some() {
             (self.target, self.seeks_own_line) = (target, false);
+            self.why.hop = None;
         }
     }
 
@@ -135,7 +155,15 @@ impl DebuggerState {
     fn reset(&mut self, is_open: bool) {
         let (recording_job, search_job) = (self.recording_job + 1, self.search_job + 1);
         let (shows_given, revision) = (self.shows_given, self.revision + 1);
-        *self = Self { is_open, shows_given, recording_job, search_job, revision, ..Self::default() };
+        *self = Self {
+            is_open,
+            shows_given,
+            recording_job,
+            search_job,
+            why_job: self.why_job + 1,
+            revision,
+            ..Self::default()
+        };
     }
 
     pub fn run(&self) -> Option<&IndexedRun> {
@@ -203,8 +231,9 @@ impl DebuggerState {
         if let Some(wanted) = wanted.filter(|wanted| !wanted.is_empty()) {
             (self.requested, self.recording_job) = (Some(wanted.into()), self.recording_job + 1);
         }
-        if let Some(handler) = self.handler() {
-            let index = target.anchor.resolve(handler, &handlers::stops(handler, self.shows_given));
+        if let Some(handler) = self.handler()
+            && let Some(index) = target.anchor.resolve(handler, &handlers::stops(handler, self.shows_given))
+        {
             self.target = Some(StepTarget { anchor: StepAnchor::Index(index), ..target });
             if std::mem::take(&mut self.seeks_own_line) {
                 self.go_to(self.latest_own_line(&all));

@@ -4,7 +4,8 @@ use super::*;
 use crate::state::SharedReport;
 use crate::state::report::sample_report;
 use crate::supervisor::JobOutcome;
-use protocol::debug::{CodeLine, LinePhase, StepEffect};
+use protocol::debug::{CodeLine, LinePhase, LineVisit, StepEffect};
+use protocol::why::{HopRole, TrailEnd, WhyAnswer, WhyHop, WhyTopic};
 use std::sync::Arc;
 use trace::{Event, EventKind, MessageId, Payload, ProcessId, ProcessInfo, ProcessKind, Time, Trace, Value};
 
@@ -38,6 +39,7 @@ fn recording(event: EventId) -> HandlerSteps {
         place: CodeLine { file: file.map(str::to_owned), line },
         code: String::new(),
         phase,
+        visit: LineVisit::default(),
         note: String::new(),
         changes: Vec::new(),
         locals: Vec::new(),
@@ -79,6 +81,35 @@ impl DebuggedPage {
         let answer = DebugAnswer::Handlers(requested.iter().copied().map(record).collect());
         self.apply(DebuggerAction::Recorded(job, JobUpdate::Response(Box::new(Response::Debugged(answer)))));
         self.apply(DebuggerAction::Recorded(job, JobUpdate::Finished(JobOutcome::Completed)));
+    }
+
+    /// The answer is one line of the handler of event 30, which runs at 10 ms.
+    fn ask(&mut self, line: u32, at_ms: u64) {
+        let hop = WhyHop {
+            role: HopRole::Set,
+            handler: EventId(30),
+            at: Time::from_ms(at_ms),
+            place: CodeLine { file: None, line },
+            code: String::new(),
+            visit: Some(LineVisit::default()),
+            reading: 0,
+            detail: String::new(),
+            is_before_restart: false,
+            inputs: Vec::new(),
+            conditions: Vec::new(),
+        };
+        let answer = WhyAnswer {
+            subject: String::new(),
+            hops: vec![hop],
+            messages: Vec::new(),
+            landing: 0,
+            end: TrailEnd::Complete,
+        };
+        self.apply(DebuggerAction::Ask(self.debugger.question(WhyTopic::Ran).unwrap()));
+        let job = self.debugger.why_job;
+        self.apply(DebuggerAction::Answered(job, JobUpdate::Response(Box::new(Response::Answered(answer)))));
+        self.apply(DebuggerAction::Answered(job, JobUpdate::Finished(JobOutcome::Completed)));
+        self.answer_with(recording);
     }
 
     fn place(&self) -> Option<(u32, u32)> {
@@ -171,4 +202,28 @@ fn another_run_forgets_the_recordings_and_their_pending_answers() {
     page.debugger.follow(&page.run_view);
     page.apply(DebuggerAction::Recorded(old_job, JobUpdate::Finished(JobOutcome::Completed)));
     assert!(page.place().is_none() && !page.debugger.has_failed && page.debugger.requested.is_some());
+}
+
+#[test]
+fn an_answer_leads_to_its_line_even_without_a_step_and_back_again() {
+    let mut page = DebuggedPage::open_at(302);
+    page.answer_with(recording);
+    page.ask(2, 10);
+    assert_eq!((page.place(), page.run_view.selected), (Some((30, 2)), Some(EventId(30))));
+    page.ask(99, 10);
+    assert_eq!((page.place(), page.debugger.place().unwrap().line), (None, 99));
+    page.apply(DebuggerAction::GoBack);
+    assert_eq!(page.debugger.hop().unwrap().place.line, 2);
+    page.step(true);
+    assert!(page.debugger.hop().is_none());
+    page.apply(DebuggerAction::GoBack);
+    assert_eq!((page.place(), page.debugger.why.can_go_back()), (Some((302, 1)), false));
+}
+
+#[test]
+fn an_answer_from_a_replay_that_went_another_way_is_not_shown() {
+    let mut page = DebuggedPage::open_at(302);
+    page.answer_with(recording);
+    page.ask(2, 11);
+    assert_eq!((page.place(), page.debugger.why.has_failed), (Some((302, 1)), true));
 }

@@ -2,7 +2,10 @@
 //! what CPython 3.14 prints. `attempt(f)` returns the result of `f()`, or the name of the exception.
 
 use crate::common::{format_diagnostics, spec};
+use protocol::debug::RepeatedRun;
+use protocol::failure::{RunPlan, TaskProgram};
 use protocol::{GivenFile, Submission, TaskSpec};
+use trace::EventKind;
 
 /// Returns the tables whose file names contain `$NETSPLIT_SNIPPETS`, by default all.
 fn tables() -> Vec<String> {
@@ -76,6 +79,25 @@ fn assert_snippets_pass(scenario: &str, mut place: impl FnMut(String) -> (TaskSp
 #[test]
 fn in_a_node() {
     assert_snippets_pass("starts", |source| (spec(SCENARIOS), source));
+}
+
+#[test]
+fn while_the_debugger_records_every_value() {
+    let mut failures = Vec::new();
+    for snippet in tables().iter().flat_map(|table| table.split("\n## ").skip(1)) {
+        let program = TaskProgram { spec: spec(SCENARIOS), source: with_assertions(snippet) };
+        for event in judge::recorded_events(
+            &RepeatedRun::planned(program, RunPlan::whole("starts", 1)),
+            trace::EventId(u32::MAX),
+        )
+        .unwrap()
+        {
+            if let EventKind::ProgramError { message, .. } = event.kind {
+                failures.push(format!("{:?}: {message}", snippet.lines().next()));
+            }
+        }
+    }
+    assert!(failures.is_empty(), "{failures:#?}");
 }
 
 #[test]

@@ -3,19 +3,23 @@
 //! A statement reports before and after it runs, with the variables that its function uses. The differences between the
 //! two reports are its changes. The effects in between belong to it too, which is how a message leads to its line.
 
+use super::ReplayRecorder;
 use super::changes::changes;
-use super::show::{is_code, show};
+use super::show::{is_code, is_constant, show, show_entries};
 use super::sites::{MarkKind, OPERAND, Site, SiteShape, TOKEN, VALUE, instrument};
 use crate::program::NodeProgram;
+use crate::values::to_python;
+use crate::variables::PythonVariables;
 use engine::Effect;
 use monty_types::unstable::graph_parts;
 use monty_types::{MontyObject, ObjectRef};
 use protocol::debug::{
-    CodeLine, HANDLER_STEPS_MAX, HandlerSteps, LINE_VISITS_MAX, LinePhase, LineStep, StepEffect, ValueChange,
+    CodeLine, HANDLER_STEPS_MAX, HandlerSteps, LINE_VISITS_MAX, LinePhase, LineStep, LineVisit, ShownValue,
+    StepEffect, ValueChange,
 };
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
-use trace::EventId;
+use trace::{EventId, Payload};
 
 /// The handlers of one request may copy about this many values together, and so may the first one alone.
 const VALUES_MAX: usize = 3_000_000;
@@ -52,9 +56,11 @@ struct LineRecording {
 #[derive(Debug)]
 struct OpenHandler {
     recorded: HandlerSteps,
-    text_indices: BTreeMap<String, u32>,
+    text_indices: BTreeMap<ShownValue, u32>,
     /// The first reports of the statements that haven't ended, by number, each with the index of its step.
     begun: BTreeMap<i64, (usize, MontyObject)>,
+    /// How often each line has begun (false), and how often it has resumed (true).
+    visit_counts: BTreeMap<(CodeLine, bool), u32>,
     last_site: usize,
     seen_effects: usize,
     copied_values: usize,
@@ -133,6 +139,14 @@ fn is_shown(name: &str, value: ObjectRef<'_>) -> bool {
     !name.starts_with("_sim_") && !is_code(value)
 }
 
+fn sent_body(effect: &Effect) -> Option<ShownValue> {
+    let (Effect::Send { payload, .. } | Effect::SendAs { payload, .. }) = effect else { return None };
+    Some(match &**payload {
+        Payload::Body(body) => show_entries(to_python(body).as_ref(), VARIABLE_CHARS),
+        Payload::Text(line) => line.chars().take(VARIABLE_CHARS).collect::<String>().into(),
+    })
+}
+
 fn describe_change(change: &ValueChange) -> String {
     match &change.new {
         Some(new) if new.chars().count() > 2 * NOTE_CHARS => {
@@ -152,7 +166,7 @@ impl LineRecorder {
         let recording =
             LineRecording { scope, sites, current: None, finished, skipped, copied_values: 0, step_count: 0 };
         let recorder = Self { tracer: tracer.into(), recording: Arc::new(Mutex::new(recording)) };
-        program.recorder = Some(recorder.clone());
+        program.recorder = Some(ReplayRecorder::Lines(recorder.clone()));
         recorder
     }
 
@@ -193,6 +207,7 @@ impl LineRecorder {
             recorded: HandlerSteps::empty(event),
             text_indices: BTreeMap::new(),
             begun: BTreeMap::new(),
+            visit_counts: BTreeMap::new(),
             last_site: 0,
             seen_effects: 0,
             copied_values: 0,
@@ -215,19 +230,34 @@ impl LineRecorder {
         true
     }
 
-    /// `has_failed` says that the handler raised an exception, which isn't among the effects yet.
-    pub(crate) fn end(&self, effects: &[Effect], has_failed: bool) {
+    /// `has_failed` says that the handler raised an exception, which isn't among the effects yet. Returns whether
+    /// the top-level variables are wanted.
+    pub(crate) fn end(&self, effects: &[Effect], has_failed: bool) -> bool {
         let mut recording = self.lock();
-        let Some(mut handler) = recording.current.take() else { return };
+        let Some(mut handler) = recording.current.take() else { return false };
         handler.assign_effects(effects);
         if let Some(last) = handler.recorded.steps.last_mut().filter(|_| has_failed) {
             last.effects.push(StepEffect::Error);
         }
         recording.copied_values += handler.copied_values;
         recording.step_count += handler.recorded.steps.len();
-        if !handler.recorded.steps.is_empty() {
+        let has_variables = matches!(recording.scope, RecordingScope::Handlers(_));
+        if has_variables {
+            handler.recorded.sent = effects.iter().filter_map(sent_body).collect();
+        }
+        if has_variables || !handler.recorded.steps.is_empty() {
             recording.finished.push(handler.recorded);
         }
+        has_variables
+    }
+
+    /// Adds the top-level variables to the handler that has just ended.
+    pub(crate) fn add_variables(&self, variables: &PythonVariables) {
+        let shown = variables.iter().filter(|(name, value)| is_shown(name, *value));
+        let mut shown: Vec<_> =
+            shown.map(|(name, value)| (name.to_owned(), show_entries(value, VARIABLE_CHARS))).collect();
+        shown.sort_by_key(|(name, _)| is_constant(name));
+        self.lock().finished.last_mut().expect("a handler has just ended").variables = shown;
     }
 }
 
@@ -246,6 +276,11 @@ impl OpenHandler {
         let mut step = self.step(site, &mark, has_variables);
         if mark.kind != MarkKind::After {
             self.assign_effects(effects);
+            let completed =
+                self.recorded.steps.iter().rfind(|earlier| site.is_completion && earlier.place == site.place);
+            step.visit = completed
+                .map(|earlier| earlier.visit)
+                .unwrap_or_else(|| self.count_visit(&site.place, false));
         }
         match mark.kind {
             MarkKind::Before => {
@@ -270,6 +305,7 @@ impl OpenHandler {
         let begun = mark.get(TOKEN).and_then(|token| self.begun.remove(&token.as_int()?));
         step.phase = LinePhase::Resume;
         if let Some((index, before)) = begun {
+            step.visit = self.recorded.steps[index].visit;
             let assigned = if let SiteShape::Statement(assigned) = shape { assigned.as_slice() } else { &[] };
             if let Some(old) = Mark::read(before.as_ref()) {
                 step.changes = mark.changes_since(&old, assigned);
@@ -280,8 +316,16 @@ impl OpenHandler {
             } else {
                 step.phase = LinePhase::End;
             }
+        } else {
+            step.visit = self.count_visit(&step.place, true);
         }
         step.note = mark.note(shape, &step.changes);
+    }
+
+    fn count_visit(&mut self, place: &CodeLine, is_resumed: bool) -> LineVisit {
+        let count = self.visit_counts.entry((place.clone(), is_resumed)).or_default();
+        *count += 1;
+        LineVisit { is_resumed, nth: *count - 1 }
     }
 
     fn step(&mut self, site: &Site, mark: &Mark<'_>, has_variables: bool) -> LineStep {
@@ -289,7 +333,10 @@ impl OpenHandler {
             let variables = variables.iter().filter(|(name, value)| has_variables && is_shown(name, *value));
             variables
                 .map(|(name, value)| {
-                    (self.intern((*name).to_owned()), self.intern(show(*value, VARIABLE_CHARS)))
+                    (
+                        self.intern((*name).to_owned().into()),
+                        self.intern(show_entries(*value, VARIABLE_CHARS)),
+                    )
                 })
                 .collect()
         };
@@ -297,6 +344,7 @@ impl OpenHandler {
             place: site.place.clone(),
             code: site.code.clone(),
             phase: LinePhase::Whole,
+            visit: LineVisit::default(),
             note: String::new(),
             changes: Vec::new(),
             locals: shown(&mark.locals),
@@ -305,10 +353,10 @@ impl OpenHandler {
         }
     }
 
-    fn intern(&mut self, text: String) -> u32 {
+    fn intern(&mut self, shown: ShownValue) -> u32 {
         let texts = &mut self.recorded.texts;
-        *self.text_indices.entry(text).or_insert_with_key(|text| {
-            texts.push(text.clone());
+        *self.text_indices.entry(shown.clone()).or_insert_with(|| {
+            texts.push(shown);
             u32::try_from(texts.len() - 1).unwrap_or(u32::MAX)
         })
     }

@@ -3,8 +3,10 @@
 use crate::values::{bytes_of, to_text, unwrapped};
 use monty_types::unstable::{MontyNode, node};
 use monty_types::{MontyObject, ObjectRef};
+use protocol::debug::{ShownEntry, ShownValue};
 
 const DEPTH_MAX: usize = 8;
+const KEY_CHARS: usize = 10_000;
 
 /// The end of a log is as interesting as its start.
 const LAST_ITEMS: usize = 3;
@@ -40,40 +42,96 @@ pub fn fields(object: ObjectRef<'_>) -> Option<Vec<(&str, ObjectRef<'_>)>> {
 
 /// Returns the text of a value in about `chars` characters.
 pub fn show(object: ObjectRef<'_>, chars: usize) -> String {
+    show_entries(object, chars).text
+}
+
+/// Also says where the entries are in the text.
+pub fn show_entries(object: ObjectRef<'_>, chars: usize) -> ShownValue {
     show_nested(object, chars, 0)
 }
 
-fn show_nested(object: ObjectRef<'_>, chars: usize, depth: usize) -> String {
-    if depth > DEPTH_MAX {
-        return "…".to_owned();
+/// Returns the text that identifies a key or a scalar.
+pub fn key_text(object: ObjectRef<'_>) -> String {
+    match node(object) {
+        MontyNode::Int(number) => number.to_string(),
+        MontyNode::String(text) => format!("{text:?}"),
+        MontyNode::Bytes(_) => to_text(object, usize::MAX),
+        _ => show(object, KEY_CHARS),
     }
-    let item = |item: &ObjectRef<'_>, chars| show_nested(*item, chars, depth + 1);
+}
+
+fn show_nested(object: ObjectRef<'_>, chars: usize, depth: usize) -> ShownValue {
+    if depth > DEPTH_MAX {
+        return "…".to_owned().into();
+    }
     if let Some(text) = show_special(object, chars, depth) {
-        return text;
+        return text.into();
     }
     let object = unwrapped(object);
-    let items = || object.items().unwrap_or_default();
+    let inner = |item, chars| show_nested(item, chars, depth + 1);
+    let items = object.items().unwrap_or_default();
+    let by_index = |index: usize, chars| entry(index.to_string(), String::new(), inner(items[index], chars));
     match node(object) {
-        MontyNode::String(text) => show_text(text, chars),
-        MontyNode::List(_) => format!("[{}]", join(&items(), chars, item)),
-        MontyNode::Tuple(ids) if ids.len() == 1 => format!("({},)", join(&items(), chars, item)),
-        MontyNode::Tuple(_) => format!("({})", join(&items(), chars, item)),
+        MontyNode::String(text) => show_text(text, chars).into(),
+        MontyNode::List(_) => join(["[", "]"], items.len(), chars, &by_index),
+        MontyNode::Tuple(ids) => {
+            join(["(", if ids.len() == 1 { ",)" } else { ")" }], ids.len(), chars, &by_index)
+        }
         MontyNode::Set(ids) | MontyNode::FrozenSet(ids) if !ids.is_empty() => {
-            format!("{{{}}}", join(&items(), chars, item))
-        }
-        MontyNode::Dict(_) => {
-            let pair = |(key, value): &(ObjectRef<'_>, ObjectRef<'_>), chars| {
-                format!("{}: {}", item(key, chars), item(value, chars))
+            let member = |index: usize, chars| {
+                entry(key_text(items[index]), String::new(), inner(items[index], chars))
             };
-            format!("{{{}}}", join(&object.pairs().unwrap_or_default(), chars, pair))
+            join(["{", "}"], ids.len(), chars, &member)
         }
-        MontyNode::ClassInstance { .. } => {
-            let field =
-                |(name, value): &(&str, ObjectRef<'_>), chars| format!("{name}={}", item(value, chars));
-            format!("{}({})", object.type_name(), join(&fields(object).unwrap_or_default(), chars, field))
+        MontyNode::ClassInstance { .. } if is_of_asyncio(object) => {
+            show_pairs(object, chars, depth).text.into()
         }
-        MontyNode::Repr(text) => text.split(" at 0x").next().unwrap_or(text).chars().take(chars).collect(),
-        _ => to_text(object, chars),
+        MontyNode::Dict(_) | MontyNode::ClassInstance { .. } => show_pairs(object, chars, depth),
+        MontyNode::Repr(text) => {
+            text.split(" at 0x").next().unwrap_or(text).chars().take(chars).collect::<String>().into()
+        }
+        _ => to_text(object, chars).into(),
+    }
+}
+
+/// No line of the program sets the fields of these objects, so they offer no "Why?".
+fn is_of_asyncio(object: ObjectRef<'_>) -> bool {
+    crate::scan::has_word("Condition Event Future Lock Queue Semaphore Task", object.type_name())
+        && fields(object).is_some_and(|fields| fields.iter().all(|(name, _)| name.starts_with('_')))
+}
+
+fn show_pairs(object: ObjectRef<'_>, chars: usize, depth: usize) -> ShownValue {
+    let inner = |item, chars| show_nested(item, chars, depth + 1);
+    if let Some(fields) = fields(object) {
+        return join([&format!("{}(", object.type_name()), ")"], fields.len(), chars, &|index, chars| {
+            let (name, value) = fields[index];
+            entry(format!("{name:?}"), format!("{name}="), inner(value, chars))
+        });
+    }
+    let pairs = object.pairs().unwrap_or_default();
+    join(["{", "}"], pairs.len(), chars, &|index, chars| {
+        let (key, value) = pairs[index];
+        entry(key_text(key), inner(key, chars).text + ": ", inner(value, chars))
+    })
+}
+
+fn entry(key: String, prefix: String, value: ShownValue) -> ShownValue {
+    let end = prefix.len() + value.entries.first().map_or(value.text.len(), |first| first.start);
+    let mut shown = ShownValue { text: prefix, entries: vec![ShownEntry { key, depth: 0, start: 0, end }] };
+    append(&mut shown, value, 1);
+    shown
+}
+
+fn append(shown: &mut ShownValue, part: ShownValue, added_depth: usize) {
+    let offset = shown.text.len();
+    shown.text += &part.text;
+    for ShownEntry { key, depth, start, end } in part.entries {
+        shown.entries.push(ShownEntry {
+            key,
+            depth: depth + added_depth,
+            start: start + offset,
+            end: end + offset,
+        });
     }
 }
 
@@ -83,7 +141,7 @@ fn show_special(object: ObjectRef<'_>, chars: usize, depth: usize) -> Option<Str
     let pairs = object.pairs()?;
     let field =
         |wanted: &str| pairs.iter().find(|(name, _)| name.as_str() == Some(wanted)).map(|pair| pair.1);
-    let (class, inner) = (object.type_name(), |value| show_nested(value, chars, depth + 1));
+    let (class, inner) = (object.type_name(), |value| show_nested(value, chars, depth + 1).text);
     match class {
         "_SimMailbox" => Some(format!("mailbox({})", inner(field("_values")?))),
         "_SimConn" => Some(format!("<connection to {}>", field("peer")?.as_str()?)),
@@ -104,23 +162,33 @@ fn show_text(text: &str, chars: usize) -> String {
 }
 
 /// Joins as many items as fit, and says how many are left out.
-fn join<T>(items: &[T], chars: usize, show: impl Fn(&T, usize) -> String) -> String {
+fn join(
+    [open, close]: [&str; 2],
+    count: usize,
+    chars: usize,
+    show: &dyn Fn(usize, usize) -> ShownValue,
+) -> ShownValue {
     let last_count = if chars >= 20 * ITEM_CHARS_MIN { LAST_ITEMS } else { 0 };
-    let (mut parts, mut left) = (Vec::new(), chars);
-    for (index, item) in items.iter().enumerate() {
-        let rest = items.len() - index;
+    let mut parts = Vec::new();
+    let mut left = chars;
+    for index in 0..count {
+        let rest = count - index;
         if left < ITEM_CHARS_MIN && rest > last_count && index > 0 {
-            parts.push(if last_count == 0 {
-                "…".to_owned()
-            } else {
-                format!("… {} more", rest - last_count)
-            });
-            parts.extend(items[items.len() - last_count..].iter().map(|item| show(item, chars / 8)));
+            let gap =
+                if last_count == 0 { "…".to_owned() } else { format!("… {} more", rest - last_count) };
+            parts.push(gap.into());
+            parts.extend((count - last_count..count).map(|index| show(index, chars / 8)));
             break;
         }
-        let text = show(item, left.max(chars / 8).max(ITEM_CHARS_MIN));
-        left = left.saturating_sub(text.len() + 2);
-        parts.push(text);
+        let part = show(index, left.max(chars / 8).max(ITEM_CHARS_MIN));
+        left = left.saturating_sub(part.text.len() + 2);
+        parts.push(part);
     }
-    parts.join(", ")
+    let mut shown = ShownValue::from(open.to_owned());
+    for (index, part) in parts.into_iter().enumerate() {
+        shown.text += if index == 0 { "" } else { ", " };
+        append(&mut shown, part, 0);
+    }
+    shown.text += close;
+    shown
 }

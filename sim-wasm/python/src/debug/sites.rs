@@ -12,13 +12,16 @@ use ruff_python_ast::helpers::{any_over_expr, is_docstring_stmt};
 use ruff_python_ast::visitor::{Visitor, walk_stmt};
 use ruff_python_ast::{Expr, Stmt, StmtFunctionDef, UnaryOp};
 use ruff_python_parser::parse_module;
-use ruff_text_size::{Ranged, TextRange};
+use ruff_text_size::{Ranged, TextRange, TextSize};
 use std::collections::BTreeSet;
 
 /// These local variables hold the number of a statement's first report, its value, and the operands of a condition.
 pub const TOKEN: &str = "_sim_token";
 pub const VALUE: &str = "_sim_value";
 pub const OPERAND: &str = "_sim_operand_";
+
+/// The top level of a module has become a function with this name.
+pub const MODULE_BODY: &str = "_sim_body";
 
 /// The second argument of `_sim_mark`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -35,6 +38,8 @@ pub struct Site {
     pub place: CodeLine,
     pub code: String,
     pub shape: SiteShape,
+    /// See [`is_completion`].
+    pub is_completion: bool,
 }
 
 #[derive(Debug, Clone)]
@@ -104,14 +109,10 @@ impl SiteMarks {
 }
 
 impl<'a> SiteFinder<'a> {
-    fn line_at(&self, offset: usize) -> u32 {
-        u32::try_from(self.script.text[..offset].matches('\n').count() + 1).unwrap_or(u32::MAX)
-    }
-
     /// Adds a site for `stmt` whose own code is `range`, unless another line is wanted.
     fn add_site(&mut self, stmt: &Stmt, range: TextRange, shape: SiteShape) -> Option<SiteMarks> {
         let function = self.function?;
-        let lines = self.line_at(range.start().to_usize())..=self.line_at(range.end().to_usize());
+        let lines = line_at(&self.script.text, range.start())..=line_at(&self.script.text, range.end());
         let place = CodeLine { file: self.script.file.as_deref().map(str::to_owned), line: *lines.start() };
         if self.only.is_some_and(|only| only.file != place.file || !lines.contains(&only.line)) {
             return None;
@@ -124,15 +125,12 @@ impl<'a> SiteFinder<'a> {
             self.scopes.len() - 1
         });
         let code = crate::explain::shorten_line(self.script.line(place.line));
-        self.sites.push(Site { place, code, shape });
+        self.sites.push(Site { place, code, shape, is_completion: is_completion(&self.script.text, stmt) });
         Some(SiteMarks { site: self.sites.len() - 1, scope })
     }
 
     fn insert_before(&mut self, stmt: &Stmt, statement: &str) {
-        let indentation = line_before(&self.script.text, stmt.start());
-        let separator =
-            if indentation.trim().is_empty() { format!("\r{indentation}") } else { ";".to_owned() };
-        insert(&mut self.edits, stmt.start(), format!("{statement}{separator}"));
+        insert_before(&mut self.edits, &self.script.text, stmt, statement);
     }
 
     /// Reports `header` once, just before `next` runs.
@@ -168,12 +166,16 @@ impl<'a> SiteFinder<'a> {
         let Some(marks) = self.add_site(stmt, test.range(), shape) else { return };
         let resets: String = (0..operands.len()).map(|index| format!("({OPERAND}{index}:=...),")).collect();
         let before = format!("_sim_tracing and ({resets}{},)[-1]", marks.call(MarkKind::Before));
-        insert(&mut self.edits, test.start(), format!("(({TOKEN}:={before}),({VALUE}:=not not ("));
+        insert(&mut self.edits, test.start(), format!("(({TOKEN}:={before}),({VALUE}:=True if ("));
         for (index, operand) in operands.into_iter().enumerate() {
             insert(&mut self.edits, operand.start(), format!("({OPERAND}{index}:=("));
             insert(&mut self.edits, operand.end(), "))".to_owned());
         }
-        insert(&mut self.edits, test.end(), format!(")),{})[1]", marks.if_tracing(MarkKind::After)));
+        insert(
+            &mut self.edits,
+            test.end(),
+            format!(") else False),{})[1]", marks.if_tracing(MarkKind::After)),
+        );
     }
 
     fn trace(&mut self, stmt: &'a Stmt) {
@@ -204,8 +206,7 @@ impl<'a> Visitor<'a> for SiteFinder<'a> {
     fn visit_stmt(&mut self, stmt: &'a Stmt) {
         let outer = self.function;
         match stmt {
-            // The top level of a module has become a function with this name.
-            Stmt::FunctionDef(function) if function.name.as_str() != "_sim_body" => {
+            Stmt::FunctionDef(function) if function.name.as_str() != MODULE_BODY => {
                 self.function = Some(function);
                 let header = TextRange::new(function.name.start(), function.parameters.end());
                 let first = function.body.iter().find(|stmt| !is_docstring_stmt(stmt));
@@ -217,6 +218,23 @@ impl<'a> Visitor<'a> for SiteFinder<'a> {
         walk_stmt(self, stmt);
         self.function = outer;
     }
+}
+
+pub fn line_at(text: &str, offset: TextSize) -> u32 {
+    u32::try_from(text[..offset.to_usize()].matches('\n').count() + 1).unwrap_or(u32::MAX)
+}
+
+pub fn insert_before(edits: &mut Vec<TextEdit>, text: &str, stmt: &Stmt, statement: &str) {
+    let indentation = line_before(text, stmt.start());
+    let separator = if indentation.trim().is_empty() { format!("\r{indentation}") } else { ";".to_owned() };
+    insert(edits, stmt.start(), format!("{statement}{separator}"));
+}
+
+/// Returns whether a polyfill has added this statement to carry out the assignment before it.
+pub fn is_completion(text: &str, stmt: &Stmt) -> bool {
+    ["_sim_py_attributes.commit(", "_sim_py_items.store("]
+        .iter()
+        .any(|call| text[stmt.range()].starts_with(call))
 }
 
 fn parameters(function: &StmtFunctionDef) -> impl Iterator<Item = String> {
@@ -261,7 +279,7 @@ fn assigned_by(stmt: &Stmt) -> Vec<String> {
     }
 }
 
-fn names_in(target: &Expr) -> Vec<String> {
+pub fn names_in(target: &Expr) -> Vec<String> {
     let mut names = Vec::new();
     any_over_expr(target, |expr| {
         names.extend(expr.as_name_expr().filter(|name| name.ctx.is_store()).map(|name| name.id.to_string()));

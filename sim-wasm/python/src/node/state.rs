@@ -4,7 +4,7 @@
 use super::NodeRules;
 use super::io_log::IoLog;
 use crate::api::aliases::contains_name;
-use crate::debug::LineRecorder;
+use crate::debug::ReplayRecorder;
 use crate::explain::MissedLookup;
 use crate::interpreter::HostResponse;
 use crate::variables::PythonVariables;
@@ -172,7 +172,7 @@ pub struct IncarnationState {
     /// The loop that counted the latest iteration.
     pub last_loop: Option<SourceLine>,
     /// The recorder of a debugger's replay, and the number of its reports since the last input.
-    pub recorder: Option<LineRecorder>,
+    pub recorder: Option<ReplayRecorder>,
     pub report_count: usize,
     /// The view that the last inspection reported.
     pub view: Option<Value>,

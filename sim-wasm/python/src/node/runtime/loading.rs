@@ -30,7 +30,7 @@ impl NodeRuntime {
             self.feed(include_str!("../../prelude/default_view.py"), context)?;
         }
         if let Some(recorder) = &program.recorder {
-            self.feed(&recorder.tracer, context)?;
+            self.feed(&recorder.tracer(), context)?;
         }
         polyfill::load(&program.files, &mut self.interpreter, &mut host(&mut self.state, context))?;
         let texts: Vec<&str> = program

@@ -1,6 +1,7 @@
 //! Lets the debugger record the lines of a handler.
 
 use super::NodeRuntime;
+use crate::debug::ReplayRecorder;
 use engine::Context;
 use monty_types::MontyException;
 
@@ -11,16 +12,26 @@ impl NodeRuntime {
         context: &mut Context<'_>,
         handler: impl FnOnce(&mut Self, &mut Context<'_>) -> Result<(), MontyException>,
     ) -> Result<(), MontyException> {
-        let wanted = self.state.recorder.clone().zip(context.event);
-        let Some((recorder, event)) = wanted.filter(|(recorder, event)| recorder.wants(*event)) else {
-            return handler(self, context);
-        };
-        // This request makes statements report themselves, and passes on the reports that are still waiting.
-        self.inspect("trace", context)?;
-        recorder.begin(event);
-        let result = handler(self, context).and_then(|()| self.inspect("trace", context));
-        let has_failed = !self.state.failures.is_empty() || (result.is_err() && !self.state.has_exited);
-        recorder.end(context.effects, has_failed);
-        result
+        // The request "trace" makes statements report themselves, and passes on the reports that are still waiting.
+        match self.state.recorder.clone().zip(context.event) {
+            Some((ReplayRecorder::Lines(recorder), event)) if recorder.wants(event) => {
+                self.inspect("trace", context)?;
+                recorder.begin(event);
+                let result = handler(self, context).and_then(|()| self.inspect("trace", context));
+                let has_failed =
+                    !self.state.failures.is_empty() || (result.is_err() && !self.state.has_exited);
+                if recorder.end(context.effects, has_failed) {
+                    recorder.add_variables(&self.variables(context));
+                }
+                result
+            }
+            Some((ReplayRecorder::Flow(recorder), event)) => {
+                recorder.begin(event, context.me, context.incarnation);
+                let result = self.inspect("trace", context).and_then(|()| handler(self, context));
+                recorder.end();
+                result.and_then(|()| self.inspect("trace", context))
+            }
+            _ => handler(self, context),
+        }
     }
 }
