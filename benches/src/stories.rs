@@ -6,6 +6,7 @@
 use crate::edited_lines::edited_lines;
 use crate::hunt::is_selected;
 use crate::rows::BenchRow;
+use judge::ClueMark;
 use netsplit::course::{CourseOption, tasks};
 use netsplit::files;
 use netsplit::judging::{guarded, in_parallel};
@@ -13,18 +14,23 @@ use netsplit::report::format_diagnostics;
 use protocol::failure::{FailingRun, ProgramPair, RunPlan, Story, TaskProgram};
 use protocol::{FIRST_SEED, SEEDS_PER_RUN, Submission};
 use python::CodeStatement;
+use std::collections::BTreeMap;
 use std::env;
+use std::ops::RangeInclusive;
 use std::path::Path;
 use trace::{Diagnostic, Digest};
 use tracks::{Mistake, Task, source};
 
 const TASK_COUNT: usize = 50;
 
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Clone)]
 struct StoryScore {
     is_marked: bool,
     has_function: bool,
+    shows_function: bool,
     has_line: bool,
+    /// The clues that apply, and whether an edited function ran in the step of each.
+    clues: Vec<(&'static str, bool)>,
 }
 
 /// Returns the whole program, as a learner would have it.
@@ -84,16 +90,19 @@ pub fn edits_of(task: &Task, source: &str) -> Vec<u32> {
     edits.min_by_key(Vec::len).expect("every task has a solution")
 }
 
-fn score(story: &Story, statements: &[CodeStatement<'_>], edited: &[u32]) -> StoryScore {
+fn score(story: &Story, marks: &[ClueMark], statements: &[CodeStatement<'_>], edited: &[u32]) -> StoryScore {
+    let is_edited = |lines: &RangeInclusive<u32>| edited.iter().any(|line| lines.contains(line));
     let among = |lines: &[u32]| -> Vec<&CodeStatement<'_>> {
         statements.iter().filter(|statement| lines.contains(statement.lines.start())).collect()
     };
-    let (ran, first) =
-        (among(story.marked_step().map_or(&[], |step| &step.lines)), among(&story.suspect_lines));
+    let has_function =
+        |lines: &[u32]| among(lines).iter().any(|statement| is_edited(&statement.function_lines));
     StoryScore {
         is_marked: story.suspect.is_some(),
-        has_function: edited.iter().any(|line| ran.iter().any(|ran| ran.function_lines.contains(line))),
-        has_line: edited.iter().any(|line| first.iter().any(|shown| shown.lines.contains(line))),
+        has_function: story.marked_step().is_some_and(|step| has_function(&step.lines)),
+        shows_function: has_function(&story.suspect_lines),
+        has_line: among(&story.suspect_lines).iter().any(|statement| is_edited(&statement.lines)),
+        clues: marks.iter().map(|mark| (mark.clue, has_function(&mark.lines))).collect(),
     }
 }
 
@@ -106,11 +115,16 @@ fn measure(task: &Task, mistake: &Mistake) -> Result<Option<StoryScore>, String>
     let edited = edits_of(task, &programs.own.source);
     let (_, story) =
         guarded(|| judge::explain(&programs, &run)).map_err(|errors| format_diagnostics(&errors))?;
-    Ok(Some(score(&story, &statements, &edited)))
+    let marks = match task.project {
+        Some(_) if story.suspect.is_some() => guarded(|| judge::marks_of_clues(&programs, &run))
+            .map_err(|errors| format_diagnostics(&errors))?,
+        _ => Vec::new(),
+    };
+    Ok(Some(score(&story, &marks, &statements, &edited)))
 }
 
 /// Prints each result at once, because all of them take long.
-fn rows_of(label: &str, tasks: &[&Task]) -> Result<[BenchRow; 3], String> {
+fn rows_of(label: &str, tasks: &[&Task]) -> Result<Vec<BenchRow>, String> {
     let mistakes = tasks.iter().flat_map(|task| task.mistakes.iter().map(move |mistake| (*task, mistake)));
     let named = mistakes.map(|(task, mistake)| (format!("{}/{}", task.id, mistake.slug), task, mistake));
     let selected: Vec<_> = named.filter(|(name, ..)| is_selected(name)).collect();
@@ -120,19 +134,34 @@ fn rows_of(label: &str, tasks: &[&Task]) -> Result<[BenchRow; 3], String> {
         result
     });
     let scores = results.into_iter().filter_map(Result::transpose).collect::<Result<Vec<_>, _>>()?;
-    let row = |name: &str, counts: fn(&&StoryScore) -> bool| BenchRow {
-        name: format!("{label}, {name}"),
-        value: scores.iter().filter(counts).count() as f64,
-        unit: format!("of {}", scores.len()),
+    let marked = || scores.iter().filter(|score| score.is_marked);
+    let mut rows = vec![
+        row(format!("{label}, a step is marked"), scores.iter().map(|score| score.is_marked)),
+        row(format!("{label}, an edited function ran in it"), marked().map(|score| score.has_function)),
+        row(
+            format!("{label}, it has one of the first three lines"),
+            marked().map(|score| score.shows_function),
+        ),
+        row(format!("{label}, one of these is edited"), marked().map(|score| score.has_line)),
+    ];
+    let mut by_clue: BTreeMap<&str, Vec<bool>> = BTreeMap::new();
+    for (clue, is_right) in scores.iter().flat_map(|score| &score.clues) {
+        by_clue.entry(clue).or_default().push(*is_right);
+    }
+    rows.extend(by_clue.into_iter().map(|(clue, results)| row(format!("clue alone: {clue}"), results)));
+    Ok(rows)
+}
+
+fn row(name: String, results: impl IntoIterator<Item = bool>) -> BenchRow {
+    let results = Vec::from_iter(results);
+    BenchRow {
+        name,
+        value: results.iter().filter(|is_right| **is_right).count() as f64,
+        unit: format!("of {}", results.len()),
         baseline: None,
         budget: None,
         within_budget: None,
-    };
-    Ok([
-        row("a step is marked", |score| score.is_marked),
-        row("an edited function ran in it", |score| score.has_function),
-        row("an edited line is among the first three", |score| score.has_line),
-    ])
+    }
 }
 
 pub fn rows() -> Result<Vec<BenchRow>, String> {

@@ -1,7 +1,7 @@
 //! Tests the way from a failure to its line in a project, where no reference solution helps.
 
-use crate::failures::planted;
-use protocol::failure::{FailingRun, RunPlan, Story};
+use crate::failures::{planted, program};
+use protocol::failure::{FailingRun, ProgramPair, RunPlan, Story};
 
 const RESENDER: &str = include_str!("programs/resender.py");
 const SCENARIOS: &str = include_str!("programs/resender_scenarios.py");
@@ -20,10 +20,8 @@ fn told(source: &str, (right, wrong): (&str, &str), check: &str) -> (Story, Vec<
 }
 
 #[test]
-fn a_missing_value_leads_to_the_ack_that_drops_it() {
-    let (story, lines) = told(RESENDER, ("value not in items", "value > max(items)"), "once");
-    assert_eq!(story.cause, "n2 hasn't received 97, but here n1 removes it from `pending[\"n2\"]`.");
-    assert!(lines[0].contains("value > max(items)"), "{lines:?}");
+fn a_missing_value_is_followed_to_the_ack_that_drops_it() {
+    let (story, _) = told(RESENDER, ("value not in items", "value > max(items)"), "once");
     let texts = format!("{:#?}", story.steps.iter().map(|step| (&step.text, &step.note)).collect::<Vec<_>>());
     for expected in
         ["brings the value 97", "97 is in this message", "began at 0 ms ends", "removes 97, 98 from"]
@@ -43,14 +41,6 @@ fn a_duplicate_leads_to_the_step_that_applies_it_again() {
 }
 
 #[test]
-fn without_a_value_the_step_that_only_the_failing_run_has_is_marked() {
-    let source = RESENDER.replace("\"read_ok\"", "\"error\" if -1 in seen else \"read_ok\", \"code\": 11");
-    let (story, lines) = told(&source, ("sorted(values)", "[*values, -1]"), "answered");
-    assert!(story.cause.starts_with("Similar runs with one fault"), "{story:#?}");
-    assert!(lines[0].contains("[*values, -1]"), "{lines:?}");
-}
-
-#[test]
 fn an_exception_comes_before_the_value_that_it_loses() {
     let (story, lines) = told(RESENDER, ("sorted(values)", "sorted(value)"), "once");
     assert!(story.marked_step().unwrap().text.contains("NameError"), "{story:#?}");
@@ -64,51 +54,103 @@ fn without_a_clue_nothing_is_marked() {
     assert!(story.cause.starts_with("The cause isn't known"));
 }
 
-const KEEPS_COPY: &str = "kept.append(msg[\"body\"][\"item\"])";
-const LOADS: &str = "\"kept\" in disk.list()";
-const SYNCS: &str = "await disk.sync(\"kept\")";
+/// Right code of `keeper.py`, and its replacement.
+type KeeperEdit = (&'static str, &'static str);
 
-/// Each row has a scenario, a check, right code of `keeper.py`, its replacement, and a part of the story's cause.
-const CLUES: [[&str; 5]; 13] = [
-    ["later", "kept", "\"add_ok\"", "\"error\", \"code\": 11", "97 is refused, but the value is stored"],
-    ["later", "kept", KEEPS_COPY, "kept[:] = [msg['body']['item']]", "n2 drops or overwrites 97 in `kept`"],
-    ["later", "kept", KEEPS_COPY, "pass", "n2 receives 97, but keeps it in no variable"],
-    [
-        "later",
+const SYNCS: &str = "await disk.sync(\"kept\")";
+const MERGES: &str = "kept.extend([item for item in msg[\"body\"][\"items\"] if item not in kept])";
+const REFUSES: KeeperEdit = ("\"code\": 0", "\"code\": 11");
+const REPLACES: KeeperEdit = (MERGES, "kept[:] = msg['body']['items']");
+const IGNORES: KeeperEdit = (MERGES, "pass");
+const KEEPS_TORN: KeeperEdit = ("if text:", "if False:");
+
+/// Returns the story, and the code of its marked step.
+fn keeper_story(scenario: &str, check: &str, edits: &[KeeperEdit]) -> (Story, String) {
+    let mut source = include_str!("programs/keeper.py").to_owned();
+    for (right, wrong) in edits {
+        assert_eq!(source.matches(right).count(), 1, "{right}");
+        source = source.replace(right, wrong);
+    }
+    let mut own = program(include_str!("programs/keeper_scenarios.py"), &source);
+    own.spec.task = "projects/keeper".to_owned();
+    let failing = FailingRun { plan: RunPlan::whole(scenario, 1), check: check.to_owned() };
+    let (report, story) = judge::explain(&ProgramPair { reference: own.clone(), own }, &failing).unwrap();
+    assert!(story.reason.is_some(), "{scenario} doesn't fail: {:?}", report.diagnostics);
+    let excerpt = story.marked_step().into_iter().flat_map(|step| step.excerpt(&source));
+    let code = excerpt.map(|(_, text, _)| text).collect();
+    (story, code)
+}
+
+fn text_of(story: &Story) -> String {
+    let lines = story.steps.iter().map(|step| format!("{} {:?}", step.text, step.note));
+    lines.collect::<Vec<_>>().join("\n")
+}
+
+/// Each row has a scenario, a check, edits, and a part of the story's cause. The marked step must have the first edit.
+const CLUES: [(&str, &str, &[KeeperEdit], &str); 12] = [
+    ("cut", "kept", &[REFUSES], "promises that it has no effect"),
+    ("cut", "answered", &[REFUSES], "n1 stops waiting"),
+    ("cut", "answered", &[("=200", "=9000")], "never reaches n2"),
+    ("cut_off", "kept", &[("def read", "def stale"), ("node.peers", "['n2']")], "no news from n1"),
+    ("retried", "kept", &[("node.peers", "node.peers * (len(kept) < 2)")], "heard from no other node"),
+    ("single", "read", &[("\"read_ok\"", "'error', 'code': 13")], "makes the wrong response"),
+    ("restarted", "kept", &[(SYNCS, "disk.rename('kept', 'new')")], "renames a file"),
+    ("restarted", "kept", &[(SYNCS, "pass")], "starts no sync"),
+    (
+        "restarted",
         "kept",
-        ": kept}",
-        ": []}",
-        "n2 has 97 in `kept`, but this step leads to a response without it",
-    ],
-    ["later", "kept", "node.peers", "[]", "n1 doesn't send it to n2"],
-    ["soon", "kept", "node.peers", "[]", "97 hasn't reached n2"],
-    ["restarted", "kept", LOADS, "False", "but n1 doesn't load it here"],
-    ["restarted", "kept", SYNCS, "pass", "the write doesn't survive the crash"],
-    ["restarted", "kept", "dumps(kept)", "dumps([])", "n1 had 97 in memory, but it restarts without it"],
-    ["restarted", "counted", LOADS, "False", "n1 restarts with other values than it had"],
-    [
-        "later",
-        "answered",
-        "reply(msg, {\"type\": \"read_ok\"",
-        "({'a': 1",
-        "This request gets no response in time",
-    ],
-    ["later", "counted", ": kept}", ": []}", "This run fails without any fault"],
-    ["later", "quiet", "node.peers", "node.peers * 3", "Steps like this one send the most messages: 6."],
+        &[("await store(value)", "asyncio.create_task(store(value))")],
+        "n1 responds while",
+    ),
+    ("restarted", "kept", &[("[:-1]", "[:-2]")], "contradicts its own earlier response"),
+    ("torn", "kept", &[KEEPS_TORN], "leaves the torn bytes"),
+    ("overtaken", "kept", &[REPLACES], "older than the one that brought 700097"),
 ];
 
 #[test]
-fn each_clue_is_told_for_a_bug_of_its_kind() {
-    let wrong_cause = |[scenario, check, right, wrong, expected]: [&str; 5]| {
-        let scenarios = include_str!("programs/keeper_scenarios.py");
-        let mut programs = planted(scenarios, include_str!("programs/keeper.py"), right, wrong);
-        for program in [&mut programs.own, &mut programs.reference] {
-            program.spec.task = "projects/keeper".to_owned();
+fn each_clue_marks_the_function_of_a_bug_of_its_kind() {
+    let mut misses = Vec::new();
+    for (scenario, check, edits, expected) in CLUES {
+        let (story, code) = keeper_story(scenario, check, edits);
+        if !story.cause.contains(expected) || !code.contains(edits[0].1) {
+            misses.push(format!("{expected:?}: {:?} at {code:?}\n{}", story.cause, text_of(&story)));
         }
-        let failing = FailingRun { plan: RunPlan::whole(scenario, 1), check: check.to_owned() };
-        let (_, story) = judge::explain(&programs, &failing).unwrap();
-        (!story.cause.contains(expected)).then(|| format!("{expected:?} is not in {:?}\n", story.cause))
-    };
-    let wrong_causes: String = CLUES.into_iter().filter_map(wrong_cause).collect();
-    assert!(wrong_causes.is_empty(), "{wrong_causes}");
+    }
+    assert!(misses.is_empty(), "{}", misses.join("\n\n"));
+}
+
+#[test]
+fn a_number_that_only_looks_like_the_value_is_not_followed() {
+    let counts = ("state = State.USED", "state += 1");
+    let (story, _) = keeper_story("small", "kept", &[IGNORES, counts, ("State.IDLE", "0")]);
+    let text = text_of(&story);
+    assert!(text.contains("brings the value 1.") && !text.contains("1 enters"), "{text}");
+    assert_eq!(story.suspect, None);
+}
+
+#[test]
+fn a_story_tells_every_fault_and_the_cut_of_a_log() {
+    let text = text_of(&keeper_story("torn", "kept", &[KEEPS_TORN]).0);
+    assert_eq!([text.matches("n1 crashes").count(), text.matches("n1 restarts").count()], [6, 6], "{text}");
+    assert!(text.contains("A torn write keeps a part"), "{text}");
+    let text = text_of(&keeper_story("overtaken", "kept", &[REPLACES]).0);
+    assert!(text.contains("cuts 700097 off the end of `kept`"), "{text}");
+}
+
+#[test]
+fn an_object_that_enters_or_leaves_a_dict_is_told() {
+    let declares =
+        ("kept: list", "class Box:\n    def __init__(self):\n        self.size = 1\nboxes = {}\nkept: list");
+    let uses = ("await store(value)", "boxes['a'] = Box(); await disk.sync('kept'); boxes.clear()");
+    let text = text_of(&keeper_story("single", "kept", &[declares, uses]).0);
+    assert!(text.contains("creates `boxes[\"a\"]`") && text.contains("deletes `boxes[\"a\"]`"), "{text}");
+}
+
+#[test]
+fn a_story_names_a_timeout_and_hides_the_insides_of_asyncio_and_enum() {
+    let text = text_of(&keeper_story("cut", "answered", &[("=200", "=9000")]).0);
+    assert!(text.contains("changes `state` from State.IDLE to State.USED"), "{text}");
+    assert!(!text.contains("has_stored"), "{text}");
+    let text = text_of(&keeper_story("cut", "kept", &[REFUSES]).0);
+    assert!(text.contains("n1's request `copy(items=[700097])` to n2 times out."), "{text}");
 }

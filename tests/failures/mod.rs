@@ -4,6 +4,7 @@ mod causes;
 mod orders;
 mod shrinking;
 mod stories;
+mod subjects;
 
 use protocol::TaskSpec;
 use protocol::failure::{ProgramPair, TaskProgram};

@@ -1,7 +1,7 @@
 //! Compares shrunk runs with minima that were proved by hand. The size of a run is the number of its nodes, requests,
 //! faults and unusual delays. A random loss or duplicate counts twice: once for `net.loss`, and once for the message.
 
-use crate::failures::planted;
+use crate::failures::{planted, program};
 use judge::SeedRunner;
 use links::FailureLink;
 use protocol::NodePrograms;
@@ -145,4 +145,25 @@ fn seeds_with_some_faults_find_a_bug_and_accept_a_right_program() {
         judge::explain(&wrong, subset.unwrap()).unwrap().1.reason.is_some(),
         "the failure can be repeated"
     );
+}
+
+#[test]
+fn a_shorter_run_fails_in_the_same_way_and_knows_its_omitted_faults() {
+    let scenarios = r#"
+from sim import check, client, cluster, fault, scenario, trace
+
+@scenario("The check can fail in two ways", checks=["same"])
+async def two_ways():
+    cluster(nodes=1)
+    fault.pause("n1")
+    fault.resume("n1")
+    first = await client().call("n1", {"type": "set", "key": "a", "value": 1})
+    second = await client().call("n1", {"type": "read"})
+    check("same", not first.ok, f"{trace.omitted_faults()} omitted", first, None if second.ok else first, 1)
+"#;
+    let programs = ProgramPair { own: program(scenarios, REPLICAS), reference: program(scenarios, "") };
+    let failing = FailingRun { plan: RunPlan::whole("two_ways", 1), check: "same".to_owned() };
+    let shrunk = judge::shrink(&programs, &failing, &mut drop).unwrap().unwrap();
+    assert_eq!(shrunk.size.requests, 2, "without the read, the same words are about a broken promise");
+    assert_eq!(judge::explain(&programs, &shrunk.smallest).unwrap().1.reason.unwrap(), "1 omitted");
 }

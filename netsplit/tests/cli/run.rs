@@ -78,11 +78,22 @@ fn a_syntax_error_fails_the_program_in_every_mode() {
 }
 
 #[test]
+fn an_exception_after_a_fault_is_shown_with_that_fault_and_the_checks() {
+    let folder = UserFolder::empty("symptom");
+    let raises = "from sim import node, now, reply\n\
+        node.on('generate')(lambda msg: reply(msg, {'type': 'generate_ok', 'id': [1][int(now() > 500)]}))";
+    folder.write("mine.py", raises);
+    let text = folder.run("run projects/unique-ids mine.py --scenario partition --seed 1", 1);
+    assert!(text.contains("last fault before it") && text.contains("FAIL"), "{text}");
+}
+
+#[test]
 fn stories_seeds_and_searches_find_the_failure_of_a_starter() {
     let folder = UserFolder::empty("failures");
     folder.write("mine.py", checkout_file("tracks/06-elections/persistent-vote/starter.py"));
     let json = |option: &str| folder.json(&format!("run persistent-vote mine.py --json {option}"), 1);
     assert!(json("--story")["story"]["steps"][0]["text"].is_string());
+    folder.expect("run persistent-vote mine.py --story", 1, "\nShrinking this run...");
     assert!(json("--seeds 5")["failures"][0]["reason"].is_string());
     assert!(json("--search")["searches"][0]["checks"].to_string().contains("\"steps\""));
 }

@@ -40,7 +40,7 @@ pub(super) fn judge_keys(history: &History, judge: &dyn Fn(History) -> KeyResult
         // Report the first failure or, if there is none, the first unknown verdict.
         let has_no_failure = reported.as_ref().is_none_or(|previous: &Finding| previous.failure().is_none());
         if has_no_failure && (reported.is_none() || finding.failure().is_some()) {
-            reported = Some(Finding::new(finding.verdict.clone()));
+            reported = Some(Finding { subject: finding.subject, ..Finding::new(finding.verdict) });
         }
         key_list.push(key);
     }

@@ -24,7 +24,8 @@ pub struct VariableChange {
 }
 
 pub fn changes_between(before: &[Variable], after: &[Variable]) -> Vec<VariableChange> {
-    let mut changes = Vec::new();
+    let mut changes = objects_only_in(before, after, "deletes");
+    changes.extend(objects_only_in(after, before, "creates"));
     for (old, new) in changed_pairs(before, after) {
         let plain = ChangePhrases::of(old, new, python_text);
         let outlined = ChangePhrases::of(old, new, whole_outline);
@@ -38,6 +39,30 @@ pub fn changes_between(before: &[Variable], after: &[Variable]) -> Vec<VariableC
             });
         }
     }
+    changes
+}
+
+/// A small dict of objects has one variable for each attribute, as in `leases["a"].owner`. These come and go with their
+/// entry. A dict that grows too large becomes a single variable, which is no change.
+fn objects_only_in(these: &[Variable], those: &[Variable], verb: &str) -> Vec<VariableChange> {
+    let mut changes = Vec::new();
+    for variable in these {
+        let Some((entry, _)) = variable.name.split_once("].") else { continue };
+        let Some((dict, _)) = entry.split_once('[') else { continue };
+        let entry = format!("{entry}]");
+        let has_entry = those.iter().any(|other| other.name.starts_with(&entry));
+        let is_whole = those.iter().any(|other| other.name == dict && other.size != Some(0));
+        if !has_entry && !is_whole {
+            let text = format!("{verb} `{entry}`");
+            changes.push(VariableChange {
+                variable: variable.name.clone(),
+                outlined: text.clone(),
+                text,
+                cuts_list: false,
+            });
+        }
+    }
+    changes.dedup_by(|a, b| a.text == b.text);
     changes
 }
 

@@ -1,8 +1,9 @@
 //! Finds the steps of the events that a failed check names.
 
+use super::operation::OperationSteps;
 use super::steps::SteppedRun;
 use std::collections::BTreeSet;
-use trace::{EventId, EventKind, FailureSubject, Outcome, Value};
+use trace::{Event, EventId, EventKind, FailureSubject, Outcome, Value};
 
 pub struct StoryFailure {
     pub reason: String,
@@ -13,15 +14,8 @@ pub struct StoryFailure {
     pub promise: Option<OperationSteps>,
     /// The operation that shows the failure, if it got a response.
     pub symptom: Option<OperationSteps>,
-}
-
-/// The steps in which a node receives a client's request, and responds to it.
-#[derive(Debug, Clone, Copy)]
-pub struct OperationSteps {
-    pub request: usize,
-    pub response: usize,
-    /// The event that sends the response.
-    pub send: EventId,
+    /// Otherwise, the step that receives its request.
+    pub unanswered_request: Option<usize>,
 }
 
 impl StoryFailure {
@@ -38,6 +32,7 @@ impl StoryFailure {
             witness: witness_steps(run, witness),
             value: subject.value.clone(),
             promise: subject.promise.and_then(|event| OperationSteps::ending_at(run, event)),
+            unanswered_request: subject.symptom.and_then(|event| unanswered_request(run, event)),
             symptom: subject.symptom.and_then(|event| OperationSteps::ending_at(run, event)),
         }
     }
@@ -48,16 +43,14 @@ impl StoryFailure {
     }
 }
 
-impl OperationSteps {
-    /// Returns `None` unless a response has caused the event.
-    fn ending_at(run: &SteppedRun, event: EventId) -> Option<Self> {
-        let message = run.event_and_causes(event).find_map(|cause| run.message(cause))?;
-        let response = run.step_at(run.event(message.send).cause?)?;
-        let request = (0..=response).rfind(|step| {
-            run.is_request(*step) && run.received(*step).is_some_and(|request| message.responds_to(request))
-        })?;
-        Some(Self { request, response, send: message.send })
-    }
+/// Returns `None` unless the event is the timeout of an operation whose request has reached a node.
+fn unanswered_request(run: &SteppedRun, timeout: EventId) -> Option<usize> {
+    let Event { kind: EventKind::Return { op, .. }, cause: None, .. } = run.event(timeout) else {
+        return None;
+    };
+    let is_start = |event: &EventId| matches!(run.event(*event).kind, EventKind::Invoke { op: other, .. } if other == *op);
+    let start = (0..timeout.0).map(EventId).rfind(is_start).expect("an operation starts before it ends");
+    step_showing(run, start).filter(|step| run.is_request(*step))
 }
 
 fn witness_steps(run: &SteppedRun, witness: &[EventId]) -> Vec<usize> {

@@ -1,7 +1,7 @@
 //! Tells a failing run in a few sentences, and compares it with the run of another program.
 //!
 //! 1. `steps` repeats the run, and `recorder` groups its events by the handler call that made them.
-//! 2. `failure` has what the check says about the run, and `value` follows the value that it names.
+//! 2. `failure` and `operation` find the steps that the check names, and `value` follows its value.
 //! 3. The marked step is the first `difference` from the reference solution. Without one, `clues` may find a step.
 //!    `lines` ranks the lines of that step.
 //! 4. `selection` picks the other steps, and `sentences` words them.
@@ -15,6 +15,7 @@ mod difference;
 mod failure;
 mod lines;
 mod notation;
+mod operation;
 mod outline;
 mod queries;
 mod recorder;
@@ -211,16 +212,11 @@ impl<'a> ExplainedRun<'a> {
         if let Some(life) = &facts.life {
             sentences.extend(life.notes(step));
         }
-        if facts.failure.promise.is_some_and(|promise| promise.response == step) {
+        if facts.failure.promise.is_some_and(|promise| promise.decision == step) {
             sentences.push("This response makes the promise that is broken.".to_owned());
         }
-        if self
-            .run
-            .report
-            .broken_invariant
-            .as_ref()
-            .is_some_and(|broken| broken.event == self.run.steps[step].event)
-        {
+        let invariant = self.run.report.broken_invariant.as_ref();
+        if invariant.is_some_and(|broken| broken.event == self.run.steps[step].event) {
             sentences.push("This step breaks the invariant.".to_owned());
         }
         (!sentences.is_empty()).then(|| sentences.join(" "))

@@ -6,6 +6,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use trace::{DropReason, Event, EventId, EventKind, Payload, ProcessId, ProcessKind, StreamEvent, Value};
 
+pub const ID_FIELDS: [&str; 2] = ["msg_id", "in_reply_to"];
+
 #[derive(Debug, Clone, Copy)]
 pub struct StepMessage<'a> {
     pub send: EventId,
@@ -78,6 +80,17 @@ impl SteppedRun {
         self.message(self.event(self.steps[step].event).cause?)
     }
 
+    /// Returns the message that a step handles, if it comes from another node or a service.
+    pub fn received_from_peer(&self, step: usize) -> Option<StepMessage<'_>> {
+        let process = self.steps[step].process?;
+        self.received(step).filter(|message| message.from != process && !self.is_client(message.from))
+    }
+
+    /// Returns the step that sends a message, unless the scenario does.
+    pub fn sender_of(&self, message: StepMessage<'_>) -> Option<usize> {
+        self.step_at(self.event(message.send).cause?)
+    }
+
     pub fn sent(&self, step: usize) -> impl Iterator<Item = StepMessage<'_>> {
         self.steps[step].outputs.iter().filter_map(|output| self.message(*output))
     }
@@ -91,6 +104,10 @@ impl SteppedRun {
 
     pub fn steps_where(&self, range: Range<usize>, selects: fn(&Self, usize) -> bool) -> Vec<usize> {
         range.filter(|step| selects(self, *step)).collect()
+    }
+
+    pub fn steps_of(&self, process: ProcessId, range: Range<usize>) -> Vec<usize> {
+        range.filter(|step| self.steps[*step].process == Some(process)).collect()
     }
 
     pub fn is_request(&self, step: usize) -> bool {

@@ -65,9 +65,16 @@ impl<'a> StepRecorder<'a> {
         }
         for CrashedDisk { event, before, after, .. } in crashes {
             // A process that exits by itself does so within the step of its handler.
-            if let Some(step) = self.steps.get_mut(&event) {
-                let lost = before.list().filter(|file| before.content(file) != after.content(file));
-                step.lost_files = lost.map(str::to_owned).collect();
+            let Some(step) = self.steps.get_mut(&event) else { continue };
+            for file in unsynced_files(&before) {
+                let remains = after.content(&file);
+                if remains == before.content(&file) {
+                    continue;
+                }
+                if remains != before.durable(&file) && remains.is_some_and(|bytes| !bytes.is_empty()) {
+                    step.torn_files.push(file.clone());
+                }
+                step.lost_files.push(file);
             }
         }
     }
@@ -125,6 +132,7 @@ impl<'a> StepRecorder<'a> {
         };
         step.timed_out_request =
             world.inspect(process, |program, _| program.take_timed_out_request()).flatten();
+        step.unsynced_files = disk_of(world, process, crash).map_or(Vec::new(), unsynced_files);
         if self.spent_bytes > BUDGET_BYTES {
             self.first_unread.get_or_insert(step.event);
             return step;
@@ -137,7 +145,7 @@ impl<'a> StepRecorder<'a> {
             }
             StepDetail::SightingsOf(value) => {
                 let variables = self.read_variables(world, process, crash);
-                let disk = crash.map(|crash| &crash.before).or_else(|| world.disk(process));
+                let disk = disk_of(world, process, crash);
                 self.spent_bytes += disk.map_or(0, used_bytes);
                 step.sightings = value.sightings_on_node(&variables, disk);
             }
@@ -205,6 +213,14 @@ impl<'a> StepRecorder<'a> {
 /// A process that isn't running has no lines.
 fn take_lines(world: &mut World, process: ProcessId) -> Vec<u32> {
     world.inspect(process, |program, context| program.take_executed_lines(context)).unwrap_or_default()
+}
+
+fn disk_of<'a>(world: &'a World, process: ProcessId, crash: Option<&'a CrashedDisk>) -> Option<&'a Disk> {
+    crash.map(|crash| &crash.before).or_else(|| world.disk(process))
+}
+
+fn unsynced_files(disk: &Disk) -> Vec<String> {
+    disk.list().filter(|file| disk.content(file) != disk.durable(file)).map(str::to_owned).collect()
 }
 
 fn used_bytes(disk: &Disk) -> usize {

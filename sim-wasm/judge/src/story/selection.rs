@@ -38,7 +38,7 @@ impl<'a> StepSelection<'a> {
         let end = facts.failure.end(facts.run).max(marked.map_or(0, |step| step + 1));
         let mut selection = Self { run: facts.run, facts, marked, end, ranked: Vec::new() };
         selection.add(detailed.len(), detailed.iter().copied());
-        selection.add(1, facts.failure.promise.map(|promise| promise.response));
+        selection.add(1, facts.failure.promise.map(|promise| promise.decision));
         selection
     }
 

@@ -2,7 +2,7 @@
 
 use super::notation::{python_text, shorten};
 use super::outline::outline;
-use super::queries::StepMessage;
+use super::queries::{ID_FIELDS, StepMessage};
 use super::steps::{RunStep, SteppedRun};
 use protocol::failure::{StoryGap, StoryStep};
 use std::cmp::Reverse;
@@ -16,7 +16,6 @@ const MESSAGE_CHARS_MAX: usize = 150;
 const PHRASES_MAX: usize = 2;
 /// A message that took longer is told with the time at which it was sent.
 const LATE_AFTER: Time = Time::from_ms(25);
-const ID_FIELDS: [&str; 2] = ["msg_id", "in_reply_to"];
 
 /// Returns a message in the form of a call: `vote(term=1, granted=True)`.
 pub fn describe_message(payload: &Payload, shows_ids: bool) -> String {
@@ -135,8 +134,10 @@ impl<'a> StepTeller<'a> {
             EventKind::Kill { process } => {
                 let files: Vec<_> =
                     step.lost_files.iter().take(PHRASES_MAX).map(|file| format!("`{file}`")).collect();
+                let torn =
+                    if step.torn_files.is_empty() { "" } else { " A torn write keeps a part of them." };
                 format!(
-                    "{} crashes before its changes to {} are safe on disk.",
+                    "{} crashes before its changes to {} are safe on disk.{torn}",
                     self.name(*process),
                     join_with_and(&files)
                 )

@@ -35,6 +35,10 @@ pub struct RunStep {
     pub timed_out_request: Option<i64>,
     /// For a crash, the files that lost changes.
     pub lost_files: Vec<String>,
+    /// Those of them that kept a part of the changes.
+    pub torn_files: Vec<String>,
+    /// For a handler, the files with changes that aren't synced afterwards.
+    pub unsynced_files: Vec<String>,
 }
 
 impl RunStep {
@@ -50,6 +54,8 @@ impl RunStep {
             has_late_message: false,
             timed_out_request: None,
             lost_files: Vec::new(),
+            torn_files: Vec::new(),
+            unsynced_files: Vec::new(),
         }
     }
 

@@ -24,7 +24,7 @@ async def restarts():
         await sleep(300)
         read = await serve(caller, nodes, {"type": "read"})
         if write.ok and read.ok:
-            check("kept", read.body["value"] == value, f"A read returned {read.body['value']} after a write.", [write, read])
+            check("kept", read.body["value"] == value, f"A read returned {read.body['value']} after a write.", [write, read], write)
     activity(True)
 
 

@@ -3,6 +3,10 @@
 //! Architecture Invariant: alone, each clue marks the guilty function at least four times in five. `./dev bench stories`
 //! measures that. A wrong mark costs a learner more than a missing one.
 
+mod disk;
+mod responses;
+mod values;
+
 use super::failure::StoryFailure;
 use super::steps::SteppedRun;
 use super::value::ValueLife;
@@ -12,7 +16,22 @@ use trace::EventKind;
 type ClueFinder = fn(&ClueFacts<'_>) -> Option<StoryCause>;
 
 /// The first clue that applies decides.
-const CLUES: &[(&str, ClueFinder)] = &[("exception", exception)];
+const CLUES: &[(&str, ClueFinder)] = &[
+    ("exception", exception),
+    ("false refusal", responses::false_refusal),
+    ("early rename", disk::early_rename),
+    ("kept torn write", disk::kept_torn_write),
+    ("overtaken message", values::overtaken_message),
+    ("missing sync", disk::missing_sync),
+    ("response before sync", disk::response_before_sync),
+    ("wait for lost message", responses::wait_for_lost_message),
+    ("refusal after wait", responses::refusal_after_wait),
+    ("stale response", responses::stale_response),
+    ("lone promise", responses::lone_promise),
+    ("second copy", values::second_copy),
+    ("forgetful restart", disk::forgetful_restart),
+    ("single node", responses::single_node),
+];
 
 pub struct ClueFacts<'a> {
     pub run: &'a SteppedRun,
@@ -63,16 +82,32 @@ impl ClueFacts<'_> {
         }
         marks
     }
+
+    fn end(&self) -> usize {
+        self.failure.end(self.run)
+    }
+
+    fn has_before(&self, end: usize, selects: fn(&SteppedRun, usize) -> bool) -> bool {
+        (0..end).any(|step| selects(self.run, step))
+    }
 }
 
-fn exception(ClueFacts { run, .. }: &ClueFacts<'_>) -> Option<StoryCause> {
+/// After a fault, an exception is often only a symptom of a state that went wrong earlier. That doesn't apply to the
+/// code that loads the state, or to a line that has never worked.
+fn exception(facts: &ClueFacts<'_>) -> Option<StoryCause> {
+    let run = facts.run;
     for (index, step) in run.steps.iter().enumerate() {
         for output in &step.outputs {
             if let EventKind::ProgramError { message, line, .. } = &run.event(*output).kind
                 && is_programming_error(message, &run.report.trace)
             {
                 let cause = StoryCause::at(index, "This step ends with an exception.".to_owned());
-                return Some(StoryCause { line: *line, ..cause });
+                let has_worked = line.is_none_or(|line| {
+                    run.steps[..index].iter().any(|earlier| earlier.lines.contains(&line))
+                });
+                let is_symptom =
+                    has_worked && !run.is_restart(index) && facts.has_before(index, SteppedRun::is_fault);
+                return (!is_symptom).then_some(StoryCause { line: *line, ..cause });
             }
         }
     }

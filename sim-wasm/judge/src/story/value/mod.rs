@@ -6,8 +6,8 @@
 mod life;
 mod sightings;
 
-pub use life::ValueLife;
-pub use sightings::Sighting;
+pub use life::{ValueLife, ValueMove};
+pub use sightings::{Sighting, ValuePlace};
 
 use super::failure::StoryFailure;
 use super::steps::SteppedRun;

@@ -18,6 +18,13 @@ pub enum ValuePlace {
 }
 
 impl ValuePlace {
+    pub fn variable(&self) -> Option<&str> {
+        match self {
+            Self::Variable(path) => Some(path),
+            Self::File(_) => None,
+        }
+    }
+
     pub fn describe(&self) -> String {
         match self {
             Self::Variable(path) => format!("`{path}`"),
@@ -111,7 +118,11 @@ impl FollowedValue {
     }
 
     pub fn is_in(&self, payload: &Payload) -> bool {
-        self.words_in_message(payload).contains(&self.word)
+        self.count_in(payload) > 0
+    }
+
+    pub fn count_in(&self, payload: &Payload) -> usize {
+        self.words_in_message(payload).iter().filter(|word| **word == self.word).count()
     }
 
     /// Returns `None` if a collection is too large to read whole.
