@@ -6,13 +6,15 @@
 from typing import Any
 
 from lib.contracts import Contract, Faults
-from lib.habits import ANNOUNCED, CONFIRMED, IN_HANDLER, RARE, SERVED, SILENCE, STEP, STREAM, TIMER, UNSYNCED, UNUSUAL
-from lib.habits import Habits, Odds, Round, busiest_of, chance, is_announcement, some_of
+from lib.habits import ANNOUNCED, CONFIRMED, DOUBTED, IN_HANDLER, RARE, SERVED, SILENCE, STEP, STREAM, UNSYNCED, UNUSUAL
+from lib.habits import WRITTEN, Habits, Odds, Round, busiest_of, chance, is_announcement, some_of
 from sim import activity, client, fault, net, now, random, sleep, start, trace, wait_for
 
 # No node is cut off for longer, not even by several outages in a row.
 STORM_MS = 19_000
 QUIET_MS = 250
+# The watch adapts to a new round at least this often.
+WATCH_MS = 150
 # A round begins this much after a strike or a restart. Otherwise, other events of that instant would end it at once.
 GAP_MS = 0.5
 # Only a burst sends more to a node that doesn't respond.
@@ -101,23 +103,13 @@ class Adversary:
     # When to strike
 
     def next_round(self, pause: float) -> Round:
-        moment = SILENCE if self.is_over and chance(Odds.SILENT_END) else random.choice(self.habits.moments)
         ready_at = now() + pause
-        patience = self.terms["recovery_ms"]
-        longest = self.faults.latest_end - ready_at if self.faults.kind else patience
-        if moment is IN_HANDLER and self.terms["calm_ms"] and self.faults.kind:
-            # The crash would be a second fault.
-            moment = STEP
-        if moment is SERVED and self.read is None:
+        longest = self.faults.latest_end - ready_at if self.faults.kind else self.terms["recovery_ms"]
+        moment, patience = self.habits.next_moment(self.terms, self.faults, longest)
+        if self.is_over and chance(Odds.SILENT_END):
+            moment = SILENCE
+        elif moment is SERVED and (self.read is None or self.server is None):
             moment = CONFIRMED
-        if self.faults.links or moment in (RARE, IN_HANDLER):
-            # The moment may never come.
-            patience = random.choice([patience / 3, patience / 2, patience])
-        if moment is TIMER or moment is SILENCE:
-            patience = random.choice([10, 30, 100, 300, patience / 2, patience])
-        if self.faults.kind and chance(self.habits.holds):
-            moment = random.choice([TIMER, SILENCE, SILENCE])
-            patience = longest
         if not self.terms["calm_ms"]:
             longest = min(longest, self.storm_end - ready_at)
         return Round(moment, ready_at, ready_at + max(0, min(patience, longest)))
@@ -142,15 +134,14 @@ class Adversary:
         if await wait_for(crashed=node) and self.round is planned_in:
             self.strike(node, must_crash=True)
 
-    def count_down(self, actor: str, peer: str | None = None) -> None:
+    def count_down(self) -> bool:
         self.round.countdown -= 1
-        if self.round.countdown == 0:
-            self.strike(actor, peer, self.round.moment is UNSYNCED)
+        return self.round.countdown == 0
 
     async def watch(self) -> None:
         while not self.is_over:
             sees_all = self.is_stepping() or self.counts_responses()
-            action = await trace.unusual(0 if sees_all else QUIET_MS)
+            action = await trace.unusual(0 if sees_all else QUIET_MS, WATCH_MS)
             if action is None or self.is_over:
                 continue
             if not sees_all and (is_announcement(action) if self.habits.is_frugal else action["kind"] != "response"):
@@ -160,13 +151,17 @@ class Adversary:
                 self.rewrites.append(action["type"])
             if is_rewrite and self.server and chance(self.habits.ambushes):
                 await self.ambush(action["node"])
-            elif self.is_awaited(action) and self.may_strike():
-                self.count_down(action["node"], action["peer"])
+            elif self.is_awaited(action) and self.may_strike() and self.count_down():
+                if self.round.moment is WRITTEN:
+                    await self.ambush(action["node"])
+                else:
+                    self.strike(action["node"], action["peer"], self.round.moment is UNSYNCED)
 
     async def ambush(self, node: str) -> None:
-        if 0 < self.round.ready_at - now() < 2 * GAP_MS:
-            # The node has just restarted, so the crash interrupts its recovery.
-            await sleep(1.5 * GAP_MS)
+        """Crashes a node before a sync of 1 ms ends, even one of its recovery. A read may see the unsynced data first."""
+        if self.may_strike():
+            self.send(self.read, node)
+        await sleep(1.5 * GAP_MS)
         if self.may_strike():
             self.strike(node, must_crash=True)
 
@@ -174,7 +169,7 @@ class Adversary:
         return not self.is_over and self.round.doomed is None and now() >= self.round.ready_at
 
     def is_stepping(self) -> bool:
-        return self.round.moment is STEP and (self.round.has_ticked or self.write is None)
+        return self.round.moment in (STEP, WRITTEN) and (self.round.has_ticked or self.write is None)
 
     def counts_responses(self) -> bool:
         """Without requests of its own, the adversary takes each success for a confirmed write."""
@@ -184,6 +179,8 @@ class Adversary:
         moment = self.round.moment
         if action["node"] in self.faults.victims and chance(Odds.IGNORE_VICTIM):
             return False
+        if moment is WRITTEN:
+            return action["kind"] == "disk"
         if moment is UNSYNCED:
             return action["unsynced"]
         if action["kind"] == "response":
@@ -307,6 +304,8 @@ class Adversary:
     def keep_busy(self) -> None:
         victims = self.faults.victims
         node = self.server
+        if self.round.moment is DOUBTED:
+            self.send(self.write, victims[0])
         if node is None or node in victims or not chance(Odds.ASK_SERVER):
             working = [entry for entry in self.entries if entry not in victims] or self.entries
             node = busiest_of(working) if chance(Odds.ASK_BUSIEST) else random.choice(working)
@@ -341,7 +340,7 @@ class Adversary:
 
     def maybe_burst(self, node: str, factor: float) -> None:
         if node == self.server and chance(factor * self.habits.bursts):
-            for _ in range(random.choice([2, 3, 8, self.terms["waiting"] * 3 // 4])):
+            for _ in range(random.choice([2, 3, 8, self.terms["waiting"]])):
                 self.send(self.write, node, self.terms["waiting"])
 
     def send(self, request: Any, node: str, most: int = USUAL_WAITING) -> None:
@@ -367,7 +366,7 @@ class Adversary:
 
     def on_confirmed(self, node: str) -> None:
         suspect = self.faults.suspect(node)
-        if suspect and chance(self.habits.distrust):
+        if suspect and (self.round.moment is DOUBTED or chance(self.habits.distrust)):
             return self.strike(suspect, must_crash=chance(Odds.CRASH_OF_SUSPECT))
         if (self.round.moment is STREAM and self.round.countdown > 1) or self.round.moment is UNSYNCED:
             self.send(self.write, node)
@@ -378,7 +377,8 @@ class Adversary:
             if chance(self.habits.replays):
                 start(self.replay_after_requests(self.faults.victims))
         if self.round.moment is CONFIRMED or self.round.moment is STREAM:
-            self.count_down(node)
+            if self.count_down():
+                self.strike(node)
         elif self.round.moment in (UNUSUAL, ANNOUNCED, RARE):
             self.round.confirmations += 1
             if self.round.confirmations == SETTLED_WRITES:

@@ -1,16 +1,18 @@
 # The moments and the nodes at which the adversary aims, and all its probabilities.
 # Different habits find different bugs, so each run draws its own (swarm testing).
+from typing import Any
+
 from sim import random, trace
 
 
 class Odds:
     """The probabilities that are the same in every run."""
 
-    FRUGAL = 0.7  # A run sends few requests.
+    FRUGAL = 0.6  # A run with many rounds sends few requests.
     FRUGAL_STREAMS = 0.15  # Such a run has long series of writes.
-    STREAMS = 0.7  # Another run has them.
+    STREAMS = 0.5  # Another run has them.
     NEW_OUTAGE = 0.9  # A strike begins an outage.
-    MOST_VICTIMS = 0.7  # An outage has as many victims as the contract allows.
+    MOST_VICTIMS = 0.6  # An outage has as many victims as the contract allows.
     NEW_VICTIMS = 0.7  # An outage spares the victims of the last one, so that the nodes that know least must go on.
     SPARE_CRASHED = 0.5  # An outage spares the node that crashes with it, so that it must go on with what it has saved.
     LINK_GROWS = 0.6  # A cut link becomes a partition.
@@ -51,12 +53,14 @@ class Moment:
 
 CONFIRMED = Moment(1, 1, 1, 2, 5)  # A node confirms a write.
 STREAM = Moment(10, 10, 10, 30, 30, 30, 120)  # The same, and each write follows the last one at once.
+DOUBTED = Moment(1)  # A node that is cut off confirms a write, perhaps only after its own timeouts.
 SERVED = Moment(1)  # A node serves a request, while the working nodes get only reads.
 UNUSUAL = Moment(1, 2, 3, 4, 5, 6, 7, 8)  # A node does something that it hasn't done lately.
 ANNOUNCED = Moment(1, 2, 2, 2, 3)  # The same, and it tells several nodes at once, as a new leader does.
 RARE = Moment(1, 1, 1, 2, 5)  # A node does something that the whole run has hardly seen.
 STEP = Moment(1, 2, 3, 4, 5, 6, 7, 8)  # A node does anything after a request.
 UNSYNCED = Moment(1, 1, 2, 3)  # A node sends an unusual message while its disk has unsynced data.
+WRITTEN = Moment(1, 1, 2, 3)  # A node begins to write to its disk after a request.
 IN_HANDLER = Moment(1, 1, 2, 3, 4, 6)  # A node reaches a planned crash in the middle of a handler.
 TIMER = Moment(1)  # Some time passes.
 SILENCE = Moment(1)  # Some time passes without requests.
@@ -93,7 +97,7 @@ def busiest_of(nodes: list[str]) -> str:
 def moments_for(terms: dict) -> list[Moment]:
     moments = [CONFIRMED, SERVED, UNUSUAL, ANNOUNCED, RARE, STEP, random.choice([TIMER, SILENCE])]
     if terms["crashes"] and terms["disk"] == "keep":
-        moments.append(UNSYNCED)
+        moments += [UNSYNCED, WRITTEN, WRITTEN]
     if terms["crashes"] and terms["crashes_in_handlers"]:
         moments.append(IN_HANDLER)
     return moments
@@ -104,8 +108,8 @@ class Habits:
 
     def __init__(self, terms: dict) -> None:
         self.rounds = min(terms["faults"], random.choice([1, 2, 3, 4, 6, 8, 12, 12, 12, 12]))
-        # Most bugs need few requests but several faults in a row, and requests cause most events.
-        self.is_frugal = chance(Odds.FRUGAL)
+        # Some bugs need many requests. Others need many faults in a row, and then requests only use up the budget.
+        self.is_frugal = self.rounds > 4 and not terms["calm_ms"] and chance(Odds.FRUGAL)
         self.tick_ms = 150 if self.is_frugal else random.choice([20, 70, 150])
         # With few kinds of moments and outages, each sequence of them is likely.
         self.moments = random.sample(moments_for(terms), random.randint(1, 3)) + [CONFIRMED] * random.randint(0, 2)
@@ -116,19 +120,21 @@ class Habits:
         self.crash_kinds = some_of(terms["crashes"])
         # The other habits are probabilities.
         # A strike has a crash.
-        self.crashes = random.choice([0.1, 0.3, 0.8]) if self.outages else 1
+        self.crashes = random.choice([0.15, 0.4, 0.9]) if self.outages else 1
         # A node crashes right after it has destroyed old content on its disk.
         self.ambushes = random.choice([0, 0.2, 0.7]) if self.crash_kinds else 0
         # A cut stays while nodes crash.
         self.overlaps = random.choice([0, 0, 0.5]) if self.crash_kinds and not terms["calm_ms"] else 0
         # A write that is confirmed in spite of an outage ends the round.
         self.distrust = random.choice([0, 0.2, 0.8])
+        # A round waits for such a write. Beside the calm times of a contract, that wait costs little.
+        self.doubts = 0.5 if terms["calm_ms"] else random.choice([0, 0, 0, 0.3])
         # A strike hits the node that has just acted, or the busiest one.
         self.aims = random.choice([0.5, 0.8, 0.95])
         # Of these two, it hits the busiest one.
         self.prefers_busiest = random.choice([0, 0.5, 1])
         # An outage lasts as long as it may. Only a long one makes a node give up on what it has begun.
-        self.holds = random.choice([0, 0, 0, 0.25])
+        self.holds = random.choice([0, 0.7] if terms["calm_ms"] else [0, 0, 0, 0.25])
         # A strike loses a message that is on its way.
         self.losses = random.choice([0, 0, 0.7]) if terms["loss"] else 0
         # An occasion for late copies, a write, a read or many writes at once is taken.
@@ -136,3 +142,21 @@ class Habits:
         self.writes = random.choice([0.2, 0.6, 1])
         self.reads = random.choice([0.1, 1, 1])
         self.bursts = random.choice([0, 0, 0, 0.1] if self.is_frugal else [0, 0.1, 0.5])
+
+    def next_moment(self, terms: dict, faults: Any, longest: float) -> tuple[Moment, float]:
+        """Returns the moment of the next round, and how long to wait for it. The outage may last `longest` ms more."""
+        patience = terms["recovery_ms"]
+        if faults.cuts and chance(self.doubts):
+            return DOUBTED, patience
+        if faults.kind and chance(self.holds):
+            return random.choice([TIMER, SILENCE, SILENCE]), longest
+        moment = random.choice(self.moments)
+        if moment is IN_HANDLER and terms["calm_ms"] and faults.kind:
+            # The crash would be a second fault.
+            return STEP, patience
+        if moment in (TIMER, SILENCE):
+            return moment, random.choice([10, 30, 100, 300, patience / 2, patience])
+        if faults.links or moment in (RARE, IN_HANDLER):
+            # The moment may never come.
+            return moment, patience / random.randint(1, 3)
+        return moment, patience

@@ -70,7 +70,7 @@ async def hunt_store(contract: Contract, has_retries: bool = False, has_large_va
         await gather(*[store.serve(read(key)) for key in requests.keys()])
 
     async with RetryStore(random.choice(SIZES)) as store:
-        disks.rules(crash=random.choice(["lost", "lost", "torn"]), sector=16)
+        disks.rules(crash=random.choice(["lost", "torn"]), sector=16)
         requests = KvRequests(store.record, has_retries)
         await attack(store, contract, write, requests.read)
         await audit()

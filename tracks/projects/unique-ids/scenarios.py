@@ -144,7 +144,7 @@ async def hunt_sorted(contract, sync_ms=1, crash="lost"):
     disks.rules(sync_ms=sync_ms, sector=4, crash=random.choice(["lost", crash]))
     for node in clients.nodes:
         clock.skew(node, random.choice([-50, 0, 50]))
-    await attack(clients, contract.but(waiting=random.choice([30, 30, 300]), waiting_per_node=300))
+    await attack(clients, contract.but(waiting=random.choice([30, 300]), waiting_per_node=300))
     clients.judge_sortable(in_cluster=not contract.terms["jump_ms"])
 
 
