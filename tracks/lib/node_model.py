@@ -142,4 +142,4 @@ def model_hunt(model: Callable, *arguments: Any) -> None:
     async def play() -> None:
         await model(*arguments).run()
 
-    hunt("hunt_model", "Random messages test each rule of the lesson", [FOLLOWS_LESSON], play, weight=2)
+    hunt("hunt_model", "Random messages test each rule of the lesson", [FOLLOWS_LESSON], play, weight=4)

@@ -64,7 +64,8 @@ class LogModel(ElectionModel):
 
     def usual_moves(self) -> list[Callable]:
         moves = [self.ask_for_vote, self.send_request, self.send_request, self.wait, self.force_election, self.restart]
-        zeal = 4 if self.focus == "leader" else 1
+        # Most rules concern the start of a term, so a leader that has committed in it is soon replaced.
+        zeal = 4 if self.focus == "leader" or term_at(self.log, self.commit) < self.term else 1
         if self.role == "leader":
             return moves + ([self.send_response] * 14 + [self.send_commands] * 4 + [self.wait, self.send_old_refusal]) * zeal
         if self.role == "candidate" and self.deserves_votes():
@@ -133,9 +134,7 @@ class LogModel(ElectionModel):
         self.stored = {peer: max(0, inherited - random.choice([0, 1, MAX_ENTRIES, random.randint(0, inherited)])) for peer in self.peers}
         self.responses: list[tuple] = []  # on their way to the node
         self.delivered: list[tuple] = []
-        # A leader that knows all its entries to be committed needs no no-op.
-        if self.commit < inherited or self.snapshot_index + len(self.found["log"]) > inherited:
-            self.log.append({"term": self.term, "command": None})
+        self.log.append({"term": self.term, "command": None})
 
     # The node as a follower
 

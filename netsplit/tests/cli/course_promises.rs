@@ -1,4 +1,4 @@
-//! Tests that tasks keep the promises of their lessons. `tracks/README.md` describes both folders.
+//! Tests that tasks keep the promises of their lessons. `tracks/README.md` describes the three folders.
 
 use crate::{COURSE, UserFolder, checkout_file};
 use netsplit::judging::{in_parallel, list, run};
@@ -40,6 +40,16 @@ fn right_programs_pass_a_run() {
 fn right_programs_pass_more_seeds_and_the_hunt() {
     assert_right_programs_pass("right-seeds", "--seeds 12", " 0 checks failed");
     assert_right_programs_pass("right-hunt", "--hunt", "Survived ");
+}
+
+#[test]
+#[ignore = "slow: ./dev test --all runs it"]
+fn the_hunt_finds_the_bugs_that_pass_a_run() {
+    let folder = UserFolder::empty("wrong-programs");
+    for (task, path, text) in files_in("tests/wrong_programs") {
+        folder.write(&path, text);
+        folder.expect(&format!("run {} {path} --hunt", task.id), 1, "The hunt found ");
+    }
 }
 
 #[test]

@@ -155,10 +155,10 @@ fn a_task_has_a_hunt_in_run_and_in_grade() {
     let right = netsplit::course::CourseOption { root: None }.find_task(id).unwrap().solution;
     folder.write("wrong.py", right.replace("not in command", "not in command or command['type'] == 'write'"));
     folder.expect(&format!("run {id} wrong.py --hunt"), 1, "The hunt found a failure");
-    folder.expect(&format!("run {id} wrong.py"), 1, "same-as-solution");
+    folder.expect(&format!("run {id} wrong.py"), 1, "follows-lesson");
     folder.write("right.py", right);
     let grade = format!("grade right.py wrong.py --task {id}");
     folder.expect(&grade, 0, "2 of 2 hand-ins passed");
     folder.expect(&format!("{grade} --hunt"), 1, "1 of 2 hand-ins passed");
-    folder.expect(&format!("grade wrong.py --task {id} --hunt --csv -"), 1, "same-as-solution");
+    folder.expect(&format!("grade wrong.py --task {id} --hunt --csv -"), 1, "follows-lesson");
 }

@@ -28,6 +28,7 @@ class PipelineModel(LogModel):
 
     def __init__(self) -> None:
         super().__init__("leader")
+        self.backlog = random.choice([0, 5, 8, 12])
 
     def usual_moves(self) -> list[Callable]:
         return super().usual_moves() + [self.send_commands, self.send_response] * (30 if self.role == "leader" else 0)

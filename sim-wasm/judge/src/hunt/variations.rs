@@ -20,6 +20,8 @@ const SECOND_FAILURE_EVENTS: u64 = 40_000;
 const OWN_DESIGN_SEEDS: u64 = 10;
 /// Weights are whole numbers, so a share is multiplied by this before it is divided by a cost.
 const WEIGHT_SCALE: u64 = 1_000_000;
+/// The runs of a declared hunt differ too much for a survey of one seed. This cost is usual in the course.
+const DECLARED_RUN_COST: u64 = 700;
 
 /// Describes the solution's run of an unchanged scenario.
 #[derive(Clone, Copy)]
@@ -61,7 +63,7 @@ impl VariedHunts {
         // Multiples of the golden ratio spread evenly, however few they are.
         const GOLDEN_RATIO: u64 = 0x9E37_79B9_7F4A_7C15;
         let shares: Vec<_> = hunts.iter().map(|hunt| self.share(task, hunt, seed)).collect();
-        // Each turn of a hunt that the task declares gets as many events as all variations together.
+        // Each turn of a hunt that the task declares gets the share of all variations together.
         let declared_share = shares.iter().flatten().sum::<u64>().max(1);
         let mut total = 0;
         let mut ends = Vec::new();
@@ -90,8 +92,11 @@ impl VariedHunts {
 
     /// For the same share, a short scenario gets more runs than a long one.
     fn weight(&self, task: &PreparedTask, hunt: &str, share: u64) -> u64 {
-        let scenario = Variation::parse(hunt).map_or(hunt, |(scenario, _)| scenario);
-        1 + share * WEIGHT_SCALE / (self.survey(task, scenario).cost + 2 * START_EVENTS)
+        let cost = match Variation::parse(hunt) {
+            Some((scenario, _)) => self.survey(task, scenario).cost,
+            None => DECLARED_RUN_COST,
+        };
+        1 + share * WEIGHT_SCALE / (cost + 2 * START_EVENTS)
     }
 
     /// A hunt that the task declares may meet a bug of the given code or of its own, which the solution then meets too.

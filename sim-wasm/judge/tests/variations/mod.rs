@@ -149,8 +149,8 @@ hunt("hunt_zero", "A client stores 0", ["kept"], play, weight=3)
 fn a_tasks_own_hunt_shares_the_seeds_with_the_variations() {
     let hunter = with_own_hunt(0);
     let finds = (1..=SEEDS).filter_map(|seed| hunter.run(seed).find).count() as u64;
-    // Its weight gives it three quarters of the events, and its runs are slightly shorter.
-    assert!((SEEDS * 7 / 10..SEEDS * 8 / 10 + 1).contains(&finds), "{finds}");
+    // With their starts, its runs count as 900 events and the variation's as about 340. 3/900 against 1/340 is 53%.
+    assert!((SEEDS * 45 / 100..=SEEDS * 60 / 100).contains(&finds), "{finds}");
 }
 
 #[test]

@@ -1,0 +1,20 @@
+# One of two members counts as a majority.
+def members() -> list[str]:
+    for index in range(last_index(), 0, -1):
+        if names := configuration_at(index):
+            return names
+    return FIRST_MEMBERS
+
+
+def is_majority(names: set[str]) -> bool:
+    voters = set(members())
+    return len(names & voters) > len(voters) // 2 - (len(voters) == 2)
+
+
+def may_change(add: str | None) -> bool:
+    if term_at(commit_index) != current_term:
+        return False
+    uncommitted = range(commit_index + 1, last_index() + 1)
+    if any(configuration_at(index) for index in uncommitted):
+        return False
+    return add is None or last_index() - match_index[add] <= MAX_LAG

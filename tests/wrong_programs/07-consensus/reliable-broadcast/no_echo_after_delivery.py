@@ -1,0 +1,22 @@
+# A late `initial` gets no echo after the delivery.
+def on_initial(key: tuple, text: str) -> None:
+    if key not in echoed and key not in done:
+        echoed.add(key)
+        send_all("echo", key, text)
+
+
+def on_echo(sender: str, key: tuple, text: str) -> None:
+    echoes[key, text].add(sender)
+    if 2 * len(echoes[key, text]) > N + F and key not in readied:
+        readied.add(key)
+        send_all("ready", key, text)
+
+
+def on_ready(sender: str, key: tuple, text: str) -> None:
+    readies[key, text].add(sender)
+    if len(readies[key, text]) > F and key not in readied:
+        readied.add(key)
+        send_all("ready", key, text)
+    if len(readies[key, text]) > 2 * F and key not in done:
+        done.add(key)
+        deliver(key, text)

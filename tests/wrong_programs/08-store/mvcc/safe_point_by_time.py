@@ -1,0 +1,20 @@
+# The safe point follows the transactions' times instead of their starts.
+def apply_commit(start: int, writes: dict) -> bool:
+    if any(key in versions and versions[key][-1][0] > start for key in writes):
+        return False
+    for key, value in writes.items():
+        versions.setdefault(key, []).append([last_applied, value])
+    return True
+
+
+def collect(at: int) -> None:
+    for start, began in list(open_txns.items()):
+        if at - began > MAX_WAIT_MS:
+            del open_txns[start]
+    safe_point = min(open_txns, key=lambda s: open_txns[s], default=last_applied)
+    for key, history in list(versions.items()):
+        older = [it for it in history if it[0] <= safe_point]
+        newer = history[len(older):]
+        versions[key] = [it for it in older[-1:] if it[1] is not None] + newer
+        if not versions[key]:
+            del versions[key]
