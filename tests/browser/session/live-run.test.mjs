@@ -142,4 +142,6 @@ test("live Python has the debugger", async ({ page, open }) => {
   await type(page, "ArrowRight");
   await says(page, "debugger", "ticks += 7");
   await expect(part(page, "debugger")).toContainText("14");
+  await part(page, "debugger-variables").getByRole("button", { name: "ticks" }).click();
+  await says(page, "why-status", "Why is ticks = 14? This line stored 14.");
 }, DESK);
