@@ -129,10 +129,13 @@ fn measure(task: &Task, mistake: &Mistake) -> Result<Option<ClickScore>, String>
             guilty.push(*statement.lines.start());
         }
     }
+    let report = guarded(|| judge::run_plan(&programs.own, &failing.plan))
+        .map_err(|errors| format_diagnostics(&errors))?;
+    let checks = report.checks_with_invariant();
+    let check = checks.iter().find(|check| check.name == failing.check && check.outcome.is_fail());
+    let check = check.ok_or(format!("the kept run of {} no longer fails: empty STORY_RUNS", mistake.slug))?;
+    let question = WhyQuestion::of_failure(&check.outcome);
     let score = guarded(|| {
-        let report = judge::run_plan(&programs.own, &failing.plan)?;
-        let check = report.checks.iter().find(|check| check.name == failing.check);
-        let question = check.and_then(|check| WhyQuestion::of_failure(&check.outcome));
         let search = ClickSearch {
             run: &RepeatedRun::planned(programs.own.clone(), failing.plan.clone()),
             session: WhySession::default(),

@@ -19,7 +19,7 @@ pub const MESSAGES: &str = "The check's messages. Click the part that looks wron
 pub const THIS_LINE: &str = "This line ";
 pub const BEFORE_RESTART: &str = ", before a restart";
 pub const INPUTS: &str = "This line used";
-pub const CONDITIONS: &str = "It ran because";
+pub const CONDITIONS: &str = "It ran after";
 pub const RELATED: &str = "Related lines";
 
 pub fn line((file, line): (Option<&str>, u32)) -> String {

@@ -82,13 +82,14 @@ pub struct WhyHop {
     pub conditions: Vec<LineCondition>,
 }
 
-/// One of the nearest conditions that let a line run.
+/// One of the nearest conditions, waits and messages that let a line run.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LineCondition {
     /// Its place in the answer to [`WhyTopic::Ran`].
     pub index: usize,
     pub code: String,
-    pub result: String,
+    pub role: HopRole,
+    pub detail: String,
 }
 
 /// A value that a line has read.

@@ -132,7 +132,8 @@ impl AnswerView<'_> {
             html! {
                 <li>
                     <button type="button" tabindex="-1" data-row="" onclick={move |_| go(&on_action, action.clone())}>
-                        <code>{ &condition.code }</code>{ " " }<code class="debugger-note">{ &condition.result }</code>
+                        <code>{ &condition.code }</code>{ " " }
+                        if condition.role == HopRole::Condition { <code class="debugger-note">{ &condition.detail }</code> }
                     </button>
                 </li>
             }

@@ -266,3 +266,27 @@ async def read():
         [r#"Unfinished return await rpc("n2", {"type": "get"}, 20)"#, r#"RanLast if node.id == "n1":"#]
     );
 }
+
+#[test]
+fn a_key_leads_to_its_entry_but_not_to_the_origin_of_that_entrys_value() {
+    let source =
+        "seen = {}\nasync def add(value):\n    seen[7] = value\nasync def read():\n    return list(seen)\n";
+    assert_eq!(trail(&QuestionedRun::new(source).why(&["0"])), ["Set seen[7] = value"]);
+}
+
+#[test]
+fn a_loop_and_a_local_list_only_pass_a_value_on() {
+    let mut run = QuestionedRun::new(
+        r#"pairs = []
+async def add(value):
+    pairs.append((5, 5))
+    pairs.append((5, 2 + 3))
+async def read():
+    results = []
+    for first, second in pairs:
+        results.append(second)
+    return results
+"#,
+    );
+    assert_eq!(trail(&run.why(&["1"])), ["Set pairs.append((5, 2 + 3))"]);
+}

@@ -10,6 +10,10 @@ impl FlowProber<'_> {
         self.probe(value).map_or(AssignedValue::Other, |probe| AssignedValue::Part(probe, Vec::new()))
     }
 
+    pub fn assigned_item(&mut self, items: &Expr) -> AssignedValue {
+        self.probe(items).map_or(AssignedValue::Other, |probe| AssignedValue::Item(probe, Vec::new()))
+    }
+
     pub fn assignment(&mut self, targets: &[Expr], value: &Expr) -> Vec<String> {
         let value = self.assigned_value(value);
         targets.iter().flat_map(|target| self.assign(target, value.clone())).collect()
@@ -43,7 +47,7 @@ impl FlowProber<'_> {
             let mut part = value.clone();
             if targets[..=index].iter().any(Expr::is_starred_expr) {
                 part = AssignedValue::Other;
-            } else if let AssignedValue::Part(_, path) = &mut part {
+            } else if let AssignedValue::Part(_, path) | AssignedValue::Item(_, path) = &mut part {
                 path.push(index_key(index));
             }
             calls.extend(self.assign(target, part));

@@ -123,8 +123,8 @@ pub enum ProbedKey {
 pub enum AssignedValue {
     /// The part of an expression that these indices unpack.
     Part(ProbeId, Vec<EntryKey>),
-    /// An item of this iterable, or a part of an item.
-    Item(ProbeId),
+    /// An item of this iterable, or the part of an item that these indices unpack.
+    Item(ProbeId, Vec<EntryKey>),
     /// An operator such as `+=` with this operand.
     Update(Option<ProbeId>),
     Parameter {

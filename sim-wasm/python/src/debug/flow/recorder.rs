@@ -74,6 +74,8 @@ impl FlowRecorder {
                 flow.sends.push(id);
             }
         }
+        let mut handled = flow.handlers.iter().map(|handler| handler.event);
+        flow.cut_at = handled.find(|event| event.index() >= events.len()).or(flow.cut_at);
         flow.events = events;
         flow
     }

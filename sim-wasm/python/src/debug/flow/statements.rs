@@ -191,7 +191,7 @@ impl FlowProber<'_> {
         self.begin_before(stmt, header, FlowSiteKind::Choice { body });
         self.omit_steps();
         let choice = self.site;
-        let item = self.probe(&block.iter).map_or(AssignedValue::Other, AssignedValue::Item);
+        let item = self.assigned_item(&block.iter);
         let mut calls = vec![self.begin(header, FlowSiteKind::Iteration { choice, body })];
         calls.extend(self.assign(&block.target, item));
         self.loop_body(&calls, &block.body, &block.orelse);
@@ -219,7 +219,7 @@ impl FlowProber<'_> {
     fn cases(&mut self, stmt: &Stmt, block: &ast::StmtMatch) {
         let body = TextRange::new(block.subject.end(), block.end());
         self.begin_before(stmt, TextRange::new(stmt.start(), body.start()), FlowSiteKind::Choice { body });
-        let item = self.probe(&block.subject).map_or(AssignedValue::Other, AssignedValue::Item);
+        let item = self.assigned_item(&block.subject);
         // The captures belong to the header, so they get their probes before any body does.
         let mut calls_by_case = Vec::new();
         for case in &block.cases {

@@ -1,8 +1,8 @@
 //! Follows a value into and out of containers: through copies, loops, slices, and methods such as `append`.
 
 use super::ValueCursor;
-use crate::debug::flow::code::{AssignedValue, FlowProbeKind, FlowSiteKind, ProbedCall};
-use crate::debug::flow::heap::{EntryKey, EntryWrite, FlowShape, ValueId, name_key};
+use crate::debug::flow::code::{AssignedValue, FlowProbeKind, FlowSiteKind, ProbeId, ProbedCall};
+use crate::debug::flow::heap::{EntryKey, EntryWrite, FlowShape, ValueId, index_key, name_key};
 use crate::debug::flow::run::{ReadingId, RunFlow};
 
 /// The result of these functions has the entries of their operand, under the same keys.
@@ -58,9 +58,40 @@ impl RunFlow {
         None
     }
 
+    /// Returns the item of a list or a tuple that this round of a loop has taken.
+    pub(super) fn loop_item(
+        &self,
+        reading: ReadingId,
+        items: ProbeId,
+        part: &[EntryKey],
+    ) -> Option<ValueCursor> {
+        let FlowSiteKind::Iteration { choice, .. } = self.site(reading).kind else { return None };
+        let items = self.operand(reading, items)?;
+        let round = self.statement(reading);
+        let earlier = self.statements_until(round.previous).map(|statement| self.statements[statement].site);
+        let index = earlier.take_while(|site| *site != choice).filter(|site| *site == round.site).count();
+        let is_sequence = matches!(self.heap.shape(self.value(items)), FlowShape::List | FlowShape::Tuple);
+        is_sequence.then(|| ValueCursor::under(items, index_key(index), part))
+    }
+
+    /// Returns whether a write only fills a container that its own call has created and keeps in a local variable.
+    pub(super) fn fills_local(&self, write: &EntryWrite) -> bool {
+        let owner = match self.kind(write.at) {
+            FlowProbeKind::Store { owner, .. } => Some(*owner),
+            kind => kind.call().and_then(|call| call.changed),
+        };
+        let Some(FlowProbeKind::Variable(variable)) = owner.map(|owner| &self.code.probes[owner].kind) else {
+            return false;
+        };
+        let born = self.heap.values[write.owner].born;
+        let is_own = matches!(self.kind(born), FlowProbeKind::Literal(_))
+            && self.statement(born).frame == self.statement(write.at).frame;
+        is_own && variable.distance == Some(0) && write.value.is_some()
+    }
+
     fn selected_container(&self, reading: ReadingId) -> Option<ReadingId> {
         let probe = match self.kind(reading) {
-            FlowProbeKind::Slice(container) | FlowProbeKind::Bind(_, AssignedValue::Item(container)) => {
+            FlowProbeKind::Slice(container) | FlowProbeKind::Bind(_, AssignedValue::Item(container, _)) => {
                 *container
             }
             FlowProbeKind::Call(call) if call.is_one_of(SELECTING) && call.access.is_none() => {

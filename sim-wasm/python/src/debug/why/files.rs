@@ -140,7 +140,7 @@ impl RunFlow {
             FlowProbeKind::Variable(variable) => Some(
                 self.heap.last_write(self.scope(reading, variable)?, &name_key(&variable.name), reading)?.at,
             ),
-            FlowProbeKind::Bind(_, AssignedValue::Item(items)) => self.operand(reading, *items),
+            FlowProbeKind::Bind(_, AssignedValue::Item(items, _)) => self.operand(reading, *items),
             FlowProbeKind::Bind(_, AssignedValue::Parameter { .. }) => self.frame(reading).caller,
             _ => self.callee(reading)?.result,
         }

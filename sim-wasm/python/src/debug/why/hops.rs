@@ -10,7 +10,7 @@ use protocol::why::{HopRole, LineCondition, LineInput, WhyHop};
 use std::collections::BTreeSet;
 use trace::EventId;
 
-const CONDITIONS_MAX: usize = 3;
+const CONDITIONS_MAX: usize = 4;
 const BODIES_MAX: usize = 3;
 const INPUTS_MAX: usize = 12;
 const INPUT_CHARS: usize = 600;
@@ -56,14 +56,21 @@ impl RunFlow {
     }
 
     fn conditions(&self, reading: ReadingId) -> Vec<LineCondition> {
-        let stops = self.control_trail(reading).stops.into_iter().enumerate();
-        let conditions = stops.filter(|(_, stop)| stop.role == HopRole::Condition && !stop.detail.is_empty());
-        let describe = |(index, stop): (usize, TrailStop)| LineCondition {
-            index,
-            code: self.site(stop.reading).code.clone(),
-            result: stop.detail,
-        };
-        conditions.take(CONDITIONS_MAX).map(describe).collect()
+        let mut conditions: Vec<LineCondition> = Vec::new();
+        for (index, TrailStop { role, reading, detail }) in
+            self.control_trail(reading).stops.into_iter().enumerate()
+        {
+            let count_max = match role {
+                HopRole::Condition => 3,
+                HopRole::Awaited | HopRole::Woke | HopRole::Sent => 1,
+                _ => 0,
+            };
+            if conditions.iter().filter(|known| known.role == role).count() < count_max {
+                conditions.push(LineCondition { index, code: self.site(reading).code.clone(), role, detail });
+            }
+        }
+        conditions.truncate(CONDITIONS_MAX);
+        conditions
     }
 
     /// Returns a reading for each statement of a line that began in a handler, or that began earlier and ended in it.

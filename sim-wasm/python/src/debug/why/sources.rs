@@ -1,7 +1,7 @@
 //! Finds where one expression took a value from. The syntax proposes a place, and the recorded values must confirm it.
 
 use super::{TrailStop, ValueCursor};
-use crate::debug::flow::code::{AssignedValue, FlowProbeKind, ProbeId};
+use crate::debug::flow::code::{AssignedValue, FlowProbeKind, ProbeId, ProbedKey};
 use crate::debug::flow::heap::{EntryKey, EntryWrite, FlowShape, ValueId, name_key};
 use crate::debug::flow::run::{ReadingId, RunFlow};
 use crate::debug::sites::MODULE_BODY;
@@ -138,6 +138,9 @@ impl RunFlow {
                 has_keys && result?.as_bool()? == (entry.is_some() == (*operator == "in"))
             }
             FlowProbeKind::Call(call) if entry.is_none() && has_keys => {
+                if let Some(default) = self.looked_up_default(reading) {
+                    return Some(ValueCursor::new(default, &cursor.path));
+                }
                 // Another key than a scalar can be equal to one that looks different.
                 let is_plain_key =
                     self.heap.scalar(self.value(self.operand(reading, call.operand()?)?)).is_some();
@@ -146,6 +149,13 @@ impl RunFlow {
             _ => entry == Some(self.value(reading)),
         };
         is_confirmed.then(|| ValueCursor::under(owner, key, &cursor.path))
+    }
+
+    /// Returns `b[k]` for `a.get(k, b[k])`. For a constant default, it matters more why the entry is missing.
+    fn looked_up_default(&self, reading: ReadingId) -> Option<ReadingId> {
+        let default = self.operand(reading, (*self.kind(reading).call()?.arguments.get(1)?)?)?;
+        let is_lookup = !matches!(self.kind(default).access()?.key, ProbedKey::Field(_));
+        (is_lookup && self.value(default) == self.value(reading)).then_some(default)
     }
 
     /// Follows an assignment, an argument, a result or an item of a literal.
@@ -165,6 +175,9 @@ impl RunFlow {
             }
             FlowProbeKind::Bind(variable, AssignedValue::Parameter { position }) => {
                 self.argument(*reading, &variable.name, *position)?
+            }
+            FlowProbeKind::Bind(_, AssignedValue::Item(items, part)) => {
+                self.loop_item(*reading, *items, part)?
             }
             FlowProbeKind::Await(_) => ValueCursor::new(self.awaited_value(*reading)?, &[]),
             _ => ValueCursor::new(self.callee(*reading)?.result?, &[]),

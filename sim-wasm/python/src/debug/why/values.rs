@@ -29,6 +29,8 @@ struct ValueWalk<'a> {
     asked_at: ReadingId,
     /// The text of the value, or `None` if the walk follows a missing entry.
     value: Option<String>,
+    /// The first scalar on the way.
+    scalar: Option<ValueId>,
     /// Whether the last stop has only passed on a local variable or a result, so that the next one can replace it.
     is_plumbing: bool,
     /// The other lines that matter for the first write outside of local variables.
@@ -152,7 +154,7 @@ impl RunFlow {
 impl<'a> ValueWalk<'a> {
     const fn new(flow: &'a RunFlow, subject: String, now: ReadingId) -> Self {
         let trail = WhyTrail { subject, stops: Vec::new(), end: TrailEnd::Continues };
-        Self { flow, trail, now, asked_at: now, value: None, is_plumbing: false, related: None }
+        Self { flow, trail, now, asked_at: now, value: None, scalar: None, is_plumbing: false, related: None }
     }
 
     fn follow(mut self, mut source: ValueSource<'a>) -> WhyTrail {
@@ -194,7 +196,14 @@ impl<'a> ValueWalk<'a> {
 
     fn visit(&mut self, cursor: &ValueCursor) -> ValueSource<'a> {
         let flow = self.flow;
-        self.value = flow.value_at(cursor).map(|value| flow.heap.text(value, cursor.reading, DETAIL_CHARS));
+        let value = flow.value_at(cursor);
+        // A key and a test with `in` lead to the entry, but don't come from the entry's value.
+        if cursor.path.is_empty() && self.scalar.is_some() && value != self.scalar {
+            self.value = self.scalar.map(|scalar| flow.heap.text(scalar, cursor.reading, DETAIL_CHARS));
+            return ValueSource::End(TrailEnd::Complete);
+        }
+        self.scalar = self.scalar.or(value.filter(|value| flow.heap.scalar(*value).is_some()));
+        self.value = value.map(|value| flow.heap.text(value, cursor.reading, DETAIL_CHARS));
         if !flow.is_same_statement(self.now, cursor.reading) {
             self.push(TrailStop::new(HopRole::Copied, cursor.reading));
         }
@@ -207,7 +216,8 @@ impl<'a> ValueWalk<'a> {
         let flow = self.flow;
         let scope = flow.heap.shape(write.owner);
         let is_local = matches!(scope, FlowShape::Locals);
-        if !is_local && self.related.is_none() {
+        let is_copy = is_local || (!is_within && flow.fills_local(write));
+        if !is_copy && self.related.is_none() {
             let mut related = flow.earlier_writes(write, is_within);
             related.extend(flow.prevented_writes(write, rest, self.now));
             self.related = Some(related);
@@ -215,11 +225,12 @@ impl<'a> ValueWalk<'a> {
         let value = write.value.and_then(|value| flow.heap.part(value, rest, write.at));
         self.value = value.map(|value| flow.heap.text(value, write.at, DETAIL_CHARS));
         let (role, detail) = match write.value {
-            _ if is_local => (HopRole::Copied, String::new()),
+            _ if is_copy => (HopRole::Copied, String::new()),
             Some(_) => (HopRole::Set, flow.write_detail(write, is_within)),
             None => (HopRole::Removed, flow.write_detail(write, true)),
         };
         self.push(TrailStop { role, reading: write.at, detail });
+        self.is_plumbing = is_local;
         if is_local || matches!(scope, FlowShape::Globals) {
             return ValueSource::Expression(ValueCursor::new(write.at, rest));
         }
