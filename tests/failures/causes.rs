@@ -141,7 +141,7 @@ fn a_story_tells_every_fault_and_the_cut_of_a_log() {
 fn an_object_that_enters_or_leaves_a_dict_is_told() {
     let declares =
         ("kept: list", "class Box:\n    def __init__(self):\n        self.size = 1\nboxes = {}\nkept: list");
-    let uses = ("await store(value)", "boxes['a'] = Box(); await disk.sync('kept'); boxes.clear()");
+    let uses = ("await store(value)", "boxes['a'] = Box(); await asyncio.sleep(0.01); boxes.clear()");
     let text = text_of(&keeper_story("single", "kept", &[declares, uses]).0);
     assert!(text.contains("creates `boxes[\"a\"]`") && text.contains("deletes `boxes[\"a\"]`"), "{text}");
 }

@@ -81,7 +81,7 @@ fn a_syntax_error_fails_the_program_in_every_mode() {
 fn an_exception_after_a_fault_is_shown_with_that_fault_and_the_checks() {
     let folder = UserFolder::empty("symptom");
     let raises = "from sim import node, now, reply\n\
-        node.on('generate')(lambda msg: reply(msg, {'type': 'generate_ok', 'id': [1][int(now() > 500)]}))";
+        node.on('generate')(lambda msg: reply(msg, {'type': 'generate_ok', 'id': [1][int(now() > 50)]}))";
     folder.write("mine.py", raises);
     let text = folder.run("run projects/unique-ids mine.py --scenario partition --seed 1", 1);
     assert!(text.contains("last fault before it") && text.contains("FAIL"), "{text}");

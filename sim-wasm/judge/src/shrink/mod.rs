@@ -190,7 +190,7 @@ impl Shrinker<'_> {
         let own = trial.run_while(&self.own, |run| run.failure(check).is_none());
         let included = own.included_parts();
         self.work += own.work();
-        let is_better = FailureShape::of(&own, check).as_ref() == Some(&self.shape)
+        let is_better = FailureShape::of(&own, check).is_some_and(|shape| self.shape.may_shrink_to(&shape))
             && included.len() < self.parts.len()
             && self.reference.as_mut().is_none_or(|reference| reference.confirms(&trial, check, &own));
         if is_better {
