@@ -99,6 +99,9 @@ async def attack(clients, contract):
 
     await write("n1")
     await Adversary(clients.nodes, contract.but(waiting_per_node=1), write, lambda node: clients.read(node, some_keys())).run()
+    # Without a read of some write, the checks have nothing to judge.
+    for first in range(0, len(keys), 30):
+        await clients.read("n1", keys[first : first + 30])
     return clients.judge()
 
 
