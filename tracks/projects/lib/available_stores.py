@@ -101,7 +101,7 @@ class Clients:
                 check(rule, False, f"{reason} That was at {now():,.0f} ms, {when}.", *evidence)
                 return None
             # The pauses grow, so that a program that never agrees doesn't cause hundreds of reads.
-            await sleep(max(0, min(max(200, (now() - began) / 2), began + within - now())))
+            await sleep(max(0.001, min(max(200, (now() - began) / 2), began + within - now())))
 
     def judge(self) -> bool:
         """Checks `answered` and `reads`, and returns whether the history is fit for further checks."""

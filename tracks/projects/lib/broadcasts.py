@@ -73,7 +73,7 @@ class Clients:
                 return None
             waiting = [read.node for read in behind]
             # The pauses grow, so that a program that never delivers doesn't cause hundreds of reads.
-            await sleep(max(0, min(max(100, (now() - began) / 4), began + within - now())))
+            await sleep(max(0.001, min(max(100, (now() - began) / 4), began + within - now())))
 
     def judge(self) -> list | None:
         """Checks `answered`, `delivered` and `exact`. Returns the reads, or None if values are missing or malformed."""

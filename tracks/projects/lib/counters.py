@@ -84,7 +84,7 @@ class Clients:
                     return None
                 steady = None
                 # The pauses grow, so that a program that never agrees doesn't cause hundreds of reads.
-                await sleep(max(0, min(max(200, (now() - began) / 4), began + within - now())))
+                await sleep(max(0.001, min(max(200, (now() - began) / 4), began + within - now())))
             elif steady is not None and steady[0] == values:
                 return steady[1]
             elif is_late:
