@@ -63,7 +63,7 @@ function starterFiles(path) {
   return [...new Set(given.flatMap(filesOf)), ...(starter ? [`${dirname(path)}/${starter}`] : [])];
 }
 
-const LIBRARY = ["sim-wasm/python/src/polyfill/library", "sim-wasm/python/src/polyfill/stdlib", "sim-wasm/python/src/debug"];
+const LIBRARY = ["polyfill/library", "polyfill/stdlib", "debug", "invariants", "mirror"].map((folder) => `sim-wasm/python/src/${folder}`);
 
 /** Declares what a file of the library uses without an import: the names in its annotations, and those from outside. */
 function libraryFile(path) {

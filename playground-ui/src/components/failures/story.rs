@@ -2,7 +2,7 @@
 
 use super::comparison::comparison_view;
 use super::story_keys::{move_between_steps, use_opening_step};
-use super::{OperationBars, ToolContext};
+use super::{OperationBars, ToolContext, value_table};
 use crate::components::controls::copy::CopyButton;
 use crate::components::controls::dom;
 use crate::components::controls::icon::{Icon, IconKind};
@@ -11,7 +11,7 @@ use crate::state::{FailureAction, FileLines, StoryAction, StoryPhase, StoryState
 use crate::strings::failures::{comparison as comparison_texts, story as texts};
 use protocol::failure::{ExcerptLine, Story, StoryStep};
 use std::rc::Rc;
-use trace::EventId;
+use trace::{BrokenInvariant, EventId};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -88,13 +88,16 @@ fn story_view(story: &Rc<Story>, props: &StoryViewProps) -> Html {
         props.context.selected.as_ref().filter(|(report, _)| Some(report) == told).map(|(_, event)| *event);
     let mut steps = story.steps.iter().flat_map(|step| step.gap_before.steps.iter().chain([step]));
     let selected = selected.filter(|event| steps.any(|step| step.event == *event));
-    html! { <StorySteps story={story.clone()} {code} {selected} on_select={props.context.on_step(StoryAction::ShowOriginal)} /> }
+    let broken = told.and_then(|report| report.broken_invariant.clone());
+    html! { <StorySteps story={story.clone()} {code} {broken} {selected} on_select={props.context.on_step(StoryAction::ShowOriginal)} /> }
 }
 
 /// The message of the shrunk run, which stands at the top of the column.
 pub fn story_reason(state: &StoryState) -> Option<Html> {
     let reason = state.story.as_ref()?.0.reason.as_ref()?;
-    let check = render_code_spans(&texts::fails(&state.run.check));
+    // The message of an invariant names it already.
+    let is_check = !BrokenInvariant::is_check_name(&state.run.check);
+    let check = is_check.then(|| render_code_spans(&texts::fails(&state.run.check)));
     Some(
         html! { <p class="check-reason story-reason" data-test="story-reason">{ check }{ " " }{ reason }</p> },
     )
@@ -106,6 +109,9 @@ pub struct StoryStepsProps {
     /// This stands under the marked step.
     #[prop_or_default]
     pub code: Html,
+    /// Its values stand under its step.
+    #[prop_or_default]
+    pub broken: Option<BrokenInvariant>,
     /// The event of one of the steps. Tab then skips the others, which the arrow keys reach.
     #[prop_or_default]
     pub selected: Option<EventId>,
@@ -113,22 +119,24 @@ pub struct StoryStepsProps {
 }
 
 #[component]
-pub fn StorySteps(StoryStepsProps { story, code, selected, on_select }: &StoryStepsProps) -> Html {
+pub fn StorySteps(StoryStepsProps { story, code, broken, selected, on_select }: &StoryStepsProps) -> Html {
     let (list, marked) = (use_node_ref(), use_node_ref());
     use_opening_step(story, &list);
     let cause =
         html! { <p class="story-note" data-test="story-cause">{ render_code_spans(&story.cause) }</p> };
     let item = |(index, step): (usize, &StoryStep)| {
+        let values = broken.as_ref().filter(|broken| broken.event == step.event).map(value_table);
+        let breaks = values.is_some().then_some("");
         html! {
             <>
                 if step.gap_before.count > 0 { <GapView story={story.clone()} {index} selected={*selected} {on_select} /> }
                 if story.suspect == Some(index) {
-                    <li class="is-suspect" tabindex="-1" ref={&marked}>
+                    <li class="is-suspect" tabindex="-1" ref={&marked} data-breaks={breaks}>
                         <p class="story-guess">{ texts::GUESS }</p>
-                        { step_button(step, *selected, on_select) }{ cause.clone() }{ code.clone() }
+                        { step_button(step, *selected, on_select) }{ values }{ cause.clone() }{ code.clone() }
                     </li>
                 } else {
-                    <li>{ step_button(step, *selected, on_select) }</li>
+                    <li data-breaks={breaks}>{ step_button(step, *selected, on_select) }{ values }</li>
                 }
             </>
         }

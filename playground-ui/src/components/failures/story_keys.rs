@@ -8,12 +8,14 @@ use wasm_bindgen::JsCast as _;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-/// Scrolls to the marked step, or else to the last one. A hunt's story can arrive while its column is hidden.
+/// Scrolls to the step that breaks an invariant, the marked step, or else the last one.
+/// A hunt's story can arrive while its column is hidden.
 #[hook]
 pub fn use_opening_step(story: &Rc<Story>, list: &NodeRef) {
     let was_shown = use_width(list, 0.0) > 0.0;
     use_effect_with((Rc::clone(story), list.clone(), was_shown), |(_, list, _)| {
-        let marked = dom::find(list, ".is-suspect > .story-step");
+        let breaking = dom::find(list, "[data-breaks] > .story-step");
+        let marked = breaking.or_else(|| dom::find(list, ".is-suspect > .story-step"));
         let Some(step) = marked.clone().or_else(|| dom::find(list, ":scope > :last-child > .story-step"))
         else {
             return;

@@ -121,7 +121,8 @@ impl StoryState {
                     plan: self.run.plan.clone(),
                 };
                 // Without a mark, the reader walks back from the failure.
-                let opening = story.marked_step().or(story.steps.last()).map(|step| step.event);
+                let told = story.marked_step().or(story.steps.last()).map(|step| step.event);
+                let opening = planned.report.broken_invariant.as_ref().map(|broken| broken.event).or(told);
                 self.story = Some((Rc::new(story), planned.clone()));
                 return Some((planned, opening));
             }

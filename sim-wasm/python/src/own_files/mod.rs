@@ -186,17 +186,15 @@ pub fn peek_variable<'a>(session: &'a PeekedSession<'_>, name: &str) -> Option<P
     }
 }
 
-/// Returns the variables of modules by their short names, except those that the main file hides.
+/// Returns the variables by their short names, except those that several files have.
 pub fn full_names(variables: &BTreeSet<&str>) -> BTreeMap<String, String> {
-    let mut names = BTreeMap::new();
+    let mut owners = BTreeMap::<&str, Vec<&str>>::new();
     for full_name in variables {
-        if let Some((_, name)) = full_name.rsplit_once('.')
-            && !variables.contains(name)
-        {
-            names.insert(name.to_owned(), (*full_name).to_owned());
-        }
+        let name = full_name.rsplit_once('.').map_or(*full_name, |(_, name)| name);
+        owners.entry(name).or_default().push(full_name);
     }
-    names
+    owners.retain(|_, full_names| full_names.len() == 1);
+    owners.into_iter().map(|(name, full_names)| (name.to_owned(), full_names[0].to_owned())).collect()
 }
 
 /// Returns `a` and `c` for `a.b.c = ...` and for `setattr(a.b, "c", ...)`.
