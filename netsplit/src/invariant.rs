@@ -2,7 +2,7 @@
 
 use crate::table::table;
 use serde_json::{Value as Json, json};
-use trace::{BrokenInvariant, NodeColumn, ValueRow};
+use trace::{BrokenInvariant, NodeColumn, ScenarioReport, ValueRow};
 
 /// Returns the nodes' values side by side, as indented lines.
 pub fn format_values(broken: &BrokenInvariant) -> String {
@@ -30,4 +30,10 @@ fn cells_of(row: &ValueRow, broken: &BrokenInvariant) -> Vec<String> {
 pub fn as_json(broken: &BrokenInvariant) -> Json {
     let BrokenInvariant { name, message, at, node, columns, rows, .. } = broken;
     json!({"name": name, "message": message, "at_us": at.0, "node": node, "columns": columns, "rows": rows})
+}
+
+/// Says why a solution's run doesn't show that its invariants hold.
+pub fn problem(report: &ScenarioReport) -> Option<String> {
+    let broken = report.broken_invariant.as_ref().map(BrokenInvariant::reason);
+    broken.or_else(|| Some(report.unchecked_invariant()?.message.clone()))
 }

@@ -159,7 +159,7 @@ fn try_seeds(
     let seeds: Vec<u64> = (0..options.seeds).map(|offset| options.seed.wrapping_add(offset.into())).collect();
     let kept: Mutex<Option<ScenarioReport>> = Mutex::new(None);
     let rank = |report: &ScenarioReport| {
-        (report.passed(), is_undecided(report), report.seed.wrapping_sub(options.seed))
+        (report.passed(), report.is_flawless(), is_undecided(report), report.seed.wrapping_sub(options.seed))
     };
     let verdicts = with_progress_on(threads, "seeds", &seeds, |seed| {
         let report = run(*seed)?;

@@ -84,8 +84,8 @@ fn find_problem(context: &TaskContext<'_>, name: &str) -> Result<(), String> {
         let is_only_undecided = matches!(Variation::parse(name), Some((_, Variation::Times)))
             && report.checks.iter().all(|check| !check.outcome.is_fail())
             && report.diagnostics.iter().all(|found| found.severity != Severity::Fatal);
-        if let Some(broken) = &report.broken_invariant {
-            return Err(format!("the solution breaks an invariant with seed {seed}: {}", broken.reason()));
+        if let Some(reason) = crate::invariant::problem(&report) {
+            return Err(format!("the solution has a problem with seed {seed}: {reason}"));
         }
         if !report.passed() && !is_only_undecided {
             return Err(format!("the solution doesn't pass with seed {seed}: {}", failure_reason(&report)));

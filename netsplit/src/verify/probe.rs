@@ -250,13 +250,8 @@ impl ProbeRunner<'_> {
             let reason = report::failure_reason(report);
             return self.add_problem(Problem::SolutionFails { program, scenario, seeds, reason });
         }
-        if let Some(broken) = &report.broken_invariant {
-            return self.add_problem(Problem::SolutionFails {
-                program,
-                scenario,
-                seeds,
-                reason: broken.reason(),
-            });
+        if let Some(reason) = crate::invariant::problem(report) {
+            return self.add_problem(Problem::SolutionFails { program, scenario, seeds, reason });
         }
         for error in report.diagnostics.iter().filter(|diagnostic| diagnostic.severity != Severity::Note) {
             let (scenario, seeds) = (scenario.clone(), seeds.clone());

@@ -15,6 +15,7 @@ mod grade;
 mod grade_import;
 mod hunt;
 mod init;
+mod invariants;
 mod maelstrom;
 mod modules;
 mod pictures;

@@ -75,6 +75,10 @@ impl HuntState {
 }
 
 impl RunResults {
+    pub fn unchecked_invariant(&self) -> Option<&trace::Diagnostic> {
+        self.scenarios.iter().find_map(|result| result.report.as_ref()?.unchecked_invariant())
+    }
+
     /// Returns the first run that breaks an invariant, if all runs pass.
     pub fn run_with_broken_invariant(&self) -> Option<&SharedReport> {
         let all_pass = !self.is_busy() && self.count(ScenarioStatus::Passed) == self.scenarios.len();

@@ -45,6 +45,12 @@ impl ScenarioReport {
         invariant.chain(self.checks.iter().cloned()).collect()
     }
 
+    /// Returns the first note that says why an invariant wasn't checked.
+    #[must_use]
+    pub fn unchecked_invariant(&self) -> Option<&Diagnostic> {
+        self.diagnostics.iter().find(|note| note.topic == Some(DiagnosticTopic::UncheckedInvariant))
+    }
+
     /// Returns the error that aborted the run, if any did.
     #[must_use]
     pub fn fatal_error(&self) -> Option<&Diagnostic> {
@@ -110,6 +116,8 @@ pub enum Origin {
 /// Marks the diagnostics that other code reacts to, so that their wording can change.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum DiagnosticTopic {
+    /// An invariant wasn't checked, in some steps or at all.
+    UncheckedInvariant,
     /// The nodes of a failed run sent far too many messages.
     Flood,
     /// The nodes printed more lines than a trace keeps.

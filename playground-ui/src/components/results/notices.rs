@@ -33,6 +33,7 @@ pub fn RunNotices(props: &ResultsProps) -> Html {
             }
             { earlier_fault(props).unwrap_or_default() }
             { exception_notice(props).unwrap_or_default() }
+            { unchecked_notice(props).filter(|_| passed).unwrap_or_default() }
             if props.stage.is_none() {
                 <SimilarMistakes key="similar-mistakes" task={Rc::clone(&props.task)} runs={runs.clone()} />
             }
@@ -87,6 +88,16 @@ fn exception_notice(props: &ResultsProps) -> Option<Html> {
         <div key="exception" class={classes!("notice", "is-error", is_shown.then_some("is-shown-exception"))} role="alert" data-test="exception">
             <Diagnostics list={vec![exception.clone()]} editor={props.editor.clone()} on_frame={props.on_frame()} />
             { moment }
+        </div>
+    })
+}
+
+/// A scenario that passes is folded, so without this the learner would think that the invariants hold.
+fn unchecked_notice(props: &ResultsProps) -> Option<Html> {
+    let note = props.runs.unchecked_invariant()?;
+    Some(html! {
+        <div key="unchecked" class="notice is-warning" role="status" data-test="unchecked-invariant">
+            <Diagnostics list={vec![note.clone()]} editor={props.editor.clone()} on_frame={props.on_frame()} />
         </div>
     })
 }

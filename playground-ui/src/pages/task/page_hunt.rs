@@ -53,10 +53,10 @@ fn use_invariant_bugs(task: &Rc<Task>, state: &TaskState) {
     let is_solved =
         has_passed && runs.find().is_none() && runs.config.as_ref().is_some_and(RunConfig::is_unassisted);
     let broken_seed = runs.run_with_broken_invariant().map(|report| report.seed);
-    let has_no_hunt = runs.is_listed && runs.hunts.is_empty();
+    let closes_bugs = runs.is_listed && runs.hunts.is_empty() && runs.unchecked_invariant().is_none();
     let stage = state.stage.unwrap_or(1);
     let task = Rc::clone(task);
-    use_effect_with(is_solved && (broken_seed.is_some() || has_no_hunt), move |has_news| {
+    use_effect_with(is_solved && (broken_seed.is_some() || closes_bugs), move |has_news| {
         if *has_news {
             let record = HuntRecord::load(&task.id);
             match broken_seed {

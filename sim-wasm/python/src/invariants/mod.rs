@@ -23,7 +23,7 @@ use ruff_python_ast::{Expr, Stmt, StmtFunctionDef};
 use ruff_text_size::Ranged;
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use trace::{Diagnostic, Origin, Severity, TracebackFrame};
+use trace::{Diagnostic, DiagnosticTopic, Origin, Severity, TracebackFrame};
 
 pub const EXPORTS: &[Export] = &[
     Export { name: "invariant", internal_name: "_sim_invariant" },
@@ -62,10 +62,18 @@ impl Invariants {
             Ok(observer) => world.add_observer(Box::new(observer)),
             Err(error) => {
                 let message = format!("the invariants weren't checked: {}", error.message);
-                world.diagnose(Diagnostic { severity: Severity::Note, message, ..error });
+                add_note(world, Diagnostic { message, ..error });
             }
         }
     }
+}
+
+fn add_note(world: &mut World, problem: Diagnostic) {
+    world.diagnose(Diagnostic {
+        severity: Severity::Note,
+        topic: Some(DiagnosticTopic::UncheckedInvariant),
+        ..problem
+    });
 }
 
 #[derive(Debug)]

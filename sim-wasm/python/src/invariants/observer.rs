@@ -1,7 +1,7 @@
 //! Follows a run, and gives the checker each step that can matter to an invariant.
 
 use super::checker::{InvariantChecker, InvariantMessage, StepVerdict};
-use super::{InvariantFile, table};
+use super::{InvariantFile, add_note, table};
 use crate::mirror::NodeMirror;
 use crate::values::to_python_tuple;
 use engine::{StepObserver, World};
@@ -10,8 +10,7 @@ use std::collections::BTreeMap;
 use std::ops::ControlFlow;
 use std::sync::Arc;
 use trace::{
-    BrokenInvariant, Diagnostic, EventId, EventKind, NodeColumn, Payload, ProcessId, ProcessKind, Severity,
-    Value,
+    BrokenInvariant, Diagnostic, EventId, EventKind, NodeColumn, Payload, ProcessId, ProcessKind, Value,
 };
 
 pub struct InvariantObserver {
@@ -212,16 +211,15 @@ impl StepObserver for InvariantObserver {
             Err(error) => {
                 let message =
                     format!("the invariants weren't checked from {} on: {}", world.now(), error.message);
-                world.diagnose(Diagnostic { severity: Severity::Note, message, ..error });
+                add_note(world, Diagnostic { message, ..error });
                 return ControlFlow::Break(());
             }
         };
         for exception in verdict.raised {
-            world.diagnose(Diagnostic {
-                process: Some(node),
-                event: Some(step),
-                ..self.exception_note(exception)
-            });
+            add_note(
+                world,
+                Diagnostic { process: Some(node), event: Some(step), ..self.exception_note(exception) },
+            );
         }
         let Some(broken) = verdict.broken else { return ControlFlow::Continue(()) };
         world.record_broken_invariant(self.describe(broken, world, node, step));

@@ -1,0 +1,70 @@
+// Tests invariants in a Run, in a hunt and in a live session.
+
+import { assertAccessible } from "../support/accessibility.mjs";
+import { openTask, run, setProgram } from "../support/course.mjs";
+import { expect, test } from "../support/harness.mjs";
+import { LAPTOP, SANDBOX, button, keys, openSession, part, replayWith, says } from "../support/session.mjs";
+
+const withInvariant = (condition) => `from sim import node, reply
+count = 0
+
+@node.on("generate")
+def generate(msg):
+    global count
+    count += 1
+    reply(msg, {"type": "generate_ok", "id": f"{node.id}-{count}"})
+# file: invariants.py
+from sim import invariant
+
+@invariant
+def mine(node, crashed):
+    assert ${condition}
+`;
+
+const stages = (page, state) => part(page, "stages").locator(state);
+
+async function runWith(page, condition) {
+  await setProgram(page, withInvariant(condition));
+  await run(page);
+}
+
+test.always("a broken invariant opens at its step, and is an open bug of a stage that passes", async ({ page, open }) => {
+  await openTask(page, open, "projects/unique-ids?stage=1");
+  await runWith(page, "node.count < 2");
+  await says(page, "run-progress", "An invariant broke");
+  await says(page, "value-table", "1 → 2");
+  await expect(part(page, "value-table")).toBeInViewport();
+  await expect(page.locator(".story-step[aria-current]")).toContainText("This step breaks the invariant.");
+  await expect(stages(page, "[data-passed=true]")).toHaveCount(1);
+  await expect(stages(page, "[data-standing=open-bug]").first()).toBeAttached();
+  await assertAccessible(page);
+
+  await runWith(page, "node.cuont < 2");
+  await says(page, "unchecked-invariant", "AttributeError");
+  await expect(stages(page, "[data-standing=open-bug]").first()).toBeAttached();
+  await runWith(page, "node.count >= 0");
+  await expect(stages(page, "[data-standing=open-bug]")).toHaveCount(0);
+}, LAPTOP);
+
+test("an invariant that a hunt has broken is repeated, and the Run still passes", async ({ page, open }) => {
+  await openTask(page, open, "projects/unique-ids?stage=2");
+  await runWith(page, "node.count < 90");
+  await says(page, "hunt-find", "of the hunt");
+  await says(page, "value-table", "89 → 90");
+  await run(page);
+  await says(page, "hunt-find", "earlier hunt");
+  await expect(part(page, "solved")).toBeAttached();
+}, LAPTOP);
+
+test("a live session shows a broken invariant from its step on", async ({ page, open }) => {
+  await openSession({ page, open }, SANDBOX);
+  await button(page, "Edit the code").click();
+  await replayWith(page, withInvariant("node.restarts == 0"));
+  await keys(page, "End");
+  await expect(part(page, "broken-invariant")).toHaveCount(0);
+  await keys(page, "2", "c", "2", "r", "End");
+  await says(page, "broken-invariant", "A step of n2");
+  await assertAccessible(page);
+  await part(page, "broken-invariant").getByRole("button", { name: "Close" }).click();
+  await expect(part(page, "broken-invariant")).toHaveCount(0);
+}, LAPTOP);
