@@ -4,16 +4,26 @@ use crate::table::table;
 use serde_json::{Value as Json, json};
 use trace::{BrokenInvariant, NodeColumn, ScenarioReport, ValueRow};
 
+/// A row with a longer value gets one line per node, so that the table fits into a terminal.
+const CELL_CHARS_MAX: usize = 26;
+
 /// Returns the nodes' values side by side, as indented lines.
 pub fn format_values(broken: &BrokenInvariant) -> String {
-    if broken.rows.is_empty() {
-        return String::new();
-    }
     let mut heads = vec![String::new()];
     heads.extend(broken.columns.iter().map(NodeColumn::label));
-    let mut rows = vec![heads];
-    rows.extend(broken.rows.iter().map(|row| cells_of(row, broken)));
-    table(&rows).lines().map(|line| format!("          {line}\n")).collect()
+    let mut narrow = vec![heads.clone()];
+    let mut wide = String::new();
+    for row in &broken.rows {
+        let cells = cells_of(row, broken);
+        if cells[1..].iter().all(|cell| cell.chars().count() <= CELL_CHARS_MAX) {
+            narrow.push(cells);
+        } else {
+            wide += &format!("{}\n", row.path);
+            wide.extend(heads.iter().zip(cells).skip(1).map(|(node, cell)| format!("  {node}  {cell}\n")));
+        }
+    }
+    let text = if narrow.len() > 1 { table(&narrow) + &wide } else { wide };
+    text.lines().map(|line| format!("          {line}\n")).collect()
 }
 
 fn cells_of(row: &ValueRow, broken: &BrokenInvariant) -> Vec<String> {

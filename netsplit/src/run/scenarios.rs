@@ -37,7 +37,7 @@ pub(super) fn run(job: &RunJob<'_>) -> Result<RunResult, RunError> {
         results.iter().map(|result| &result.report).find(|report| report.broken_invariant.is_some())
     {
         result.text += &format!(
-            "An invariant breaks in {}. That fails nothing, but it is an open bug. Add --story to shrink it.\n",
+            "An invariant breaks, first in {}. That fails nothing, but it is an open bug. Add --story to shrink it.\n",
             report.scenario
         );
     }

@@ -11,7 +11,8 @@ def generate(msg):
     count += 1
     reply(msg, {"type": "generate_ok", "id": f"{node.id}-{count}"})"#;
 
-const BELOW_TWO: &str = "\u{FEFF}from sim import invariant\r\n@invariant\r\ndef small(node):\r\n    assert node.count < 2\r\n";
+const BELOW_TWO: &str =
+    "\u{FEFF}from sim import invariant\r\n@invariant\r\ndef small(node):\r\n    assert node.count < 2\r\n";
 
 const RUN: &str = "run projects/unique-ids --stage 2 student/my_generator.py";
 

@@ -88,7 +88,7 @@ fn module(body: &str) -> Vec<u8> {
         (data (i32.const 100) "{{\"src\":\"n0\",\"dest\":\"c0\",\"body\":{{\"type\":\"init_ok\",\"in_reply_to\":1}}}}\n")
         (data (i32.const 200) "{{\"src\":\"n0\",\"dest\":\"n0\",\"body\":{{\"type\":\"flooded\"}}}}\n")
         (data (i32.const 300) "Starting\1b[2J\n")
-        (data (i32.const 600) "#view {{\"term\": 7}}\n")
+        (data (i32.const 600) "\23view {{\"term\": 7}}\n")
         (func $print (param $to i32) (param $at i32) (param $length i32)
             (i32.store (i32.const 0) (local.get $at)) (i32.store (i32.const 4) (local.get $length))
             (drop (call $write (local.get $to) (i32.const 0) (i32.const 1) (i32.const 8))))
@@ -240,6 +240,9 @@ fn invariants_see_the_view_that_a_module_prints() {
     let folder = UserFolder::empty("module-view");
     let body = "(call $init) (call $print (i32.const 2) (i32.const 600) (i32.const 18)) (loop (call $receive) (br 0))";
     folder.write("node.wasm", module(body));
-    folder.write("invariants.py", "from sim import invariant\n@invariant\ndef f(node): assert node.term < 7, node.term");
+    folder.write(
+        "invariants.py",
+        "from sim import invariant\n@invariant\ndef f(node): assert node.term < 7, node.term",
+    );
     assert_eq!(folder.json(&format!("{ECHO} --json"), 1)["run"]["broken_invariant"]["message"], "7");
 }

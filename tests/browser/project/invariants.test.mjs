@@ -62,7 +62,7 @@ test("a live session shows a broken invariant from its step on", async ({ page, 
   await replayWith(page, withInvariant("node.restarts == 0"));
   await keys(page, "End");
   await expect(part(page, "broken-invariant")).toHaveCount(0);
-  await keys(page, "2", "c", "2", "r", "End");
+  await keys(page, "2", "c", "2", "c", "End");
   await says(page, "broken-invariant", "A step of n2");
   await assertAccessible(page);
   await part(page, "broken-invariant").getByRole("button", { name: "Close" }).click();

@@ -83,3 +83,12 @@ fn a_right_node_may_compact_its_log_and_lose_what_nobody_has_counted_on() {
         assert_eq!(broken(steps), None, "{steps}");
     }
 }
+
+#[test]
+fn a_single_node_may_lead_and_commit_in_its_first_step() {
+    let first_step = "s.update(term=1, leads=True, vote='n1', log=['1a'], commit=1)\n# file:";
+    let scenario = SCENARIO.replace("nodes=3)", "nodes=1)\n    await sleep(5)\n    return activity(True)");
+    let report = judge::run(&spec(&scenario), &PROGRAM.replace("# file:", first_step), "states", 1).unwrap();
+    assert_clean(&report);
+    assert_eq!(report.broken_invariant, None);
+}

@@ -108,12 +108,17 @@ impl InvariantFile {
         Ok(Self { script, names: attribute_names(&module.body), definitions })
     }
 
-    /// Returns the attributes that one invariant can read.
+    /// Returns the attributes that one invariant can read, or all if its code names none.
     fn names_of(&self, invariant: &str) -> MirroredNames {
+        let mut text = self.script.original.to_string();
         if !self.definitions.contains_key(invariant) {
+            // A built-in invariant reads what the arguments of its call read.
+            text = text.replace("\nraft_invariants(", &format!("\n{invariant} = dict("));
+        }
+        let words = reachable_words(invariant, &[(String::new(), text)]);
+        if !self.names.iter().any(|name| words.contains(name)) {
             return self.names.clone();
         }
-        let words = reachable_words(invariant, &[(String::new(), self.script.original.to_string())]);
         self.names.iter().filter(|name| words.contains(*name)).cloned().collect()
     }
 

@@ -45,7 +45,10 @@ class _SimRaftState:
 
 
 class _SimRaftGroup:
-    """Each rule gets a node's state before and after a step, and returns a message if it is broken."""
+    """Each rule gets a node's state before and after a step, and returns a message if it is broken.
+
+    For a node's first step, both are the same object.
+    """
 
     def __init__(self, entry_term: Any) -> None:
         self.entry_term = entry_term
@@ -77,7 +80,8 @@ class _SimRaftGroup:
                 return f"{leader} became the leader of term {term}, but only {len(voters)} of {len(self.states)} nodes have that vote or a later term."
 
     def leader_append_only(self, old: Any, new: Any) -> str | None:
-        if old.is_leader and new.is_leader and old.term == new.term and self.changed_from <= old.last:
+        has_led = old is not new and old.is_leader and (old.term, old.restarts) == (new.term, new.restarts)
+        if has_led and new.is_leader and self.changed_from <= old.last:
             return f"The leader {new.id} removed or changed its entry at index {self.changed_from}."
 
     def log_matching(self, old: Any, new: Any) -> str | None:
