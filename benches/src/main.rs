@@ -16,6 +16,7 @@ mod samples;
 mod search;
 mod stories;
 mod task_hunt;
+mod unseen;
 mod why;
 
 use clap::{Parser, ValueEnum};
@@ -57,6 +58,8 @@ enum BenchmarkName {
     HuntPrograms,
     Stories,
     Why,
+    Unseen,
+    UnseenAlarms,
 }
 
 impl BenchmarkName {
@@ -71,6 +74,8 @@ impl BenchmarkName {
                 | Self::HuntPrograms
                 | Self::Stories
                 | Self::Why
+                | Self::Unseen
+                | Self::UnseenAlarms
         )
     }
 
@@ -82,6 +87,8 @@ impl BenchmarkName {
             Self::Search => search::row().map(|row| vec![row]),
             Self::Histories => histories::rows(),
             Self::Why => why::rows(),
+            Self::Unseen => unseen::bug_rows(),
+            Self::UnseenAlarms => unseen::false_alarm_row().map(|row| vec![row]),
             Self::Peers => peers::rows(),
             Self::Modules => modules::rows(),
             Self::Browser => browser::rows(),

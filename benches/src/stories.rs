@@ -124,7 +124,7 @@ fn measure(task: &Task, mistake: &Mistake) -> Result<Option<StoryScore>, String>
 }
 
 /// Prints each result at once, because all of them take long.
-fn rows_of(label: &str, tasks: &[&Task]) -> Result<Vec<BenchRow>, String> {
+pub fn rows_of(label: &str, tasks: &[&Task]) -> Result<Vec<BenchRow>, String> {
     let mistakes = tasks.iter().flat_map(|task| task.mistakes.iter().map(move |mistake| (*task, mistake)));
     let named = mistakes.map(|(task, mistake)| (format!("{}/{}", task.id, mistake.slug), task, mistake));
     let selected: Vec<_> = named.filter(|(name, ..)| is_selected(name)).collect();
@@ -152,7 +152,7 @@ fn rows_of(label: &str, tasks: &[&Task]) -> Result<Vec<BenchRow>, String> {
     Ok(rows)
 }
 
-fn row(name: String, results: impl IntoIterator<Item = bool>) -> BenchRow {
+pub fn row(name: String, results: impl IntoIterator<Item = bool>) -> BenchRow {
     let results = Vec::from_iter(results);
     BenchRow {
         name,

@@ -160,14 +160,18 @@ fn median(mut numbers: Vec<usize>) -> usize {
     numbers.get(numbers.len() / 2).copied().unwrap_or(0)
 }
 
-/// Prints each way at once, because all of them take long.
 pub fn rows() -> Result<Vec<BenchRow>, String> {
     let scan = CourseOption { root: Some("tracks".into()) }.open()?.scan();
     if let Some(error) = scan.errors.first() {
         return Err(error.to_string());
     }
     let projects = tasks(&scan).filter(|task| task.project.is_some() && task.case.is_none());
-    let mistakes = projects.flat_map(|task| task.mistakes.iter().map(move |mistake| (task, mistake)));
+    rows_of(&projects.collect::<Vec<_>>())
+}
+
+/// Prints each way at once, because all of them take long.
+pub fn rows_of(projects: &[&Task]) -> Result<Vec<BenchRow>, String> {
+    let mistakes = projects.iter().flat_map(|task| task.mistakes.iter().map(move |mistake| (*task, mistake)));
     let named = mistakes.map(|(task, mistake)| (format!("{}/{}", task.id, mistake.slug), task, mistake));
     let selected: Vec<_> = named.filter(|(name, ..)| is_selected(name)).collect();
     let results = in_parallel(&selected, |(name, task, mistake)| {
