@@ -1,3 +1,4 @@
+# Requests to two nodes, and a restart of the first.
 from sim import activity, check, client, cluster, fault, hunt, invariants, scenario, sleep
 
 
