@@ -18,6 +18,9 @@ const TEXT_EXTENSIONS: [&str; 7] = ["md", "toml", "html", "json", "yml", "yaml",
 
 const GENERATED_FILES: [&str; 2] = ["Cargo.lock", "package-lock.json"];
 
+/// These programs are the data of a benchmark. They keep the shape that their authors gave them.
+const MEASURED_PROGRAMS: &str = "benches/unseen/";
+
 /// Each path is split in two, so that this file doesn't match itself.
 const MACHINE_FOLDERS: [(&str, &str); 5] =
     [("/ho", "me/"), ("/Use", "rs/"), ("/ro", "ot/"), ("/wo", "rk/"), ("C:", "\\Users\\")];
@@ -49,7 +52,7 @@ pub fn check(source: &RepositoryFile<'_>) -> Vec<StyleViolation> {
         return Vec::new();
     }
     let mut violations = Vec::new();
-    if is_code {
+    if is_code && !source.path.starts_with(MEASURED_PROGRAMS) {
         violations.extend(check_header(source));
         violations.extend(check_length(source));
     }
