@@ -292,11 +292,7 @@ mod tests {
     use super::*;
     use trace::{Digest, Event, EventKind, ProcessId, ProcessInfo, ProcessKind};
 
-    fn report() -> ScenarioReport {
-        let n1 = ProcessInfo { name: "n1".to_owned(), kind: ProcessKind::Node };
-        let start = EventKind::Start { process: ProcessId(0), incarnation: 1 };
-        let trace =
-            Trace { processes: vec![n1], events: vec![Event { at: Time(1_500), cause: None, kind: start }] };
+    fn index_error() -> Diagnostic {
         let frame = TracebackFrame {
             file: None,
             line: 3,
@@ -305,7 +301,7 @@ mod tests {
             function: Some("f".to_owned()),
             code: "x[0]".to_owned(),
         };
-        let error = Diagnostic {
+        Diagnostic {
             severity: Severity::Error,
             origin: Origin::Program,
             process: Some(ProcessId(0)),
@@ -315,7 +311,14 @@ mod tests {
             frames: vec![frame],
             count: 2,
             topic: None,
-        };
+        }
+    }
+
+    fn report() -> ScenarioReport {
+        let n1 = ProcessInfo { name: "n1".to_owned(), kind: ProcessKind::Node };
+        let start = EventKind::Start { process: ProcessId(0), incarnation: 1 };
+        let trace =
+            Trace { processes: vec![n1], events: vec![Event { at: Time(1_500), cause: None, kind: start }] };
         let fail = Outcome::fail(vec![EventId(0)], "got 5".to_owned());
         let unknown = Outcome::Unknown { reason: "never asked".to_owned() };
         let check = CheckReport::new;
@@ -324,7 +327,7 @@ mod tests {
             title: "Nothing goes wrong".to_owned(),
             seed: 7,
             checks: vec![check("activity", unknown), check("echoed", fail), check("other", Outcome::Pass)],
-            diagnostics: vec![error],
+            diagnostics: vec![index_error()],
             statistics: Statistics::default(),
             broken_invariant: None,
             figures: Vec::new(),

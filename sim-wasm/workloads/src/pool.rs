@@ -103,7 +103,7 @@ impl KeyPool {
 
 #[cfg(test)]
 mod tests {
-    use super::{KeyPool, PoolAccess};
+    use super::{DISTINCT_BASE, KeyPool, PoolAccess};
     use rand::SeedableRng;
     use rand::rngs::SmallRng;
     use std::collections::{BTreeMap, BTreeSet};

@@ -66,7 +66,7 @@ impl CourseReader {
         let base = task.project.iter().filter_map(|project| project.starts_from.as_ref());
         for target in links.chain(tracks).chain(base.map(|slug| format!("{PROJECTS}/{slug}"))) {
             let exists = |name: &&str| self.is_file(&self.own_or_base(&format!("{target}/{name}")));
-            let is_page = target.starts_with("demo/") || target == "sandbox";
+            let is_page = target.starts_with("demo/") || target.starts_with("manual/") || target == "sandbox";
             if !is_page && !["track.toml", "task.toml", PROJECT_FILE].iter().any(exists) {
                 let message = format!("a text refers to {target}, which is no track, task or project");
                 self.report(AuthorError::new(LintRule::Fields, path, message, "correct the name"));
