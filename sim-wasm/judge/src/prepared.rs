@@ -195,6 +195,7 @@ fn given_nodes(spec: &TaskSpec, edit: impl FnOnce(&mut NodeProgram)) -> Option<S
 /// functions that the learner has taken from it.
 fn solution_nodes(spec: &TaskSpec) -> Result<ScriptNodes, Diagnostic> {
     let mut files = given_files(spec);
-    files.push(GivenFile { name: SOLUTION_FILE.to_owned(), text: spec.solution.clone() });
+    let text = protocol::without_invariants(&spec.solution);
+    files.push(GivenFile { name: SOLUTION_FILE.to_owned(), text });
     Ok(ScriptNodes::new(NodeProgram::new(&files, &[], "")?))
 }

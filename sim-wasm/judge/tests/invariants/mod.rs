@@ -3,8 +3,8 @@
 mod raft;
 
 use crate::common::{assert_clean, format_diagnostics, spec};
-use protocol::TaskSpec;
 use protocol::failure::{FailingRun, ProgramPair, ReplayVerdict, RunPlan, TaskProgram};
+use protocol::{NodePrograms, SOLUTION_FILE, TaskSpec};
 use trace::ScenarioReport;
 
 const SCENARIOS: &str = include_str!("scenarios.py");
@@ -52,6 +52,14 @@ fn an_invariant_remembers_a_sent_message_across_a_crash() {
     assert!(matches!(step, trace::EventKind::Start { incarnation: 2, .. }), "{step:?}");
     let [row] = &broken.rows[..] else { panic!("{:?}", broken.rows) };
     assert_eq!((&*row.path, &*row.values.join(" "), row.before.as_deref()), ("total", "0 3", Some("2")));
+}
+
+#[test]
+fn nodes_can_run_a_reference_solution_that_has_invariants() {
+    let TaskProgram { spec, source } = joined(COUNTER, SENT_TOTAL_STAYS);
+    let node_programs = NodePrograms::Module(SOLUTION_FILE.to_owned());
+    let spec = TaskSpec { solution: source, node_programs, ..spec };
+    assert_clean(&judge::run(&spec, "", "few", 1).unwrap());
 }
 
 #[test]
