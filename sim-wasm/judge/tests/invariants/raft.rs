@@ -92,3 +92,16 @@ fn a_single_node_may_lead_and_commit_in_its_first_step() {
     assert_clean(&report);
     assert_eq!(report.broken_invariant, None);
 }
+
+#[test]
+fn a_group_of_one_node_may_lead_a_term_again_that_it_lost_in_a_crash() {
+    let program = PROGRAM.replace("raft_invariants(", "raft_invariants(group=lambda n: n.id, ");
+    let broken_after = |steps: &str| {
+        let report = judge::run(&spec(&SCENARIO.replace("STEPS", steps)), &program, "states", 1).unwrap();
+        assert_clean(&report);
+        report.broken_invariant.map(|broken| broken.name)
+    };
+    let restart = "n(1, restart=1, term=1, vote='n1', leads=True, log=['1b'])";
+    assert_eq!(broken_after(restart), None);
+    assert_eq!(broken_after(&format!("n(1, commit=1), {restart}")).as_deref(), Some("committed_on_a_majority"));
+}

@@ -164,6 +164,10 @@ class _SimRaftGroup:
         if old is new or old.first != new.first or (old.log is not new.log and old.log != new.log):
             changes |= _sim_LOG
             self.changed_from = new.first if old is new else new.first_difference(old)
+        if old.restarts != new.restarts and len(self.states) == 1:
+            # A node without peers may lead a term before its sync, and so again after a crash, with other entries.
+            self.entries = {}
+            self.previous_terms = {}
         if old.commit != new.commit or self.changed_from <= new.commit:
             changes |= _sim_COMMIT
             for index in self.newly_committed(old, new):
