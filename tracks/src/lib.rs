@@ -53,9 +53,11 @@ pub use error::{AuthorError, LintRule};
 pub use figure::{FIGURE_SCHEME, FIGURES_FILE, LessonFigure};
 #[cfg(not(target_arch = "wasm32"))]
 pub use folder::{
-    CourseScan, CourseSource, FileTree, FolderEntry, PROJECT_FILE, SOLUTION_FOLDERS, bug_round_ids,
-    read_track, scan_course, scan_demos,
+    CourseScan, CourseSource, FileTree, FolderEntry, PROJECT_FILE, SOLUTION_FOLDERS, apply_edits,
+    bug_round_ids, read_track, scan_course, scan_demos,
 };
+#[cfg(not(target_arch = "wasm32"))]
+pub use format::Replacement;
 #[cfg(not(target_arch = "wasm32"))]
 pub use lint::{ACTIVITY, HINT_COUNT, LESSON_WORDS_MAX, MISTAKES_MIN, PLACEHOLDER, is_slug, is_track_slug};
 pub use pack::{INDEX_NAME, PACKS_FOLDER, PackError, decode, encode, pack_name};

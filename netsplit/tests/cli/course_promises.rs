@@ -4,8 +4,14 @@ use crate::{COURSE, UserFolder, checkout_file};
 use netsplit::judging::{in_parallel, list, run};
 use netsplit::report::failure_reason;
 use protocol::NodePrograms;
+use serde::Deserialize;
 use std::path::Path;
-use tracks::{FileTree, Task};
+use tracks::{FileTree, Replacement, Task, apply_edits};
+
+#[derive(Deserialize)]
+struct WrongProgramFile {
+    edits: Vec<Replacement>,
+}
 
 /// Returns the task, the path and the text of each file. A path begins with the ID of its task.
 fn files_in(folder: &str) -> Vec<(&'static Task, String, String)> {
@@ -20,6 +26,17 @@ fn files_in(folder: &str) -> Vec<(&'static Task, String, String)> {
     let files: Vec<_> = tree.paths().unwrap().into_iter().map(with_task).collect();
     assert!(!files.is_empty());
     files
+}
+
+/// Returns the task, a path and the source of each edited solution.
+fn wrong_programs() -> Vec<(&'static Task, String, String)> {
+    let mut programs = Vec::new();
+    for (task, path, text) in files_in("tests/wrong_programs") {
+        let file: WrongProgramFile = toml::from_str(&text).expect(&path);
+        let source = apply_edits(&path, &file.edits, "the solution", &task.solution).unwrap();
+        programs.push((task, path.replace(".toml", ".py"), source));
+    }
+    programs
 }
 
 fn assert_right_programs_pass(test: &str, flags: &str, expected: &str) {
@@ -43,10 +60,17 @@ fn right_programs_pass_more_seeds_and_the_hunt() {
 }
 
 #[test]
+fn the_edits_of_wrong_programs_change_their_solutions() {
+    for (task, path, source) in wrong_programs() {
+        assert_ne!(source, task.solution, "{path}");
+    }
+}
+
+#[test]
 #[ignore = "slow: ./dev test --all runs it"]
 fn the_hunt_finds_the_bugs_that_pass_a_run() {
     let folder = UserFolder::empty("wrong-programs");
-    for (task, path, text) in files_in("tests/wrong_programs") {
+    for (task, path, text) in wrong_programs() {
         folder.write(&path, text);
         folder.expect(&format!("run {} {path} --hunt", task.id), 1, "The hunt found ");
     }

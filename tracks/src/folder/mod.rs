@@ -23,6 +23,7 @@ pub use bug_round::bug_round_ids;
 pub use demos::scan_demos;
 pub use file_tree::{FileTree, FolderEntry};
 pub use project::{PROJECT_FILE, SOLUTION_FOLDERS};
+pub use project_programs::apply_edits;
 
 use crate::course::{LearningPath, Task, Track, TrackCard};
 use crate::error::{AuthorError, LintRule};

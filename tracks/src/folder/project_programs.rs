@@ -83,8 +83,8 @@ fn edited_program(path: &str, file: &MistakeFile, solutions: &[String; 2]) -> Re
     apply_edits(path, &file.edits, &format!("{name}/"), &program)
 }
 
-/// Applies the edits of the file `path` to the program called `name`.
-pub(super) fn apply_edits(
+/// Applies the edits of the file `path` to the program called `name`. It is an error unless each `old` occurs once.
+pub fn apply_edits(
     path: &str,
     edits: &[Replacement],
     name: &str,
