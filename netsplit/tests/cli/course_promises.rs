@@ -77,6 +77,17 @@ fn the_hunt_finds_the_bugs_that_pass_a_run() {
 }
 
 #[test]
+fn overlapping_requests_do_not_hide_a_refused_value() {
+    let id = "01-messages/idempotency";
+    let task = netsplit::course::tasks(&COURSE).find(|task| task.id == id).unwrap();
+    let refusal = "elif amount == 1: reply(msg, {'type': 'error', 'code': 12})\n    else:\n        pending";
+    let folder = UserFolder::empty("serial-runs");
+    folder.write("wrong.py", task.solution.replace("else:\n        pending", refusal));
+    // The find takes 12k events, and 74k if every run keeps the scenario's overlaps.
+    folder.expect(&format!("run {id} wrong.py --hunt --budget 30k"), 1, "The hunt found ");
+}
+
+#[test]
 fn solutions_and_modules_pass_their_probes() {
     in_parallel(&files_in("tests/probes"), |(task, path, probes)| {
         let task = Task { scenarios: format!("{}\n\n{probes}", task.scenarios), ..(*task).clone() };

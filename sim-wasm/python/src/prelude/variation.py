@@ -6,6 +6,10 @@ _SIM_MESSAGES_MAX = 600
 _SIM_WAIT_MS_MAX = 5000
 _SIM_ITEMS_MAX = 40
 _SIM_FOREVER_MS = 3_000_000
+_SIM_OVERLAPPING_SHARE = 0.6
+# An overlap or a fault can excuse a difference, which ends the comparison. So a serial run adds no fault, and leaves
+# the scenario at its first overlap.
+_SIM_SERIAL_SHARE = 0.2
 
 _sim_rules = _sim_variation_settings()
 
@@ -107,14 +111,16 @@ class _SimVariation:
         self.unchanged = _sim_random.choice([0, 0, 0, 1, 2, 4, 8, 16, 32])
         self.wait_rate = _sim_random.choice([0.1, 0.3, 0.6] if self.is_timing else [0, 0.1, 0.3])
         self.change_rate = _sim_random.choice([0.05, 0.2, 0.5])
-        self.overlaps = _sim_rules["overlap"] and _sim_chance(0.6)
+        overlap_draw = _sim_random.random() if _sim_rules["overlap"] else None
+        self.overlaps = overlap_draw is not None and overlap_draw < _SIM_OVERLAPPING_SHARE
+        self.is_serial = overlap_draw is not None and overlap_draw >= 1 - _SIM_SERIAL_SHARE and not self.is_timing
         self.values = _SimValues()
         # The requests that can be repeated, by type, each with its sender, node and timeout.
         self.sent = {}
         self.waits = [1, 5, 20, 100]
         self.nudges = 0
         self.pending = 0
-        self.faults = [fault for fault in _sim_rules["faults"] if _sim_chance(0.4)]
+        self.faults = [fault for fault in _sim_rules["faults"] if _sim_chance(0.4) and not self.is_serial]
 
     def disturb_network(self):
         if "delay" in self.faults:
@@ -216,6 +222,8 @@ class _SimVariation:
                 await self.other_wait(_sim_random.choice([1, 5, 20]))
         elif self.is_ending or not self.has_begun:
             return
+        elif self.is_serial and self.pending and self.sent:
+            await self.end()
         elif self.overlaps and self.sent and body.get("type") in _sim_rules["once"] and _sim_chance(0.5):
             # Such a request often changes a setting, and this is its only chance to come while others wait.
             for _ in range(3):
