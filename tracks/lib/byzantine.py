@@ -5,10 +5,10 @@ from sim import client, cluster, constant
 class Adversary:
     """Starts the nodes. Those in `honest` run the learner's program, and all others are Byzantine."""
 
-    def __init__(self, nodes: int, honest: list[str], latency: object = None) -> None:
+    def __init__(self, nodes: int, honest: list[str], latency: object = None, workers: int = 64) -> None:
         names = [f"n{number}" for number in range(1, nodes + 1)]
         programs = {name: "lib/byzantine_node.py" for name in names if name not in honest}
-        self.nodes = cluster(nodes=nodes, latency=latency or constant(5), programs=programs)
+        self.nodes = cluster(nodes=nodes, latency=latency or constant(5), programs=programs, workers=workers)
         self.honest, self.client = honest, client("adversary")
 
     def say(self, name: str, body: dict, to: list[str] | None = None) -> None:

@@ -9,9 +9,12 @@ from sim import activity, actor, check, client, constant, disks, fault, hunt, ne
 
 # The page describes this check, so no task lists it.
 FOLLOWS_LESSON = "follows-lesson"
-NODE = "n1"
+# Scenarios mostly test n1. This node has both a lower and a higher peer, so it wins some ties and loses others.
+NODE = "n2"
 # Messages take 1 ms and syncs take no time, so the node has done everything by then.
 STEP_MS = 4
+# Even if every move leaves a handler waiting for each peer, no message has to queue.
+WORKERS = 512
 
 
 class MoveLeftOut(Exception):
@@ -29,12 +32,12 @@ def one_in(count: int) -> bool:
 class NodeModel:
     """A move is an `async` method that sends the node something, and then changes the model as the node must change."""
 
-    sizes = [3, 3, 4, 5]
+    sizes = [3, 3, 3, 3, 4, 4, 5, 5, 7]
     moves_per_run = 70
 
     def __init__(self) -> None:
-        self.cluster = Adversary(random.choice(self.sizes), [NODE], constant(1))
-        self.peers = self.cluster.nodes[1:]
+        self.cluster = Adversary(random.choice(self.sizes), [NODE], constant(1), WORKERS)
+        self.peers = [name for name in self.cluster.nodes if name != NODE]
         self.user, self.requests = client(), 0
         self.sent: list[dict] = []  # the node's messages during this move
         self.found: dict = {}  # its variables after this move

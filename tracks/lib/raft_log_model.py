@@ -48,6 +48,7 @@ class LogModel(ElectionModel):
         self.waiting: dict[tuple, int] = {}  # the client's requests, by the index and term of their entry
         self.before: dict = {}
         self.backlog = random.choice([0, 0, 3, 8])  # So many responses pile up, and overtake each other.
+        self.commit_odds = random.choice([2, 3, 3, 30])  # If other leaders seldom commit, logs differ from their first entries on.
 
     def variables(self) -> dict:
         applied = {"commit_index": self.commit, "last_applied": self.commit, **self.states[self.commit]}
@@ -152,7 +153,7 @@ class LogModel(ElectionModel):
             self.logs[term] = base[:kept] + [{"term": term, "command": None}]
         log = self.logs[term]
         log.extend([{"term": term, "command": self.draw_command()} for _ in range(random.choice([0, 0, 1, 2, 7]))])
-        if one_in(3):
+        if one_in(self.commit_odds):
             reach = len(log) if one_in(4) else shared_length(log, self.log)
             self.decide(log, max(0, reach - random.choice([0, 0, 1, 4])))
         return peer, term, log
@@ -178,12 +179,11 @@ class LogModel(ElectionModel):
             self.expect("`conflict_index` in its response", response.get("conflict_index"), *self.conflict_indexes(previous))
 
     def conflict_indexes(self, previous: int) -> list[int]:
-        """A search for the start of a term may stop one entry before it reaches the snapshot or the first entry."""
+        """A search for the start of a term may stop one entry before it reaches the snapshot."""
         if previous > len(self.log):
             return [len(self.log) + 1]
         first = [entry["term"] for entry in self.log].index(term_at(self.log, previous)) + 1
-        lowest = max(1, self.snapshot_index)
-        return [first] if first > lowest else [lowest, min(previous, lowest + 1)]
+        return [first] if first > self.snapshot_index else [self.snapshot_index, min(previous, self.snapshot_index + 1)]
 
     # The node as the leader
 

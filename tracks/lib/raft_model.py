@@ -38,9 +38,9 @@ class ElectionModel(NodeModel):
         return self.usual_moves()
 
     def usual_moves(self) -> list[Callable]:
-        moves = [self.send_request, self.ask_for_vote, self.send_vote, self.wait] * 3 + [self.force_election] * 2 + [self.restart]
+        moves = [self.send_request, self.ask_for_vote, self.send_vote, self.wait] * 3 + [self.force_election, self.send_late] * 2 + [self.restart]
         if self.role == "leader":
-            return moves + [self.send_response, self.wait] * 8
+            return moves + [self.send_response, self.wait] * 8 + [self.send_late] * (4 if now() < self.deadline else 0)
         return moves + ([self.send_vote] * 20 + [self.wait, self.send_request] * 4 if self.role == "candidate" else [])
 
     # Time and crashes
@@ -57,6 +57,11 @@ class ElectionModel(NodeModel):
     async def wait_until(self, end: float) -> None:
         await self.look(max(0, math.floor(min(end, self.due_at() - 1) - now())))
         self.story += f" It got no message until {now():,.0f} ms."
+
+    async def send_late(self) -> None:
+        """Sends a message shortly before the deadline. Earlier, a timeout that wasn't restarted can look like a new one."""
+        await self.wait_until(max(now(), min(self.deadline, self.due_at()) - 3 * STEP_MS))
+        await random.choice([self.send_request, self.ask_for_vote, self.send_higher_term])()
 
     async def time_out(self) -> None:
         self.arrived_at = self.deadline
@@ -147,6 +152,11 @@ class ElectionModel(NodeModel):
             self.story += f" Its voters in this term are {sorted(self.voters)}."
             if self.is_majority(self.voters):
                 self.become_leader()
+
+    async def send_higher_term(self) -> None:
+        """Unlike a request, a refusal gives the node no other reason to restart its timer."""
+        await self.tell(random.choice(self.peers), {"type": "request_vote_response", "term": self.term + 1, "granted": False})
+        self.observe_term(self.term + 1)
 
     def become_leader(self) -> None:
         self.role = self.expect("`role`", self.found.get("role"), "leader")

@@ -61,3 +61,5 @@ def rounds_follow_the_rules(node: Any, received: list, sent: list, now: float) -
         is_over = latest["alive_at"] and now - latest["alive_at"] >= COORDINATOR_MS - 1
         assert latest["winner"] or is_over, f"{story} It began another one too early, or should have won."
         latest.update({"at": now, "alive_at": None, "winner": None})
+    is_idle = higher and now - latest["at"] > ALIVE_MS + COORDINATOR_MS + SLACK_MS
+    assert not (is_idle and node.electing), f"{story} It is over, but `electing` is still set."

@@ -2,7 +2,7 @@
 import math
 from typing import Callable
 
-from lib.node_model import NODE, one_in
+from lib.node_model import NODE, STEP_MS, one_in
 from lib.raft import state
 from lib.raft_model import TIMEOUT_MIN_MS, ElectionModel
 from sim import disks, fault, now, random, trace
@@ -59,6 +59,10 @@ class PreVoteModel(ElectionModel):
 
     async def ask_for_pre_vote(self) -> None:
         peer, next_term = random.choice(self.peers), self.some_term() + random.randint(0, 1)
+        # This request then arrives in the last millisecond of the leader's protection, or in the next one.
+        border = max(self.heard_at, self.started_at) + TIMEOUT_MIN_MS - random.choice([1, 2])
+        if one_in(4) and now() < border < self.due_at() - 2 * STEP_MS:
+            await self.wait_until(border)
         await self.tell(peer, {"type": "pre_vote", "next_term": next_term})
         silence = self.arrived_at - max(self.heard_at, self.started_at)
         self.story += f" Its last heartbeat or start was {silence:,.0f} ms old."
@@ -101,7 +105,8 @@ class CheckQuorumModel(PreVoteModel):
         if self.role != "leader":
             return await super().time_out()
         self.arrived_at = self.due_at()
-        await self.look(self.arrived_at + CHECK_EVERY_MS + 2 - now())
+        next_check = self.arrived_at + (round(self.started_at) - self.arrived_at) % CHECK_EVERY_MS
+        await self.look(next_check + 2 - now())
         self.story += f" It got no message until {now():,.0f} ms."
         self.role, self.leader, self.timer = "follower", None, "restarted"
         self.sent = []  # It may send heartbeats until its next check.

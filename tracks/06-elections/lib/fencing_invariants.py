@@ -3,7 +3,7 @@ from typing import Any
 
 from sim import invariant
 
-tokens: dict[int, Any] = {}  # by term: the last token that its leader has sent
+tokens: dict[int, list] = {}  # by term: the tokens that its leader has sent
 queues: dict[int, list] = {}  # by start of the storage server: the writes without a response
 # The token and the value of the last accepted write, and of each later one that a crash has left without a response.
 stored: list[tuple] = [(0, None)]
@@ -13,9 +13,11 @@ stored: list[tuple] = [(0, None)]
 def tokens_grow_with_terms(node: Any, sent: list) -> None:
     for msg in sent:
         if msg["body"]["type"] == "write":
-            token = tokens[node.current_term] = msg["body"]["token"]
-            for term, earlier in tokens.items():
-                assert term >= node.current_term or earlier < token, f"Term {node.current_term} has the token {token}, but term {term} had {earlier}."
+            tokens.setdefault(node.current_term, []).append(msg["body"]["token"])
+            terms = sorted(tokens)
+            for earlier, later in zip(terms, terms[1:]):
+                old, new = max(tokens[earlier]), min(tokens[later])
+                assert old < new, f"Term {later} has the token {new}, but term {earlier} has {old}."
 
 
 @invariant

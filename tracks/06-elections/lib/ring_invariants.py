@@ -7,9 +7,10 @@ RING = ["n1", "n4", "n2", "n3", "n5"]
 # `deliver` gives up after 50 ms.
 DELIVER_MS, SLACK_MS = 50, 10
 
-# Both have a node's name and its number of restarts as their keys.
+# All have a node's name and its number of restarts as their keys.
 duties: dict[tuple, dict] = {}  # when it must send each (type, name, receiver), by the attempt or message that demands it
 passed: dict[tuple, str] = {}  # the highest candidate that it has sent since the last announcement
+announced: dict[tuple, tuple] = {}  # a winner that it doesn't name yet, and when it got that announcement
 
 
 def successors(name: str) -> list[str]:
@@ -35,6 +36,27 @@ def a_sender_takes_part(node: Any, sent: list) -> None:
     for kind, name, msg in on_ring(sent):
         if kind == "election" and msg["dest"] == successors(node.id)[0]:
             assert node.participant, f"{node.id} has sent the candidate {name} on, but is no participant."
+
+
+@invariant
+def a_lower_candidate_is_challenged(node: Any, received: list) -> None:
+    for kind, name, _ in on_ring(received):
+        assert kind == "elected" or name >= node.id or node.participant, f"{node.id} got the lower candidate {name}, but takes no part."
+
+
+@invariant
+def names_the_announced_winner(node: Any, received: list, now: float) -> None:
+    key = (node.id, node.restarts)
+    for kind, name, _ in on_ring(received):
+        announced.pop(key, None)
+        if kind == "elected" and name > node.id:
+            announced[key] = (name, now)
+    name, since = announced.get(key, (node.leader_id, now))
+    if node.leader_id == name:
+        announced.pop(key, None)
+    else:
+        # A program may pass the announcement on first.
+        assert now - since <= len(RING) * DELIVER_MS, f"{node.id} got elected {name} at {since:,.0f} ms, but names {node.leader_id}."
 
 
 @invariant

@@ -1,8 +1,8 @@
 """n3 runs the learner's `lie`. A check passes if the honest nodes n1 and n2 break one of Raft's guarantees."""
 from lib.evidence import happened
-from lib.raft import Raft, latest_event, state
+from lib.raft import ROUND_TRIP_MS, Raft, latest_event, state
 from lib.raft_logs import Customer, commands
-from sim import check, heal, net, now, scenario, sleep
+from sim import check, heal, hunt, net, now, random, scenario, sleep, start
 
 
 def describe_node(name):
@@ -40,11 +40,7 @@ async def outdated_candidate():
     happened(operations=1, cuts=2)
 
 
-@scenario("n3 leads, and gets three deposits", checks=["different-balances"], seeds=1)
-async def byzantine_leader():
-    raft, customer = Raft(3), Customer()
-    await raft.campaign("n3")
-    await customer.deposit("n3", 3)
+async def judge_balances():
     await sleep(100)
     applied, balances = [[state(name).get(field) for name in ["n1", "n2"]] for field in ["applied", "balance"]]
     reason = f"At {now():,.0f} ms, n1 and n2 have applied {applied[0]} and {applied[1]} entries, and their balances are "
@@ -52,3 +48,24 @@ async def byzantine_leader():
     complete = applied[0] == applied[1] and (applied[0] or 0) >= 4
     check("different-balances", complete and balances[0] != balances[1], reason, latest_event())
     happened(operations=3)
+
+
+@scenario("n3 leads, and gets three deposits", checks=["different-balances"], seeds=1)
+async def byzantine_leader():
+    raft, customer = Raft(3), Customer()
+    await raft.campaign("n3")
+    await customer.deposit("n3", 3)
+    await judge_balances()
+
+
+async def other_deposits():
+    raft, customer = Raft(3), Customer()
+    await raft.campaign("n3")
+    for _ in range(3):
+        start(customer.execute("n3", random.choice([1, 2, 5, 10, 15])))
+        await sleep(random.choice([0, 0, 3, 60]))
+    await sleep(ROUND_TRIP_MS)
+    await judge_balances()
+
+
+hunt("hunt_model", "n3 leads, and gets three random deposits", ["different-balances"], other_deposits)

@@ -5,7 +5,7 @@ from lib.evidence import happened
 from lib.multi_paxos import MultiPaxos
 from lib.raft import delay, latest_event
 from lib.requests import describe, text
-from sim import check, heal, net, now, scenario, sleep
+from sim import check, heal, hunt, net, now, random, scenario, sleep
 
 EAST, WEST = ["n1", "n2", "n3"], ["n4", "n5", "n6", "n7"]
 # A round trip takes 10 ms within a zone, and 40 ms between zones.
@@ -73,22 +73,36 @@ async def small_election():
     happened(operations=1, cuts=2)
 
 
-@scenario("An operator tests all 128 sets of nodes", checks=["exact-quorums"], seeds=1)
-async def all_sets():
-    paxos = start_zones()
-    sets = sorted([[name for i, name in enumerate(paxos.nodes) if bits >> i & 1] for bits in range(128)], key=len)
-    op = await paxos.operator.call("n1", {"type": "quorums", "sets": sets}, timeout=20)
+def node_sets():
+    return sorted([[name for i, name in enumerate(EAST + WEST) if bits >> i & 1] for bits in range(128)], key=len)
+
+
+async def judge_quorums(paxos, name, sets):
+    op = await paxos.operator.call(name, {"type": "quorums", "sets": sets}, timeout=20)
     happened(operations=1)
-    if not check("exact-quorums", op.ok, f"n1 was asked which sets are quorums, and gave {text(op.body)}.", op):
+    if not check("exact-quorums", op.ok, f"{name} was asked which sets are quorums, and gave {text(op.body)}.", op):
         return
-    writes = [names for names in sets if len(set(names) & set(EAST)) >= 2 or len(set(names) & set(WEST)) >= 3]
+    writes = [names for names in node_sets() if len(set(names) & set(EAST)) >= 2 or len(set(names) & set(WEST)) >= 3]
     for names, found in zip(sets, op.body["can_commit"]):
-        reason = f"can_commit is {found} for {names} (expected: {not found}). It needs 2 nodes in the east or 3 in the west."
+        reason = f"On {name}, can_commit is {found} for {names} (expected: {not found}). It needs 2 nodes in the east or 3 in the west."
         check("exact-quorums", found == (names in writes), reason, op)
     for names, found in zip(sets, op.body["can_lead"]):
         missed = next((write for write in writes if set(names).isdisjoint(write)), None)
         why = f"shares no node with the write quorum {missed}" if missed else "shares a node with every write quorum"
-        check("exact-quorums", found == (missed is None), f"can_lead is {found} for {names}, but this set {why}.", op)
+        check("exact-quorums", found == (missed is None), f"On {name}, can_lead is {found} for {names}, but this set {why}.", op)
 
 
+@scenario("An operator tests all 128 sets of nodes", checks=["exact-quorums"], seeds=1)
+async def all_sets():
+    await judge_quorums(start_zones(), "n1", node_sets())
+
+
+async def any_node():
+    """A result must not depend on the node, on its role, or on earlier calls."""
+    paxos = start_zones()
+    await paxos.campaign(random.choice(paxos.nodes), ELECTION_MS)
+    await judge_quorums(paxos, random.choice(paxos.nodes), random.sample(node_sets(), 64))
+
+
+hunt("hunt_model", "An operator tests random sets at any node", ["exact-quorums"], any_node)
 adversary_hunt(ZoneCluster)

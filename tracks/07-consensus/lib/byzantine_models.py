@@ -6,13 +6,13 @@ from sim import random
 
 
 class BrachaModel(NodeModel):
-    sizes = [4, 4, 5, 6, 7, 9, 10]
+    sizes = [4, 4, 5, 6, 7, 8, 9, 10]
 
     def __init__(self) -> None:
         super().__init__()
         self.tolerated = len(self.peers) // 3
         self.liars = random.sample(self.peers, self.tolerated)
-        self.keys = [("n2", 1), ("n3", 1), ("n2", 2), ("n3", 11), ("n2", 11)]
+        self.keys = [("n1", 1), ("n3", 1), ("n1", 2), ("n3", 11), ("n1", 11)]
         self.senders: dict[tuple, set] = {}  # by type, key and text
         self.taken: set[tuple] = set()  # the node's steps, with their keys
         self.delivered: list[list] = []
@@ -91,15 +91,19 @@ class ViewChangeModel(NodeModel):
 
     async def certificate(self) -> tuple[dict, bool]:
         """Returns a certificate, and whether it is valid."""
-        view, number = random.choice([1, 2, 9, 10]), random.choice([1, 1, 2, 4])
-        request = self.agreed.setdefault((view, number), random.choice([None, "", "pay Ana", "pay Ben"]))
+        # The node is the primary of none of these views, so the hunt can sign all messages.
+        view, number = random.choice([0, 2, 3, 10]), random.choice([1, 1, 1, 2, 2, 4, 10])
+        flaw = random.choice([None] * 5 + ["prepares", "prepares", "signer", "pre-prepare", "pre-prepare"])
+        request = random.choice([None, "", "pay Ana", "pay Ben"])
+        if flaw is None:
+            request = self.agreed.setdefault((view, number), request)
         body, primary = {"type": "prepare", "view": view, "number": number, "request": request}, self.primary(view)
-        backups = random.sample([peer for peer in self.peers if peer != primary], 2 * self.tolerated)
-        flaw = random.choice([None, None, None, None, "prepares", "prepares", "signer", "pre-prepare"])
+        count = 2 * self.tolerated if flaw or one_in(2) else len(self.peers) - 1
+        backups = random.sample([peer for peer in self.peers if peer != primary], count)
         signer = backups[0] if flaw == "signer" else primary
         first = await self.signed(signer, {**body, "type": "pre_prepare"})
         if flaw == "pre-prepare":
-            first, signer = await self.spoiled(signer, {**body, "type": "pre_prepare"}, type="commit")
+            first, signer = await self.spoiled(signer, {**body, "type": "pre_prepare"}, type="commit", number=number + 2, request="y")
         names = backups[flaw == "prepares":] + random.sample([primary, backups[1]], random.randint(0, 2))
         prepares = [(await self.signed(name, body), name) for name in names]
         for _ in range(random.randint(0, 2)):

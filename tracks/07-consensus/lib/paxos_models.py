@@ -7,6 +7,10 @@ from sim import random, wait_for
 PHASE_MS, PAUSE_MS_MAX = 100, 200
 
 
+def grant(ballot: list, accepted: dict | None) -> dict:
+    return {"ballot": ballot, "promised": ballot, "accepted": accepted}
+
+
 class BallotModel(NodeModel):
     sizes = [3, 4, 5, 5, 7]
 
@@ -70,27 +74,42 @@ class PaxosModel(BallotModel):
         self.expect("the list of its messages", kinds, ["prepare"])
         if one_in(5):
             return
-        value = await self.send_promises()
+        ballot = self.promised
+        value = await self.send_promises(ballot)
+        if one_in(3):
+            await self.send_acceptances(ballot, value)
+
+    async def perhaps_outbid(self) -> None:
+        """A rival prepares a higher ballot while the node waits for responses."""
         if one_in(4):
-            for peer in self.quorum():
-                await self.tell(peer, {"type": "accepted", "phase": "accept", **self.grant(self.accepted)}, "accepted")
-            self.expect_response(self.user.name, "propose_ok", value=value)
-            raise RunOver()
+            rival = [self.promised[0] + 1, random.choice(self.peers)]
+            await self.tell(rival[1], {"type": "prepare", "ballot": rival})
+            self.promised = rival
 
-    def grant(self, accepted: dict | None) -> dict:
-        return {"ballot": self.promised, "promised": self.promised, "accepted": accepted}
-
-    async def send_promises(self) -> Any:
-        reports = [self.accepted]
-        for peer in self.quorum():
-            reports.append(None if one_in(3) else self.proposal(self.earlier_ballot()))
-            await self.tell(peer, {"type": "promise", "phase": "prepare", **self.grant(reports[-1])}, f"a promise with {reports[-1]}")
-        value = max([it for it in reports if it], key=lambda it: it["ballot"], default={"value": "Max"})["value"]
-        if reports[0] and reports.count(reports[0]) == len(reports):
-            raise RunOver()  # The value is chosen, so the proposer needs no second phase.
-        self.expect("the list of the values that it proposed", [body["value"] for body in self.bodies("accept", self.peers[0])], [value])
-        self.accepted = {"ballot": self.promised, "value": value}
+    async def send_promises(self, ballot: list) -> Any:
+        reports = {peer: None if one_in(3) else self.proposal(self.earlier_ballot()) for peer in self.quorum()}
+        await self.perhaps_outbid()
+        for peer, report in reports.items():
+            await self.tell(peer, {"type": "promise", "phase": "prepare", **grant(ballot, report)}, f"a promise with {report}")
+        proposals = [it for it in [self.accepted, *reports.values()] if it]
+        value = max(proposals, key=lambda it: it["ballot"], default={"value": "Max"})["value"]
+        found = [[body["ballot"], body["value"]] for body in self.bodies("accept", self.peers[0])]
+        is_chosen = self.accepted and all(it == self.accepted for it in reports.values())
+        if is_chosen or (self.promised > ballot and not found):
+            raise RunOver()  # A proposer may skip the second phase if the value is chosen, or if it has been outbid.
+        self.expect("the list of the ballots and values that it proposed", found, [[ballot, value]])
+        if self.promised == ballot:
+            self.accepted = {"ballot": ballot, "value": value}
+        self.values[str(ballot)] = value
         return value
+
+    async def send_acceptances(self, ballot: list, value: Any) -> None:
+        acceptors = self.quorum() if self.promised == ballot else self.peers
+        await self.perhaps_outbid()
+        for peer in acceptors:
+            await self.tell(peer, {"type": "accepted", "phase": "accept", **grant(ballot, self.proposal(ballot))}, "accepted")
+        self.expect_response(self.user.name, "propose_ok", value=value)
+        raise RunOver()
 
 
 class MultiPaxosModel(BallotModel):

@@ -6,7 +6,7 @@ from lib.store_transactions import get, txn
 from lib.stores import error
 from sim import now, random
 
-ATTEMPTS = 5
+LEADER, ATTEMPTS = "n1", 5
 # A program may wait between its attempts.
 PATIENCE_MS = 5000
 
@@ -27,8 +27,8 @@ class AttemptModel(NodeModel):
         """Commits a write of these keys. Without keys, it only keeps the node a follower."""
         command = {"type": "commit", "reads": {}, "writes": dict.fromkeys(keys, [self.index + 1])}
         entries, story = [{"term": 1, "command": command}] if keys else [], self.story
-        request = {"type": "append_entries", "term": 1, "leader": "n2", "prev_log_index": self.index, "prev_log_term": min(1, self.index)}
-        await self.tell("n2", {**request, "entries": entries, "leader_commit": self.index + len(entries)}, f"version {self.index + 1} of {keys}")
+        request = {"type": "append_entries", "term": 1, "leader": LEADER, "prev_log_index": self.index, "prev_log_term": min(1, self.index)}
+        await self.tell(LEADER, {**request, "entries": entries, "leader_commit": self.index + len(entries)}, f"version {self.index + 1} of {keys}")
         self.index += len(entries)
         self.versions.update(dict.fromkeys(keys, self.index))
         self.story = self.story if keys else story
@@ -36,13 +36,13 @@ class AttemptModel(NodeModel):
     async def await_commit(self, attempt: int) -> None:
         """Waits for the commit of this attempt, or for the client's response."""
         end = now() + PATIENCE_MS
-        while not self.responses() and len(self.bodies("commit", "n2")) < attempt and now() < end:
+        while not self.responses() and len(self.bodies("commit", LEADER)) < attempt and now() < end:
             await self.replicate([])
             await self.look(30)
 
     def last_commit(self, attempt: int) -> dict:
-        self.expect("the number of its commits", len(self.bodies("commit", "n2")), attempt)
-        return self.bodies("commit", "n2")[-1]
+        self.expect("the number of its commits", len(self.bodies("commit", LEADER)), attempt)
+        return self.bodies("commit", LEADER)[-1]
 
     def responses(self) -> list[dict]:
         return [msg["body"] for msg in self.sent if msg["dest"] == self.user.name]
@@ -57,11 +57,13 @@ class AttemptModel(NodeModel):
             attempt += 1
             outcome = await self.decide(attempt, keys, attempt <= rivals or one_in(3))
         await self.await_commit(attempt + 1)
-        self.last_commit(attempt)
+        commit = self.last_commit(attempt)
         if outcome["type"] == "error":
             self.expect_response(self.user.name, "error", code=outcome["code"])
         else:
             results = [get(key, [self.versions[key]] if key in self.versions else None) for key in keys]
+            writes = {} if last[0] == "r" else {keys[-1]: (results[-1][2] or []) + [0]}
+            self.expect("`writes` in its last commit", commit["writes"], writes)
             self.expect_response(self.user.name, "txn_ok", txn=results if last[0] == "r" else results[:-1] + [last])
 
     async def decide(self, attempt: int, keys: list[str], has_rival: bool) -> dict:
@@ -81,5 +83,5 @@ class AttemptModel(NodeModel):
             await self.replicate(keys[-1:])
         is_valid = all(self.versions.get(key, 0) == version for key, version in commit["reads"].items())
         outcome = random.choice([{"type": "commit_ok"}] * 3 + [error(11), error(13)]) if is_valid else error(30)
-        await self.tell("n2", {**outcome, "in_reply_to": commit["msg_id"]})
+        await self.tell(LEADER, {**outcome, "in_reply_to": commit["msg_id"]})
         return outcome

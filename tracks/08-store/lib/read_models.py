@@ -7,31 +7,53 @@ from lib.raft_log_model import RESPONSE, term_at
 from lib.request_models import MARGIN_MS, RequestModel, until_timeout
 from lib.store_models import execute
 from lib.stores import error, read
-from sim import now, random
+from sim import fault, now, random
 
 ROUND_MS, LEASE_MS, READ_INDEX_MS = 150, 130, 500
+# A program that polls `last_applied` can be this late.
+POLL_MS = 10
 
 
-class ReadModel(RequestModel):
-    def commit_up_to(self, index: int) -> None:
-        super().commit_up_to(index)
+class ReadIndexModel(RequestModel):
+    """A round is one call of `send_heartbeats`. The given code applies entries in the background, in some runs slowly."""
+
+    def __init__(self, focus: str = "leader") -> None:
+        super().__init__(focus)
+        self.rounds: list[dict] = []
+        self.applied, self.applied_at = 0, now()
+        self.noticed = 0  # The program must have seen that this index is applied.
+        self.asks_late = False
+        self.is_slow = one_in(2)
+        if self.is_slow:
+            fault.slow(NODE, 1)
+
+    def variables(self) -> dict:
+        given = {"last_applied": self.applied, **self.states[self.applied]}
+        return {**super().variables(), **given}
+
+    def judge(self) -> None:
         self.snapshot_index = self.found["snapshot_index"]
+        if self.found["last_applied"] != self.applied:
+            self.applied, self.applied_at = self.found["last_applied"], now()
+        if not self.is_slow or self.has_restarted or now() >= self.applied_at + POLL_MS:
+            self.noticed = self.applied
+        self.story += f" It had applied {self.applied} entries by then."
+        super().judge()
 
     def values(self, request: dict, first: int) -> list:
         """The results of a read at all applied indexes from `first` on."""
-        return [execute(state["store"], request["body"]) for state in self.states[first:self.commit + 1]]
+        return [execute(state["store"], request["body"]) for state in self.states[first:self.applied + 1]]
 
-
-class ReadIndexModel(ReadModel):
-    """A round is one call of `send_heartbeats`."""
-
-    def __init__(self) -> None:
-        super().__init__()
-        self.rounds: list[dict] = []
+    def once_applied(self, request: dict) -> list:
+        """The outcomes of a read that needs no more messages. A program may wait for a later commit index than the read's."""
+        return self.values(request, request["index"]) + ([None] if self.noticed < self.commit else [])
 
     def usual_moves(self) -> list[Callable]:
-        reads = [self.send_read] * 45 + [self.wait] * 10 if self.role == "leader" else []
-        return super().usual_moves() + reads + [self.confirm] * (70 if self.open_rounds() else 0)
+        moves = super().usual_moves() + [self.confirm] * (70 if self.open_rounds() else 0)
+        if self.role != "leader":
+            return moves
+        is_applying = any(it.get("is_owed") for it in self.open)
+        return moves + [self.send_read] * 45 + [self.wait] * 10 + [self.send_request, self.ask_for_vote] * (20 if is_applying else 0)
 
     def recover(self) -> None:
         super().recover()
@@ -46,6 +68,7 @@ class ReadIndexModel(ReadModel):
     async def send_read(self) -> None:
         request = await self.open_request(read(random.choice(["tea", "tea", "milk"])))
         request.update({"index": self.commit, "is_early": term_at(self.log, self.commit) != self.term})
+        request["is_behind"] = self.noticed < self.commit
 
     async def confirm(self) -> None:
         asking = random.choice(self.open_rounds())
@@ -54,6 +77,8 @@ class ReadIndexModel(ReadModel):
         body = {"type": RESPONSE, "term": term, "success": False, "conflict_index": 1, "in_reply_to": asking["asked"][peer]}
         await self.tell(peer, body, f"the term {term} in response to its heartbeat of {asking['at']:,.0f} ms")
         del asking["asked"][peer]
+        if max(term, self.term) > asking["term"] and not self.is_majority(asking["confirmed"]):
+            asking["is_doubted"] = True
         asking["confirmed" if term == asking["term"] else "refused"].add(peer)
         if self.found["current_term"] == term:
             self.observe_term(term)  # The given code doesn't adopt this term, but a program may.
@@ -62,7 +87,7 @@ class ReadIndexModel(ReadModel):
         if "msg_id" in request:
             if peer == self.peers[0]:
                 at = next(msg["at"] for msg in self.sent if msg["body"] == request)
-                self.rounds.append({"at": at, "term": self.term, "asked": {}, "confirmed": {NODE}, "refused": set()})
+                self.rounds.append({"at": at, "term": self.term, "index": self.commit, "asked": {}, "confirmed": {NODE}, "refused": set()})
             self.rounds[-1]["asked"][peer] = request["msg_id"]
 
     def outcomes(self, request: dict, age_ms: float) -> list:
@@ -71,15 +96,23 @@ class ReadIndexModel(ReadModel):
         values = self.values(request, request["index"]) if is_proven else []
         if request["is_early"]:
             request["note"] = "The leader hadn't committed an entry of its term when this read arrived."
-            return [None, error(11)] + (self.values(request, self.commit) if term_at(self.log, self.commit) >= request["term"] else [])
+            first = sum([entry["term"] < request["term"] for entry in self.log]) + 1
+            return [None, error(11)] + self.values(request, first)
         request["note"] = f"The heartbeats since this read were confirmed by {[sorted(it['confirmed']) for it in later]}."
+        if request.get("is_owed"):
+            return self.once_applied(request)
+        # A program may wait for the store before it asks. Its rounds can then belong to any of the waiting reads.
+        if request["is_behind"] and (self.asks_late or not any(it["at"] == request["at"] for it in later)):
+            self.asks_late = True
+            return values + [None] + ([error(11)] if later or self.term != request["term"] else [])
         # A node that knows of a higher term may give up.
         if self.term != request["term"] or any(it["refused"] for it in later):
-            return values + [error(11)] + ([None] if age_ms <= 2 * ROUND_MS else [])
+            return values + [error(11)] + ([None] if age_ms <= 2 * ROUND_MS or (is_proven and self.is_slow) else [])
         if not later:
             return [None] if age_ms <= ROUND_MS else [error(11)]
         if self.is_majority(later[0]["confirmed"]):
-            return values
+            request["is_owed"] = True  # From now on, only the store can delay the result.
+            return self.once_applied(request)
         return values + until_timeout(None, request["at"] + age_ms - later[0]["at"], ROUND_MS, 11)
 
 
@@ -101,7 +134,7 @@ class LeaseReadModel(ReadIndexModel):
 
     async def read_near_end(self) -> None:
         began = max([it["at"] for it in self.confirmed_rounds()], default=-math.inf)
-        await self.wait_until(max(now(), began + LEASE_MS - random.choice([0, 4])))
+        await self.wait_until(max(now(), began + LEASE_MS - random.choice([0, 1])))
         await self.send_read()
 
     async def send_read(self) -> None:
@@ -111,24 +144,28 @@ class LeaseReadModel(ReadIndexModel):
         request["leases"] = [it for it in self.confirmed_rounds() if is_trusted and request["at"] < it["at"] + LEASE_MS]
 
     def outcomes(self, request: dict, age_ms: float) -> list:
-        # A program may give up a lease in a new term or after a failed round, and may end it slightly early.
+        # A program may give up a lease in a new term or after a failed round.
         failed = [it for it in self.rounds if it["refused"] or (not self.is_majority(it["confirmed"]) and it["at"] + ROUND_MS <= now())]
         for lease in request["leases"]:
             is_doubted = any(it["at"] + ROUND_MS >= lease["at"] for it in failed)
-            if lease["term"] == request["term"] and not is_doubted and request["at"] + 4 <= lease["at"] + LEASE_MS:
+            # It may also test its lease only after it has waited for the store.
+            has_ended = self.transfer_term == lease["term"] or self.term != lease["term"] or now() >= lease["at"] + LEASE_MS
+            if lease["term"] == request["term"] and not is_doubted and not (request["is_behind"] and has_ended):
                 request["note"] = f"A majority had confirmed the heartbeats of {lease['at']:,.0f} ms, so it had a lease."
-                return self.values(request, request["index"])
-        is_covered = self.transfer_term != request["term"] and any(now() < it["at"] + LEASE_MS for it in self.confirmed_rounds())
-        return super().outcomes(request, age_ms) + (self.values(request, request["index"]) if request["leases"] or is_covered else [])
+                return self.once_applied(request)
+        is_covered = self.transfer_term != request["term"] and any(request["at"] < it["at"] + LEASE_MS for it in self.confirmed_rounds())
+        request["was_covered"] = request.get("was_covered") or is_covered or bool(request["leases"])
+        has_index = request["was_covered"] and not request["is_early"]
+        return super().outcomes(request, age_ms) + (self.values(request, request["index"]) if has_index else [])
 
 
-class FollowerReadModel(ReadModel):
-    """While the node leads, no peer confirms it, so its refreshes fail."""
+class FollowerReadModel(ReadIndexModel):
+    """A follower refreshes with a request to its leader, and a leader with a round."""
 
     sizes = [3]
 
     def __init__(self) -> None:
-        super().__init__("follower")
+        super().__init__(random.choice(["follower", "follower", "follower", "leader"]))
         self.refreshes: list[dict] = []  # Each gets an `index` with the leader's response.
 
     def usual_moves(self) -> list[Callable]:
@@ -141,8 +178,13 @@ class FollowerReadModel(ReadModel):
     def open_refreshes(self) -> list[dict]:
         return [it for it in self.refreshes if "index" not in it and now() < it["at"] + READ_INDEX_MS - MARGIN_MS]
 
+    def proofs(self, applied: int) -> list[dict]:
+        """The successful refreshes that need no entry after this index."""
+        return [it for it in self.refreshes + self.confirmed_rounds() if it.get("index") and it["index"] <= applied]
+
     def fresh_at(self) -> float:
-        return max([it["at"] for it in self.refreshes if it.get("index") and it["index"] <= self.commit], default=-math.inf)
+        # The `confirm_leadership` of an earlier task may have given up at a higher term.
+        return max([it["at"] for it in self.proofs(self.noticed) if not it.get("is_doubted")], default=-math.inf)
 
     async def send_read(self) -> None:
         age_ms = round(min(5000, now() - self.fresh_at()))
@@ -165,9 +207,10 @@ class FollowerReadModel(ReadModel):
     def outcomes(self, request: dict, age_ms: float) -> list:
         fresh_at = self.fresh_at()
         request["note"] = f"The store was proven complete for {fresh_at:,.0f} ms." if fresh_at >= 0 else "No refresh had succeeded."
-        is_fresh = fresh_at >= request["at"] or request["at"] - fresh_at < request["limit"]
-        values = self.values(request, self.commit) if is_fresh else []
-        own = next((it for it in self.refreshes if it["at"] == request["at"]), None)
+        indexes = [it["index"] for it in self.proofs(self.applied) if it["at"] >= request["at"] or request["at"] - it["at"] < request["limit"]]
+        values = self.values(request, min(indexes)) if indexes else []
+        certain = [it for it in self.confirmed_rounds() if not it.get("is_doubted")]
+        own = next((it for it in self.refreshes + certain if it["at"] == request["at"]), None)
         if request["is_local"]:
             return values
         if own is None:
@@ -177,4 +220,4 @@ class FollowerReadModel(ReadModel):
             return values + until_timeout(None, age_ms, READ_INDEX_MS, 11)
         if own["index"] is None:
             return values + [error(11)]
-        return values + ([None] if own["index"] > self.commit else [])
+        return values + ([None] if own["index"] > self.noticed else [])

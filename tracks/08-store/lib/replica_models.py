@@ -2,13 +2,16 @@
 import json
 from typing import Any, Callable
 
-from lib.node_model import NODE, NodeModel, one_in
+from lib.node_model import NODE, STEP_MS, MoveLeftOut, NodeModel, one_in
 from lib.raft import state
 from lib.raft_log_model import SnapshotModel
 from lib.requests import text
 from lib.store_models import execute, some_command, some_writes
 from lib.stores import append, error, read, write
 from sim import random
+
+# The given code of read committed pauses after each step.
+PAUSE_MS = 5
 
 
 class StoreSnapshotModel(SnapshotModel):
@@ -44,7 +47,7 @@ class StoreSnapshotModel(SnapshotModel):
         log, last = len(json.dumps(self.log[self.snapshot_index:])), len(json.dumps(self.states[self.snapshot_index]))
         self.story += f" Its log had {log:,} bytes, and its last snapshot about {last:,}."
         # The expansion factor is 0.5 to 2. A tenth is to spare, for programs that count bytes in another way.
-        may_wait, may_compact = log < 1.1 * max(1000, 2 * last), log > 0.9 * max(1000, last / 2)
+        may_wait, may_compact = log < 1.1 * max(1000, 2 * last), log >= max(1000, 0.9 * last / 2)
         return [self.snapshot_index] * may_wait + [self.commit] * may_compact
 
     def judge(self) -> None:
@@ -89,6 +92,13 @@ class ReadCommittedModel(NodeModel):
         await self.tell(stamp[1], {"type": "merge", "writes": writes, "stamp": stamp})
         self.merge(writes, stamp)
 
+    async def send_commit_before_own(self) -> None:
+        """A peer's commit arrives after the last step of a transaction, which goes on even if shrinking removes that message."""
+        try:
+            await self.send_commit()
+        except MoveLeftOut:
+            return
+
     async def send_transaction(self) -> None:
         results, writes, aborts = [], {}, one_in(5)
         for key in random.choices(["a", "b", "c"], k=random.randint(1, 4)):
@@ -97,7 +107,10 @@ class ReadCommittedModel(NodeModel):
                 writes[key] = random.choice([None, 0, 1, self.store.get(key)])
             results.append([kind, key, writes.get(key, self.store.get(key))])
         await self.ask({"type": "txn", "txn": [[kind, key, value if kind == "w" else None] for kind, key, value in results], "abort": aborts})
-        await self.look(5 * len(results))
+        await self.look(max(0, PAUSE_MS * (len(results) - 1) - STEP_MS))
+        if len(results) > 1 and one_in(2):
+            await self.send_commit_before_own()
+        await self.look(PAUSE_MS + STEP_MS)
         for msg in [msg for msg in self.sent if msg["body"].get("type") == "merge"]:
             self.cluster.say(msg["dest"], {"type": "merge_ok", "in_reply_to": msg["body"]["msg_id"]})
         await self.look(2)
@@ -112,7 +125,7 @@ class ReadCommittedModel(NodeModel):
 
 
 class RegionModel(NodeModel):
-    """n2 speaks for the service `raft`."""
+    """n1 speaks for the service `raft`."""
 
     sizes = [2]
     keys = ["", "M", "c", "m", "ma", "t", "tea", "é"]
@@ -152,7 +165,7 @@ class RegionModel(NodeModel):
         number, index = region["id"], self.lengths.get(region["id"], 0) + 1
         command = {**command, "region": number, "epoch": region["epoch"] + random.choice([-1, 0, 0, 0, 0, 0, 0, 1]), "msg_id": index}
         entry = {"type": "committed", "region": number, "index": index, "request": {"src": self.user.name, "dest": NODE, "body": command}}
-        await self.tell("n2", entry, f"the committed {text(command)}")
+        await self.tell("n1", entry, f"the committed {text(command)}")
         self.lengths[number] = index
         expected = self.apply(region, command)
         self.expect("the list of its responses", [{name: msg["body"].get(name) for name in expected} for msg in self.sent], [expected])

@@ -1,11 +1,13 @@
 # Reference models of how a node of the store handles its clients' requests, while terms and logs change around it.
 from typing import Any, Callable
 
-from lib.node_model import NODE, RunOver, one_in
+from lib.node_model import NODE, STEP_MS, RunOver, one_in
 from lib.raft import state
 from lib.raft_log_model import LogModel, shared_length, term_at
+from lib.raft_model import TIMEOUT_MIN_MS
 from lib.requests import text
-from lib.store_models import execute
+from lib.store_models import execute, run_steps
+from lib.store_transactions import get, txn
 from lib.stores import append, cas, error, read
 from sim import now, random
 
@@ -23,6 +25,31 @@ class RequestModel(LogModel):
     def __init__(self, focus: str = "leader") -> None:
         super().__init__(focus)
         self.open: list[dict] = []
+        self.stalled_until: float = 0
+        self.stall_move: Callable = self.wait
+
+    def moves(self) -> list[Callable]:
+        """Sometimes nothing helps the open requests for a long time, so that they time out in any role."""
+        if not self.open:
+            self.stalled_until = 0
+        elif now() > self.stalled_until and one_in(self.stall_odds()):
+            self.stalled_until = now() + PENDING_MS
+            self.stall_move = self.keep_following if self.role != "leader" and one_in(2) else self.wait
+        moves = super().moves()
+        return [self.stall_move] if now() < self.stalled_until and len(moves) > 1 else moves
+
+    def stall_odds(self) -> int:
+        """A leader's heartbeats make a stall expensive. But it seldom has a request from an earlier term."""
+        if self.role != "leader":
+            return 15
+        return 4 if self.open[0]["term"] < self.term else 100
+
+    async def keep_following(self) -> None:
+        peer, term = self.other_leader(max(1, self.term))
+        fields = {"prev_log_index": 0, "prev_log_term": 0, "entries": [], "leader_commit": 0}
+        await self.tell(peer, {**self.heartbeat(peer, term), **fields}, f"a heartbeat of term {term}")
+        self.accept_leader(peer, term)
+        await self.look(TIMEOUT_MIN_MS - 4 * STEP_MS)
 
     def outcomes(self, request: dict, age_ms: float) -> list:
         """The responses that the lesson allows at this age. `None` means that the request may still wait."""
@@ -62,7 +89,7 @@ class RequestModel(LogModel):
         responses = {msg["body"].get("in_reply_to"): msg for msg in self.sent if msg["dest"] == self.user.name}
         for request in list(self.open):
             msg = responses.get(request["body"]["msg_id"])
-            found = {name: msg["body"][name] for name in ["type", "code", "value", "length"] if name in msg["body"]} if msg else None
+            found = {name: msg["body"][name] for name in ["type", "code", "value", "length", "txn"] if name in msg["body"]} if msg else None
             age_ms = (msg["at"] if msg else now()) - request["at"]
             allowed = self.outcomes(request, age_ms)
             if found not in allowed:
@@ -77,15 +104,6 @@ def until_timeout(response: dict | None, age_ms: float, timeout_ms: int, code: i
 
 
 class PendingModel(RequestModel):
-    silent_until = 0
-
-    def moves(self) -> list[Callable]:
-        """Sometimes no message arrives until a request has timed out."""
-        if self.open and self.role != "leader" and now() > self.silent_until and one_in(15):
-            self.silent_until = now() + PENDING_MS
-        moves = super().moves()
-        return [self.wait] if self.open and now() < self.silent_until and len(moves) > 1 else moves
-
     def usual_moves(self) -> list[Callable]:
         if self.role == "leader":
             return super().usual_moves() + [self.send_commands] * 50 + [self.send_request] * 25
@@ -121,9 +139,40 @@ class PendingModel(RequestModel):
             self.fail(f"Then it had {waiting} requests in `waiting` (expected: only the {len(self.open)} without a response).")
 
 
+class ServingModel(PendingModel):
+    """The program hands each request to the given `replicate`. It may repeat a request in any way that can't run it twice."""
+
+    def draw_command(self) -> dict:
+        return RequestModel.draw_command(self)
+
+    async def send_commands(self) -> None:
+        if self.role != "leader":
+            return await self.send_request()
+        await super().send_commands()
+        if len(self.found["log"]) == len(self.log) and self.found["log"][-1] != self.log[-1]:
+            raise RunOver()  # With fields of its own, the program may recognize a second copy.
+
+    def judge(self) -> None:
+        successes = [msg["body"].get("in_reply_to") for msg in self.sent if str(msg["body"].get("type")).endswith("_ok")]
+        for request in self.open:
+            index = len(request["log"])
+            if index <= self.commit and term_at(self.log, index) != request["term"] and request["body"]["msg_id"] not in successes:
+                raise RunOver()  # The entry has been replaced, so the program may try again.
+        super().judge()
+
+
+class SubmittingModel(ServingModel):
+    def draw_command(self) -> dict:
+        return txn(get("depot"), ["add", "depot", random.choice([1, 2, -2])])
+
+    def apply(self, state: dict, command: dict) -> tuple[dict, Any]:
+        store = dict(state["store"])
+        return {"store": store}, run_steps(store, command["txn"])
+
+
 class ForwardingModel(PendingModel):
     def __init__(self) -> None:
-        super().__init__("follower")
+        super().__init__(random.choice(["follower", "follower", "leader"]))
         self.forwarded: list[dict] = []  # commands with the program's own mark
 
     def usual_moves(self) -> list[Callable]:

@@ -126,6 +126,19 @@ class SessionModel(StoreModel):
         return [response, *tolerated] if seq == command["seq"] else outdated
 
 
+def run_steps(store: dict, steps: list) -> dict:
+    changed, results = dict(store), []
+    for kind, key, argument in steps:
+        value = changed.get(str(key))
+        if kind != "r":
+            changed[str(key)] = (value or 0) + argument if kind == "add" else (value or []) + [argument]
+        if kind == "add" and changed[str(key)] < 0:
+            return error(14)
+        results.append([kind, key, value if kind == "r" else argument])
+    store.update(changed)
+    return txn_ok(*results)
+
+
 class TransactionModel(StoreModel):
     def draw_step(self) -> list:
         number, items = random.choice(["depot", "shelf", "van"]), random.choice(["orders", "returns", 0])
@@ -136,16 +149,7 @@ class TransactionModel(StoreModel):
         return txn(*[self.draw_step() for _ in range(random.randint(1, 6))])
 
     def apply(self, command: dict) -> list[dict]:
-        store, results = dict(self.store), []
-        for kind, key, argument in command["txn"]:
-            value = store.get(str(key))
-            if kind != "r":
-                store[str(key)] = (value or 0) + argument if kind == "add" else (value or []) + [argument]
-            if kind == "add" and store[str(key)] < 0:
-                return [error(14)]
-            results.append([kind, key, value if kind == "r" else argument])
-        self.store = store
-        return [txn_ok(*results)]
+        return [run_steps(self.store, command["txn"])]
 
 
 def some_writes() -> dict:
@@ -189,6 +193,9 @@ class VersionModel(StoreModel):
     def draw(self) -> dict:
         if one_in(4):
             clock.jump(self.leader, random.choice([-400, 300, 600]))
+        elif self.open and one_in(6):
+            limit = random.choice(list(self.open.values())) + MAX_WAIT_MS
+            clock.jump(self.leader, limit + random.randint(0, 1) - int(clock.read(self.leader)))
         self.at = int(clock.read(self.leader))
         if self.open and random.randrange(5) < 2:
             return {"type": "commit", "start": random.choice(list(self.open)), "writes": some_writes()}

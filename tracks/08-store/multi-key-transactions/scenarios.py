@@ -3,6 +3,7 @@ from lib.cluster_hunts import adversary_hunt
 from lib.inputs import large, names
 from lib.node_model import model_hunt
 from lib.raft import HEARTBEAT_MS, kill, latest_event, state
+from lib.request_models import SubmittingModel
 from lib.requests import describe, open_loop, text
 from lib.store_clusters import TransactionCluster
 from lib.store_models import TransactionModel
@@ -144,5 +145,5 @@ async def old_stock():
     expect("right-responses", await user.call("n2", move(11)), {"type": "txn_ok"}, "The depot now holds enough.")
 
 
-model_hunt(TransactionModel)
+model_hunt(lambda: random.choice([TransactionModel, SubmittingModel])())
 adversary_hunt(TransactionCluster)

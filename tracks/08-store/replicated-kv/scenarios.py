@@ -4,6 +4,7 @@ from lib.inputs import large, names
 from lib.node_model import model_hunt
 from lib.raft import HEARTBEAT_MS, kill
 from lib.raft_logs import LoneFollower
+from lib.request_models import ServingModel
 from lib.requests import describe, text
 from lib.store_clusters import StoreCluster
 from lib.store_models import StoreModel
@@ -112,5 +113,5 @@ async def equal_requests():
         check("linearizable", op.code in (0, 11, 13), reason + "(expected: no result from n1's old store).", op)
 
 
-model_hunt(StoreModel)
+model_hunt(lambda: random.choice([StoreModel, ServingModel])())
 adversary_hunt(StoreCluster)

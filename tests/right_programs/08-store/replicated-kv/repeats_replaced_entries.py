@@ -1,0 +1,22 @@
+# A request that had no effect gets a second attempt.
+def execute(command: dict) -> dict:
+    kind, key = command["type"], command["key"]
+    if kind == "write":
+        store[key] = command["value"]
+        return {"type": "write_ok"}
+    if kind == "append":
+        store[key] = store.get(key, "") + command["value"]
+        return {"type": "append_ok", "length": len(store[key])}
+    if key not in store:
+        return error(20)
+    if kind == "read":
+        return {"type": "read_ok", "value": store[key]}
+    if store[key] != command["from"]:
+        return error(22)
+    store[key] = command["to"]
+    return {"type": "cas_ok"}
+
+
+async def serve(command: dict) -> dict:
+    response = await replicate(command)
+    return await replicate(command) if response == error(11) else response
