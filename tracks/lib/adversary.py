@@ -5,9 +5,9 @@
 # habits.py has the moments and the probabilities.
 from typing import Any
 
-from lib.contracts import Contract, Faults
-from lib.habits import ANNOUNCED, CONFIRMED, DOUBTED, IN_HANDLER, RARE, SERVED, SILENCE, STEP, STREAM, UNSYNCED, UNUSUAL
-from lib.habits import WRITTEN, Habits, Odds, Round, busiest_of, chance, is_announcement, some_of
+from lib.contracts import PAUSES, Contract, Faults
+from lib.habits import ANNOUNCED, CONFIRMED, DOUBTED, IN_HANDLER, LONG_STREAM, RARE, RESTARTED, SERVED, SILENCE, STEP, STREAM
+from lib.habits import UNSYNCED, UNUSUAL, WRITTEN, Habits, Odds, Round, busiest_of, chance, is_announcement, some_of
 from sim import activity, client, fault, net, now, random, sleep, start, trace, wait_for
 
 # No node is cut off for longer, not even by several outages in a row.
@@ -17,6 +17,7 @@ QUIET_MS = 250
 WATCH_MS = 150
 # A round begins this much after a strike or a restart. Otherwise, other events of that instant would end it at once.
 GAP_MS = 0.5
+RETRY_MS = 10
 # Only a burst sends more to a node that doesn't respond.
 USUAL_WAITING = 4
 REQUESTS_PER_ROUND = 80
@@ -110,6 +111,8 @@ class Adversary:
             moment = SILENCE
         elif moment is SERVED and (self.read is None or self.server is None):
             moment = CONFIRMED
+        if moment is LONG_STREAM and not self.faults.kind:
+            longest = patience
         if not self.terms["calm_ms"]:
             longest = min(longest, self.storm_end - ready_at)
         return Round(moment, ready_at, ready_at + max(0, min(patience, longest)))
@@ -155,7 +158,7 @@ class Adversary:
                 if self.round.moment is WRITTEN:
                     await self.ambush(action["node"])
                 else:
-                    self.strike(action["node"], action["peer"], self.round.moment is UNSYNCED)
+                    self.strike(action["node"], action["peer"], self.round.moment in (UNSYNCED, RESTARTED))
 
     async def ambush(self, node: str) -> None:
         """Crashes a node before a sync of 1 ms ends, even one of its recovery. A read may see the unsynced data first."""
@@ -173,7 +176,7 @@ class Adversary:
 
     def counts_responses(self) -> bool:
         """Without requests of its own, the adversary takes each success for a confirmed write."""
-        return self.write is None and self.round.moment in (CONFIRMED, STREAM)
+        return self.write is None and self.round.moment in (CONFIRMED, STREAM, LONG_STREAM)
 
     def is_awaited(self, action: dict) -> bool:
         moment = self.round.moment
@@ -181,6 +184,8 @@ class Adversary:
             return False
         if moment is WRITTEN:
             return action["kind"] == "disk"
+        if moment is RESTARTED:
+            return action["node"] in self.faults.crashed
         if moment is UNSYNCED:
             return action["unsynced"]
         if action["kind"] == "response":
@@ -204,6 +209,7 @@ class Adversary:
         random.seed(self.seed + len(self.strikes))
         if self.round.doomed:
             fault.cancel(self.round.doomed)
+        self.faults.crashed = []
         aim = actor if must_crash else self.choose_aim(actor, peer)
         if self.terms["jump_ms"] and chance(Odds.CLOCK_JUMP):
             self.faults.jump_clock(actor if actor in self.targets else random.choice(self.targets))
@@ -270,7 +276,7 @@ class Adversary:
         if self.rounds_left == 0 and (not self.terms["calm_ms"] or not kinds):
             kinds = self.terms["tolerated"]
         # Two pauses in a row could be longer than the contract allows.
-        kinds = [kind for kind in kinds if kind != "pause" or ended != "pause"]
+        kinds = [kind for kind in kinds if kind not in PAUSES or ended not in PAUSES]
         victims = [node for group in self.groups for node in self.victims_in(group, aim, spared)]
         if kinds and victims:
             self.faults.begin(random.choice(kinds), victims)
@@ -363,12 +369,16 @@ class Adversary:
             self.server = node
             if self.may_strike():
                 self.on_confirmed(node)
+        elif self.round.moment is LONG_STREAM and request is self.write and node == self.server:
+            await sleep(RETRY_MS)
+            if not self.is_over:
+                self.send(self.write, node)
 
     def on_confirmed(self, node: str) -> None:
         suspect = self.faults.suspect(node)
         if suspect and (self.round.moment is DOUBTED or chance(self.habits.distrust)):
             return self.strike(suspect, must_crash=chance(Odds.CRASH_OF_SUSPECT))
-        if (self.round.moment is STREAM and self.round.countdown > 1) or self.round.moment is UNSYNCED:
+        if (self.round.moment in (STREAM, LONG_STREAM) and self.round.countdown > 1) or self.round.moment is UNSYNCED:
             self.send(self.write, node)
         elif self.faults.victims and chance(Odds.CONFIRMED_READ_AT_VICTIMS * self.habits.reads):
             # The nodes in an outage can't know of this write.
@@ -376,7 +386,7 @@ class Adversary:
                 self.send(self.read, victim, 2 * USUAL_WAITING)
             if chance(self.habits.replays):
                 start(self.replay_after_requests(self.faults.victims))
-        if self.round.moment is CONFIRMED or self.round.moment is STREAM:
+        if self.round.moment in (CONFIRMED, STREAM, LONG_STREAM):
             if self.count_down():
                 self.strike(node)
         elif self.round.moment in (UNUSUAL, ANNOUNCED, RARE):

@@ -9,14 +9,15 @@ DELAY_MS = 300
 LOSS_MS = 10
 # The probability that a run has loss, duplicates or delays, if the contract has other faults, and if it has none.
 DISTURBED, DISTURBED_ALONE = 0.27, 0.7
-OUTAGES = ["partition", "isolation", "link", "one-way", "scatter", "type", "pause", "down"]
+OUTAGES = ["partition", "isolation", "link", "one-way", "scatter", "type", "pause", "freeze", "down"]
+PAUSES = ["pause", "freeze"]
 CRASHES = ["one", "several", "all"]
 DEFAULTS = {
     "outages": [], "tolerated": [], "victims": None, "outage_ms": 2000, "groups": None,
     "crashes": [], "disk": "keep", "down_ms": 20, "loses_last_messages": False, "startup_ms": 0,
     "crashes_in_handlers": False, "calm_ms": 0, "faults": 12, "recovery_ms": 1500, "jump_ms": 0,
     "loss": None, "duplicates": None, "delays": None, "late_ms": 0,
-    "entries": None, "waiting": 30, "waiting_per_node": 50,
+    "entries": None, "waiting": 30, "waiting_per_node": 50, "long_streams": 0,
 }
 
 
@@ -47,6 +48,7 @@ class Faults:
         self.latest_end: float = 0
         self.cuts: list = []
         self.absent: list[str] = []
+        self.crashed: list[str] = []  # In the last strike.
 
     def working(self) -> list[str]:
         return [node for node in self.nodes if node not in self.victims]
@@ -61,8 +63,11 @@ class Faults:
             return random.choice([node for node in self.affected() if node == server or node in self.victims])
         return server if server in self.victims else None
 
+    def is_cut_only(self) -> bool:
+        return bool(self.cuts) and self.kind not in PAUSES
+
     def can_outlast_crash(self) -> bool:
-        return bool(self.cuts) and now() + self.terms["down_ms"] + DELAY_MS < self.latest_end
+        return self.is_cut_only() and now() + self.terms["down_ms"] + DELAY_MS < self.latest_end
 
     def choose_links(self) -> list[tuple]:
         outgoing = [(victim, other) for victim in self.victims for other in self.working()]
@@ -86,7 +91,7 @@ class Faults:
         if kind == "type":
             self.lost_type = random.choice([message_type for _, _, message_type in trace.latest(4)] or [""])
         for node in victims:
-            if kind == "pause":
+            if kind in PAUSES:
                 fault.pause(node)
             elif kind == "down":
                 self.kill(node)
@@ -95,7 +100,7 @@ class Faults:
     def cut(self) -> None:
         if self.kind == "partition":
             self.cuts = [net.partition(self.victims, self.working())]
-        elif self.kind == "isolation":
+        elif self.kind in ("isolation", "freeze"):
             self.cuts = [net.isolate(node) for node in self.victims]
         elif self.kind == "type":
             self.cuts = [net.drop(self.lost_type, *link) for link in self.links if self.lost_type]
@@ -115,7 +120,7 @@ class Faults:
     def end(self) -> None:
         self.reconnect()
         for node in self.victims:
-            if self.kind == "pause":
+            if self.kind in PAUSES:
                 fault.resume(node)
             elif self.kind == "down":
                 fault.restart(node)
@@ -138,6 +143,7 @@ class Faults:
         net.heal(cut)
 
     def crash(self, nodes: list[str]) -> None:
+        self.crashed = nodes
         for node in nodes:
             self.kill(node)
             start(self.restart_later(node))

@@ -4,6 +4,10 @@ from typing import Any
 
 from sim import random, trace
 
+# Most messages take longer than such a restart.
+QUICK_RESTART_MS = 1
+LONG_STREAM_MS = 4000
+
 
 class Odds:
     """The probabilities that are the same in every run."""
@@ -53,12 +57,14 @@ class Moment:
 
 CONFIRMED = Moment(1, 1, 1, 2, 5)  # A node confirms a write.
 STREAM = Moment(10, 10, 10, 30, 30, 30, 120)  # The same, and each write follows the last one at once.
+LONG_STREAM = Moment(70, 140, 300)  # The same, until logs are compacted, and batches and caches are full.
 DOUBTED = Moment(1)  # A node that is cut off confirms a write, perhaps only after its own timeouts.
 SERVED = Moment(1)  # A node serves a request, while the working nodes get only reads.
 UNUSUAL = Moment(1, 2, 3, 4, 5, 6, 7, 8)  # A node does something that it hasn't done lately.
 ANNOUNCED = Moment(1, 2, 2, 2, 3)  # The same, and it tells several nodes at once, as a new leader does.
 RARE = Moment(1, 1, 1, 2, 5)  # A node does something that the whole run has hardly seen.
 STEP = Moment(1, 2, 3, 4, 5, 6, 7, 8)  # A node does anything after a request.
+RESTARTED = Moment(1, 2, 3, 4, 6)  # A node that has just restarted does anything.
 UNSYNCED = Moment(1, 1, 2, 3)  # A node sends an unusual message while its disk has unsynced data.
 WRITTEN = Moment(1, 1, 2, 3)  # A node begins to write to its disk after a request.
 IN_HANDLER = Moment(1, 1, 2, 3, 4, 6)  # A node reaches a planned crash in the middle of a handler.
@@ -75,7 +81,8 @@ class Round:
         self.ready_at = ready_at
         self.deadline = deadline
         self.countdown = random.choice(moment.counts)
-        self.requests = -self.countdown  # The writes of a stream don't count towards the limit.
+        # The writes of a stream don't count towards the limit. In a long one, half of them may fail.
+        self.requests = -self.countdown * (2 if moment is LONG_STREAM else 1)
         self.confirmations = 0
         self.has_ticked = False
         self.doomed: str | None = None  # The node with a planned crash.
@@ -118,11 +125,15 @@ class Habits:
             self.moments.append(STREAM)
         self.outages = some_of(terms["outages"])[:2] + terms["outages"][:1] * random.choice([0, 2, 12])
         self.crash_kinds = some_of(terms["crashes"])
+        has_long_stream = terms["long_streams"] and chance(terms["long_streams"])
+        self.rounds_to_long_stream = random.randint(1, min(3, self.rounds)) if has_long_stream else 0
         # The other habits are probabilities.
         # A strike has a crash.
         self.crashes = random.choice([0.15, 0.4, 0.9]) if self.outages else 1
         # A node crashes right after it has destroyed old content on its disk.
         self.ambushes = random.choice([0, 0.2, 0.7]) if self.crash_kinds else 0
+        # A node crashes again at once. The next restart then gets the responses to its first requests.
+        self.relapses = random.choice([0, 0, 0.6]) if terms["down_ms"] <= QUICK_RESTART_MS and not terms["calm_ms"] else 0
         # A cut stays while nodes crash.
         self.overlaps = random.choice([0, 0, 0.5]) if self.crash_kinds and not terms["calm_ms"] else 0
         # A write that is confirmed in spite of an outage ends the round.
@@ -146,7 +157,12 @@ class Habits:
     def next_moment(self, terms: dict, faults: Any, longest: float) -> tuple[Moment, float]:
         """Returns the moment of the next round, and how long to wait for it. The outage may last `longest` ms more."""
         patience = terms["recovery_ms"]
-        if faults.cuts and chance(self.doubts):
+        self.rounds_to_long_stream -= 1
+        if self.rounds_to_long_stream == 0:
+            return LONG_STREAM, LONG_STREAM_MS
+        if self.relapses and faults.crashed and chance(self.relapses):
+            return RESTARTED, patience
+        if faults.is_cut_only() and chance(self.doubts):
             return DOUBTED, patience
         if faults.kind and chance(self.holds):
             return random.choice([TIMER, SILENCE, SILENCE]), longest

@@ -1,10 +1,13 @@
 """Clients run transactions at nodes that must respond even when they're cut off."""
+from typing import Any
+
 from lib.adversary import Adversary
 from lib.available import LONG_PARTITION_MS, PARTITIONS, RECOVERY_MS, UNRELIABLE
 from lib.available import changing_partitions, unreliable_network, without_storm
 from lib.available_stores import Clients, agree, arrived, intermediate_read, name, newest_wins, no_dirty_write
 from lib.available_stores import results, shown
 from lib.evidence import happened
+from lib.habits import chance, some_of
 from lib.outside import show_costs, show_recovery
 from sim import check, clock, cluster, constant, gather, heal, hunt, net, now, random, scenario, sleep, start, uniform
 
@@ -85,23 +88,37 @@ async def partition():
 
 async def attack(clients, contract):
     """Returns whether the history is fit for further checks."""
-    keys = list(range(100, 100 + random.choice([2, 5, 30, 90])))
+    keys = list(range(random.choice([2, 5, 30, 90, 300])))
+    steps_max = min(len(keys) + 1, random.choice([2, 4, 30]))
+    # A later value needn't be higher. In some runs, each key counts from 0, so that different keys have equal values.
+    counts_per_key = chance(0.25)
+    direction = random.choice([1, -1])
+    counts = {}
 
     def some_keys():
-        return [random.choice(keys) for _ in range(random.randint(1, min(30, len(keys) + 1)))]
+        return [random.choice(keys) for _ in range(random.randint(1, steps_max))]
+
+    def new_value(key: int) -> int:
+        counts[key] = counts.get(key, -1) + 1
+        clients.last_value += direction
+        return counts[key] if counts_per_key else clients.last_value
 
     async def write(node):
         steps = [["r", key, None] for key in some_keys()]
         for step in random.sample(steps, random.randint(1, len(steps))):
-            clients.last_value += 1
-            step[0], step[2] = "w", clients.last_value
+            step[0], step[2] = "w", new_value(step[1])
         return (await clients.run(node, steps)).ok
 
+    def look(node: str) -> Any:
+        """A fractured read shows only in keys that were written together."""
+        recent = {step[1] for op in clients.ops[-random.choice([3, 30]):] for step in op.request["txn"]}
+        return clients.read(node, some_of(sorted(recent))[:30] if recent and chance(0.5) else some_keys())
+
     await write("n1")
-    await Adversary(clients.nodes, contract.but(waiting_per_node=1), write, lambda node: clients.read(node, some_keys())).run()
+    contract = contract.but(waiting_per_node=1, long_streams=contract.terms["long_streams"] if steps_max < 30 else 0)
+    await Adversary(clients.nodes, contract, write, look).run()
     # Without a read of some write, the checks have nothing to judge.
-    for first in range(0, len(keys), 30):
-        await clients.read("n1", keys[first : first + 30])
+    await clients.read("n1", sorted(counts))
     return clients.judge()
 
 

@@ -5,6 +5,7 @@ from lib.available import changing_partitions, unreliable_network, without_storm
 from lib.broadcasts import Clients
 from lib.contracts import Contract
 from lib.evidence import happened
+from lib.habits import chance, some_of
 from lib.outside import FIRST_VALUE, show_recovery
 from lib.requests import open_loop
 from sim import check, cluster, constant, fault, figure, gather, heal, hunt, measure, net, now, random, scenario, sleep
@@ -120,9 +121,32 @@ async def long_partition():
     await play(clients, work(), operations=40, cuts=1)
 
 
+async def recover_under_load(clients: Clients) -> None:
+    """New values must not keep the old ones waiting."""
+    senders = some_of(clients.nodes)[:2]
+    pause = random.choice([50, 100])
+    ended = []
+
+    async def keep_broadcasting() -> None:
+        value = FIRST_VALUE + 2000
+        while not ended:
+            value += 1
+            await clients.broadcast(senders[value % len(senders)], value)
+            await sleep(pause)
+
+    load = start(keep_broadcasting())
+    ended.append(await recover(clients))
+    await load
+
+
 async def hunt_values(sizes, contract, latency=None):
     clients = begin(random.choice(sizes), latency)
-    values = random.sample(range(FIRST_VALUE, FIRST_VALUE + 1000), random.choice([2, 10, 100, 400]))
+    count = random.choice([2, 10, 100, 400])
+    # A program may send ranges of values, or their sum.
+    pool = random.choice([range(FIRST_VALUE, FIRST_VALUE + 1000), range(FIRST_VALUE, FIRST_VALUE + count), range(count + 1)])
+    values = random.sample(pool, count)
+    if chance(0.3):
+        values.sort(reverse=True)
     topologies = random.choice([0, 0, 0.3])
 
     async def broadcast(node):
@@ -136,7 +160,12 @@ async def hunt_values(sizes, contract, latency=None):
 
     await clients.send_grid()
     await Adversary(clients.nodes, contract, broadcast, look).run()
-    await recover(clients)
+    if chance(0.3):
+        await recover_under_load(clients)
+    if await recover(clients) is not None and len(clients.nodes) <= 5 and chance(0.5):
+        # A link may have got stuck, although it has delivered everything so far.
+        await clients.broadcast(random.choice(clients.nodes), FIRST_VALUE + 1000)
+        await clients.wait_for_values(RECOVERY_MS, "10 s later")
     clients.judge()
     if not clients.confirmed():
         # The shortest runs broadcast nothing, so they have no values to judge.
@@ -215,7 +244,7 @@ async def large_partition():
 
 
 ONE_PARTITION = Contract(outages=["partition"], calm_ms=1, faults=1, recovery_ms=500, waiting=2, waiting_per_node=1)
-hunt("hunt_large", "25 nodes are partitioned at any moment", CHECKS, hunt_values, [25], ONE_PARTITION, constant(100))
+hunt("hunt_large", "25 nodes are partitioned at any moment", CHECKS, hunt_values, [25], ONE_PARTITION, constant(100), weight=2)
 
 
 # Stage 5

@@ -4,7 +4,7 @@ from lib.available import LONG_PARTITION_MS, PARTITIONS, RECOVERY_MS, UNRELIABLE
 from lib.available import changing_partitions, unreliable_network, without_storm
 from lib.counters import Clients
 from lib.evidence import happened
-from lib.habits import some_of
+from lib.habits import chance, some_of
 from lib.outside import show_costs, show_recovery
 from sim import check, cluster, constant, disks, fault, figure, gather, heal, hunt, measure, net, random, scenario
 from sim import service, sleep, start, uniform, wait_for, workload
@@ -69,17 +69,26 @@ async def three_nodes():
 
 
 async def hunt_total(contract, lowest=0, has_store=False):
-    clients = begin(3 if has_store else random.choice([2, 2, 3, 3, 3, 4, 5]), sync_ms=10 if contract.terms["crashes"] else 1)
+    clients = begin(3 if has_store else random.choice([2, 2, 3, 3, 3, 4, 5]), sync_ms=random.choice([1, 10, 10]) if contract.terms["crashes"] else 1)
     if has_store:
         service("seq-kv")
     # With small deltas, a sum often returns to an earlier value.
     highest = random.choice([1, 9, 9])
+    # Large deltas look like nothing else, and make sums with many digits.
+    unit = random.choice([1, 100_003])
+    if contract.terms["crashes"] and chance(0.2):
+        contract = contract.but(outage_ms=LONG_PARTITION_MS)
+    contract = contract.but(waiting_per_node=3, down_ms=random.choice([1, 20]))
 
     def add(node):
-        return clients.add(node, random.randint(max(lowest, -highest), highest))
+        return clients.add(node, unit * random.randint(max(lowest, -highest), highest))
 
-    await Adversary(clients.nodes, contract.but(waiting_per_node=3), add, lambda node: clients.read([node])).run()
+    await Adversary(clients.nodes, contract, add, lambda node: clients.read([node])).run()
     await recover(clients)
+    if chance(0.25):
+        # A link may have got stuck, although it has delivered everything so far.
+        await add(random.choice(clients.nodes))
+        await recover(clients)
     if contract.terms["crashes"] and random.random() < 0.25:
         # Nodes that have been idle, even for long, must still help those that restart.
         await sleep(random.choice([0, 0, 0, 0, 60_000]))
@@ -123,7 +132,7 @@ async def long_partition():
     await play(clients, work(), bounded=True, operations=12, cuts=1)
 
 
-hunt("hunt_network", "The network fails at any moment", [*HUNTED, "reads"], hunt_total, UNRELIABLE)
+hunt("hunt_network", "The network fails at any moment", [*HUNTED, "reads"], hunt_total, UNRELIABLE, weight=3)
 
 
 # Stage 4
@@ -147,7 +156,7 @@ async def up_and_down():
     await play(clients, work(), operations=6)
 
 
-hunt("hunt_negative", "The counter goes up and down while the network fails", HUNTED, hunt_total, UNRELIABLE, -9)
+hunt("hunt_negative", "The counter goes up and down while the network fails", HUNTED, hunt_total, UNRELIABLE, -9, weight=3)
 
 
 # Stage 5
@@ -212,8 +221,8 @@ async def crashes_while_adding():
 RESTARTS = UNRELIABLE.but(
     outages=[*UNRELIABLE.terms["outages"], "down"], outage_ms=2000, crashes=["one", "several", "all"], crashes_in_handlers=True,
 )
-hunt("hunt_crashes", "Nodes crash at any moment", [*HUNTED, "reads"], hunt_total, RESTARTS, weight=3)
-hunt("hunt_everything", "The counter goes up and down while nodes crash", HUNTED, hunt_total, RESTARTS, -9)
+hunt("hunt_crashes", "Nodes crash at any moment", [*HUNTED, "reads"], hunt_total, RESTARTS, weight=9)
+hunt("hunt_everything", "The counter goes up and down while nodes crash", HUNTED, hunt_total, RESTARTS, -9, weight=6)
 
 
 # Stage 6
@@ -240,3 +249,16 @@ async def small_messages():
         await clients.wait_for_total(0, "2 s after the last request")
 
     await play(clients, work(), operations=100)
+
+
+async def hunt_sparse() -> None:
+    clients = begin(16, slowest=20)
+    for _ in range(random.randint(1, 6)):
+        await clients.add(random.choice(clients.nodes), random.randint(-9, 9))
+        await sleep(random.choice([0, 10, 300]))
+    await recover(clients)
+    clients.judge()
+    happened(operations=1)
+
+
+hunt("hunt_large", "16 nodes get only a few adds", HUNTED, hunt_sparse)

@@ -69,13 +69,20 @@ async def hunt_transactions(contract, is_strict=False):
     nodes, clients = await (begin(6, 2, HUNT_WORKERS) if groups else begin(3, 3, HUNT_WORKERS))
     keys, timeout = clients.new_keys(*list(range(clients.groups)) * 20), random.choice([500, 3000])
     uses_per_key = random.choice([1, 2, 6])
+    # Transactions that avoid a failed node go on, so that this node misses many.
+    avoids_victims = not groups and random.random() < 0.3
+    contract = contract.but(down_ms=random.choice([1, 20]), long_streams=0.3 if avoids_victims else 0.05)
     for node in nodes if is_strict else []:
         clock.jump(node, random.choice([-3000, 0, 3000]))
 
     def some_keys():
         # A fault may block a key, so the clients keep moving on to new ones.
         first = len(clients.history) // uses_per_key % (len(keys) - 4)
-        return random.sample(keys[first : first + 4], random.randint(1, 3))
+        usable = [key for key in keys[first : first + 4] if nodes[key % 3] not in avoided()]
+        return random.sample(usable, random.randint(1, min(3, len(usable))))
+
+    def avoided() -> list[str]:
+        return adversary.faults.victims if avoids_victims else []
 
     def used_keys() -> list[int]:
         return sorted({step[1] for op in clients.history for step in op.request["txn"]})
@@ -85,8 +92,8 @@ async def hunt_transactions(contract, is_strict=False):
         steps = [*reads(some_keys()[1:]), *clients.appends(some_keys() + some_keys()[2:])]
         return (await clients.run(node, random.sample(steps, len(steps)), timeout)).ok
 
-    await write("n1")
     adversary = Adversary(nodes, contract, write, lambda node: clients.run(node, reads(some_keys()), timeout))
+    await write("n1")
     working = await adversary.run()
     await clients.audit(working, now() + RECOVER_MS, f"{adversary.situation()} More than 3 s later,")
     # A lock that is left over may stop only appends.

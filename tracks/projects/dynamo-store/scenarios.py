@@ -1,35 +1,11 @@
 """Clients put and get values while nodes crash, lose their disks, are cut off and join."""
-from lib.adversary import HUNT_WORKERS, Adversary
-from lib.available import crashed_during
 from lib.contracts import Contract
 from lib.outside import show_costs
-from lib.outside import all_served
-from lib.sibling_clients import Clients
-from sim import check, clock, cluster, disks, fault, figure, gather, heal, hunt, join, net, now, random, scenario, sleep
-from sim import start, trace, uniform
+from lib.sibling_cluster import LARGE_CHARACTERS, SETTLE_MS, STARTUP_MS, begin, crash, settle, shop, split
+from lib.sibling_hunts import hunt_agreement, hunt_groups, hunt_newcomer, hunt_up_to_date
+from sim import check, disks, fault, figure, gather, heal, hunt, join, now, random, scenario, sleep, trace
 
 CHECKS = ["responses", "kept", "current", "available"]
-STARTUP_MS = 1000
-SETTLE_MS = 5000
-
-
-async def begin(count=5, workers=64):
-    nodes = cluster(nodes=count, latency=uniform(1, 10), workers=workers)
-    disks.rules(sync_ms=2, crash="lost")
-    for node in nodes:
-        clock.skew(node, random.randint(-120_000, 120_000))
-    await sleep(STARTUP_MS)
-    return nodes, Clients()
-
-
-async def shop(clients, nodes, keys, rounds):
-    """Gets and puts at random. Some puts use an old context, or none."""
-    gets = {key: [None] for key in keys}
-    for _ in range(rounds):
-        key = random.choice(keys)
-        gets[key].append(await clients.get(random.choice(nodes), key))
-        source = gets[key][-1] if random.random() < 0.6 else random.choice(gets[key])
-        await clients.put(random.choice(nodes), key, source)
 
 
 # Stage 1
@@ -62,7 +38,6 @@ async def old_contexts():
 # Stage 2
 
 LARGE_KEYS = 60
-LARGE_CHARACTERS = 2000
 LARGE_TOTAL = LARGE_KEYS * LARGE_CHARACTERS
 
 
@@ -134,48 +109,13 @@ async def large_values():
     clients.finish()
 
 
-async def attack(nodes, clients, contract):
-    """Returns the keys, and the nodes outside of the last outage. A fault may hit any request, so each may fail."""
-    keys, size = clients.new_keys(random.choice([2, 6, 20])), random.choice([0, 0, LARGE_CHARACTERS])
-    gets = {key: [None] for key in keys}
-
-    async def get(node):
-        key = random.choice(keys)
-        gets[key].append(await clients.get(node, key))
-
-    def put(node):
-        key = random.choice(keys)
-        source = gets[key][-1] if random.random() < 0.7 else random.choice(gets[key])
-        # Many large siblings wouldn't fit into a message.
-        return clients.put(node, key, source, size if len(clients.puts[key]) < 4 else 0)
-
-    clients.may_refuse = nodes
-    return keys, await Adversary(nodes, contract, put, get).run()
-
-
-async def hunt_up_to_date(contract):
-    nodes, clients = await begin(5, HUNT_WORKERS)
-    keys, working = await attack(nodes, clients, contract)
-    if contract.terms["crashes"] == ["one"]:
-        all_served("available", [op for op in clients.ops if op.ok or not crashed_during(op)], "At most one node was down.")
-    clients.expect_up_to_date(f"No fault began or ended after {now():,.0f} ms.")
-    await gather(*[clients.update(random.choice(working), key) for key in keys])
-    await clients.read_all(working, keys)
-
-
-POWER_CUTS = Contract(crashes=["all"], crashes_in_handlers=True, calm_ms=STARTUP_MS, startup_ms=STARTUP_MS, faults=3, waiting=40)
+POWER_CUTS = Contract(
+    crashes=["all"], crashes_in_handlers=True, calm_ms=STARTUP_MS, startup_ms=STARTUP_MS, faults=3, waiting=40, long_streams=0.1,
+)
 hunt("hunt_power_cuts", "The power fails at any moment", CHECKS, hunt_up_to_date, POWER_CUTS)
 
 
 # Stage 3
-
-
-async def crash(victim, disk="keep"):
-    """Crashes a node, and loses its messages that are still on their way."""
-    cut = net.isolate(victim)
-    fault.kill(victim, disk=disk)
-    await sleep(11)
-    net.heal(cut)
 
 
 @scenario("Each node crashes right after it has confirmed a put", checks=CHECKS)
@@ -198,19 +138,6 @@ hunt("hunt_crashes", "A node crashes at any moment", CHECKS, hunt_up_to_date, ON
 
 
 # Stage 4
-
-
-def split(clients, nodes, sizes):
-    """Splits the nodes, in their order, into groups of these sizes."""
-    groups = [nodes[sum(sizes[:index]) : sum(sizes[: index + 1])] for index in range(len(sizes))]
-    net.partition(*groups)
-    clients.expect_within_groups(groups)
-    return groups
-
-
-async def settle(clients):
-    await heal(SETTLE_MS)
-    clients.expect_up_to_date(f"All faults ended at {now() - SETTLE_MS:,.0f} ms.")
 
 
 @scenario("The network splits twice, and the power fails before it heals", checks=CHECKS + ["agree"])
@@ -239,30 +166,9 @@ async def partitions():
     clients.finish()
 
 
-async def hunt_agreement(contract, replaces_disks=False):
-    nodes, clients = await begin(5, HUNT_WORKERS)
-    clients.allow_stale_gets("")
-    keys, working = await attack(nodes, clients, contract)
-    if working != nodes:
-        clients.expect_within_groups([working, [node for node in nodes if node not in working]])
-        await gather(*[clients.update(random.choice(nodes), key) for key in keys])
-    elif contract.terms["tolerated"] and random.random() < 0.5:
-        order = random.sample(nodes, 5)
-        groups = [order[:2], order[2:4], order[4:]]
-        net.partition(*groups)
-        clients.expect_within_groups(groups)
-        await gather(*[shop(clients, group, keys[:3], 3) for group in groups])
-    await settle(clients)
-    # No request helps the nodes to notice the copies that are missing.
-    for victim in random.sample(nodes, 5) if replaces_disks else []:
-        await crash(victim, disk="erase")
-        await settle(clients)
-    for key in keys:
-        await clients.compare(nodes, key)
-
-
 SPLITS = POWER_CUTS.but(outages=["partition"], tolerated=["partition"], crashes=["one", "several", "all"], outage_ms=4000)
 hunt("hunt_partitions", "The network splits at any moment", CHECKS + ["agree"], hunt_agreement, SPLITS)
+hunt("hunt_groups", "One partition follows the other", CHECKS + ["agree"], hunt_groups, False, weight=2)
 
 
 # Stage 5
@@ -295,6 +201,7 @@ async def lost_disks():
 
 LOST_DISKS = SPLITS.but(crashes=["one"], disk="erase", tolerated=[], loses_last_messages=True, calm_ms=SETTLE_MS, faults=5)
 hunt("hunt_lost_disks", "Nodes lose their disks at any moment", CHECKS + ["agree"], hunt_agreement, LOST_DISKS)
+hunt("hunt_handoff", "A node loses its disk as a partition ends", CHECKS + ["agree"], hunt_groups, True, weight=2)
 hunt("hunt_repair", "All disks are replaced after other faults", CHECKS + ["agree"], hunt_agreement, SPLITS, True)
 
 
@@ -360,24 +267,6 @@ async def new_node():
     await clients.read_all([newcomer], random.sample(keys, 10) + busy)
     await clients.read_all(nodes, random.sample(keys, 10) + busy)
     clients.finish()
-
-
-async def hunt_newcomer() -> None:
-    nodes, clients = await begin(5, HUNT_WORKERS)
-    clients.allow_stale_gets("")
-    working = start(attack(nodes, clients, Contract(faults=4, recovery_ms=500, waiting=40)))
-    await sleep(random.randint(10, 500))
-    everyone = [*nodes, join()]
-    await sleep(STARTUP_MS)
-    keys, _ = await working
-    await shop(clients, everyone, keys, 6)
-    await settle(clients)
-    if random.random() < 0.5:
-        # A restart gives a node the new list of nodes.
-        await crash(random.choice(everyone), disk=random.choice(["keep", "erase"]))
-        await settle(clients)
-    for key in keys:
-        await clients.compare(everyone, key)
 
 
 hunt("hunt_join", "A sixth node joins at any moment", CHECKS + ["agree"], hunt_newcomer)

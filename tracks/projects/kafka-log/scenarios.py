@@ -1,6 +1,6 @@
 """Clients send, poll and commit while brokers crash, lose their disks and are cut off."""
 from lib.kafka_clients import PROBE_MS, RECOVERY_MS, STARTUP_MS, Clients
-from lib.kafka_hunts import EVERYTHING, FAILOVER, LOST_DISKS, POWER_CUTS, hunt_log
+from lib.kafka_hunts import EVERYTHING, FAILOVER, LOST_DISKS, POWER_CUTS, hunt_log, hunt_without_faults
 from lib.outside import all_served, show_recovery
 from sim import check, client, cluster, crypto, disks, fault, figure, gather, heal, hunt, measure, net, now, random
 from sim import scenario, service, sleep, start, trace, uniform, wait_for, workload
@@ -212,6 +212,7 @@ async def power_cuts():
     clients.check_history()
 
 
+hunt("hunt_requests", "Clients use many keys and long logs, and nothing fails", CHECKS, hunt_without_faults, begin)
 hunt("hunt_power_cuts", "The power fails at any moment", CHECKS, hunt_log, warm_up, POWER_CUTS)
 
 

@@ -14,7 +14,7 @@ STORM_MESSAGES = 5000
 PARTITIONS = Contract(outages=["partition", "isolation", "link", "scatter"], victims=2, recovery_ms=500)
 UNRELIABLE = PARTITIONS.but(
     outages=["partition", "isolation", "link", "one-way", "scatter", "type"], outage_ms=LONG_PARTITION_MS,
-    loss=(1, 4), duplicates=(1, 5), delays=(1, 3), late_ms=300,
+    loss=(1, 4), duplicates=(1, 5), delays=(1, 3), late_ms=300, long_streams=0.1,
 )
 
 

@@ -171,10 +171,11 @@ def no_dirty_write(clients: Clients, states: list) -> tuple | None:
     writers = clients.writers()
     for state in states:
         sources = {key: writers[key, value] for key, (value, _) in state.items() if (key, value) in writers}
+        written = {op.events[0]: writes(op) for op in sources.values()}
         for key, winner in sources.items():
-            for other_key in writes(winner):
+            for other_key in written[winner.events[0]]:
                 other = sources.get(other_key, winner)
-                if other is not winner and key in writes(other):
+                if other is not winner and key in written[other.events[0]]:
                     read = state[key][1]
                     reason = f"{read.node} held key {key} from {name(winner)}, and key {other_key} from {name(other)}. "
                     return reason + "Both wrote both keys, so one of them must win both.", [winner, other, read]

@@ -106,7 +106,7 @@ class Clients:
         judge_refused_changes(self.history)
         refused = [op for op in self.history if op.request["type"] == "cas" and op.code in (11, 20, 22)]
         if any(op.ok for op in self.history):
-            judge_registers(self.history, [op for op in self.history if op not in refused])
+            judge_registers(self.history, [op for op in self.history if op.request["type"] != "cas" or op.code not in (11, 20, 22)])
         for op in refused:
             if op.code != 11:
                 same_key = [other for other in self.history if other.request["key"] == op.request["key"]]

@@ -3,11 +3,13 @@ from typing import Any
 
 from lib.adversary import Callers
 from lib.habits import chance, some_of
-from lib.outside import FIRST_VALUE, is_served, outcome
+from lib.outside import AWKWARD_TEXT, FIRST_VALUE, is_served, outcome
 from lib.replicated_store import cas, read, write
 from sim import check, client, random, start
 
 KEYS_MAX = 48
+# In some runs, so many further clients send one numbered request each. The store must remember them all.
+CROWD = 70
 # The other clients of the same store count from `FIRST_VALUE`.
 OWN_VALUES = FIRST_VALUE + 100_000
 
@@ -52,17 +54,20 @@ class RetryingCounter:
             await self.send(node, 500, may_advance)
 
 
-class RefusedCas:
-    """A numbered `cas` gets error 22, and then the key changes. A second execution would succeed."""
+class OvertakenRequest:
+    """A numbered request is served, and then another client changes its key. A second execution would write `own`."""
 
     def __init__(self, key: int) -> None:
         self.caller = client()
         self.other = client()
-        self.steps = [
-            {**write(key, OWN_VALUES - 3), "client": self.caller.name, "seq": 1},
-            {**cas(key, OWN_VALUES - 2, OWN_VALUES - 1), "client": self.caller.name, "seq": 2},
-            write(key, OWN_VALUES - 2),
-        ]
+        self.key = key
+        self.own = OWN_VALUES - 1
+        later = OWN_VALUES - 2
+        change = cas(key, later, self.own)
+        # The last request gets write_ok, cas_ok, error 20 (key does not exist) or error 22 (precondition failed).
+        bodies = random.choice([[write(key, self.own)], [write(key, later), change], [change], [write(key, later - 1), change]])
+        numbered = [{**body, "client": self.caller.name, "seq": seq} for seq, body in enumerate(bodies, 1)]
+        self.steps = [*numbered, write(key, later)]
         self.served: list = []
         self.is_busy = False
 
@@ -78,35 +83,59 @@ class RefusedCas:
             self.served.append(op)
         return op.ok
 
-    async def audit(self, node: str) -> None:
-        if len(self.served) == len(self.steps) and self.served[1].code == 22:
-            _, first, change = self.served
-            op = await self.caller.call(node, first.request, timeout=500)
-            reason = f"{outcome(first)}. As a retry, {outcome(op)} (expected: the same result)."
-            check("once", not op.ok, reason, [first, change, op], promise=first, key=first.request["key"])
+    async def audit(self, node: str, changes_src: bool) -> None:
+        if len(self.served) < len(self.steps):
+            return
+        first, change = self.served[-2:]
+        retry = await (self.other if changes_src else self.caller).call(node, first.request, timeout=500)
+        if is_served(retry) and retry.code != first.code:
+            reason = f"{outcome(first)}. As a retry, {outcome(retry)} (expected: the same result)."
+            check("once", False, reason, [first, change, retry], promise=first, key=self.key)
+        last = await self.other.call(node, read(self.key), timeout=500)
+        if last.ok and last.body.get("value") == self.own:
+            reason = f"{outcome(first)}, and then {outcome(change)}. But {outcome(last)}. "
+            reason += "A request ran twice, or a confirmed write was lost."
+            check("once", False, reason, [first, change, retry, last], promise=change, key=self.key)
 
 
 class KvRequests:
     """`record` adds an operation to the history. The keys change often, so that few writes hide a lost one."""
 
-    def __init__(self, record: Any, has_retries: bool, has_late_copies: bool = True) -> None:
+    def __init__(
+        self, record: Any, has_retries: bool, has_late_copies: bool = True, has_text_keys: bool = False, may_have_crowd: bool = False
+    ) -> None:
         self.record, self.callers = record, Callers()
         self.writes, self.writes_per_key = 0, random.choice([1, 3, 8])
         self.latest: dict = {}
-        self.last_confirmed, self.key_count, self.value = 0, 1, OWN_VALUES
+        # The keys 1 and "1" are different.
+        self.all_keys = [str(index // 2) if index % 2 else index // 2 for index in range(KEYS_MAX)] if has_text_keys else list(range(KEYS_MAX))
+        self.written: list = [0]
+        self.last_confirmed: Any = 0
+        self.value = OWN_VALUES
+        self.has_odd_values = chance(0.3)
         count = random.choice([0, 1, 4]) if has_retries else 0
         keys = random.sample(range(KEYS_MAX, 2 * KEYS_MAX), 2 * count + 1)
-        self.refused = RefusedCas(keys.pop()) if count else None
+        self.overtaken = OvertakenRequest(keys.pop()) if count else None
+        self.crowd = CROWD if count and may_have_crowd and chance(0.3) else 0
         # With two keys, a client's requests can belong to different shards.
         self.counters = [RetryingCounter(some_of(keys[first::count]), has_late_copies) for first in range(count)]
         if has_retries:
             check("once", True)
 
-    def key(self) -> int:
-        return self.writes // self.writes_per_key % KEYS_MAX
+    def key(self) -> Any:
+        return self.all_keys[self.writes // self.writes_per_key % KEYS_MAX]
 
-    def keys(self) -> list[int]:
-        return list(range(self.key_count))
+    def keys(self) -> list:
+        return list(self.written)
+
+    def new_value(self, key: Any) -> Any:
+        """No key gets a value twice. A careless test takes 0 or an empty text for a missing value."""
+        self.value += 1
+        if not self.has_odd_values:
+            return self.value
+        if key not in self.written:
+            return random.choice([0, ""])
+        return random.choice([str(self.value), f"{self.value}{AWKWARD_TEXT}"])
 
     async def call(self, node: str, body: dict) -> Any:
         op = await self.callers.call(node, body)
@@ -114,8 +143,8 @@ class KvRequests:
         return op
 
     async def write(self, node: str) -> bool:
-        if self.refused and self.refused.has_next_step() and chance(0.3):
-            return await self.refused.step(node)
+        if self.overtaken and self.overtaken.has_next_step() and chance(0.3):
+            return await self.overtaken.step(node)
         idle = [counter for counter in self.counters if not counter.is_busy]
         if idle and chance(0.6):
             counter = max(random.sample(idle, len(idle)), key=lambda it: it.count() < it.seq)
@@ -125,12 +154,16 @@ class KvRequests:
             return chance(0.5) and await counter.send(node, 100, False)
         return await self.change(node, self.key(), chance(0.4))
 
-    async def change(self, node: str, key: int, compares: bool) -> bool:
-        self.value += 1
-        value = self.value
+    async def change(self, node: str, key: Any, compares: bool) -> bool:
+        value = self.new_value(key)
         self.writes += 1
-        self.key_count = max(self.key_count, key + 1)
-        op = await self.call(node, cas(key, self.latest[key], value) if compares and key in self.latest else write(key, value))
+        if key not in self.written:
+            self.written.append(key)
+        body = cas(key, self.latest[key], value) if compares and key in self.latest else write(key, value)
+        if self.crowd:
+            self.crowd -= 1
+            body = {**body, "client": f"guest-{self.crowd}", "seq": 1}
+        op = await self.call(node, body)
         if op.code == 11 and op.took() == 0:
             self.writes -= 1
         if op.ok:
@@ -142,10 +175,10 @@ class KvRequests:
             # A `cas` that is refused has read the key too.
             await self.change(node, self.last_confirmed, True)
         else:
-            await self.call(node, read(self.last_confirmed if chance(0.6) else random.choice(self.keys()[-4:])))
+            await self.call(node, read(self.last_confirmed if chance(0.6) else random.choice(self.written[-4:])))
 
-    async def audit_retries(self, nodes: list[str]) -> None:
-        if self.refused:
-            await self.refused.audit(random.choice(nodes))
+    async def audit_retries(self, nodes: list[str], may_change_src: bool = False) -> None:
+        if self.overtaken:
+            await self.overtaken.audit(random.choice(nodes), may_change_src and chance(0.5))
         for counter in self.counters:
             await counter.audit(random.choice(nodes))

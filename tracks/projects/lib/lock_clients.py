@@ -132,9 +132,12 @@ class LockService(Cluster):
 
 
 def judge_tokens(grants: list, releases: dict) -> None:
+    # The first grant of each token and owner stands for its renewals.
+    by_holder = group(sorted(grants, key=lambda op: op.events[-1]), lambda op: (token_of(op), op.request["owner"]))
+    firsts = [(key[0], same[0]) for key, same in by_holder.items()]
     for op in grants:
         token = token_of(op)
-        for other in grants:
+        for other in [first for first_token, first in firsts if first_token >= token]:
             if token_of(other) > token and precedes(other, op):
                 check("tokens", False, f"{outcome(other)}. Later, {outcome(op)}, which is lower.", [other, op], other)
                 return
@@ -147,31 +150,40 @@ def judge_tokens(grants: list, releases: dict) -> None:
                 return
 
 
+def contradicts(op: Any, token: int, owner: str) -> bool:
+    """Whether the response says that this owner doesn't hold the lock with this token."""
+    if op.ok:
+        return op.request["type"] == "acquire" and token_of(op) > token
+    return op.code == 22 and op.request.get("owner", owner) == owner and op.request.get("token", token) == token
+
+
 def judge_leases(grants: list, releases: dict, ops: list) -> None:
     """While a lease certainly lasts, nobody gets a new token, and its owner isn't refused."""
+    suspects: dict = {}
     for grant in grants:
         token, owner = token_of(grant), grant.request["owner"]
         ends = grant.sent_at + grant.request["lease_ms"]
         given_back = [op for op in releases.get(token, []) if op.request["owner"] == owner]
+        if (token, owner) not in suspects:
+            suspects[token, owner] = [op for op in ops if contradicts(op, token, owner)]
         # Nodes count whole milliseconds.
-        for op in [op for op in ops if grant.sent_at <= op.done_at < ends - 1 and not precedes(op, grant)]:
-            if op.request["type"] == "acquire" and op.ok:
-                is_wrong = token_of(op) > token
-            else:
-                is_owner = op.request.get("owner", owner) == owner and op.request.get("token", token) == token
-                is_wrong = op.code == 22 and is_owner and precedes(grant, op)
-            if is_wrong and all(precedes(op, ended) for ended in given_back):
+        for op in [op for op in suspects[token, owner] if grant.sent_at <= op.done_at < ends - 1]:
+            is_within = not precedes(op, grant) if op.ok else precedes(grant, op)
+            if is_within and all(precedes(op, ended) for ended in given_back):
                 reason = f"{outcome(grant)}, so {owner} holds the lock until {ends:,.0f} ms. But {outcome(op)}."
                 check("exclusive", False, reason, [grant, op], promise=grant, key=grant.request["lock"])
                 return
 
 
 def judge_fencing(grants: list, releases: dict, puts: list) -> None:
+    by_token = group(puts, token_of)
+    ends = {token: [op for op in grants if token_of(op) > token] + [op for op in releases.get(token, []) if op.ok] for token in by_token}
+    numbered = [(token, revision_of(op), op) for token, same in by_token.items() for op in same]
     for op in puts:
         token = token_of(op)
-        ends = [other for other in grants if token_of(other) > token] + [it for it in releases.get(token, []) if it.ok]
-        earlier = [other for other in ends if precedes(other, op)]
-        earlier += [other for other in puts if token_of(other) > token and 0 < revision_of(other) < revision_of(op)]
+        revision = revision_of(op)
+        earlier = [other for other in ends[token] if precedes(other, op)]
+        earlier += [other for other_token, other_revision, other in numbered if other_token > token and 0 < other_revision < revision]
         if earlier:
             reason = f"{outcome(earlier[0])}, so token {token} was no longer valid. But {outcome(op)}."
             check("fenced", False, reason, [earlier[0], op], promise=earlier[0], key=op.request["lock"])
@@ -198,7 +210,7 @@ def judge_events(puts: list, watches: list) -> None:
             check("events", False, reason, [first, second], first, first.request["value"], first.request["key"])
             return
     sources = {revision_of(op): (op, op.request["key"], op.request["value"]) for op in confirmed}
-    attempts = group(puts, lambda op: op.request["value"])
+    attempts = group(puts, lambda op: str(op.request["value"]))
     for op in watches:
         for offset, event in enumerate(events_of(op)):
             revision = op.request["revision"] + offset

@@ -13,6 +13,8 @@ RESULTS = (20, 21, 22)
 UNKNOWN = (0, 13)
 # Clients count their values from here. No term, index, offset or time in ms is this large, so a story can follow them.
 FIRST_VALUE = 700_000
+# Some hunts end their texts with this. It has what a careless file format takes for a separator, or counts wrongly.
+AWKWARD_TEXT = ' "é|\n:,\\ '
 
 # The deadlines of the waits for a recovery that a shrunk run has left out.
 skipped_waits: list[float] = []

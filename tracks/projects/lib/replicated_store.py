@@ -3,7 +3,7 @@ from typing import Any
 
 from lib.elected import Cluster, may_have_worked, precedes
 from lib.outside import FIRST_VALUE, is_served, outcome, with_late_response
-from sim import check, client, crypto, fault, gather, measure, random, sleep, trace
+from sim import check, client, crypto, fault, gather, measure, now, random, sleep, trace
 
 CAS_OK = {"type": "cas_ok"}
 
@@ -90,6 +90,15 @@ class Election(Cluster):
 
     def judge(self) -> None:
         check("one-leader", True)
+
+    async def expect_stable_leader(self) -> None:
+        await self.agree()
+        await sleep(1000)
+        before = f"{await self.agree()} led term {self.term}"
+        since = now()
+        await sleep(1500)
+        after = f"{await self.agree()} led term {self.term}"
+        check("progress", before == after, f"Nothing failed after {since:,.0f} ms, but the leader changed: first {before}, and then {after}.")
 
     async def stage_rivals(self, power_cut: bool) -> None:
         """Three of five nodes elect a leader, which is cut off at once. Then a node that has missed this wakes up."""

@@ -44,6 +44,8 @@ class Clients:
         self.puts: dict[str, dict[str, Put]] = {}
         self.ops: list = []
         self.value_count = 0
+        self.ending = ""  # Of each new value.
+        self.gets: dict[str, list] = {}
         self.situation = ""
         # A get must reflect each earlier confirmed put for which this function of both operations is true.
         self.must_reflect: Any = lambda put, get: True
@@ -81,7 +83,7 @@ class Clients:
     async def put(self, node: str, key: str, source: Any = None, size: int = 0, value: str = "") -> bool:
         """Puts a new value, with the context of the get `source`, and padded to `size` characters."""
         self.value_count += 1
-        value = value or f"v{self.value_count}"
+        value = value or f"v{self.value_count}{self.ending}"
         put = Put(f"{value} ".ljust(size, "x") if size else value, source)
         self.puts[key][put.value] = put
         context = source.body["context"] if source else None
@@ -104,7 +106,13 @@ class Clients:
         due = [put for put in puts.values() if put.is_confirmed_by(op.sent_at) and self.must_reflect(put.op, op)]
         self.check_kept(op, puts, due)
         self.check_current(op, puts, due)
+        self.gets.setdefault(key, []).append(op)
         return op
+
+    def some_source(self, key: str) -> Any:
+        """A get whose context a put can use: usually the latest one, but also an older one or None."""
+        gets = [None, *self.gets.get(key, [])]
+        return gets[-1] if random.random() < 0.7 else random.choice(gets)
 
     async def update(self, node: str, key: str) -> None:
         """Reads a key and replaces all its values."""
@@ -132,16 +140,20 @@ class Clients:
         values = get.body["values"]
         if len(set(values)) < len(values):
             return self.fail("current", get, f"{shown(values)} (expected: each value once).", [])
+        replacers = {value: put for put in reversed(due) for value in put.seen}
         for value in values:
-            op, name = puts[value].op, shown([value])[1:-1]
+            op = puts[value].op
+            if value not in replacers and (op is None or op.ok):
+                continue
+            name = shown([value])[1:-1]
             if op is not None and with_late_response(op).code == 11:
                 problem = f"{name}, but its put got error 11 (temporarily unavailable), which promises that it had no effect."
                 return self.fail("current", get, problem, [op], with_late_response(op), value)
-            for put in due:
-                if value in put.seen:
-                    problem = f"{shown(values)}. But the put of {shown([put.value])[1:-1]} had seen {name}, so it replaced "
-                    problem += f"that value. {put.op.node} confirmed that put at {put.op.done_at:,.0f} ms."
-                    return self.fail("current", get, problem, [put.source, put.op], put.op, value)
+            if value in replacers:
+                put = replacers[value]
+                problem = f"{shown(values)}. But the put of {shown([put.value])[1:-1]} had seen {name}, so it replaced "
+                problem += f"that value. {put.op.node} confirmed that put at {put.op.done_at:,.0f} ms."
+                return self.fail("current", get, problem, [put.source, put.op], put.op, value)
         check("current", True)
 
     async def compare(self, nodes: list[str], key: str) -> None:

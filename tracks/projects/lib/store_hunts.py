@@ -13,7 +13,8 @@ from sim import constant, disks, gather, net, random
 
 SPLITS = Contract(outages=["partition", "pause"], tolerated=["partition", "down"], duplicates=(1, 1), waiting=50)
 BAD_NETWORK = SPLITS.but(
-    outages=["partition", "pause", "link", "one-way", "scatter", "type"], loss=(1, 10), delays=(1, 5), late_ms=5000,
+    outages=["partition", "pause", "link", "one-way", "scatter", "type", "freeze"], loss=(1, 10), delays=(1, 5), late_ms=5000,
+    long_streams=0.1,
 )
 RESTARTS = BAD_NETWORK.but(
     outages=[*BAD_NETWORK.terms["outages"], "down"], crashes=["one", "several", "all"], crashes_in_handlers=True, down_ms=1,
@@ -21,6 +22,8 @@ RESTARTS = BAD_NETWORK.but(
 SIZES = [3] * 28 + [5] * 7 + [1, 2, 4, 4, 7]
 # The probability that the audit is repeated with another leader, whose copy may differ.
 SECOND_AUDIT = 0.3
+# The probability that a run waits to see whether the leader stays.
+STABILITY_AUDIT = 0.2
 
 
 async def attack(group: Cluster, contract: Contract, write: Any, look: Any) -> None:
@@ -53,8 +56,8 @@ async def hunt_leaders(contract: Contract) -> None:
         return group.term > term
 
     async with Election(random.choice([3, 3, 4, 5, 5])) as group:
-        await attack(group, contract.but(waiting=10), is_new_leader, is_new_leader)
-        await group.agree()
+        await attack(group, contract.but(waiting=10, long_streams=0), is_new_leader, is_new_leader)
+        await (group.expect_stable_leader() if chance(STABILITY_AUDIT) else group.agree())
 
 
 async def hunt_store(contract: Contract, has_retries: bool = False, has_large_values: bool = False) -> None:
@@ -71,10 +74,10 @@ async def hunt_store(contract: Contract, has_retries: bool = False, has_large_va
 
     async with RetryStore(random.choice(SIZES)) as store:
         disks.rules(crash=random.choice(["lost", "torn"]), sector=16)
-        requests = KvRequests(store.record, has_retries)
+        requests = KvRequests(store.record, has_retries, has_text_keys=chance(0.5), may_have_crowd=not has_large_values)
         await attack(store, contract, write, requests.read)
         await audit()
         if chance(SECOND_AUDIT):
             await replace_leader(store, contract)
             await audit()
-        await requests.audit_retries([await store.leader()])
+        await requests.audit_retries([await store.leader()], may_change_src=True)

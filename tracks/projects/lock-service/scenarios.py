@@ -94,7 +94,7 @@ async def hunt_locks(sizes, checks, contract, has_watches=False):
         await requests.audit()
 
 
-JUMPS = Contract(jump_ms=120000)
+JUMPS = Contract(jump_ms=120000, long_streams=0.3)
 hunt("hunt_leases", "The clock jumps at any moment", [*LOCKS, "expires"], hunt_locks, [1], LOCKS, JUMPS)
 
 
@@ -271,4 +271,4 @@ async def watchers():
         await service.watch_all()
 
 
-hunt("hunt_watches", "Clients watch during all faults", [*PUTS, "expires"], hunt_locks, [3, 3, 3, 5], PUTS, RESTARTS, True, weight=3)
+hunt("hunt_watches", "Clients watch during all faults", [*PUTS, "expires", "prompt"], hunt_locks, [3, 3, 3, 5], PUTS, RESTARTS, True, weight=6)

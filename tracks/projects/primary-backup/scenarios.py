@@ -2,6 +2,7 @@
 from lib.adversary import HUNT_WORKERS, Adversary
 from lib.contracts import Contract
 from lib.evidence import happened
+from lib.habits import chance
 from lib.kv_clients import Clients, Retries, check_meaning, check_twins, read, send_duplicates, write
 from lib.kv_requests import KvRequests
 from lib.outside import all_served, outcome, serves_again, show_costs, show_recovery, time_to_recover
@@ -131,21 +132,33 @@ async def other_crashes():
 async def attack(count, contract):
     """Returns the servers that must work, the clients, and the adversary's requests."""
     servers, clients = await begin(count, HUNT_WORKERS)
-    requests = KvRequests(clients.record, has_retries=True)
-    contract = contract.but(groups=[servers], entries=servers, disk="erase", crashes_in_handlers=True, waiting=12)
+    requests = KvRequests(clients.record, has_retries=True, may_have_crowd=True)
+    if chance(0.15):
+        # With these keys, the store comes close to its limit of 100 values.
+        await clients.write_all(servers, range(100, 140))
+    contract = contract.but(groups=[servers], entries=servers, disk="erase", crashes_in_handlers=True, waiting=12, long_streams=0.1)
+    contract = contract.but(down_ms=random.choice([1, 20]))
     working = await Adversary(["n1", *servers], contract, requests.write, requests.read).run()
     return [name for name in servers if name in working], clients, requests
 
 
 async def hunt_store(count, contract):
     servers, clients, requests = await attack(count, contract)
+    down = []
     # With all other copies gone, a read shows what one server really has.
-    while contract.terms["crashes"] and len(servers) > 1 and random.random() < 0.7:
+    while contract.terms["crashes"] and chance(0.7):
         await sleep(BETWEEN_FAULTS_MS)
-        fault.kill(servers.pop(random.randrange(len(servers))), disk="erase")
+        await requests.write(random.choice(servers))
+        if len(servers) > 1:
+            down.append(servers.pop(random.randrange(len(servers))))
+            fault.kill(down[-1], disk="erase")
+        else:
+            servers.append(down.pop(random.randrange(len(down))))
+            fault.restart(servers[-1])
     context = f"No fault began or ended after {now():,.0f} ms."
     await sleep(RECOVER_MS)
-    await clients.read_all(servers, requests.keys(), context)
+    await clients.read_all(servers, sorted({*requests.keys(), *clients.latest}), context)
+    await clients.write_all(servers, range(len(servers)), context)
     await requests.audit_retries(servers)
     clients.judge()
 
@@ -338,7 +351,7 @@ async def hunt_safety(contract):
     if len(servers) > 1 and random.random() < 0.5:
         fault.kill(servers.pop(random.randrange(len(servers))), disk="erase")
         await sleep(RECOVER_MS)
-    await clients.read_all(servers, requests.keys(), None)
+    await clients.read_all(servers, sorted({*requests.keys(), *clients.latest}), None)
     await requests.audit_retries(servers)
     check("responses", True)
     clients.judge()
@@ -347,7 +360,7 @@ async def hunt_safety(contract):
 UNRELIABLE = Contract(tolerated=["down"], loss=(1, 20), duplicates=(1, 10), delays=(1, 10), late_ms=300)
 # Rule 1 holds whatever fails. Most crashes hit one server, because a store that has lost all copies can't be wrong.
 TOO_FAST = UNRELIABLE.but(
-    outages=["link", "partition", "pause", "down", "one-way", "type"], crashes=["one", "one", "one", "several"],
+    outages=["link", "partition", "pause", "down", "one-way", "type", "freeze"], crashes=["one", "one", "one", "several"],
     duplicates=(1, 1), faults=4,
 )
 hunt("hunt_network", "A server crashes on an unreliable network", HUNTED, hunt_store, 3, UNRELIABLE, weight=2)

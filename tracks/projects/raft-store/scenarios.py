@@ -36,12 +36,7 @@ async def one_node():
 @scenario("Three nodes start, and nothing fails", checks=[*ELECTION, "cost"])
 async def first_election():
     async with Election(3) as group:
-        await group.agree()
-        await sleep(1000)
-        before = f"{await group.agree()} led term {group.term}"
-        await sleep(1500)
-        after = f"{await group.agree()} led term {group.term}"
-        check("progress", before == after, f"Nothing failed, but the leader changed: first {before}, and then {after}.")
+        await group.expect_stable_leader()
         most, begin = most_within(1000, [sent["sent_at"] for sent in group.traffic()])
         check("cost", most <= 120, f"The nodes sent {most} messages in the second after {begin:,.0f} ms (at most 120).")
 
