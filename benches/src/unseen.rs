@@ -1,6 +1,7 @@
-//! Measures the hunt, the stories and "Why?" on the programs in `benches/unseen/TRACK/TASK/`.
+//! Measures the hunt, the stories and "Why?" on the programs in `benches/unseen/SET/TRACK/TASK/`.
 //!
-//! Each folder has a right `main.py`, perhaps its `invariants.py`, and its bugs as edits in `bugs.toml`. `HUNT_ONLY` selects programs.
+//! Each folder has a right `main.py`, perhaps its `invariants.py`, and its bugs as edits in `bugs.toml`.
+//! `HUNT_SET` chooses the set, and `HUNT_ONLY` selects programs.
 
 use crate::hunt::is_selected;
 use crate::rows::BenchRow;
@@ -16,21 +17,17 @@ use serde::Deserialize;
 use std::collections::BTreeMap;
 use std::path::Path;
 use trace::{Diagnostic, ScenarioReport};
-use tracks::{Mistake, Task};
+use tracks::{Mistake, Replacement, Task, apply_edits};
 
 /// A right program gets this many times the budget.
 const RIGHT_BUDGET_FACTOR: u64 = 3;
+/// Nothing was tuned on the last set.
+const SETS: [&str; 2] = ["first", "second"];
 
 #[derive(Deserialize)]
 struct PlantedBug {
     why: String,
-    edits: Vec<PlantedEdit>,
-}
-
-#[derive(Deserialize)]
-struct PlantedEdit {
-    old: String,
-    new: String,
+    edits: Vec<Replacement>,
 }
 
 struct UnseenProgram {
@@ -43,13 +40,8 @@ struct UnseenProgram {
 
 impl PlantedBug {
     fn into_mistake(self, slug: String, right: &str, task: &Task) -> Result<Mistake, String> {
-        let mut program = right.to_owned();
-        for edit in self.edits {
-            if program.matches(&edit.old).count() != 1 {
-                return Err(format!("{}/{slug}: {:?} must occur once", task.id, edit.old));
-            }
-            program = program.replace(&edit.old, &edit.new);
-        }
+        let path = format!("{}/{slug}", task.id);
+        let program = apply_edits(&path, &self.edits, "main.py", right).map_err(|error| error.to_string())?;
         let stage = task.project.is_some().then(|| task.card.last_stage());
         Ok(Mistake {
             slug,
@@ -139,14 +131,22 @@ fn first_flaw(
     Ok((flaw, hunt.summary().unwrap_or_else(|reason| reason)))
 }
 
-fn read_all(root: &Path) -> Result<Vec<UnseenProgram>, String> {
+fn read_chosen_set() -> Result<Vec<UnseenProgram>, String> {
+    let set = std::env::var("HUNT_SET").unwrap_or_else(|_| SETS[SETS.len() - 1].to_owned());
+    if !SETS.contains(&set.as_str()) {
+        return Err(format!("HUNT_SET must be one of: {}", SETS.join(", ")));
+    }
+    read_set(Path::new(""), &set)
+}
+
+fn read_set(root: &Path, set: &str) -> Result<Vec<UnseenProgram>, String> {
     let scan = CourseOption { root: Some(root.join("tracks")) }.open()?.scan();
     if let Some(error) = scan.errors.first() {
         return Err(error.to_string());
     }
     let mut programs = Vec::new();
     for task in tasks(&scan) {
-        let folder = root.join("benches/unseen").join(&task.id);
+        let folder = root.join("benches/unseen").join(set).join(&task.id);
         if folder.is_dir() {
             programs.push(UnseenProgram::read(task, &folder)?);
         }
@@ -166,7 +166,7 @@ fn catch_all(programs: &[UnseenProgram]) -> Result<Vec<BugResult>, String> {
 
 pub fn bug_rows() -> Result<Vec<BenchRow>, String> {
     let (projects, lessons): (Vec<_>, Vec<_>) =
-        read_all(Path::new(""))?.into_iter().partition(|program| program.task.project.is_some());
+        read_chosen_set()?.into_iter().partition(|program| program.task.project.is_some());
     let in_lessons = catch_all(&lessons)?;
     let in_projects = catch_all(&projects)?;
     let mut rows = vec![
@@ -184,7 +184,7 @@ pub fn bug_rows() -> Result<Vec<BenchRow>, String> {
 }
 
 pub fn false_alarm_row() -> Result<BenchRow, String> {
-    let mut programs = read_all(Path::new(""))?;
+    let mut programs = read_chosen_set()?;
     programs.retain(|program| is_selected(&program.task.id));
     let results = in_parallel(&programs, |program| {
         Ok(program.judge("main.py", &program.with_invariants(&program.right), RIGHT_BUDGET_FACTOR)?.is_some())
@@ -204,10 +204,12 @@ mod tests {
 
     #[test]
     fn every_edit_applies_and_changes_its_program() {
-        let programs = read_all(Path::new("..")).unwrap();
-        assert!(programs.iter().any(|program| !program.bugs.is_empty()));
-        for program in programs {
-            assert!(program.bugs.iter().all(|bug| bug.program != program.right), "{}", program.task.id);
+        for set in SETS {
+            let programs = read_set(Path::new(".."), set).unwrap();
+            assert!(programs.iter().any(|program| !program.bugs.is_empty()));
+            for program in programs {
+                assert!(program.bugs.iter().all(|bug| bug.program != program.right), "{}", program.task.id);
+            }
         }
     }
 }

@@ -103,5 +103,8 @@ fn a_group_of_one_node_may_lead_a_term_again_that_it_lost_in_a_crash() {
     };
     let restart = "n(1, restart=1, term=1, vote='n1', leads=True, log=['1b'])";
     assert_eq!(broken_after(restart), None);
-    assert_eq!(broken_after(&format!("n(1, commit=1), {restart}")).as_deref(), Some("committed_on_a_majority"));
+    assert_eq!(
+        broken_after(&format!("n(1, commit=1), {restart}")).as_deref(),
+        Some("committed_on_a_majority")
+    );
 }

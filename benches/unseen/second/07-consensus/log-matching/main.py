@@ -1,0 +1,23 @@
+def store_entries(first: int, entries: list[dict]) -> None:
+    for index, entry in enumerate(entries, first):
+        if not has_entry(index, entry["term"]):
+            remove_from(index)
+            log.append(entry)
+
+
+def find_conflict(request: dict) -> int:
+    index = request["prev_log_index"]
+    if index > last_index():
+        return last_index() + 1
+    term = term_at(index)
+    while index > 1 and term_at(index - 1) == term:
+        index -= 1
+    return index
+
+
+def update_progress(peer: str, response: dict) -> None:
+    if response["success"]:
+        match_index[peer] = max(match_index[peer], response["match"])
+        next_index[peer] = match_index[peer] + 1
+    elif match_index[peer] < response["conflict_index"] < next_index[peer]:
+        next_index[peer] = response["conflict_index"]

@@ -1,0 +1,17 @@
+async def lease_read(command: dict) -> dict:
+    global lease_end
+    if term_at(commit_index) != current_term:
+        return error(11)
+    read_index, started = commit_index, now()
+    if started >= lease_end or transfer_term == current_term:
+        if not await confirm_leadership():
+            return error(11)
+        lease_end = max(lease_end, started + LEASE_MS)
+    await wait_applied(read_index)
+    return execute(command)
+
+
+def transfer(target: str) -> None:
+    global transfer_term
+    transfer_term = current_term
+    send_timeout_now(target)
