@@ -3,6 +3,7 @@
 
 use crate::operation_chart::format_operations;
 use crate::program_paths::ProgramPaths;
+use crate::terminal::{ERROR, FAIL, FATAL, NOTE, PASS, UNDECIDED};
 use serde_json::{Value as Json, json};
 use std::fmt::Write as _;
 use trace::{
@@ -41,7 +42,7 @@ pub fn format_after_fault(report: &ScenarioReport, fault: EventId) -> String {
     let at = trace.time_of(fault).expect("the fault is an event of this run");
     let mut out = format!("{scenario}: {title}\n");
     let _ =
-        writeln!(out, "  error with seed {seed}. It follows a fault, so its cause can be an earlier step.");
+        writeln!(out, "  {ERROR} with seed {seed}. It follows a fault, so its cause can be an earlier step.");
     let _ = writeln!(out, "  last fault before it, at {at}: {}", describe(trace, fault));
     for check in &report.checks {
         write_check(&mut out, trace, check);
@@ -78,14 +79,14 @@ fn write_check(out: &mut String, trace: &Trace, check: &CheckReport) {
     let name = &check.name;
     match &check.outcome {
         Outcome::Pass => {
-            let _ = writeln!(out, "  pass  {name}");
+            let _ = writeln!(out, "  {PASS:5} {name}");
             out.extend(check.blind_spots.iter().map(|sentence| format!("          {sentence}\n")));
         }
         Outcome::Unknown { reason } => {
-            let _ = writeln!(out, "  ?     {name}: undecided: {reason}");
+            let _ = writeln!(out, "  {UNDECIDED:5} {name}: undecided: {reason}");
         }
         Outcome::Fail { witness, reason, .. } => {
-            let _ = writeln!(out, "  FAIL  {name}: {reason}");
+            let _ = writeln!(out, "  {FAIL:5} {name}: {reason}");
             out.extend(witness_lines(trace, witness).iter().map(|line| format!("          {line}\n")));
         }
     }
@@ -135,9 +136,9 @@ pub fn format_diagnostics_in(
 
 const fn severity_name(severity: Severity) -> &'static str {
     match severity {
-        Severity::Note => "note",
-        Severity::Error => "error",
-        Severity::Fatal => "fatal",
+        Severity::Note => NOTE,
+        Severity::Error => ERROR,
+        Severity::Fatal => FATAL,
     }
 }
 

@@ -1,9 +1,11 @@
 //! Output for people and for scripts: colours, progress bars and JSON.
 //!
-//! Commands format plain text. This module colours it as it is printed, and only on a terminal.
+//! Commands format plain text. This module colours it as it is printed, and only on a terminal. It recognises a
+//! line by the same label or function that has written it, so no colour depends on a wording.
 
 use crate::files;
 use clap::builder::styling::{AnsiColor, Style};
+use histories::CaseVerdict;
 use indicatif::{MultiProgress, ProgressBar, ProgressFinish, ProgressStyle};
 use serde::Serialize;
 use std::io::{ErrorKind, Write as _};
@@ -13,6 +15,27 @@ use std::sync::LazyLock;
 const GOOD: Style = AnsiColor::Green.on_default();
 const BAD: Style = AnsiColor::Red.on_default().bold();
 const UNSURE: Style = AnsiColor::Yellow.on_default();
+
+/// A line that begins with one of these labels has it in colour.
+pub const PASS: &str = "pass";
+pub const FAIL: &str = "FAIL";
+pub const UNDECIDED: &str = "?";
+pub const NOTE: &str = "note";
+pub const ERROR: &str = "error";
+pub const FATAL: &str = "fatal";
+
+const LABEL_STYLES: [(&str, Style); 10] = [
+    (PASS, GOOD),
+    (FAIL, BAD),
+    (UNDECIDED, UNSURE),
+    (NOTE, UNSURE),
+    (ERROR, BAD),
+    (FATAL, BAD),
+    (CaseVerdict::Pass.name(), GOOD),
+    (CaseVerdict::Fail.name(), BAD),
+    (CaseVerdict::Unknown.name(), UNSURE),
+    (CaseVerdict::Error.name(), BAD),
+];
 
 /// The exit code that a shell reports for a process that SIGPIPE ended.
 const PIPE_CLOSED: i32 = 141;
@@ -109,18 +132,24 @@ fn escape_controls(line: &str) -> String {
     line.chars().map(escape).collect()
 }
 
+/// Returns the last line of a report, which scripts read.
+#[must_use]
+pub fn format_totals(passed: usize, failed: usize) -> String {
+    format!("{passed} passed, {failed} failed")
+}
+
+fn styled_totals(text: &str) -> Option<(&str, Style)> {
+    let mut numbers = text.split(' ').filter_map(|word| word.parse().ok());
+    let passed = numbers.next()?;
+    let failed = numbers.next()?;
+    (text == format_totals(passed, failed)).then_some((text, if failed == 0 { GOOD } else { BAD }))
+}
+
 fn highlight(line: &str) -> String {
     let text = line.trim_start();
-    let first_word = text.split([' ', ',', ':']).next().unwrap_or_default();
-    let is_total =
-        first_word.parse::<u32>().is_ok() && text.contains(" passed, ") && text.ends_with(" failed");
-    let (style, marked) = match first_word {
-        "pass" => (GOOD, first_word),
-        "FAIL" | "fail" | "error" | "fatal" => (BAD, first_word),
-        "?" | "unknown" | "note" => (UNSURE, first_word),
-        _ if is_total => (if text.ends_with(" 0 failed") { GOOD } else { BAD }, text),
-        _ => return line.to_owned(),
-    };
+    let first_word = text.split([' ', ',', ':']).next();
+    let label = LABEL_STYLES.into_iter().find(|(label, _)| first_word == Some(label));
+    let Some((marked, style)) = label.or_else(|| styled_totals(text)) else { return line.to_owned() };
     line.replacen(marked, &format!("{style}{marked}{style:#}"), 1)
 }
 

@@ -74,7 +74,8 @@ impl PlatformImport<'_> {
         let mut text = String::new();
         for row in &book.rows {
             text.extend(
-                book.left_out_note(row).map(|note| format!("note: {}: {note}\n", row.hand_in.label())),
+                book.left_out_note(row)
+                    .map(|note| format!("{}: {}: {note}\n", crate::terminal::NOTE, row.hand_in.label())),
             );
         }
         text += &self.roster.import_summary(book, &self.column);

@@ -177,7 +177,7 @@ fn summary(book: &Gradebook, has_import: bool) -> String {
         let grades = row.grades.iter().map(|grade| grade.word().to_owned());
         rows.push([student.clone()].into_iter().chain(grades).collect());
         let own_notes = if has_import { row.own_notes() } else { book.notes(row) };
-        notes.extend(own_notes.iter().map(|note| format!("note: {student}: {note}\n")));
+        notes.extend(own_notes.iter().map(|note| format!("{}: {student}: {note}\n", terminal::NOTE)));
     }
     let total = book.rows.len();
     for failure in book.common_failures() {

@@ -8,7 +8,7 @@ use crate::driver::run_seeds;
 use crate::judging::{guarded, on_judge_thread};
 use crate::program_paths::ProgramPaths;
 use crate::report::{format_diagnostics_in, note_found, program_errors};
-use crate::terminal;
+use crate::terminal::{self, FAIL, PASS, UNDECIDED};
 use judge::SeedRunner;
 use protocol::failure::{FailingRun, ProgramPair, RunPlan, SearchEnd, SearchReport, SeedResult};
 use protocol::{ScenarioInfo, TaskSpec};
@@ -176,9 +176,9 @@ pub fn format_search(file: &ProgramPaths, report: &SearchReport) -> String {
     }
     for property in &report.properties {
         let _ = match &property.outcome {
-            Outcome::Pass => write!(text, "\n  pass  {}", property.name),
-            Outcome::Fail { reason, .. } => write!(text, "\n  FAIL  {}: {reason}", property.name),
-            Outcome::Unknown { reason } => write!(text, "\n  ?     {}: {reason}", property.name),
+            Outcome::Pass => write!(text, "\n  {PASS:5} {}", property.name),
+            Outcome::Fail { reason, .. } => write!(text, "\n  {FAIL:5} {}: {reason}", property.name),
+            Outcome::Unknown { reason } => write!(text, "\n  {UNDECIDED:5} {}: {reason}", property.name),
         };
     }
     format!("{text}\n{}", format_diagnostics_in(file, &report.exceptions, None)).trim_end().to_owned()

@@ -41,7 +41,7 @@ pub(super) fn run(job: &RunJob<'_>) -> Result<RunResult, RunError> {
             report.scenario
         );
     }
-    result.text += &format!("{passed} passed, {} failed", results.len() - passed);
+    result.text += &terminal::format_totals(passed, results.len() - passed);
     Ok(result)
 }
 

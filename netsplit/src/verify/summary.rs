@@ -2,6 +2,7 @@
 
 use crate::stopwatch;
 use crate::table::table;
+use crate::terminal::format_totals;
 use crate::verify::demos::DemoReport;
 use crate::verify::results::{CourseReport, TaskReport};
 use serde::Serialize;
@@ -50,7 +51,7 @@ fn advice(task: &TaskReport) -> Vec<String> {
 }
 
 fn results_table(report: &CourseReport) -> String {
-    let totals = format!("{} passed, {} failed\n", report.passed(), report.failed());
+    let totals = format_totals(report.passed(), report.failed()) + "\n";
     let totals = match report.proved_before {
         0 => totals,
         count => format!("unchanged tasks that passed before: {count}\n{totals}"),
