@@ -22,7 +22,7 @@ pub mod story {
     pub const SHRINKING: &str = "Looking for the shortest run that fails like this…";
     pub const USE_THIS: &str = "Use the shortest run so far";
     pub const EXPLAINING: &str = "Repeating the run…";
-    pub const MINIMAL: &str = "Without any one of them, it no longer shows this failure.";
+    pub const MINIMAL: &str = "Shrinking found nothing more to leave out.";
     pub const NOT_MINIMAL: &str = "An even shorter run may exist.";
     pub const PASSES: &str =
         "This run doesn't fail with this program. The task may have changed since the link was made.";

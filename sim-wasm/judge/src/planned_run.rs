@@ -13,7 +13,7 @@ use crate::orders::MoveRun;
 use crate::prepared::PreparedTask;
 use crate::run::build_report;
 use engine::{Chooser, Engine, Limits, PartChooser, Random, StopReason, World};
-use protocol::failure::RunPlan;
+use protocol::failure::{RunPlan, RunSize};
 use python::ScriptDirector;
 use std::collections::BTreeSet;
 use trace::{
@@ -92,6 +92,12 @@ impl SeededRun {
     pub fn included_parts(&self) -> Vec<RunPart> {
         let (mut seen, parts) = (BTreeSet::new(), self.engine.world.part_log().into_iter());
         parts.flat_map(|log| &log.included).filter(|part| seen.insert(*part)).cloned().collect()
+    }
+
+    /// Counts every request, although equal ones in a row can be one part.
+    pub fn size(&self) -> RunSize {
+        let log = self.engine.world.part_log().expect("only a run that logs its parts has a size");
+        RunSize { requests: log.requests.len(), ..RunSize::of(&self.included_parts()) }
     }
 
     pub fn omitted_parts(&self) -> Vec<RunPart> {

@@ -54,7 +54,7 @@ pub fn shrink(
     let Some(shape) = FailureShape::of(&original, &failing.check) else { return Ok(None) };
     trial.limits = limits_beyond(original.statistics());
     let parts = original.included_parts();
-    let size = RunSize::of(&parts);
+    let size = original.size();
     let progress = ShrinkProgress {
         smallest: failing.clone(),
         original_size: size,
@@ -72,6 +72,7 @@ pub fn shrink(
         reference,
         trial,
         shape,
+        fewest_parts: parts.len(),
         parts,
         origins: MessageOrigins::of(&original.engine.world),
         tried: BTreeSet::new(),
@@ -94,6 +95,8 @@ struct Shrinker<'a> {
     shape: FailureShape,
     /// The parts of the current failing run, in the order in which they happen.
     parts: Vec<RunPart>,
+    /// The number of parts of the smallest run.
+    fewest_parts: usize,
     origins: MessageOrigins,
     /// The attempts since the parts last changed. A later pass would repeat some of them.
     tried: BTreeSet<Vec<RunPart>>,
@@ -198,7 +201,7 @@ impl Shrinker<'_> {
             self.origins = MessageOrigins::of(&own.engine.world);
             self.trial.seed = trial.seed;
             self.tried.clear();
-            self.keep_if_smallest();
+            self.keep_if_smallest(own.size());
         }
         self.progress.runs += 1;
         (self.on_progress)(self.progress.clone());
@@ -206,11 +209,11 @@ impl Shrinker<'_> {
     }
 
     /// A second order starts again from a larger run, so the current run isn't always the smallest one.
-    fn keep_if_smallest(&mut self) {
-        let size = RunSize::of(&self.parts);
-        if size.total() >= self.progress.size.total() {
+    fn keep_if_smallest(&mut self, size: RunSize) {
+        if self.parts.len() >= self.fewest_parts {
             return;
         }
+        self.fewest_parts = self.parts.len();
         let original = self.progress.original_size;
         let lacks_parts = size.faults < original.faults || size.requests < original.requests;
         let parts = PartSelection::Only(self.parts.clone());
