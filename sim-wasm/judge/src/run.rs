@@ -107,7 +107,7 @@ pub(crate) fn build_report_without_digest(
     seed: u64,
 ) -> ScenarioReport {
     let Engine { mut world, director, .. } = engine;
-    if let Some((message, advice)) = early_stop_message(stop_reason, &director) {
+    if let Some((message, advice)) = early_stop_message(stop_reason, &world, &director) {
         world.diagnose(Diagnostic::new(Severity::Fatal, Origin::Program, message, Some(advice.to_owned())));
     }
     let declaration = director.declarations().iter().find(|declaration| declaration.name == scenario);
@@ -134,14 +134,18 @@ pub(crate) fn build_report_without_digest(
 }
 
 /// Returns a message and advice for a run that stopped early, unless another diagnostic already explains it.
-fn early_stop_message(stop_reason: &StopReason, director: &ScriptDirector) -> Option<(String, &'static str)> {
+fn early_stop_message(
+    stop_reason: &StopReason,
+    world: &World,
+    director: &ScriptDirector,
+) -> Option<(String, &'static str)> {
     const FLOOD_ADVICE: &str =
         "Look for messages that cause more and more messages, or for timers that never stop.";
     const TRIGGER_ADVICE: &str = "The scenario waits for something that may never happen. `wait_for(..., timeout=1000)` stops waiting after 1000 ms.";
     const POLLING_ADVICE: &str = "The scenario may wait for something that never happens. Give its loop a deadline, or use `wait_for(..., timeout=1000)`.";
     const VIEWS_ADVICE: &str = "Choose the fields that the checks need, `watch(fields=[\"role\", \"term\"])`, or return less in `@node.view`.";
     let advice = match stop_reason {
-        StopReason::Limit(limit) if limit.contains("watch()") => VIEWS_ADVICE,
+        StopReason::Limit(_) if world.is_full_of_views() => VIEWS_ADVICE,
         _ if director.is_waiting_for_trigger() => TRIGGER_ADVICE,
         _ if director.blocked_at().is_some() => POLLING_ADVICE,
         _ => FLOOD_ADVICE,

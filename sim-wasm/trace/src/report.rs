@@ -122,6 +122,10 @@ pub enum DiagnosticTopic {
     Flood,
     /// The nodes printed more lines than a trace keeps.
     TruncatedLog,
+    /// An exception that only a mistake in the code causes, such as a `KeyError`.
+    ProgrammingError,
+    /// An exception that a parser raises for damaged data, such as a `ValueError`.
+    ParsingError,
 }
 
 /// An error or a note, written for the person who can fix its cause.

@@ -12,6 +12,13 @@ use trace::{EventId, EventKind, ProcessId, Time};
 const VIEW_CHANGES: &str = "changes in the nodes' views, which watch() keeps";
 
 impl World {
+    /// Returns whether the run has reached its memory limit, mostly with the nodes' views.
+    #[must_use]
+    pub const fn is_full_of_views(&self) -> bool {
+        self.retained_bytes + self.views.bytes >= self.limits.retained_bytes_max
+            && self.retained_bytes < self.views.bytes
+    }
+
     /// Returns a message for the learner if the run has reached a limit.
     pub(crate) fn limit_reached(&self) -> Option<String> {
         let limits = &self.limits;
@@ -25,8 +32,7 @@ impl World {
             ));
         }
         if self.retained_bytes + self.views.bytes >= limits.retained_bytes_max {
-            let contents =
-                if self.retained_bytes < self.views.bytes { VIEW_CHANGES } else { "large messages" };
+            let contents = if self.is_full_of_views() { VIEW_CHANGES } else { "large messages" };
             return Some(format!(
                 "the run was ended after {} MB of {contents}",
                 limits.retained_bytes_max >> 20

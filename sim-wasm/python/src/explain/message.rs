@@ -3,7 +3,16 @@
 use crate::director::demangle;
 use crate::interpreter::CONNECTION_ERROR;
 use crate::polyfill::carried_exception;
+use crate::scan::has_word;
 use monty_types::{ExcType, MontyException};
+use trace::DiagnosticTopic;
+
+/// Programs raise other exceptions on purpose, to give up on a request.
+const PROGRAMMING_ERRORS: &str = "AssertionError AttributeError ImportError IndexError KeyError ModuleNotFoundError \
+    NameError NotImplementedError RecursionError StopIteration TypeError UnboundLocalError ZeroDivisionError";
+const PARSING_ERRORS: &str = "JSONDecodeError UnicodeDecodeError ValueError";
+/// Python has no type of its own for these cases of `RuntimeError`, so the interpreter's text is the only source.
+const CHANGES_DURING_LOOPS: [&str; 2] = ["dictionary changed size", "Set changed size"];
 
 /// Trims a source line and truncates it for display.
 pub fn shorten_line(line: &str) -> String {
@@ -43,6 +52,17 @@ pub fn format_exception(kind: &str, text: &str) -> String {
     let kind = if kind == CONNECTION_ERROR.to_string() { "ConnectionError" } else { kind };
     let (kind, text) = (kind.trim_start_matches("json."), replace_internal_names(text));
     if text.is_empty() { kind.to_owned() } else { format!("{kind}: {text}") }
+}
+
+/// Says whether an exception can fail a run. It takes the arguments of [`format_exception`].
+pub fn exception_topic(kind: &str, text: &str) -> Option<DiagnosticTopic> {
+    let (kind, text) = carried_exception(text).unwrap_or((kind, text));
+    let is_change_during_loop =
+        kind == "RuntimeError" && CHANGES_DURING_LOOPS.iter().any(|start| text.starts_with(start));
+    if is_change_during_loop || has_word(PROGRAMMING_ERRORS, kind) {
+        return Some(DiagnosticTopic::ProgrammingError);
+    }
+    has_word(PARSING_ERRORS, kind.trim_start_matches("json.")).then_some(DiagnosticTopic::ParsingError)
 }
 
 /// Truncates a message and replaces the prelude's internal names with the public ones.

@@ -29,7 +29,7 @@ mod warnings;
 pub use differences::FileDifferences;
 pub use keys::{MissedLookup, NO_SUCH_KEY};
 pub use limits::{limit_explanation, too_many_effects};
-pub use message::{format_exception, shorten_line};
+pub use message::{exception_topic, format_exception, shorten_line};
 pub use missing::is_missing_feature;
 pub use syntax::syntax_error;
 pub use warnings::warnings;
@@ -94,7 +94,8 @@ pub fn diagnostic(
         error.spans.drain(FRAMES_MAX / 2..error.spans.len() - FRAMES_MAX / 2);
     }
     let message = format_exception(&kind.to_string(), &error.text);
+    let topic = exception_topic(&kind.to_string(), &error.text);
     let advice = own_files::advice(&error).or_else(|| advice::advice(&error));
     let frames = error.spans.iter().map(|span| span.frame()).collect();
-    Diagnostic { frames, ..Diagnostic::new(Severity::Fatal, origin, message, advice) }
+    Diagnostic { frames, topic, ..Diagnostic::new(Severity::Fatal, origin, message, advice) }
 }

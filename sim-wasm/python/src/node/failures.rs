@@ -3,7 +3,7 @@
 
 use super::NodeRules;
 use super::state::HandlerFailure;
-use crate::explain::format_exception;
+use crate::explain::{exception_topic, format_exception};
 use engine::Effect;
 use monty_types::MontyException;
 use trace::{Diagnostic, Origin, Severity};
@@ -102,5 +102,6 @@ pub fn failure_effect(failure: &HandlerFailure, mut diagnostic: Diagnostic, rule
 
 fn without_traceback(failure: &HandlerFailure) -> Diagnostic {
     let (kind, text) = &failure.exception;
-    Diagnostic::new(Severity::Error, Origin::Program, format_exception(kind, text), None)
+    let error = Diagnostic::new(Severity::Error, Origin::Program, format_exception(kind, text), None);
+    Diagnostic { topic: exception_topic(kind, text), ..error }
 }

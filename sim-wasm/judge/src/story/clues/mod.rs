@@ -10,8 +10,7 @@ mod values;
 use super::failure::StoryFailure;
 use super::steps::SteppedRun;
 use super::value::ValueLife;
-use crate::uncaught::is_programming_error;
-use trace::EventKind;
+use crate::uncaught::first_programming_error;
 
 type ClueFinder = fn(&ClueFacts<'_>) -> Option<StoryCause>;
 
@@ -96,20 +95,12 @@ impl ClueFacts<'_> {
 /// code that loads the state, or to a line that has never worked.
 fn exception(facts: &ClueFacts<'_>) -> Option<StoryCause> {
     let run = facts.run;
-    for (index, step) in run.steps.iter().enumerate() {
-        for output in &step.outputs {
-            if let EventKind::ProgramError { message, line, .. } = &run.event(*output).kind
-                && is_programming_error(message, &run.report.trace)
-            {
-                let cause = StoryCause::at(index, "This step ends with an exception.".to_owned());
-                let has_worked = line.is_none_or(|line| {
-                    run.steps[..index].iter().any(|earlier| earlier.lines.contains(&line))
-                });
-                let is_symptom =
-                    has_worked && !run.is_restart(index) && facts.has_before(index, SteppedRun::is_fault);
-                return (!is_symptom).then_some(StoryCause { line: *line, ..cause });
-            }
-        }
-    }
-    None
+    let error = first_programming_error(&run.report.diagnostics, &run.report.trace)?;
+    let step = run.step_at(error.event?)?;
+    let line = error.line();
+    let has_worked =
+        line.is_none_or(|line| run.steps[..step].iter().any(|earlier| earlier.lines.contains(&line)));
+    let is_symptom = has_worked && !run.is_restart(step) && facts.has_before(step, SteppedRun::is_fault);
+    let cause = StoryCause::at(step, "This step ends with an exception.".to_owned());
+    (!is_symptom).then_some(StoryCause { line, ..cause })
 }

@@ -1,5 +1,5 @@
-//! Finds what kept a line from running: a condition, a jump, an empty loop or an unfinished statement, in its own function
-//! or on the way to a call of that function.
+//! Finds what kept a line from running: a condition, a jump, an empty loop or an unfinished statement. The obstacle can
+//! also be in a caller.
 
 use super::{TrailStop, WhyTrail};
 use crate::debug::flow::code::{FlowProbeKind, FlowSite, FlowSiteKind, ProbeId, ProbedKey, SiteId};
@@ -31,8 +31,7 @@ impl RunFlow {
         Some(WhyTrail { stops, ..WhyTrail::new(end) })
     }
 
-    /// Returns what has kept lines from running since a write, if they change something of the same name. That is how a
-    /// stale value leads to the update that didn't happen.
+    /// Returns what has prevented later writes to the same name. So a stale value leads to the update that didn't happen.
     pub(super) fn prevented_writes(
         &self,
         write: &EntryWrite,

@@ -237,8 +237,8 @@ impl RunFlow {
         self.operand(signal, (*self.kind(signal).call()?.arguments.first()?)?)
     }
 
-    /// Returns the line behind a value that no expression has passed on: the end of a function without a result, the
-    /// line that ended a wait, or a call with a constant argument.
+    /// Returns the line behind a value that no expression has passed on. That line ended a function or a wait, or had a
+    /// constant argument.
     fn last_line(&self, reading: ReadingId) -> Option<TrailStop> {
         let callee = match self.kind(reading) {
             FlowProbeKind::Bind(_, AssignedValue::Parameter { .. }) => {
