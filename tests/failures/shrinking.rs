@@ -5,7 +5,7 @@ use crate::failures::{planted, program};
 use judge::SeedRunner;
 use links::FailureLink;
 use protocol::NodePrograms;
-use protocol::failure::{FailingRun, ProgramPair, RunPlan, ShrinkProgress};
+use protocol::failure::{FailingRun, ProgramPair, RunPlan, RunSize, ShrinkProgress};
 use trace::{Outcome, PartSelection};
 
 pub const REPLICAS: &str = include_str!("programs/replicas.py");
@@ -112,8 +112,9 @@ async def restart():
     cluster(nodes=1)
     caller = client()
     await caller.call("n1", {"type": "set", "key": "a", "value": 1})
-    fault.kill("n1", disk="erase")
-    fault.restart("n1")
+    for _ in range(4):
+        fault.kill("n1", disk="erase")
+        fault.restart("n1")
     op = await caller.call("n1", {"type": "read"})
     check("empty", op.ok and op.body["count"] == 0, "n1 isn't empty.")
 "#;
@@ -127,6 +128,38 @@ async def restart():
     let size = judge::shrink(&programs, &failing, &mut drop).unwrap().unwrap().size;
     // Without the crash, the check would fail for every program, unless the update is left out too.
     assert!(matches!((size.faults, size.requests), (0, 1) | (1, 2)), "{size:?}");
+}
+
+const SCENE: &str = r#"
+from sim import check, client, cluster, fault, scenario
+
+@scenario("A restart that the failure doesn't need", checks=["counts"])
+async def scene():
+    cluster(nodes=1)
+    fault.kill("n1")
+    fault.restart("n1")
+    caller = client()
+    for _ in range(5):
+        op = await caller.call("n1", {"type": "read"})
+    check("counts", not op.ok or op.body["count"] == 0, "n1 has restarted, and counts an update.")
+"#;
+
+fn shrunk_scene(task: &str) -> RunSize {
+    let mut programs = planted(SCENE, REPLICAS, "updates = []", "updates = [['a', 0]]");
+    programs.own.spec.task = task.to_owned();
+    programs.reference.spec.task = task.to_owned();
+    let failing = FailingRun { plan: RunPlan::whole("scene", 1), check: "counts".to_owned() };
+    judge::shrink(&programs, &failing, &mut drop).unwrap().unwrap().size
+}
+
+#[test]
+fn a_task_keeps_the_few_faults_that_its_message_may_name() {
+    assert_eq!(shrunk_scene("01-messages/scene"), RunSize { faults: 1, requests: 1, nodes: 1, delays: 0 });
+}
+
+#[test]
+fn equal_requests_of_a_project_stay_together_and_are_all_counted() {
+    assert_eq!(shrunk_scene("projects/scene"), RunSize { faults: 0, requests: 5, nodes: 1, delays: 0 });
 }
 
 #[test]
@@ -155,8 +188,9 @@ from sim import check, client, cluster, fault, scenario, trace
 @scenario("The check can fail in two ways", checks=["same"])
 async def two_ways():
     cluster(nodes=1)
-    fault.pause("n1")
-    fault.resume("n1")
+    for _ in range(4):
+        fault.pause("n1")
+        fault.resume("n1")
     first = await client().call("n1", {"type": "set", "key": "a", "value": 1})
     second = await client().call("n1", {"type": "read"})
     check("same", not first.ok, f"{trace.omitted_faults()} omitted", first, None if second.ok else first, 1)
@@ -165,5 +199,5 @@ async def two_ways():
     let failing = FailingRun { plan: RunPlan::whole("two_ways", 1), check: "same".to_owned() };
     let shrunk = judge::shrink(&programs, &failing, &mut drop).unwrap().unwrap();
     assert_eq!(shrunk.size.requests, 2, "without the read, the same words are about a broken promise");
-    assert_eq!(judge::explain(&programs, &shrunk.smallest).unwrap().1.reason.unwrap(), "1 omitted");
+    assert_eq!(judge::explain(&programs, &shrunk.smallest).unwrap().1.reason.unwrap(), "4 omitted");
 }

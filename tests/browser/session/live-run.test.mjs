@@ -71,7 +71,7 @@ test("a shrunk failure opens on its own page with the learner's actions", async 
   await setProgram(page, mistakes(task).find(({ slug }) => slug === "responds-before-sync").text);
   await run(page);
   await button(page, "Explain").first().click();
-  await says(page, "shrink-status", "no longer shows this failure");
+  await says(page, "shrink-status", "nothing more to leave out");
   await says(page, "story", "crashes");
   await showTab(page, "Cluster");
   await keys(page, "1", "c");

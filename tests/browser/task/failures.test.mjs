@@ -34,7 +34,7 @@ test.always("a failure becomes a story, and the same faults judge each edit", as
   const wrong = mistake(VOTE, "responds-before-sync");
   await runProgram(page, open, VOTE, wrong);
   await explainFirstFailure(page);
-  await says(page, "shrink-status", "no longer shows this failure");
+  await says(page, "shrink-status", "nothing more to leave out");
   await says(page, "story", "crashes");
   await button(page, "Show the likely cause").click();
   await expect(page.locator(".is-suspect")).toBeFocused();

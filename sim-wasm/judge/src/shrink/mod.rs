@@ -10,7 +10,7 @@ use protocol::failure::{FailingRun, ProgramPair, RunPlan, RunSize, ShrinkProgres
 use renumber::MessageOrigins;
 use shape::FailureShape;
 use std::collections::BTreeSet;
-use trace::{Diagnostic, PartSelection, RunPart};
+use trace::{BrokenInvariant, Diagnostic, PartSelection, RunPart};
 
 /// If every delay of a long run matters, proving that would take many minutes.
 const RUNS_MAX: u32 = 2_000;
@@ -20,6 +20,9 @@ const PROJECT_WORK_MAX: u64 = 750_000;
 /// In a project, nearly any change moves elections and timeouts, so one part is about as hard to leave out as many.
 /// These limits on the number of pieces spend the work on large pieces of every kind first.
 const PROJECT_PIECES: [usize; 2] = [4, 16];
+
+/// A task's scenario with so few faults is a scene, and its messages retell them. So all of them stay.
+const SCENE_FAULTS_MAX: usize = 3;
 
 const CALM_SEEDS: u64 = 24;
 
@@ -65,9 +68,10 @@ pub fn shrink(
     };
     // An invariant must hold with any parts left out.
     let needs_reference =
-        !programs.reference.source.is_empty() && !trace::BrokenInvariant::is_check_name(&failing.check);
+        !programs.reference.source.is_empty() && !BrokenInvariant::is_check_name(&failing.check);
     let reference = needs_reference.then(|| ReferenceTrials::new(reference, &trial));
     let mut shrinker = Shrinker {
+        is_fixed: fixed_parts(&own, &failing.check, &parts),
         own,
         reference,
         trial,
@@ -86,8 +90,22 @@ pub fn shrink(
     Ok(Some(shrinker.progress))
 }
 
+/// A project's brief names its nodes, so a program may rely on each of them.
+fn fixed_parts(task: &PreparedTask, check: &str, parts: &[RunPart]) -> PartFilter {
+    let is_scene = parts.iter().filter(|part| FAULTS(part)).count() <= SCENE_FAULTS_MAX;
+    if task.is_project {
+        NODES
+    } else if is_scene && !BrokenInvariant::is_check_name(check) {
+        FAULTS
+    } else {
+        |_| false
+    }
+}
+
 struct Shrinker<'a> {
     own: PreparedTask,
+    /// Selects the parts that are never left out.
+    is_fixed: PartFilter,
     /// Scenarios need no reference solution if their checks hold with any parts left out.
     reference: Option<ReferenceTrials>,
     trial: Trial,
@@ -139,9 +157,8 @@ impl Shrinker<'_> {
         }
     }
 
-    /// A project's brief names its nodes, so a program may rely on each of them.
     fn selected(&self, selects: PartFilter) -> Vec<RunPart> {
-        let removable = self.parts.iter().filter(|part| !(self.own.is_project && NODES(part)));
+        let removable = self.parts.iter().filter(|part| !(self.is_fixed)(part));
         removable.filter(|part| selects(part)).cloned().collect()
     }
 

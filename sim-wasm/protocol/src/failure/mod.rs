@@ -52,7 +52,7 @@ pub struct ShrinkProgress {
     pub original_size: RunSize,
     pub size: RunSize,
     pub runs: u32,
-    /// Whether the run stops failing if any one of its parts is left out.
+    /// Whether the run stops failing without any one of the parts that shrinking may leave out.
     pub is_minimal: bool,
     /// The messages of a task are written for its whole scenario. Those of a project describe the run as it is.
     pub may_name_omitted_parts: bool,

@@ -25,7 +25,7 @@ impl RunPlan {
     }
 }
 
-/// The number of parts of each kind.
+/// The number of parts of each kind. Shrinking counts all requests, also equal ones that are one part.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct RunSize {
     pub faults: usize,
