@@ -18,7 +18,7 @@ use std::collections::BTreeMap;
 use std::env;
 use std::ops::RangeInclusive;
 use std::path::Path;
-use trace::{Diagnostic, Digest};
+use trace::{BrokenInvariant, Diagnostic, Digest};
 use tracks::{Mistake, Task, source};
 
 const TASK_COUNT: usize = 50;
@@ -53,9 +53,10 @@ fn first_failure(
     });
     let seeds = (FIRST_SEED..).take(SEEDS_PER_RUN as usize);
     let runs = seeds.flat_map(|seed| scenarios.iter().map(move |scenario| (scenario.name.clone(), seed)));
+    let run = if BrokenInvariant::is_check_name(&check) { judge::run } else { judge::run_for_verdict };
     for (scenario, seed) in mistake.find.clone().into_iter().chain(runs) {
-        let report = judge::run_for_verdict(&own.spec, &own.source, &scenario, seed)?;
-        if report.checks.iter().any(|other| other.name == check && other.outcome.is_fail()) {
+        let report = run(&own.spec, &own.source, &scenario, seed)?;
+        if report.checks_with_invariant().iter().any(|other| other.name == check && other.outcome.is_fail()) {
             return Ok(Some(FailingRun { plan: RunPlan::whole(&scenario, seed), check }));
         }
     }

@@ -33,6 +33,12 @@ fn a_missing_value_is_followed_to_the_ack_that_drops_it() {
 }
 
 #[test]
+fn a_missing_retry_leads_to_the_last_attempt() {
+    let (story, _) = told(RESENDER, ("every(300, resend)", ""), "once");
+    assert!(story.cause.starts_with("Here n1 sends 97 to n2 for the last time"), "{story:#?}");
+}
+
+#[test]
 fn a_duplicate_leads_to_the_step_that_applies_it_again() {
     let resends_for_ever = RESENDER.replace("value not in items", "True");
     let (story, lines) = told(&resends_for_ever, ("value not in seen", "value"), "once");

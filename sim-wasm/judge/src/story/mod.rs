@@ -40,7 +40,7 @@ use selection::StepSelection;
 use sentences::StepTeller;
 use std::collections::BTreeSet;
 use steps::{RunEnd, SteppedRun};
-use trace::{Diagnostic, PartSelection, ScenarioReport, Time};
+use trace::{BrokenInvariant, Diagnostic, PartSelection, ScenarioReport, Time};
 use value::{FollowedValue, ValueLife};
 
 const GAP_STEPS_MAX: usize = 500;
@@ -63,6 +63,7 @@ pub fn explain(
     let story = explained.story()?;
     let mut report = explained.run.report;
     report.checks.retain(|check| check.name == failing.check);
+    report.broken_invariant.take_if(|broken| broken.check_name() != failing.check);
     if matches!(failing.plan, RunPlan::Seeded { parts: PartSelection::Only(_), .. }) {
         report.title = format!("Shrunk from: {}", report.title);
     }
@@ -84,6 +85,7 @@ pub fn marks_of_clues(
 struct ExplainedRun<'a> {
     programs: &'a ProgramPair,
     plan: &'a RunPlan,
+    is_about_invariant: bool,
     run: SteppedRun,
     /// This is `None` if the check doesn't fail in this run.
     failure: Option<StoryFailure>,
@@ -94,7 +96,8 @@ struct ExplainedRun<'a> {
 
 impl<'a> ExplainedRun<'a> {
     fn record(programs: &'a ProgramPair, failing: &'a FailingRun) -> Result<Self, Vec<Diagnostic>> {
-        let task = PreparedTask::for_check(&programs.own, &failing.check)?;
+        // An invariant often breaks nearer to the mistake than the check does.
+        let task = PreparedTask::of(&programs.own)?.with_invariants(&programs.own.source);
         let end = RunEnd::AtFailureOf(&failing.check);
         let mut run = SteppedRun::record(&task, &failing.plan, Limits::default(), end)?;
         run.report.checks = run.report.checks_with_invariant();
@@ -106,7 +109,8 @@ impl<'a> ExplainedRun<'a> {
         }
         let is_external = ExternalFile::parse(&programs.own.source).is_some();
         let has_own_design = task.is_project || task.is_maelstrom || is_external;
-        Ok(Self { programs, plan: &failing.plan, run, failure, value, has_own_design })
+        let is_about_invariant = BrokenInvariant::is_check_name(&failing.check);
+        Ok(Self { programs, plan: &failing.plan, is_about_invariant, run, failure, value, has_own_design })
     }
 
     fn facts(&self) -> Option<ClueFacts<'_>> {
@@ -159,8 +163,7 @@ impl<'a> ExplainedRun<'a> {
     }
 
     fn cause_text(&self, cause: Option<&StoryCause>) -> String {
-        let unknown =
-            if self.run.report.broken_invariant.is_some() { INVARIANT_CAUSE } else { UNKNOWN_CAUSE };
+        let unknown = if self.is_about_invariant { INVARIANT_CAUSE } else { UNKNOWN_CAUSE };
         let text = cause.map_or(unknown, |cause| &cause.text);
         match &self.run.details_problem {
             Some(problem) => format!("{text} The story couldn't record which lines ran: {problem}."),
@@ -215,9 +218,13 @@ impl<'a> ExplainedRun<'a> {
         if facts.failure.promise.is_some_and(|promise| promise.decision == step) {
             sentences.push("This response makes the promise that is broken.".to_owned());
         }
-        let invariant = self.run.report.broken_invariant.as_ref();
-        if invariant.is_some_and(|broken| broken.event == self.run.steps[step].event) {
-            sentences.push("This step breaks the invariant.".to_owned());
+        if let Some(broken) = &self.run.report.broken_invariant
+            && self.run.breaking_step() == Some(step)
+        {
+            let named = format!("This step breaks the invariant `{}`. {}", broken.name, broken.message);
+            let sentence =
+                if self.is_about_invariant { "This step breaks the invariant." } else { named.trim_end() };
+            sentences.push(sentence.to_owned());
         }
         (!sentences.is_empty()).then(|| sentences.join(" "))
     }

@@ -110,6 +110,11 @@ impl SteppedRun {
         range.filter(|step| self.steps[*step].process == Some(process)).collect()
     }
 
+    /// Returns the first step that breaks an invariant.
+    pub fn breaking_step(&self) -> Option<usize> {
+        self.step_at(self.report.broken_invariant.as_ref()?.event)
+    }
+
     pub fn is_request(&self, step: usize) -> bool {
         let is_from_client = self.received(step).is_some_and(|message| self.is_client(message.from));
         self.steps[step].process.is_some() && is_from_client

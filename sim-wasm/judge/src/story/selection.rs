@@ -39,6 +39,9 @@ impl<'a> StepSelection<'a> {
         let mut selection = Self { run: facts.run, facts, marked, end, ranked: Vec::new() };
         selection.add(detailed.len(), detailed.iter().copied());
         selection.add(1, facts.failure.promise.map(|promise| promise.decision));
+        if let Some(step) = facts.run.breaking_step() {
+            selection.add(2, std::iter::once(step).chain(facts.run.causes(step)));
+        }
         selection
     }
 
@@ -93,7 +96,7 @@ impl<'a> StepSelection<'a> {
         }
     }
 
-    /// Shrinking has left only the faults that the failure needs, so all of them are told.
+    /// Shrinking has left only the faults that the failure or its message needs, so all of them are told.
     fn with_faults(self, steps_max: usize) -> Vec<usize> {
         let mut chosen: BTreeSet<usize> = self.ranked.iter().copied().take(steps_max).collect();
         let faults = self.run.steps_where(0..self.run.steps.len(), SteppedRun::is_fault);

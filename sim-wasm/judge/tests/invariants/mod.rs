@@ -195,3 +195,16 @@ fn a_broken_invariant_is_shrunk_told_and_repeated_with_new_code() {
         ReplayVerdict::PassesNow
     );
 }
+
+#[test]
+fn the_story_of_a_failed_check_tells_the_step_that_breaks_an_invariant() {
+    let mut own = joined(COUNTER, SENT_TOTAL_STAYS);
+    own.spec.scenarios = SCENARIOS.replace("activity(True)", "check('responds', False, 'It ends badly.')");
+    let programs = ProgramPair { reference: own.clone(), own };
+    let failing = FailingRun { plan: RunPlan::whole("few", 1), check: "responds".to_owned() };
+    let (report, story) = judge::explain(&programs, &failing).unwrap();
+    let notes: Vec<_> = story.steps.iter().filter_map(|step| step.note.as_deref()).collect();
+    assert_eq!(notes, ["This step breaks the invariant `stays`. It promised 2."]);
+    assert_eq!(story.suspect, None);
+    assert_eq!(report.broken_invariant, None, "the report is about the check");
+}

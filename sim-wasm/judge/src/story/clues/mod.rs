@@ -30,6 +30,7 @@ const CLUES: &[(&str, ClueFinder)] = &[
     ("second copy", values::second_copy),
     ("forgetful restart", disk::forgetful_restart),
     ("single node", responses::single_node),
+    ("last attempt", values::last_attempt),
 ];
 
 pub struct ClueFacts<'a> {

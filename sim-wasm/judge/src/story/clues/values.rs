@@ -1,6 +1,7 @@
 //! Clues from the moves of the value that the check names.
 
 use super::{ClueFacts, StoryCause};
+use crate::story::steps::SteppedRun;
 use crate::story::value::{ValueMove, ValuePlace};
 
 /// A value that moves on to another place or node isn't dropped.
@@ -44,4 +45,26 @@ pub fn second_copy(facts: &ClueFacts<'_>) -> Option<StoryCause> {
         );
         Some(StoryCause::at(next.step, text).about([variable]))
     })
+}
+
+/// Applies if the sender could have tried again: it keeps the value, and no fault lasts until the failure.
+pub fn last_attempt(facts: &ClueFacts<'_>) -> Option<StoryCause> {
+    let run = facts.run;
+    let life = facts.life.as_ref()?;
+    let symptom = facts.failure.symptom?;
+    let mut lost = life.lost_messages.iter().filter_map(|step| run.received(*step));
+    let message = lost.rfind(|message| message.to == symptom.node)?;
+    let step = run.sender_of(message)?;
+    let is_sent_again = life.moves.iter().any(|next| next.step > step && next.sent_to.contains(&message.to));
+    let has_arrived = life.moves.iter().any(|next| next.node == message.to);
+    let is_kept = !life.moves.iter().rfind(|last| last.node == message.from)?.held.is_empty();
+    let faults = run.steps_where(0..symptom.arrival, SteppedRun::is_fault);
+    let is_healed =
+        faults.into_iter().all(|fault| run.end_of_fault(fault).is_some_and(|end| end < symptom.arrival));
+    let [sender, receiver] = [message.from, message.to].map(|node| run.name(node));
+    let text = format!(
+        "Here {sender} sends {} to {receiver} for the last time before the failure. This message is dropped.",
+        life.value.word
+    );
+    (is_kept && is_healed && !is_sent_again && !has_arrived).then(|| StoryCause::at(step, text))
 }

@@ -24,7 +24,7 @@ pub struct ValueLife<'a> {
     pub value: &'a FollowedValue,
     pub moves: Vec<ValueMove>,
     /// The steps in which a message with the value is dropped.
-    lost_messages: Vec<usize>,
+    pub lost_messages: Vec<usize>,
 }
 
 impl<'a> ValueLife<'a> {
