@@ -51,7 +51,7 @@ pub const fn trail_title(topic: &WhyTopic) -> &'static str {
         WhyTopic::Value { .. } => "The value's trail, back to its origin",
         WhyTopic::Ran | WhyTopic::Condition(_) => "The lines that led there",
         WhyTopic::NotRan(_) => "The lines that kept it from running, latest first",
-        WhyTopic::Failure(_) => "The lines behind the check's events",
+        WhyTopic::Failure { .. } => "The lines behind the check's events",
     }
 }
 
@@ -82,6 +82,8 @@ pub const fn role(role: &HopRole, has_detail: bool) -> &'static str {
         HopRole::Ran => "did run here",
         HopRole::SetEarlier => "had stored",
         HopRole::RemovedEarlier => "had removed the entry",
+        HopRole::SentInVain => "had sent a message that was dropped:",
+        HopRole::UnsyncedFile => "had written, with no finished sync before a crash, to the file",
     }
 }
 

@@ -2,7 +2,7 @@
 
 use crate::debug::{CodeLine, LineVisit, RepeatedRun, ShownValue};
 use serde::{Deserialize, Serialize};
-use trace::{EventId, Outcome, Time};
+use trace::{EventId, Outcome, Time, Value};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WhyRequest {
@@ -37,8 +37,8 @@ pub enum WhyTopic {
     Condition(usize),
     /// Which condition last kept this line from running on this node?
     NotRan(CodeLine),
-    /// Which lines produced these events? The most important event comes first.
-    Failure(Vec<EventId>),
+    /// Which lines produced these events, and which had the check's value? The most important event comes first.
+    Failure { events: Vec<EventId>, value: Option<Value> },
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -128,6 +128,10 @@ pub enum HopRole {
     Skipped,
     SetEarlier,
     RemovedEarlier,
+    /// The network dropped the message.
+    SentInVain,
+    /// The node crashed before its next sync had ended.
+    UnsyncedFile,
     /// The line kept this other line from running, which might have changed the value or ended the wait.
     Prevented(CodeLine),
 }
@@ -160,7 +164,7 @@ impl WhyQuestion {
         Some(Self {
             event: *events.iter().max()?,
             point: HandlerPoint::End,
-            topic: WhyTopic::Failure(events),
+            topic: WhyTopic::Failure { events, value: subject.value.clone() },
         })
     }
 }
@@ -184,6 +188,14 @@ impl HopRole {
     /// Returns whether the line is only related to the trail, and no part of it.
     #[must_use]
     pub const fn is_related(&self) -> bool {
-        matches!(self, Self::Skipped | Self::SetEarlier | Self::RemovedEarlier | Self::Prevented(_))
+        matches!(
+            self,
+            Self::Skipped
+                | Self::SetEarlier
+                | Self::RemovedEarlier
+                | Self::SentInVain
+                | Self::UnsyncedFile
+                | Self::Prevented(_)
+        )
     }
 }

@@ -73,7 +73,7 @@ impl AnswerView<'_> {
             WhyTopic::Value { .. } => html! { <>{ texts::WHY_IS }<code>{ &answer.subject }</code>{ "?" }</> },
             WhyTopic::Ran | WhyTopic::Condition(_) => texts::WHY_RAN.into(),
             WhyTopic::NotRan(line) => texts::why_not(&self.place(line)).into(),
-            WhyTopic::Failure(_) => texts::WHY_FAILED.into(),
+            WhyTopic::Failure { .. } => texts::WHY_FAILED.into(),
         };
         let reply = match self.debugger.hop() {
             // The table of messages says the same.

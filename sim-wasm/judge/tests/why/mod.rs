@@ -1,5 +1,6 @@
 //! Tests the trails of "Why?". A client adds 11 and 22 on n1, which then restarts, adds 33, and is read.
 
+mod losses;
 mod trails;
 
 use judge::WhySession;
@@ -48,10 +49,14 @@ struct QuestionedRun {
 }
 
 impl QuestionedRun {
-    /// Also asserts that recording doesn't change the run, and that it agrees with the debugger's steps.
     fn new(source: &str) -> Self {
+        Self::in_scenario(SCENARIOS, source)
+    }
+
+    /// Also asserts that recording doesn't change the run, and that it agrees with the debugger's steps.
+    fn in_scenario(scenarios: &str, source: &str) -> Self {
         let program =
-            TaskProgram { spec: crate::common::spec(SCENARIOS), source: format!("{HANDLERS}{source}") };
+            TaskProgram { spec: crate::common::spec(scenarios), source: format!("{HANDLERS}{source}") };
         let report = judge::run(&program.spec, &program.source, "adds", 1).unwrap();
         assert_eq!(crate::common::first_error(&report.diagnostics), None);
         let events = (0..).map(EventId).zip(&report.trace.events);

@@ -95,6 +95,11 @@ impl FlowHeap {
         id
     }
 
+    /// Returns `None` unless the program has seen this scalar.
+    pub fn find_scalar(&self, object: ObjectRef<'_>) -> Option<ValueId> {
+        self.scalars.get(key_text(object).as_str()).copied()
+    }
+
     pub fn write(&mut self, write: EntryWrite) {
         self.bytes += 80 + write.key.len();
         if let Some(present) = self.present.get_mut(&write.owner) {

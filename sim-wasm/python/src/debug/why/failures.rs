@@ -3,13 +3,18 @@
 use super::{HOPS_MAX, TrailStop, WhyTrail};
 use crate::debug::flow::run::{FlowFrame, ReadingId, RunFlow};
 use protocol::why::{HopRole, TrailEnd};
-use trace::{Event, EventId, EventKind, OpId};
+use trace::{Event, EventId, EventKind, OpId, Value};
 
 /// Nodes can forward a request in a circle.
 const FORWARDS_MAX: usize = 3;
 
 impl RunFlow {
-    pub(super) fn failure_trail(&self, events: &[EventId], last_event: EventId) -> Option<WhyTrail> {
+    pub(super) fn failure_trail(
+        &self,
+        events: &[EventId],
+        value: Option<&Value>,
+        last_event: EventId,
+    ) -> Option<WhyTrail> {
         let last_handler = self.handlers.iter().rfind(|handler| handler.event <= last_event)?;
         let now = ReadingId(last_handler.readings.end.checked_sub(1)?);
         let mut trail = WhyTrail::new(TrailEnd::Complete);
@@ -22,7 +27,12 @@ impl RunFlow {
         }
         if trail.stops.is_empty() {
             trail.end = TrailEnd::Outside(*events.first()?);
+            return Some(trail);
         }
+        if let Some(value) = value {
+            trail.stops.extend(self.lines_with_value(value, now));
+        }
+        trail.stops.extend(self.unsynced_changes(last_event));
         Some(trail)
     }
 

@@ -158,7 +158,7 @@ fn has_record(data: &[u8], record: &[u8]) -> bool {
     !record.is_empty() && (0..data.len()).any(is_at)
 }
 
-fn file_stop(used: &FileUse) -> TrailStop {
+pub fn file_stop(used: &FileUse) -> TrailStop {
     let role = match used.op {
         DiskOp::Read => HopRole::ReadFile,
         DiskOp::Sync => HopRole::SyncedFile,

@@ -15,7 +15,7 @@ const DELIVERIES_MAX: usize = 100;
 const COMPARED_CHARS: usize = 20_000;
 
 /// The runtime adds these fields to a body.
-const ADDED_FIELDS: [&str; 2] = ["msg_id", "in_reply_to"];
+pub const ADDED_FIELDS: [&str; 2] = ["msg_id", "in_reply_to"];
 
 impl RunFlow {
     pub(super) fn event(&self, id: EventId) -> Option<&Event> {
@@ -38,7 +38,7 @@ impl RunFlow {
         Some(payload)
     }
 
-    fn body(&self, id: EventId) -> Option<&Value> {
+    pub(super) fn body(&self, id: EventId) -> Option<&Value> {
         if let Payload::Body(body) = self.payload(id)? { Some(body) } else { None }
     }
 

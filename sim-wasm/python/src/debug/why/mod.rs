@@ -2,7 +2,7 @@
 //!
 //! - `values` follows a value, with one move at a time from `sources`, `containers`, `messages` and `files`.
 //! - `control` finds the conditions that let a line run, and `obstacles` those that kept it from running.
-//! - `failures` finds the lines behind a failed check.
+//! - `failures` finds the lines behind a failed check, and `losses` those that had its value.
 //! - `hops` describes each line for the page.
 //!
 //! Architecture Invariant: a trail ends where the recording has no proof of the next move.
@@ -12,6 +12,7 @@ mod control;
 mod failures;
 mod files;
 mod hops;
+mod losses;
 mod messages;
 mod obstacles;
 mod sources;
@@ -74,7 +75,7 @@ impl RunFlow {
     pub fn answer(&self, question: &WhyQuestion) -> WhyAnswer {
         let is_cut = self.cut_at.is_some_and(|cut| cut <= question.event);
         // A failure can have earlier events, which are still worth a look.
-        let has_trail = !is_cut || matches!(question.topic, WhyTopic::Failure(_));
+        let has_trail = !is_cut || matches!(question.topic, WhyTopic::Failure { .. });
         let found = if has_trail { self.trail(question) } else { None };
         let trail = found.unwrap_or(WhyTrail::new(TrailEnd::Unknown));
         let end = if is_cut { TrailEnd::TooLong } else { trail.end };
@@ -82,9 +83,9 @@ impl RunFlow {
             WhyTopic::Value { .. } => values::landing(&trail),
             WhyTopic::Ran | WhyTopic::NotRan(_) => control::first_decision(&trail.stops),
             WhyTopic::Condition(index) => Some(index),
-            WhyTopic::Failure(_) => None,
+            WhyTopic::Failure { .. } => None,
         };
-        let is_failure = matches!(question.topic, WhyTopic::Failure(_));
+        let is_failure = matches!(question.topic, WhyTopic::Failure { .. });
         let messages = if is_failure { self.sent_bodies(&trail.stops) } else { Vec::new() };
         let hops = trail.stops.into_iter().map(|stop| self.hop(stop, question.event)).collect();
         WhyAnswer { subject: trail.subject, hops, messages, landing: landing.unwrap_or(0), end }
@@ -94,7 +95,7 @@ impl RunFlow {
         let handler = self.handler_of_event(question.event);
         let now = handler.and_then(|handler| self.reading_at(handler, &question.point));
         match &question.topic {
-            WhyTopic::Failure(events) => self.failure_trail(events, question.event),
+            WhyTopic::Failure { events, value } => self.failure_trail(events, value.as_ref(), question.event),
             WhyTopic::Ran | WhyTopic::Condition(_) => Some(self.control_trail(now?)),
             WhyTopic::NotRan(line) => self.obstacle_trail(line, handler?.process, now?),
             WhyTopic::Value { root, path } => {

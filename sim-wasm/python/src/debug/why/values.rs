@@ -134,12 +134,15 @@ impl RunFlow {
                 chosen.push(write);
             }
         }
-        let stop = |write: &EntryWrite| TrailStop {
+        chosen.into_iter().map(|write| self.earlier_stop(write, is_within)).collect()
+    }
+
+    pub(super) fn earlier_stop(&self, write: &EntryWrite, names_key: bool) -> TrailStop {
+        TrailStop {
             role: if write.value.is_some() { HopRole::SetEarlier } else { HopRole::RemovedEarlier },
             reading: write.at,
-            detail: self.write_detail(write, is_within),
-        };
-        chosen.into_iter().map(stop).collect()
+            detail: self.write_detail(write, names_key),
+        }
     }
 
     fn write_detail(&self, write: &EntryWrite, names_key: bool) -> String {
