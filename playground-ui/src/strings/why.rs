@@ -14,6 +14,7 @@ pub const WHY_IS: &str = "Why is ";
 pub const ASK_RAN: &str = "Why did it run?";
 pub const WHY_RAN: &str = "Why did that line run?";
 pub const WHY_FAILED: &str = "The failed check is about this moment.";
+pub const MAY_MATTER: &str = "This moment may matter for the failure.";
 pub const ASK_FAILURE: &str = "Start at the failure";
 pub const MESSAGES: &str = "The check's messages. Click the part that looks wrong.";
 pub const THIS_LINE: &str = "This line ";

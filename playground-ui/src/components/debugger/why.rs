@@ -73,6 +73,9 @@ impl AnswerView<'_> {
             WhyTopic::Value { .. } => html! { <>{ texts::WHY_IS }<code>{ &answer.subject }</code>{ "?" }</> },
             WhyTopic::Ran | WhyTopic::Condition(_) => texts::WHY_RAN.into(),
             WhyTopic::NotRan(line) => texts::why_not(&self.place(line)).into(),
+            WhyTopic::Failure { .. } if self.debugger.hop().is_some_and(|hop| hop.role.is_related()) => {
+                texts::MAY_MATTER.into()
+            }
             WhyTopic::Failure { .. } => texts::WHY_FAILED.into(),
         };
         let reply = match self.debugger.hop() {
