@@ -81,10 +81,16 @@ test.always("an assignment is made, solved without help, handed in and graded", 
   await expect(part(page, "solution-button")).toBeVisible();
 }, LAPTOP);
 
-test("a class gets the command line's grades, and the teacher's work stays untouched", async ({ page, open, context }) => {
+// Waits for the teacher's own hunt, which would otherwise store its result during the grading.
+async function solveAsTeacher(page, open) {
   await openTask(page, open, ECHO);
   await setProgram(page, `# the teacher's own\n${program(ECHO, "solution")}`);
   await run(page);
+  await expect.poll(async () => Object.keys(await storage(page))).toContain(`netsplit:1:hunts:${ECHO}`);
+}
+
+test("a class gets the command line's grades, and the teacher's work stays untouched", async ({ page, open, context }) => {
+  await solveAsTeacher(page, open);
   const backup = await saveBackup(page);
   const forged = structuredClone(backup);
   forged.tasks[ECHO].program.current = "pass  # forged";
