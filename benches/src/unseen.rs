@@ -107,7 +107,7 @@ struct BugResult {
 }
 
 fn failed_check(run: &ScenarioReport) -> String {
-    let failed = run.checks_with_invariant().into_iter().find(|check| !check.outcome.is_pass());
+    let failed = run.checks_with_invariant().into_iter().find(|check| check.outcome.is_fail());
     failed.map_or_else(|| "a fatal error".to_owned(), |check| check.name)
 }
 
