@@ -24,7 +24,7 @@ export async function stageTimes(page, open, slug, stage) {
   await openTask(page, open, `projects/${slug}?stage=${stage}`);
   await setProgram(page, projectSolution(slug));
   // The list of scenarios comes from the simulator, so that has loaded.
-  await page.locator("[data-scenario]").first().waitFor();
+  await page.locator("[data-scenario]").first().waitFor({ state: "attached" });
   const times = await part(page, "run-button").evaluate(timeRun);
   if ((await part(page, "solved").count()) === 0) throw new Error(`the reference solution of ${slug} doesn't pass`);
   return times;
