@@ -21,7 +21,7 @@ pub struct HuntOptions {
     pub hunt: bool,
     /// The events that a hunt may simulate, such as 200k or 10M [default: 100k for a task, and otherwise 1M]
     #[arg(long, value_name = "EVENTS", value_parser = parse_budget, requires = "hunt", help_heading = "Finding failures")]
-    budget: Option<u64>,
+    pub budget: Option<u64>,
 }
 
 impl HuntOptions {
@@ -72,6 +72,11 @@ pub fn run(
     };
     run_seeds(plan.first_seed, SEEDS_PER_SHARD, || Hunter::new(program, scenarios), run_seed, add)?;
     Ok(total)
+}
+
+/// Returns whether the program's task or stage has this hunt.
+pub fn exists(program: &TaskProgram, hunt: &str) -> Result<bool, Vec<Diagnostic>> {
+    on_judge_thread(|| guarded(|| Ok(Hunter::new(program, &[])?.is_some_and(|hunter| hunter.has_hunt(hunt)))))
 }
 
 /// Returns the first of these finds that still fails.

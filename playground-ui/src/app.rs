@@ -1,7 +1,7 @@
 //! The root component, which provides the shared services and the router.
 
 use crate::content::CourseLoader;
-use crate::hooks::{Theme, use_theme_root, use_unload_warning};
+use crate::hooks::{Theme, use_restart_after_removal, use_theme_root, use_unload_warning};
 use crate::pages::task::BackgroundHunts;
 use crate::pages::{
     AppPart, AssignmentPage, CasesPage, CoursePage, DemoPage, DemosPage, FinishedRunPage, GlossaryPage, Home,
@@ -71,6 +71,7 @@ fn App(AppProps { page }: &AppProps) -> Html {
     });
     let theme = use_theme_root();
     use_unload_warning();
+    use_restart_after_removal();
     html! {
         <ContextProvider<AppServices> context={(*services).clone()}>
             <ContextProvider<Theme> context={theme}>

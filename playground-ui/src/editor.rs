@@ -6,7 +6,7 @@ use gloo::events::EventListener;
 use js_sys::Reflect;
 use protocol::{GivenFile, Submission};
 use serde::{Deserialize, Serialize};
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use trace::{Diagnostic, Severity};
 use wasm_bindgen::prelude::*;
@@ -19,7 +19,12 @@ const BUNDLE_PATH: &str = "generated/editor.js";
 #[wasm_bindgen]
 extern "C" {
     #[wasm_bindgen(js_namespace = netsplitEditor, js_name = create, catch)]
-    fn create(host: &Element, config: &JsValue, on_event: &EditorListener) -> Result<View, JsValue>;
+    fn create(
+        host: &Element,
+        config: &JsValue,
+        on_event: &EditorListener,
+        on_replacement: &EditorListener,
+    ) -> Result<View, JsValue>;
     #[wasm_bindgen(js_namespace = netsplitEditor, js_name = mount, catch)]
     fn mount(host: &Element, widget: &JsValue) -> Result<View, JsValue>;
 
@@ -88,11 +93,12 @@ enum EditorBackend {
     CodeMirror {
         view: View,
         on_event: Callback<EditorEvent>,
-        _listener: EditorListener,
+        _listeners: [EditorListener; 2],
     },
     TextArea {
         area: HtmlTextAreaElement,
         on_event: Callback<EditorEvent>,
+        _listener: EventListener,
     },
     /// Each file of the program has an editor of its own.
     Files(Callback<EditorCommand>),
@@ -112,6 +118,8 @@ type EditorListener = Closure<dyn Fn(JsValue)>;
 #[derive(Clone, Default)]
 pub struct EditorHandle {
     backend: Rc<RefCell<Option<EditorBackend>>>,
+    /// Whether the text was replaced, and not just edited, since it was last saved.
+    was_replaced: Rc<Cell<bool>>,
 }
 
 impl PartialEq for EditorHandle {
@@ -152,22 +160,47 @@ fn is_loaded() -> bool {
 }
 
 impl EditorHandle {
+    /// Returns a handle for the editor of one part of this text. Replacing that part counts as replacing the whole.
+    pub fn new_part(&self) -> Self {
+        Self { backend: Rc::default(), was_replaced: Rc::clone(&self.was_replaced) }
+    }
+
+    /// Makes the next save keep the earlier text as another version.
+    pub fn note_replacement(&self) {
+        self.was_replaced.set(true);
+    }
+
+    pub fn take_replacement(&self) -> bool {
+        self.was_replaced.take()
+    }
+
     /// Opens CodeMirror inside `host`, and returns whether that succeeded.
     pub fn open(&self, host: &Element, config: &EditorConfig<'_>) -> bool {
         let listener = event_listener(config.on_event.clone());
-        let Ok(view) = to_js(config).and_then(|config| create(host, &config, &listener)) else {
+        let was_replaced = Rc::clone(&self.was_replaced);
+        let on_replacement = Closure::new(move |_: JsValue| was_replaced.set(true));
+        let Ok(view) = to_js(config).and_then(|config| create(host, &config, &listener, &on_replacement))
+        else {
             return false;
         };
         let on_event = config.on_event.clone();
-        *self.backend.borrow_mut() = Some(EditorBackend::CodeMirror { view, on_event, _listener: listener });
+        *self.backend.borrow_mut() =
+            Some(EditorBackend::CodeMirror { view, on_event, _listeners: [listener, on_replacement] });
         true
     }
 
     /// Uses a text area as the editor.
     pub fn open_plain(&self, area: HtmlTextAreaElement, config: &EditorConfig<'_>) {
         area.set_value(config.text);
+        let was_replaced = Rc::clone(&self.was_replaced);
+        let watched = area.clone();
+        let listener = EventListener::new(&area, "beforeinput", move |_| {
+            if is_mostly_selected(&watched) {
+                was_replaced.set(true);
+            }
+        });
         *self.backend.borrow_mut() =
-            Some(EditorBackend::TextArea { area, on_event: config.on_event.clone() });
+            Some(EditorBackend::TextArea { area, on_event: config.on_event.clone(), _listener: listener });
     }
 
     pub fn open_files(&self, on_command: Callback<EditorCommand>) {
@@ -180,13 +213,14 @@ impl EditorHandle {
         }
     }
 
-    /// Replaces the whole text as a single undo step.
+    /// Replaces the whole text as a single undo step. The earlier text stays as another version.
     pub fn replace(&self, text: &str) {
         // The change callback runs synchronously and may use this handle again, so the borrow must be shared.
         let backend = self.backend.borrow();
         match backend.as_ref() {
             Some(EditorBackend::CodeMirror { view, .. }) => ignore_error(view.replace(text)),
-            Some(EditorBackend::TextArea { area, on_event }) => {
+            Some(EditorBackend::TextArea { area, on_event, .. }) => {
+                self.note_replacement();
                 area.set_value(text);
                 on_event.emit(EditorEvent::Edited(text.to_owned()));
             }
@@ -212,7 +246,7 @@ impl EditorHandle {
                 on_event.emit(EditorEvent::GoTo);
                 ignore_error(view.go_to(line));
             }
-            Some(EditorBackend::TextArea { area, on_event }) => {
+            Some(EditorBackend::TextArea { area, on_event, .. }) => {
                 on_event.emit(EditorEvent::GoTo);
                 // The cursor stays where it was if it cannot be moved.
                 ignore_error(area.focus());
@@ -276,6 +310,13 @@ fn event_listener(on_event: Callback<EditorEvent>) -> EditorListener {
             on_event.emit(event);
         }
     })
+}
+
+fn is_mostly_selected(area: &HtmlTextAreaElement) -> bool {
+    let (Ok(Some(start)), Ok(Some(end))) = (area.selection_start(), area.selection_end()) else {
+        return false;
+    };
+    2 * (end - start) >= area.text_length()
 }
 
 /// Returns the offset of a line's first character in UTF-16 code units, which text areas use.

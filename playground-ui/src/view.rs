@@ -56,6 +56,14 @@ pub fn reload() {
     _ = window().map(|window| window.location().reload());
 }
 
+/// Loads the site again at its home page, because an address can hold a program. An embed keeps its address.
+pub fn restart() {
+    if !PageView::current().is_embed() {
+        go_to("#/");
+    }
+    reload();
+}
+
 pub fn media_query(query: &str) -> Option<web_sys::MediaQueryList> {
     window()?.match_media(query).ok()?
 }

@@ -41,6 +41,11 @@ globalThis.netsplitModuleFiles = {
     if (bytes) remember(digest, bytes);
     return bytes;
   },
+  // A browser that blocks the database has nothing in it.
+  removeAll: () =>
+    inDatabase("readwrite", (modules) => modules.clear()).catch((error) => {
+      if (error.name !== "SecurityError") throw error;
+    }),
   // Without a digest, it empties the slot.
   keep: (slot, digest) =>
     inDatabase("readwrite", (modules) => (digest ? modules.put({ digest, bytes: recent.get(digest) }, slot) : modules.delete(slot))),

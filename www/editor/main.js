@@ -31,6 +31,7 @@ import { closeIfTypedOut, completions } from "./names.js";
 import { navigation, ownText } from "./navigation.js";
 import { Project, projectFacet } from "./project.js";
 import { createReference } from "./reference.js";
+import { isReplacement } from "./replacement.js";
 import { signatureHelp } from "./signature.js";
 import { tabKey } from "./tab.js";
 import { appearance } from "./theme.js";
@@ -102,6 +103,7 @@ const forToml = (options) => [history(), keyBindings(options.onEvent), StreamLan
 
 function extensions(options, dark) {
   const changeListener = EditorView.updateListener.of((update) => {
+    if (update.transactions.some(isReplacement)) options.onReplacement();
     if (update.docChanged) options.onEvent({ edited: update.state.doc.toString() });
   });
   return [
@@ -127,8 +129,8 @@ function openAt(view, [first, last]) {
 }
 
 // See `EditorConfig` and `EditorEvent` in playground-ui/src/editor.rs for the shapes of `config` and the events.
-function create(host, config, onEvent) {
-  const options = { ...config, onEvent };
+function create(host, config, onEvent, onReplacement) {
+  const options = { ...config, onEvent, onReplacement };
   const root = host.shadowRoot ?? host.attachShadow({ mode: "open" });
   const dark = new Compartment();
   const view = new EditorView({

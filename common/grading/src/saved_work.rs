@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 pub const BACKUP_FORMAT: &str = "netsplit-backup";
 /// Increase this if an older page would lose something when it reads the new format.
-pub const BACKUP_VERSION: u32 = 4;
+pub const BACKUP_VERSION: u32 = 5;
 pub const NAME_CHARS_MAX: usize = 100;
 
 #[derive(Default, Deserialize)]

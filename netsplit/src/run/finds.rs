@@ -1,13 +1,21 @@
 //! The file beside a program that keeps the finds of its hunts. Each line has a task, a hunt and a seed.
+//! While its bug is open, the number of events that finding it took follows.
 
 use super::{RunJob, program};
 use crate::{files, terminal};
 use protocol::NodePrograms;
 use protocol::failure::HuntRun;
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 const HEADER: &str =
     "# `netsplit run` repeats these runs first, because a hunt once found a failure in each.\n";
+
+struct FindLine {
+    index: usize,
+    run: HuntRun,
+    effort: Option<u64>,
+}
 
 pub(super) struct FindsFile<'a> {
     path: PathBuf,
@@ -32,31 +40,62 @@ impl<'a> FindsFile<'a> {
 
     /// Returns the finds of this task, the latest first.
     pub fn finds(&self) -> Result<Vec<HuntRun>, String> {
+        Ok(self.lines()?.into_iter().rev().map(|line| line.run).collect())
+    }
+
+    /// Returns each hunt with an open bug, and the most events that one of its finds took.
+    pub fn open_bugs(&self) -> Result<BTreeMap<String, u64>, String> {
+        let mut lines = self.lines()?;
+        lines.sort_by_key(|line| line.effort);
+        Ok(lines.into_iter().filter_map(|line| Some((line.run.0, line.effort?))).collect())
+    }
+
+    fn lines(&self) -> Result<Vec<FindLine>, String> {
         let mut finds = Vec::new();
-        for (number, line) in (1..).zip(self.text.lines()) {
-            let damaged = || format!("{}:{number}: expected a task, a hunt and a seed.", self.path.display());
-            match line.split_whitespace().take_while(|word| !word.starts_with('#')).collect::<Vec<_>>()[..] {
-                [task, hunt, seed] if task == self.task => {
-                    finds.push((hunt.to_owned(), seed.parse().map_err(|_| damaged())?));
+        for (index, line) in self.text.lines().enumerate() {
+            let damaged =
+                || format!("{}:{}: expected a task, a hunt and a seed.", self.path.display(), index + 1);
+            let number = |word: &str| word.parse::<u64>().map_err(|_| damaged());
+            let words: Vec<_> = line.split_whitespace().take_while(|word| !word.starts_with('#')).collect();
+            match words[..] {
+                [task, hunt, seed] | [task, hunt, seed, _] if task == self.task => {
+                    let effort = words.get(3).copied().map(number).transpose()?;
+                    finds.push(FindLine { index, run: (hunt.to_owned(), number(seed)?), effort });
                 }
-                [] | [_, _, _] => {}
+                [] | [_, _, _] | [_, _, _, _] => {}
                 _ => return Err(damaged()),
             }
         }
-        finds.reverse();
         Ok(finds)
     }
 
     /// A folder that can't be written doesn't change the verdict.
-    pub fn keep(&self, (hunt, seed): &HuntRun) {
-        let line = format!("{} {hunt} {seed}", self.task);
-        if self.text.lines().any(|known| known == line) {
-            return;
+    pub fn keep(&self, find: &HuntRun, effort: u64) -> Result<(), String> {
+        if self.lines()?.iter().any(|line| line.run == *find && line.effort.is_some()) {
+            return Ok(());
         }
-        terminal::note(&match files::write(&self.path, format!("{}\n{line}\n", self.text.trim_end())) {
+        let (hunt, seed) = find;
+        let text = format!("{}\n{} {hunt} {seed} {effort}\n", self.text.trim_end(), self.task);
+        terminal::note(&match files::write(&self.path, text) {
             Ok(()) => format!("{} keeps this find, so each later run repeats it first", self.path.display()),
             Err(reason) => format!("this find isn't kept: {reason}"),
         });
+        Ok(())
+    }
+
+    /// The finds stay, and so do the user's comments.
+    pub fn close_bug(&mut self, hunt: &str) -> Result<(), String> {
+        let mut lines: Vec<_> = self.text.lines().map(str::to_owned).collect();
+        for find in self.lines()?.iter().filter(|find| find.run.0 == hunt && find.effort.is_some()) {
+            let mut words: Vec<_> = lines[find.index].split_whitespace().collect();
+            words.remove(3);
+            lines[find.index] = words.join(" ");
+        }
+        self.text = lines.join("\n") + "\n";
+        if let Err(reason) = files::write(&self.path, &self.text) {
+            terminal::note(&format!("the next hunt will look for this bug again: {reason}"));
+        }
+        Ok(())
     }
 }
 

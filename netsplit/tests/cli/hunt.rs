@@ -46,6 +46,19 @@ fn a_run_repeats_a_find_until_the_program_is_right() {
 }
 
 #[test]
+fn only_further_runs_of_the_finds_kind_close_its_bug() {
+    let folder = UserFolder::empty("hunt-recheck");
+    let run = "run echo mine.py --hunt";
+    folder.write("mine.py", checkout_file("tracks/01-messages/echo/solution.py"));
+    let find = "01-messages/echo many_clients.seeds 7";
+    folder.write("mine.finds", format!("{find} 15000 # mine\n01-messages/echo gone 1 9\n"));
+    folder.expect(&format!("{run} --budget 2k"), 0, "is still open");
+    folder.expect(run, 0, "The bug is closed after");
+    let finds = std::fs::read_to_string(folder.0.join("mine.finds")).unwrap();
+    assert_eq!(finds, format!("{find} # mine\n01-messages/echo gone 1 9\n"));
+}
+
+#[test]
 fn a_right_program_survives_and_shards_divide_the_budget() {
     let folder = with_programs("hunt-shards");
     folder.expect(&format!("{RUN} right.py --hunt --budget 5k"), 0, "Survived ");

@@ -38,6 +38,7 @@ pub use editor::files::FilesPane;
 pub use editor::functions::FunctionList;
 pub use editor::module::{ModuleButtons, ModuleDrop};
 pub use editor::pane::{EditorPane, EditorPaneProps};
+pub use editor::version_list::VersionList;
 pub use editor::versions::SavedVersions;
 pub use editor::widgets::{ApiReference, SolutionDiff};
 pub use embed::poster::RunPoster;

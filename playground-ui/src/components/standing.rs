@@ -2,6 +2,7 @@
 
 use super::{Icon, IconKind, Notice, NoticeLevel, render_code_spans};
 use crate::state::Standing;
+use crate::store::Passes;
 use crate::strings::standing as texts;
 use tracks::TaskCard;
 use yew::prelude::*;
@@ -49,12 +50,22 @@ pub fn open_bug_notice() -> Html {
     html! { <Notice level={NoticeLevel::Warning} title={texts::BUG_TITLE} test_id="open-bug"><p>{ texts::BUG_ADVICE }</p></Notice> }
 }
 
-/// An achievement makes a claim about the learner's system, so it waits for the hunt.
-pub fn achievement(task: &TaskCard, standing: Standing) -> Option<Html> {
+fn evidence(id: &str, task: &TaskCard) -> String {
+    match Passes::load(id).survival(task.last_stage()) {
+        Some(hunt) => texts::survived(hunt.runs, hunt.crashes, hunt.cuts),
+        None if task.has_hunt => texts::SURVIVED_EARLIER.to_owned(),
+        None => texts::PASSED_SCENARIOS.to_owned(),
+    }
+}
+
+/// No test can prove the claim of an achievement. So it stays a goal, and the page says what was tested.
+pub fn achievement(id: &str, task: &TaskCard, standing: Standing) -> Option<Html> {
     let claim = render_code_spans(task.achievement.as_ref()?);
     let is_earned = standing == Standing::Survived || (standing == Standing::Passed && !task.has_hunt);
     let text = match standing {
-        _ if is_earned => html! { <><strong>{ texts::EARNED }</strong>{ " " }{ claim }</> },
+        _ if is_earned => {
+            html! { <><strong>{ texts::EARNED }</strong>{ " " }{ evidence(id, task) }{ " " }{ texts::TESTED }{ " " }<q>{ claim }</q></> }
+        }
         Standing::NotPassed => html! { <><strong>{ texts::goal(&task.title) }</strong>{ " " }{ claim }</> },
         _ => texts::waiting(&task.title).into(),
     };

@@ -1,6 +1,9 @@
 //! Saves the program of an open editor, without overwriting what other tabs have saved.
+//!
+//! Every change of an editor reaches the storage here. So this is the one place that keeps a replaced text.
 
 use super::use_storage_revision;
+use crate::editor::EditorHandle;
 use crate::store::{self, Draft, DraftVersions, carried};
 use gloo::events::EventListener;
 use js_sys::Reflect;
@@ -45,13 +48,30 @@ struct Autosave {
     text: AttrValue,
     /// Whether the text was the current version at the last save.
     is_current: bool,
+    /// The text that the last change has replaced.
+    replaced: Option<AttrValue>,
 }
 
 impl Autosave {
-    fn reconcile(&mut self, program: &AttrValue, starter: &str, versions: &mut DraftVersions) {
+    fn reconcile(
+        &mut self,
+        program: &AttrValue,
+        editor: &EditorHandle,
+        starter: &str,
+        versions: &mut DraftVersions,
+    ) {
         if *program != self.text {
-            versions.edit(&self.text, program);
-            *self = Self { text: program.clone(), is_current: true };
+            let before = std::mem::replace(&mut self.text, program.clone());
+            let loses_text = editor.take_replacement() && !program.starts_with(before.trim_end());
+            versions.edit(&before, program);
+            self.is_current = true;
+            self.replaced = None;
+            if before == starter {
+                versions.delete(starter);
+            } else if loses_text {
+                versions.keep(&before);
+                self.replaced = Some(before);
+            }
         } else if *program != starter {
             let was_cleared = versions.current.is_none();
             if was_cleared || self.is_current {
@@ -84,40 +104,23 @@ pub fn use_carried_program(slot: Rc<ProgramSlot>) {
 }
 
 /// Saves `program` whenever it or the storage changes, and tells `on_saved` whether that succeeded. Returns
-/// the other versions, and a callback that deletes one of them.
+/// the text that the last change has replaced.
 #[hook]
 pub fn use_autosave(
     slot: &Rc<ProgramSlot>,
     program: &AttrValue,
+    editor: &EditorHandle,
     on_saved: Callback<bool>,
-) -> (Vec<String>, Callback<String>) {
-    let autosave = use_mut_ref(|| Autosave { text: program.clone(), is_current: true });
-    let others = use_state_eq(Vec::new);
+) -> Option<AttrValue> {
+    let autosave = use_mut_ref(|| Autosave { text: program.clone(), is_current: true, replaced: None });
     let revision = use_storage_revision();
-    let publish = {
-        let (slot, program, others) = (Rc::clone(slot), program.clone(), others.setter());
-        move || {
-            let versions = DraftVersions::load(&slot.id);
-            others.set(versions.iter().filter(|text| program != **text).cloned().collect());
-            on_saved.emit(DraftVersions::is_saved(&slot.id));
-        }
-    };
-    let delete = {
-        let (slot, program, publish) = (Rc::clone(slot), program.clone(), publish.clone());
-        Callback::from(move |text: String| {
-            DraftVersions::update(&slot.id, |versions| {
-                versions.select(&program);
-                versions.delete(&text);
-            });
-            publish();
-        })
-    };
     // This saves while rendering. Yew postpones effects after a slow render, so a reload could come first.
     use_memo((program.clone(), revision), |(program, _)| {
         DraftVersions::update(&slot.id, |versions| {
-            autosave.borrow_mut().reconcile(program, &slot.starter, versions)
+            autosave.borrow_mut().reconcile(program, editor, &slot.starter, versions)
         });
     });
-    use_effect_with((program.clone(), revision), move |_| publish());
-    ((*others).clone(), delete)
+    let slot = Rc::clone(slot);
+    use_effect_with((program.clone(), revision), move |_| on_saved.emit(DraftVersions::is_saved(&slot.id)));
+    autosave.borrow().replaced.clone()
 }

@@ -31,7 +31,8 @@ pub use player::{prefers_reduced_motion, use_clock, use_frames, use_player};
 pub use session::{use_new_session, use_session, use_trace_copies};
 pub use size::{AssumedSize, use_media_query, use_size, use_width, with_assumed_size};
 pub use storage::{
-    announce_hunt, announce_import, use_import_count, use_storage_revision, use_unload_warning,
+    announce_change, announce_choice, announce_import, use_choice_count, use_import_count,
+    use_restart_after_removal, use_storage_revision, use_unload_warning,
 };
 pub use theme::{Theme, ThemeChoice, use_theme_root};
 pub use view::use_view;

@@ -6,16 +6,22 @@ use gloo::events::{EventListener, EventListenerOptions};
 use yew::prelude::*;
 
 const IMPORT_EVENT: &str = "netsplit-imported";
-const HUNT_EVENT: &str = "netsplit-hunted";
+const CHOICE_EVENT: &str = "netsplit-chosen";
+const CHANGE_EVENT: &str = "netsplit-stored";
 
 /// Tells the components of this tab that a backup was imported. The browser tells only the other tabs.
 pub fn announce_import() {
     announce(IMPORT_EVENT);
 }
 
-/// Tells the components of this tab that the result of a hunt was stored.
-pub fn announce_hunt() {
-    announce(HUNT_EVENT);
+/// Tells the editors of this tab that the learner has chosen another version as the current one.
+pub fn announce_choice() {
+    announce(CHOICE_EVENT);
+}
+
+/// Tells the components of this tab that a result was stored, or a version deleted.
+pub fn announce_change() {
+    announce(CHANGE_EVENT);
 }
 
 fn announce(event: &str) {
@@ -29,12 +35,32 @@ fn announce(event: &str) {
 /// data fires no event, but the window gets the focus back afterwards.
 #[hook]
 pub fn use_storage_revision() -> u32 {
-    use_event_count(&["storage", "focus", IMPORT_EVENT, HUNT_EVENT])
+    use_event_count(&["storage", "focus", IMPORT_EVENT, CHOICE_EVENT, CHANGE_EVENT])
 }
 
 #[hook]
 pub fn use_import_count() -> u32 {
     use_event_count(&[IMPORT_EVENT])
+}
+
+#[hook]
+pub fn use_choice_count() -> u32 {
+    use_event_count(&[CHOICE_EVENT])
+}
+
+/// Starts the page afresh when the work was removed from this browser, so that no tab still shows it.
+#[hook]
+pub fn use_restart_after_removal() {
+    use_effect_with((), |()| {
+        let restart = |_: &Event| {
+            if store::was_removed() {
+                crate::view::restart();
+            }
+        };
+        let listen = |event| Some(EventListener::new(&crate::view::window()?.into(), event, restart));
+        let listeners = ["storage", "pageshow"].map(listen);
+        move || drop(listeners)
+    });
 }
 
 #[hook]

@@ -81,7 +81,7 @@ fn tasks_and_demo(track: &Track, progress: &CourseProgress) -> Html {
             <div class="track-start">{ start_row(&tasks, texts::START) }{ link_row(texts::BUILDS_ON, earlier.collect()) }</div>
             <div class="track-tasks">
                 <ol class="tasks" data-test="track-tasks">{ for tasks.iter().map(|task| task_row(task, "")) }</ol>
-                { for tasks.iter().filter_map(|task| achievement(&task.card, task.standing())) }
+                { for tasks.iter().filter_map(|task| achievement(&task.id, &task.card, task.standing())) }
                 { link_row(texts::MORE_DEMOS, more_demos.collect()) }
             </div>
             if let Some(slug) = track.demos.first() { <InlineDemo slug={slug.clone()} /> }

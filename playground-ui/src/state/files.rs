@@ -3,6 +3,7 @@
 //! While the learner types, the list of files is the original and the text is derived from it. Otherwise an
 //! unfinished string would swallow the files after it.
 
+use crate::store::tabs::SavedTabs;
 use crate::strings::project::files as texts;
 use protocol::{ProgramFile, join_files, split_files};
 use std::rc::Rc;
@@ -42,9 +43,26 @@ pub fn program_files(program: &str) -> Vec<ProgramFile<'_>> {
 }
 
 impl EditorFiles {
-    pub fn replace(&mut self, program: &str) {
+    fn replace(&mut self, program: &str) {
         (self.list, self.shown) = (Vec::new(), 0);
         program_files(program).iter().for_each(|file| self.push(file.path, file.text));
+    }
+
+    /// Takes the files from `tabs` if they make up this very program, and otherwise from its `# file:` lines.
+    pub fn restore(&mut self, program: &str, tabs: Option<SavedTabs>) {
+        (self.list, self.shown) = (Vec::new(), 0);
+        tabs.iter().flatten().for_each(|(path, text)| self.push(path, text));
+        if self.list.is_empty() || self.program() != program {
+            self.replace(program);
+        }
+    }
+
+    /// Returns the files if the program's text would come apart into others.
+    pub fn hidden_tabs(&self) -> Option<SavedTabs> {
+        let program = self.program();
+        let paths = program_files(&program).into_iter().map(|file| file.path);
+        let is_told = paths.eq(self.list.iter().map(|file| file.path.as_str()));
+        (!is_told).then(|| self.list.iter().map(|file| (file.path.clone(), file.text.clone())).collect())
     }
 
     pub fn list(&self) -> &[EditorFile] {
@@ -69,16 +87,18 @@ impl EditorFiles {
         self.shown = self.list.iter().position(is_wanted).unwrap_or(self.shown);
     }
 
-    /// A pasted `# file:` line starts a file of its own. Returns whether such a file has replaced an older one.
+    /// A pasted `# file:` line starts a file of its own. The editor then loses its undo history, so this returns
+    /// whether any file has lost text.
     pub fn edit(&mut self, key: u32, text: &str) -> bool {
         let Some(index) = self.list.iter().position(|file| file.key == key) else { return false };
         let (parts, path) = (program_files(text), self.list[index].path.clone());
-        self.list[index].text = parts[0].text.to_owned();
+        let before = std::mem::replace(&mut self.list[index].text, parts[0].text.to_owned());
         if parts[0].text == text {
             return false;
         }
         self.list[index].key = self.next_key();
-        self.merge(&parts[1..], &path)
+        let replaces_file = self.merge(&parts[1..], &path);
+        replaces_file || !text.contains(before.trim())
     }
 
     /// Adds the files of another project's program. Its main file takes that project's name, and is shown. Returns
@@ -198,6 +218,18 @@ mod tests {
         assert_eq!((files.list().len(), files.shown().key), (3, key));
         files.edit(key, "import log");
         assert_eq!(files.program(), PROGRAM);
+    }
+
+    #[test]
+    fn saved_tabs_count_only_for_their_own_program() {
+        let mut files = files(PROGRAM);
+        assert_eq!(files.hidden_tabs(), None);
+        files.edit(files.shown().key, "'''");
+        let tabs = files.hidden_tabs();
+        files.restore(&files.program(), tabs.clone());
+        assert_eq!(files.list().len(), 3);
+        files.restore("x = 1", tabs);
+        assert_eq!(files.program(), "x = 1");
     }
 
     #[test]

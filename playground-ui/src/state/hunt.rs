@@ -2,7 +2,7 @@
 
 use super::{FailureAction, RunResults, RunViewTab, ScenarioStatus, SharedReport, TaskState, ToolProblem};
 use crate::supervisor::JobUpdate;
-use protocol::failure::{FailingRun, OrderedRuns, RunPlan, hunt_budget};
+use protocol::failure::{FailingRun, HuntReport, OrderedRuns, Recheck, RunPlan, hunt_budget};
 use protocol::{Response, UNCAUGHT_ERROR};
 
 #[derive(Debug, Clone, PartialEq, Default)]
@@ -12,6 +12,8 @@ pub struct HuntState {
     pub phase: HuntPhase,
     pub budget: u64,
     pub runs: OrderedRuns,
+    /// One for each open bug. They follow the ordinary runs, one after another.
+    rechecks: Vec<(Recheck, OrderedRuns)>,
     /// Several workers can have a find, but only that of the first seed counts.
     reports: Vec<SharedReport>,
 }
@@ -28,6 +30,7 @@ pub enum HuntPhase {
 
 #[derive(Debug, Clone, PartialEq)]
 pub enum HuntAction {
+    SetRechecks(Vec<Recheck>),
     Resume,
     Stop,
     /// Has the job, and the position of the seed.
@@ -35,6 +38,39 @@ pub enum HuntAction {
 }
 
 impl HuntState {
+    pub fn start(&mut self, is_project: bool) {
+        self.budget = hunt_budget(is_project);
+        self.apply(HuntAction::Resume);
+    }
+
+    /// Returns the index of the recheck that has its turn.
+    fn turn(&self) -> Option<usize> {
+        let total = &self.runs.total;
+        let is_due = total.is_over(self.budget) && total.find.is_none() && total.summary().is_ok();
+        self.rechecks.iter().position(|(recheck, runs)| is_due && !runs.total.is_over(recheck.budget))
+    }
+
+    /// Returns the only scenario that the next runs may use.
+    pub fn rechecked_scenario(&self) -> Option<String> {
+        self.turn().map(|index| self.rechecks[index].0.scenario.clone())
+    }
+
+    /// Returns the results of the rechecks that have begun.
+    pub fn rechecked(&self) -> impl Iterator<Item = &HuntReport> {
+        self.rechecks.iter().map(|(_, runs)| &runs.total).filter(|total| total.runs > 0)
+    }
+
+    /// Adds up the ordinary runs and the rechecks.
+    pub fn whole(&self) -> HuntReport {
+        let mut whole = self.runs.total.clone();
+        self.rechecked().for_each(|total| whole.add(total.clone()));
+        whole
+    }
+
+    pub fn whole_budget(&self) -> u64 {
+        self.rechecks.iter().map(|(recheck, _)| recheck.budget).fold(self.budget, u64::saturating_add)
+    }
+
     pub fn is_running(&self) -> bool {
         self.phase == HuntPhase::Running
     }
@@ -45,11 +81,18 @@ impl HuntState {
 
     pub fn has_survived(&self) -> bool {
         let total = &self.runs.total;
-        self.phase == HuntPhase::Ended && total.find.is_none() && total.summary().is_ok()
+        self.phase == HuntPhase::Ended
+            && total.find.is_none()
+            && total.summary().is_ok()
+            && self.rechecked().all(HuntReport::closes_bug)
     }
 
     pub fn apply(&mut self, action: HuntAction) {
         match action {
+            HuntAction::SetRechecks(rechecks) => {
+                self.rechecks =
+                    rechecks.into_iter().map(|recheck| (recheck, OrderedRuns::default())).collect();
+            }
             HuntAction::Resume => (self.phase, self.job) = (HuntPhase::Running, self.job + 1),
             _ if !self.is_running() => {}
             HuntAction::Stop => self.phase = HuntPhase::Stopped,
@@ -65,10 +108,31 @@ impl HuntState {
         let JobUpdate::Response(response) = update else { return };
         match *response {
             Response::Report(report) => self.reports.push((*report).into()),
-            Response::Hunted(run) => self.runs.finish(position.into(), run, self.budget),
+            Response::Hunted(run) => self.add_run(position.into(), run),
             _ => {}
         }
-        if self.runs.total.is_over(self.budget) {
+    }
+
+    fn add_run(&mut self, position: u64, run: HuntReport) {
+        let counted = self.whole().runs;
+        let (budget, runs) = match self.turn() {
+            Some(index) => (self.rechecks[index].0.budget, &mut self.rechecks[index].1),
+            None => (self.budget, &mut self.runs),
+        };
+        let first_position = counted - runs.total.runs;
+        runs.finish(position - first_position, run, budget);
+        if !runs.total.is_over(budget) {
+            return;
+        }
+        if runs.total.find.is_some() {
+            self.runs.total = self.whole();
+            self.rechecks.clear();
+        }
+        if self.turn().is_some() {
+            // The runs that are under way belong to the part that has ended.
+            self.reports.clear();
+            self.job += 1;
+        } else {
             self.phase = HuntPhase::Ended;
         }
     }
@@ -89,8 +153,7 @@ impl RunResults {
 
 impl TaskState {
     pub(super) fn start_hunt(&mut self) {
-        self.hunt.budget = hunt_budget(self.stage.is_some());
-        self.hunt.apply(HuntAction::Resume);
+        self.hunt.start(self.stage.is_some());
     }
 
     pub(super) fn apply_to_hunt(&mut self, action: HuntAction) {
@@ -124,6 +187,30 @@ impl TaskState {
             self.failures.apply(FailureAction::Explain(config, run));
             self.failures.is_unasked = true;
             self.run_view.tab = RunViewTab::Story;
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn with_an_open_bug_the_recheck_decides() {
+        for find in [None, Some(("crashes".to_owned(), 3))] {
+            let run = HuntReport { runs: 1, events: hunt_budget(false), ..HuntReport::default() };
+            let mut hunt = HuntState::default();
+            hunt.start(false);
+            hunt.apply(HuntAction::SetRechecks(vec![Recheck {
+                scenario: "crashes".to_owned(),
+                budget: 2 * run.events,
+            }]));
+            hunt.add_run(0, run.clone());
+            assert_eq!((hunt.is_running(), hunt.rechecked_scenario().as_deref()), (true, Some("crashes")));
+            hunt.add_run(2, HuntReport { find: find.clone(), ..run.clone() });
+            hunt.add_run(1, run);
+            assert_eq!((hunt.has_survived(), hunt.whole().runs), (find.is_none(), 3));
+            assert_eq!((hunt.phase, hunt.runs.total.find), (HuntPhase::Ended, find));
         }
     }
 }

@@ -14,6 +14,7 @@ mod standing;
 mod task;
 mod task_runs;
 mod task_tools;
+mod versions;
 mod workbench;
 
 pub use course::{CourseProgress, CourseTask, stages_passed};
@@ -36,4 +37,5 @@ pub use run_view::{
 pub use runs::{RunConfig, RunFigures, RunResults, RunStatus, ScenarioResult, ScenarioStatus};
 pub use standing::Standing;
 pub use task::{LineJump, SolutionVisibility, TaskAction, TaskState};
+pub use versions::ProgramVersions;
 pub use workbench::{Column, Reading, Screen, Workbench, WorkbenchAction};

@@ -98,7 +98,6 @@ pub enum TaskAction {
     SetEarlierCode(Rc<[EarlierSolution]>),
     /// The program was replaced with the starter code.
     Reset,
-    DismissNotice,
     SetSeed(String),
     SetNodePrograms(NodePrograms),
     RunRequested(RunConfig),
@@ -208,7 +207,6 @@ impl TaskState {
             TaskAction::ToggleReference(function) => self.toggle_reference(function),
             TaskAction::SetEarlierCode(earlier) => (self.earlier, self.file) = (earlier, None),
             TaskAction::Reset => self.was_reset = true,
-            TaskAction::DismissNotice => self.was_reset = false,
             TaskAction::SetSeed(text) => self.seed_text = text,
             TaskAction::SetNodePrograms(node_programs) => self.node_programs = node_programs,
             TaskAction::RunRequested(config) => self.start_run(config),

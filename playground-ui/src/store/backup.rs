@@ -1,6 +1,6 @@
 //! A JSON file with all programs and progress. Importing it only adds to what the browser has.
 
-use super::{BestResults, DraftVersions, HuntRecord, TaskProgress, local};
+use super::{BestResults, DraftVersions, HuntRecord, Passes, TaskProgress, local};
 use grading::{BACKUP_FORMAT as FORMAT, BACKUP_VERSION as VERSION};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -10,6 +10,7 @@ use tracks::split_stage;
 const VERSION_WITHOUT_BEST: u32 = 1;
 const VERSION_WITHOUT_HUNTS: u32 = 2;
 const VERSION_WITHOUT_BUGS: u32 = 3;
+const VERSION_WITHOUT_PASSES: u32 = 4;
 
 #[derive(Serialize, Deserialize)]
 pub struct Backup {
@@ -41,6 +42,8 @@ struct TaskBackup {
     best: BestResults,
     #[serde(skip_serializing_if = "HuntRecord::is_empty")]
     hunts: HuntRecord,
+    #[serde(skip_serializing_if = "Passes::is_empty")]
+    passes: Passes,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -57,6 +60,22 @@ pub struct ImportSummary {
     pub changed: usize,
     /// The tasks whose program got another version.
     pub conflicts: Vec<String>,
+    /// Each task that opens with another program than in the file, and the file's program.
+    pub unused: Vec<(String, String)>,
+}
+
+impl ImportSummary {
+    /// Makes the file's programs the current ones. The earlier ones stay as other versions.
+    pub fn use_programs(&mut self) {
+        for (task, program) in self.unused.drain(..) {
+            DraftVersions::update(&task, |versions| versions.select(&program));
+        }
+    }
+}
+
+/// The editor converts line endings, which would make the same program look like another one.
+fn as_in_editor(text: &str) -> String {
+    text.replace("\r\n", "\n")
 }
 
 impl TaskBackup {
@@ -66,15 +85,17 @@ impl TaskBackup {
             progress: TaskProgress::load(task).unwrap_or_default(),
             best: BestResults::load(task),
             hunts: HuntRecord::load(task),
+            passes: Passes::load(task),
         }
     }
 
     fn version(&self) -> u32 {
         match (self.best.is_empty(), self.hunts.is_empty()) {
+            _ if !self.passes.is_empty() || !self.hunts.efforts.is_empty() => VERSION,
             (true, true) => VERSION_WITHOUT_BEST,
             (false, true) => VERSION_WITHOUT_HUNTS,
             (_, false) if self.hunts.bugs.is_empty() => VERSION_WITHOUT_BUGS,
-            (_, false) => VERSION,
+            (_, false) => VERSION_WITHOUT_PASSES,
         }
     }
 }
@@ -124,16 +145,21 @@ impl Backup {
 
     pub fn import(&self) -> ImportSummary {
         let (mut changed, mut conflicts) = (BTreeSet::new(), Vec::new());
+        let mut unused = Vec::new();
         for (task, backup) in &self.tasks {
             let before = TaskBackup::load(task);
             DraftVersions::update(task, |versions| {
-                // The editor converts line endings, which would make the same program look like another one.
-                backup.program.iter().for_each(|text| versions.keep(&text.replace("\r\n", "\n")));
+                backup.program.iter().for_each(|text| versions.keep(&as_in_editor(text)));
             });
             backup.progress.save(task);
             backup.best.save(task);
             backup.hunts.save(task);
+            Passes::update(task, |passes| passes.merge(&backup.passes));
             let after = TaskBackup::load(task);
+            let program = backup.program.current.as_deref().map(as_in_editor);
+            if program != after.program.current {
+                unused.extend(program.map(|program| (task.clone(), program)));
+            }
             if after != before {
                 changed.insert(split_stage(task).0);
             }
@@ -141,6 +167,6 @@ impl Backup {
                 conflicts.push(task.clone());
             }
         }
-        ImportSummary { changed: changed.len(), conflicts }
+        ImportSummary { changed: changed.len(), conflicts, unused }
     }
 }

@@ -2,7 +2,7 @@
 //! are part of the saved JSON format.
 
 use super::local;
-use protocol::failure::HuntRun;
+use protocol::failure::{HuntRun, Recheck, hunt_budget};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use tracks::TaskCard;
@@ -25,6 +25,9 @@ pub struct HuntRecord {
     /// tabs and backups can merge in any order.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub(super) bugs: BTreeMap<String, u32>,
+    /// For each hunt with a find, the most events that finding one took.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(super) efforts: BTreeMap<String, u64>,
 }
 
 impl HuntRecord {
@@ -62,6 +65,20 @@ impl HuntRecord {
         self
     }
 
+    pub fn with_effort(mut self, hunt: &str, events: u64) -> Self {
+        let effort = self.efforts.entry(hunt.to_owned()).or_default();
+        *effort = events.max(*effort);
+        self
+    }
+
+    /// Returns what a program must survive to close the open bugs. An older find has no effort, but took at most one budget.
+    pub fn rechecks(&self, card: &TaskCard, stage: usize) -> Vec<Recheck> {
+        let budget = hunt_budget(card.project.is_some());
+        let hunts: BTreeSet<_> = self.open_hunts(card, stage).collect();
+        let effort = |hunt: &str| self.efforts.get(hunt).copied().unwrap_or(budget);
+        hunts.into_iter().map(|hunt| Recheck::new(hunt, effort(hunt), budget)).collect()
+    }
+
     /// `self` must be the record from the start of the hunt, because the hunt says nothing about later finds.
     pub fn with_survival(&self, card: &TaskCard, stage: usize) -> Self {
         Self { survived: self.survived.max(stage), ..self.with_closed_bugs(card, stage) }
@@ -97,7 +114,7 @@ impl HuntRecord {
             let own = self.bugs.entry(hunt.clone()).or_default();
             *own = (*own).max(*revision);
         }
-        self
+        other.efforts.iter().fold(self, |record, (hunt, events)| record.with_effort(hunt, *events))
     }
 }
 
@@ -121,6 +138,16 @@ mod tests {
         assert_eq!([2, 3, 4].map(|stage| found.has_open_bug(&card, stage)), [false, true, true]);
         assert!(found.with_survival(&card, 2).has_open_bug(&card, 3));
         assert!(!found.with_survival(&card, 4).has_open_bug(&card, 3));
+    }
+
+    #[test]
+    fn an_open_bug_is_rechecked_where_it_was_found_also_at_a_later_stage() {
+        let old = HuntRecord::default().with_find(find());
+        let found = old.clone().merge(&old.clone().with_effort("crashes", 600_000));
+        let recheck = |budget| [Recheck { scenario: "crashes".to_owned(), budget }];
+        assert_eq!(found.rechecks(&card(), 4), recheck(2_400_000));
+        assert_eq!(old.rechecks(&card(), 4), recheck(4_000_000));
+        assert_eq!(found.with_survival(&card(), 4).rechecks(&card(), 4), []);
     }
 
     #[test]

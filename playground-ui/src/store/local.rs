@@ -13,6 +13,10 @@ use web_sys::Storage;
 /// Increase the version when a record format changes, so that old records keep their keys. The prefix is
 /// needed because all sites on one origin share the storage.
 const NAMESPACE: &str = "netsplit:1:";
+/// Every key of Netsplit starts with this.
+const PREFIX: &str = "netsplit:";
+/// This key holds the time at which the user last removed all work.
+const REMOVAL_KEY: &str = "netsplit:removed";
 
 #[derive(Clone)]
 struct UnsavedRecord {
@@ -24,9 +28,42 @@ struct UnsavedRecord {
 
 thread_local! {
     static UNSAVED: RefCell<BTreeMap<String, UnsavedRecord>> = RefCell::default();
+    static REMOVAL_AT_START: Option<String> = last_removal();
 }
 
+/// A tab that was open when the work was removed has no storage, because it would save its program again.
 fn storage() -> Option<Storage> {
+    browser_storage().filter(|_| !was_removed())
+}
+
+fn last_removal() -> Option<String> {
+    browser_storage()?.get_item(REMOVAL_KEY).ok()?
+}
+
+/// Returns whether any tab has removed all work since this page was loaded.
+pub fn was_removed() -> bool {
+    let last = last_removal();
+    REMOVAL_AT_START.with(|known| last.is_some() && last != *known)
+}
+
+/// Removes all records and settings. The keys of other sites on this origin stay.
+pub fn remove_all() -> Result<(), JsValue> {
+    UNSAVED.take();
+    let Some(storage) = browser_storage() else { return Ok(()) };
+    let mark = || storage.set_item(REMOVAL_KEY, &js_sys::Date::now().to_string());
+    // Other tabs must see the mark first. A full storage has room for it only afterwards.
+    let marked = mark();
+    for key in keys_of(&storage).iter().filter(|key| key.starts_with(PREFIX) && *key != REMOVAL_KEY) {
+        storage.remove_item(key)?;
+    }
+    marked.or_else(|_| mark())
+}
+
+fn keys_of(storage: &Storage) -> Vec<String> {
+    (0..).map_while(|index| storage.key(index).ok().flatten()).collect()
+}
+
+fn browser_storage() -> Option<Storage> {
     let window = crate::view::window()?;
     let storage =
         if crate::view::has_tab_storage() { window.session_storage() } else { window.local_storage() };
@@ -90,6 +127,15 @@ pub fn write<T: Serialize>(key: &str, record: &T) {
     }
 }
 
+/// Stores a record that is no part of the learner's work, or removes it. Nothing is lost if that fails.
+pub fn write_note<T: Serialize>(key: &str, record: Option<&T>) {
+    if let Some(record) = record {
+        write_text(key, &to_json(record));
+    } else if let Some(storage) = storage() {
+        _ = storage.remove_item(&format!("{NAMESPACE}{key}"));
+    }
+}
+
 pub fn keep_in_memory<T: Serialize>(key: &str, record: &T) {
     let text = to_json(record);
     let is_backed_up = unsaved(key).is_some_and(|before| before.is_backed_up && before.text == text);
@@ -107,7 +153,7 @@ pub fn is_in_memory(key: &str) -> bool {
 
 /// Returns whether closing the page would lose a record that is neither stored nor in a backup.
 pub fn has_unsaved_work() -> bool {
-    UNSAVED.with_borrow(|records| records.values().any(|record| !record.is_backed_up))
+    !was_removed() && UNSAVED.with_borrow(|records| records.values().any(|record| !record.is_backed_up))
 }
 
 pub fn mark_backed_up() {
@@ -118,7 +164,7 @@ pub fn mark_backed_up() {
 pub fn tasks() -> BTreeSet<String> {
     let mut keys: Vec<String> = UNSAVED.with_borrow(|records| records.keys().cloned().collect());
     if let Some(storage) = storage() {
-        let stored = (0..).map_while(|index| storage.key(index).ok().flatten());
+        let stored = keys_of(&storage).into_iter();
         keys.extend(stored.filter_map(|key| Some(key.strip_prefix(NAMESPACE)?.to_owned())));
     }
     keys.iter().filter_map(|key| Some(key.split_once(':')?.1.to_owned())).collect()

@@ -1,10 +1,10 @@
 //! Saves programs, progress and settings in the browser, and in backup files. Nothing is sent to a server.
 //!
-//! Architecture Invariant: a program is only ever replaced by an edit of that same program. If two tabs or a
+//! Architecture Invariant: only an edit of a program overwrites it. If it is replaced as a whole, or if two tabs or a
 //! backup disagree, all versions are kept until the learner deletes one.
 //!
 //! The work is in local storage, or in memory if that is blocked or full. A program from another tab or from a backup
-//! becomes a second version ([`DraftVersions`]), and progress only grows.
+//! becomes a second version ([`DraftVersions`]), and progress only grows. [`Passes`] has the programs that earned it.
 
 pub mod assignment;
 mod backup;
@@ -15,18 +15,32 @@ mod earlier;
 mod hunts;
 mod local;
 pub mod module;
+mod passes;
 mod path;
 mod record;
+pub mod tabs;
+mod unfinished_hunt;
 mod versions;
 
 pub use backup::{Backup, BackupError, ImportSummary};
 pub use best::{BestResult, BestResults};
 pub use earlier::{earlier_solutions, set_uses_earlier_code, uses_earlier_code};
 pub use hunts::HuntRecord;
-pub use local::{ask_to_persist, has_unsaved_work, is_available, mark_backed_up, read_text, write_text};
+pub use local::{
+    ask_to_persist, has_unsaved_work, is_available, mark_backed_up, read_text, was_removed, write_text,
+};
+pub use passes::{PassedProgram, Passes, Survival};
 pub use path::{follow_path, followed_path, has_chosen_list};
 pub use record::{Draft, TaskProgress};
+pub use unfinished_hunt::UnfinishedHunt;
 pub use versions::DraftVersions;
 
 /// The key of the text that holds the ID of the last opened task.
 pub const LAST_TASK_KEY: &str = "last-task";
+
+/// Removes everything that the user has stored. The page must be loaded again afterwards.
+pub async fn remove_all() -> Result<(), wasm_bindgen::JsValue> {
+    let modules = module::remove_all().await;
+    local::remove_all()?;
+    modules.map(drop)
+}

@@ -17,6 +17,8 @@ extern "C" {
     async fn find(digest: &str) -> Result<JsValue, JsValue>;
     #[wasm_bindgen(catch)]
     async fn keep(slot: &str, digest: Option<&str>) -> Result<JsValue, JsValue>;
+    #[wasm_bindgen(catch, js_name = removeAll)]
+    pub(super) async fn remove_all() -> Result<JsValue, JsValue>;
 }
 
 thread_local! {
@@ -26,6 +28,10 @@ thread_local! {
 
 fn key(slot: &str) -> String {
     format!("module/{slot}")
+}
+
+pub(super) fn is_module(program: &str) -> bool {
+    ExternalFile::parse(program).is_some()
 }
 
 /// Makes a file known to this tab, so that a worker can check it.

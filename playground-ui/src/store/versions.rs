@@ -1,5 +1,5 @@
-//! The versions of a learner's program for one task. There is more than one if two tabs have edited the
-//! program, or if a backup held a different one.
+//! The versions of a learner's program for one task. There is more than one if it was replaced, if two tabs have
+//! edited it, or if a backup held a different one.
 //!
 //! The other versions have their own key, so that a tab with an older release can't overwrite them.
 

@@ -87,6 +87,19 @@ pub mod assignment {
     pub const HAND_IN: &str = "Hand in your work";
     pub const HOW: &str = "Save one file with your name and your current programs, and give it to your teacher. Your teacher runs \
         the programs again, perhaps on other seeds.";
+    pub const PASSED: &str = "This program has passed.";
+    pub const SURVIVED: &str = "This program has passed, and survived the hunt.";
+    pub const NOT_SURVIVED: &str =
+        "This program has passed, but no survived hunt is recorded for it. Run it, and let the hunt finish.";
+    pub const OPEN_BUG: &str = "This program has passed, but the task has an open bug.";
+    pub const CHANGED: &str =
+        "Your program has changed since it passed. Run it again, or use the one that passed.";
+    pub const UNKNOWN: &str = "You passed this task earlier, but it isn't known whether with this version. Run it again to be sure.";
+    pub const NOT_PASSED: &str = "This program hasn't passed.";
+    pub const NO_PROGRAM: &str = "You have no program yet.";
+    pub const USE_PASSED: &str = "Use the program that passed";
+    pub const USE_SURVIVED: &str = "Use the program that survived";
+    pub const CHOOSE: &str = "Choose a version";
     pub const NAME: &str = "Your name";
     pub const SAVE: &str = "Save the hand-in";
     pub const NO_MODULE: &str =
@@ -103,6 +116,12 @@ pub mod assignment {
             (false, true) => "These tasks offer solutions, but no hints.",
             (false, false) => "These tasks offer no hints and no solutions.",
         }
+    }
+
+    pub fn versions(count: usize) -> String {
+        format!(
+            "This browser has {count} versions. If you loaded a file or share this computer, check that you hand in the right one."
+        )
     }
 
     pub fn saved(file: &str, programs: usize, tasks: usize) -> String {

@@ -152,8 +152,7 @@ pub mod hunt {
     use super::count;
 
     pub const RUNNING: &str = "A hunt now looks for rare failures. It goes on if you open another task.";
-    pub const CHECKING: &str =
-        "The hunt is checking whether the bug is gone. An edit can also just move the faults.";
+    pub const CHECKING: &str = "The hunt is checking whether the bug is gone. An edit can also just make it rarer, so this hunt takes longer.";
     pub const OLD_RUN_PASSES: &str = "The old run passes, but the bug is still open";
     pub const PROGRESS: &str = "Progress of the hunt";
     pub const STOP: &str = "Stop the hunt";

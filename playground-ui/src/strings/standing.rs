@@ -1,5 +1,7 @@
 //! The texts about passed tasks, open bugs, survived hunts and achievements.
 
+use protocol::failure::counted;
+
 pub const PASSED: &str = "Passed";
 pub const OPEN_BUG: &str = "Open bug";
 pub const SURVIVED: &str = "Survived the hunt";
@@ -7,6 +9,18 @@ pub const OPEN_BUGS: &str = "Open bugs:";
 pub const BUG_TITLE: &str = "A hunt has found a bug, which is still open.";
 pub const BUG_ADVICE: &str = "Run repeats the failing run. The bug closes when your program survives a hunt.";
 pub const EARNED: &str = "Achievement earned.";
+pub const TESTED: &str = "That tests this goal, but can't prove it:";
+pub const SURVIVED_EARLIER: &str = "One of your programs survived the hunt.";
+pub const PASSED_SCENARIOS: &str = "One of your programs passed all scenarios.";
+
+pub fn survived(runs: u64, crashes: u64, cuts: u64) -> String {
+    let runs = counted(runs, "run", "runs");
+    let faults = [(crashes, "crash", "crashes"), (cuts, "cut in the network", "cuts in the network")];
+    let happened = faults.into_iter().filter(|(count, ..)| *count > 0);
+    let parts: Vec<_> = happened.map(|(count, one, several)| counted(count, one, several)).collect();
+    let with = if parts.is_empty() { "" } else { " with " };
+    format!("One of your programs survived {runs}{with}{}.", parts.join(" and "))
+}
 
 pub fn goal(task: &str) -> String {
     format!("After “{task}”:")

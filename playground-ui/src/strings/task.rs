@@ -82,9 +82,9 @@ pub mod editor {
     pub const REFERENCE_TITLE: &str = "Choose whose version of each function runs: yours, or the one from the reference \
         solution. The task is solved when all functions are yours.";
     pub const RESET: &str = "Reset code";
-    pub const RESET_TITLE: &str = "Replace your code with the starter code. You can undo this.";
-    pub const RESET_DONE: &str =
-        "Your code was replaced with the starter code. Press Ctrl+Z in the editor to get it back.";
+    pub const RESET_TITLE: &str =
+        "Replace your code with the starter code. Your code is kept as another version.";
+    pub const RESET_DONE: &str = "The starter code is back. Ctrl+Z (Cmd+Z on a Mac) undoes this.";
     pub const SAVED_IN_TAB: &str = "Edits stay in this tab, and don't change the original";
     pub const NOT_SAVED: &str = "Couldn't save your code, because this browser's storage is full or blocked. \
         Copy your code before you close the page.";

@@ -152,7 +152,8 @@ pub enum FailureRequest {
     /// Searches from the end of a player's moves. The last response is [`Response::Suggested`].
     Suggest { program: TaskProgram, search: String, moves: Vec<Move> },
     /// Each run gives a [`Response::Hunted`] with the total so far. The [`Response::Report`] of a find comes before that.
-    Hunt { program: TaskProgram, plan: HuntPlan },
+    /// If `scenarios` is empty, all hunts take turns.
+    Hunt { program: TaskProgram, scenarios: Vec<String>, plan: HuntPlan },
     /// Repeats earlier finds. The responses are the [`Response::Report`] of the first that still fails, and
     /// [`Response::Judged`].
     RepeatFinds { program: TaskProgram, finds: Vec<HuntRun> },

@@ -11,15 +11,21 @@ type ToolResult<T> = Result<T, Vec<Diagnostic>>;
 #[derive(Debug, Default)]
 pub struct FailureSession {
     /// The page asks for one seed after another, and parsing takes longer than many runs.
-    hunter: Option<(TaskProgram, Hunter)>,
+    hunter: Option<(TaskProgram, Vec<String>, Hunter)>,
 }
 
 impl FailureSession {
-    fn hunt(&mut self, program: TaskProgram, plan: HuntPlan, post: &mut ResponseSink<'_>) -> ToolResult<()> {
-        if self.hunter.as_ref().is_none_or(|(known, _)| *known != program) {
-            self.hunter = Hunter::new(&program, &[])?.map(|hunter| (program, hunter));
+    fn hunt(
+        &mut self,
+        program: TaskProgram,
+        scenarios: Vec<String>,
+        plan: HuntPlan,
+        post: &mut ResponseSink<'_>,
+    ) -> ToolResult<()> {
+        if self.hunter.as_ref().is_none_or(|(known, names, _)| *known != program || *names != scenarios) {
+            self.hunter = Hunter::new(&program, &scenarios)?.map(|hunter| (program, scenarios, hunter));
         }
-        let Some((program, hunter)) = &self.hunter else { return Ok(()) };
+        let Some((program, _, hunter)) = &self.hunter else { return Ok(()) };
         let total = hunter.hunt(plan, &mut |total| post(Response::Hunted(total.clone())));
         post_find(program, total.find.as_ref(), post)?;
         post(Response::Hunted(total));
@@ -28,7 +34,9 @@ impl FailureSession {
 
     pub fn handle(&mut self, request: FailureRequest, post: &mut ResponseSink<'_>) -> ToolResult<()> {
         let last = match request {
-            FailureRequest::Hunt { program, plan } => return self.hunt(program, plan, post),
+            FailureRequest::Hunt { program, scenarios, plan } => {
+                return self.hunt(program, scenarios, plan, post);
+            }
             FailureRequest::RepeatFinds { program, finds } => return repeat_finds(&program, &finds, post),
             FailureRequest::Shrink { programs, run } => {
                 let on_progress = &mut |progress| post(Response::Shrunk(progress));

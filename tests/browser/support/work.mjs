@@ -36,11 +36,12 @@ export const saveBackup = (page) =>
     return JSON.parse(await readFile(await download.path(), "utf8"));
   });
 
-// Returns the page's message.
-export const loadBackup = (page, content) =>
+// Returns the page's message. `choice` is a button to press in it.
+export const loadBackup = (page, content, choice) =>
   inBackupDialog(page, async (dialog) => {
     const [chooser] = await Promise.all([page.waitForEvent("filechooser"), press(dialog, "Load from a file")]);
     await chooser.setFiles({ name: "work.json", mimeType: "application/json", buffer: Buffer.from(content) });
+    if (choice) await press(dialog, choice);
     return dialog.locator(".notice").innerText();
   });
 

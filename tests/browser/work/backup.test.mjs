@@ -39,6 +39,9 @@ test("loading a file keeps the work that is there", async ({ page, open }) => {
   await page.locator("[data-test=other-versions]").waitFor();
   const expected = { [ECHO]: work("# here", 3, ["# there"]), "99-later/task": work("# later") };
   assert.deepEqual((await saveBackup(page)).tasks, expected);
+  await loadBackup(page, file, "Use the file's programs");
+  await waitForProgram(page, "# there");
+  assert.deepEqual((await saveBackup(page)).tasks[ECHO], work("# there", 3, ["# here"]));
 });
 
 test("a file with a byte order mark and CRLF replaces the untouched starter", async ({ page, open }) => {
@@ -57,7 +60,7 @@ test("a wrong, damaged or newer file is explained and changes nothing", async ({
     ['{"format": "other", "version": 7}', /didn't save this file/],
     [backupOf({ [ECHO]: work("# a") }).slice(0, -20), /damaged or incomplete at line \d+/],
     [backupOf({ [ECHO]: work("# a"), "03-gossip/flood": work(7) }), /damaged/],
-    [backupOf(["another shape"], 5), /newer version/],
+    [backupOf(["another shape"], 6), /newer version/],
   ]) {
     assert.match(await loadBackup(page, content), message);
   }

@@ -5,7 +5,7 @@ import { assertAccessible } from "../support/accessibility.mjs";
 import { openTask, program, run, setProgram } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { project } from "../support/projects.mjs";
-import { SMALL_LAPTOP, link, part, says } from "../support/session.mjs";
+import { SMALL_LAPTOP, button, link, part, says } from "../support/session.mjs";
 import { ECHO, loadBackup, saveBackup, storeRecords } from "../support/work.mjs";
 
 const TASK = "08-store/client-sessions";
@@ -36,7 +36,7 @@ test("a find stays open until a hunt is survived, and opens again if the bug ret
 
   await runProgram(page, RIGHT);
   await says(page, "run-progress", "the bug is still open");
-  await says(page, "hunt", "Survived");
+  await says(page, "hunt", /Survived.*The bug is closed after \d+ more runs/);
   await says(page, "run-progress", "Task passed");
   await loadBackup(page, JSON.stringify(older));
   await expectStanding(lesson, "survived");
@@ -46,7 +46,7 @@ test("a find stays open until a hunt is survived, and opens again if the bug ret
   // Clearing the site's data must not leave the pass without its bug.
   await page.evaluate(() => (localStorage.clear(), dispatchEvent(new Event("focus"))));
   const { version, tasks } = await saveBackup(page);
-  expect([version, tasks[TASK].hunts.survived]).toEqual([4, 1]);
+  expect([version, tasks[TASK].hunts.survived]).toEqual([5, 1]);
 }, SMALL_LAPTOP);
 
 for (const [text, note, standing] of [[RIGHT, "found no failure", "survived"], [WRONG, "found a bug", "open-bug"]]) {
@@ -63,6 +63,21 @@ for (const [text, note, standing] of [[RIGHT, "found no failure", "survived"], [
     await expectStanding(page.locator(`[data-task="${TASK}"]`), standing);
   }, SMALL_LAPTOP);
 }
+
+test("a hunt that a reload has ended starts again, but not one that the learner has stopped", async ({ page, open }) => {
+  const isRemembered = () => page.evaluate(() => "netsplit:1:hunting/01-messages/echo" in localStorage);
+  await openTask(page, open, ECHO);
+  await runProgram(page, program(ECHO, "solution"));
+  await button(page, "Stop the hunt").click();
+  await expect.poll(isRemembered).toBe(false);
+  await button(page, "Continue the hunt").click();
+  await expect.poll(isRemembered).toBe(true);
+  await openTask(page, open, "01-messages/init");
+  await page.reload();
+  await says(page, "background-hunt", "found no failure");
+  await expect.poll(isRemembered).toBe(false);
+  expect((await saveBackup(page)).tasks[ECHO].passes).toMatchObject([{ program: program(ECHO, "solution"), survived: 1 }]);
+}, SMALL_LAPTOP);
 
 test("no page makes a project's claim before the hunt, or while a bug is open", async ({ page, open }) => {
   const [id, passed] = ["projects/primary-backup", { seeds: 3, tried: true }];
@@ -84,6 +99,7 @@ test("no page makes a project's claim before the hunt, or while a bug is open", 
     }
     await expectStanding(part(page, "stages").locator("[aria-current]"), standing);
   }
+  await says(page, "achievement", "survived the hunt. That tests this goal, but can't prove it");
 });
 
 // Commit 120376f2 wrote this storage and this backup. In `TASK`, a find came before a hunt that was survived.

@@ -21,7 +21,7 @@ function fillStorage() {
 
 test("two tabs keep both versions and say so", async ({ context, site }) => {
   const tabs = [await openTab(context, site), await openTab(context, site)];
-  for (const [turn, text] of ["# a1", "# b1", "# a2", "# b2"].entries()) {
+  for (const [turn, text] of ["# a", "# b", "# a2", "# b2"].entries()) {
     await setProgram(tabs[turn % 2], text);
     const other = versionsOf(tabs[(turn + 1) % 2]);
     await press(other, "Show");

@@ -1,6 +1,7 @@
 //! Small parts that any other component may use, such as icons, dialogs and form fields.
 
 pub mod code;
+pub mod confirm;
 pub mod copy;
 pub mod dialog;
 pub mod dom;

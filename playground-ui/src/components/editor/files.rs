@@ -9,7 +9,7 @@ use super::pane::{EditorFooter, EditorPaneProps};
 use crate::components::controls::dom::reveal;
 use crate::editor::{EditorCommand, EditorEvent, EditorHandle, EditorMark, TracedLine};
 use crate::state::{EditorFile, EditorFiles, FileLines, LineJump, TaskAction, file_name};
-use crate::store::DraftVersions;
+use crate::store;
 use crate::strings::project::files as texts;
 use crate::strings::task::editor as editor_texts;
 use protocol::debug::CodeLine;
@@ -25,6 +25,7 @@ pub struct FileEditors {
     editors: RefCell<BTreeMap<u32, EditorHandle>>,
     /// The key of a file, and the line to which its cursor has to move.
     jump: Cell<Option<(u32, LineJump)>>,
+    whole: EditorHandle,
     task: String,
     on_action: Callback<TaskAction>,
     update: UseForceUpdateHandle,
@@ -42,7 +43,10 @@ impl FileEditors {
     fn publish(&self, removes_text: bool) {
         let program = self.files.borrow().program();
         if removes_text {
-            DraftVersions::update(&self.task, |versions| versions.keep(&program));
+            self.whole.note_replacement();
+        }
+        if let Some(tabs) = self.files.borrow().hidden_tabs() {
+            store::tabs::save(&self.task, &tabs);
         }
         self.on_action.emit(TaskAction::Edited(program));
         self.update.force_update();
@@ -92,15 +96,15 @@ impl FileEditors {
     }
 
     fn editor(&self, key: u32) -> EditorHandle {
-        self.editors.borrow_mut().entry(key).or_default().clone()
+        self.editors.borrow_mut().entry(key).or_insert_with(|| self.whole.new_part()).clone()
     }
 
     fn obey(&self, command: EditorCommand) {
         match command {
             EditorCommand::Replace(text) => {
-                let had_text = !self.files.borrow().program().trim().is_empty();
-                self.files.borrow_mut().replace(&text);
-                self.publish(had_text);
+                let differs = self.files.borrow().program() != text;
+                self.files.borrow_mut().restore(&text, store::tabs::load(&self.task));
+                self.publish(differs);
                 self.enter_shown();
             }
             EditorCommand::GoTo(line) => self.go_to(self.lines().locate(line)),
@@ -173,12 +177,13 @@ fn use_file_editors(props: &FilesPaneProps) -> Rc<FileEditors> {
     let update = use_force_update();
     let editors = use_memo((), |()| {
         let mut files = EditorFiles::default();
-        files.replace(&pane.program);
+        files.restore(&pane.program, store::tabs::load(&pane.task.id));
         let (task, on_action) = (pane.task.id.clone(), pane.on_action.clone());
         FileEditors {
             files: files.into(),
             editors: RefCell::default(),
             jump: None.into(),
+            whole: pane.editor.clone(),
             task,
             on_action,
             update,

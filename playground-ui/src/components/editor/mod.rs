@@ -7,6 +7,7 @@ pub mod files;
 pub mod functions;
 pub mod module;
 pub mod pane;
+pub mod version_list;
 pub mod versions;
 pub mod widgets;
 

@@ -175,7 +175,7 @@ fn status_message(props: &EditorPaneProps) -> &'static str {
         external::PRIVATE
     } else if props.file.is_some() {
         texts::GIVEN_TITLE
-    } else if props.was_reset {
+    } else if props.was_reset && props.program == props.task.starter {
         texts::RESET_DONE
     } else if has_tab_storage() {
         texts::SAVED_IN_TAB

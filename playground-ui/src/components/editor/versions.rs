@@ -1,12 +1,10 @@
-//! Keeps the learner's program saved. If it has other versions, this component says so and lets the learner
-//! read, use and delete them.
+//! Keeps the learner's program saved. If it has other versions, a line under the editor leads back to them.
 
-use crate::components::controls::code::CodeBlock;
-use crate::components::controls::copy::CopyButton;
-use crate::components::controls::dialog::Dialog;
+use super::version_list::VersionList;
 use crate::editor::EditorHandle;
-use crate::hooks::{ProgramSlot, use_autosave, use_import_count};
-use crate::store::{Draft, DraftVersions};
+use crate::hooks::{ProgramSlot, use_autosave, use_choice_count, use_import_count};
+use crate::state::ProgramVersions;
+use crate::store::Draft;
 use crate::strings::saving::versions as texts;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -23,83 +21,57 @@ pub struct SavedVersionsProps {
 
 #[component]
 pub fn SavedVersions(props: &SavedVersionsProps) -> Html {
-    let (others, on_delete) = use_autosave(&props.slot, &props.program, props.on_saved.clone());
-    let imports = use_import_count();
+    let replaced = use_autosave(&props.slot, &props.program, &props.editor, props.on_saved.clone());
+    use_stored_choice(props);
+    let versions = Rc::new(ProgramVersions::load(&props.slot.id, &props.program));
+    if versions.others.is_empty() {
+        return Html::default();
+    }
+    let replaced = replaced.filter(|replaced| versions.others.iter().any(|other| replaced == other));
+    let is_behind = Draft::load(&props.slot.id).is_some_and(|draft| props.program != draft.text);
+    let notice = match replaced {
+        _ if is_behind => texts::BEHIND.to_owned(),
+        Some(_) => texts::REPLACED.to_owned(),
+        None if versions.other_that_passed(1).is_some() => texts::CHANGED.to_owned(),
+        None => texts::notice(versions.others.len()),
+    };
     let props = props.clone();
-    {
-        let props = props.clone();
-        use_effect_with(imports, move |_| {
-            // An imported program replaces the untouched starter code right away.
-            let imported = Draft::load(&props.slot.id).filter(|draft| draft.text != props.slot.starter);
-            if let Some(draft) = imported.filter(|_| props.program == props.slot.starter) {
-                switch_to(&props, draft.text);
-            }
-        });
-    }
+    let on_use = Callback::from(move |text| switch_to(&props, text));
     html! {
-        if !others.is_empty() {
-            <VersionList {others} on_use={move |text| switch_to(&props, text)} {on_delete} />
-        }
+        <div class={classes!("editor-status", "versions-line", is_behind.then_some("is-unsaved"), replaced.is_some().then_some("is-replaced"))}
+            data-test="other-versions">
+            <span role="status">{ notice }</span>
+            <VersionList label={texts::SHOW} {versions} on_use={&on_use} />
+            if let Some(text) = replaced {
+                <button type="button" class="button is-small" onclick={on_use.reform(move |_| text.to_string())}>{ texts::RESTORE }</button>
+            }
+        </div>
     }
+}
+
+/// The editor takes the stored program if the learner has chosen it, or if it is imported over the untouched starter.
+#[hook]
+fn use_stored_choice(props: &SavedVersionsProps) {
+    let is_untouched = props.program == props.slot.starter;
+    let props = props.clone();
+    let take_if = move |is_wanted: bool| {
+        if is_wanted
+            && let Some(draft) = Draft::load(&props.slot.id)
+            && props.program != draft.text
+        {
+            switch_to(&props, draft.text);
+        }
+    };
+    let take_import_if = take_if.clone();
+    let imports = use_import_count();
+    let choices = use_choice_count();
+    use_effect_with(imports, move |_| take_import_if(is_untouched));
+    use_effect_with(choices, move |count| take_if(*count > 0));
 }
 
 fn switch_to(props: &SavedVersionsProps, text: String) {
-    if props.program != props.slot.starter {
-        DraftVersions::update(&props.slot.id, |versions| versions.keep(&props.program));
-    }
+    // An editor that is still loading reports neither the replacement nor the change.
+    props.editor.note_replacement();
     props.editor.replace(&text);
-    // An editor that is still loading reports no change.
     props.on_switch.emit(text);
-}
-
-#[derive(Properties, PartialEq)]
-struct VersionListProps {
-    others: Vec<String>,
-    on_use: Callback<String>,
-    on_delete: Callback<String>,
-}
-
-#[component]
-fn VersionList(props: &VersionListProps) -> Html {
-    let is_open = use_state(|| false);
-    let set_open = use_callback(is_open.setter(), |open, setter| setter.set(open));
-    let on_use = use_callback((props.on_use.clone(), set_open.clone()), |text, (on_use, set_open)| {
-        set_open.emit(false);
-        on_use.emit(text);
-    });
-    html! {
-        <div class="editor-status is-unsaved" data-test="other-versions">
-            <span role="status">{ texts::notice(props.others.len()) }</span>
-            <button type="button" class="button is-small" onclick={set_open.reform(|_| true)}>{ texts::SHOW }</button>
-            <Dialog title={texts::TITLE} open={*is_open} on_close={set_open.reform(|()| false)}>
-                <p>{ texts::INTRO }</p>
-                if *is_open {
-                    { for props.others.iter().map(|text| version(text, &on_use, &props.on_delete)) }
-                }
-            </Dialog>
-        </div>
-    }
-}
-
-fn version(text: &str, on_use: &Callback<String>, on_delete: &Callback<String>) -> Html {
-    let click = |callback: &Callback<String>| {
-        let text = text.to_owned();
-        // After a deletion, the second click of a double click would hit the next version.
-        callback.filter_reform(move |event: MouseEvent| (event.detail() < 2).then(|| text.clone()))
-    };
-    let (on_use, on_delete) = (click(on_use), click(on_delete));
-    html! {
-        <div class="version" data-test="version">
-            <CodeBlock text={text.to_owned()} python=true />
-            <p class="saving-buttons">
-                <button type="button" class="button is-small" onclick={move |event| _ = on_use.emit(event)}>
-                    { texts::USE }
-                </button>
-                <CopyButton text={text.to_owned()} label={texts::COPY} />
-                <button type="button" class="button is-small is-stop" onclick={move |event| _ = on_delete.emit(event)}>
-                    { texts::DELETE }
-                </button>
-            </p>
-        </div>
-    }
 }

@@ -15,7 +15,7 @@ pub fn hunt_progress(
     context: &ToolContext,
     on_action: &Callback<HuntAction>,
 ) -> Html {
-    let total = &hunt.runs.total;
+    let total = hunt.whole();
     let purpose = if has_open_bug { texts::CHECKING } else { texts::RUNNING };
     let (status, button) = match &hunt.phase {
         HuntPhase::Idle => return Html::default(),
@@ -25,7 +25,7 @@ pub fn hunt_progress(
         HuntPhase::Running => (purpose.into(), Some((texts::STOP, HuntAction::Stop))),
         HuntPhase::Stopped if context.edited_since(config).is_some() => (texts::EDITED.into(), None),
         HuntPhase::Stopped => (texts::STOPPED.into(), Some((texts::RESUME, HuntAction::Resume))),
-        HuntPhase::Ended => (result(total), None),
+        HuntPhase::Ended => (result(hunt), None),
     };
     html! {
         <div class="hunt" data-test="hunt">
@@ -33,7 +33,7 @@ pub fn hunt_progress(
             if let Some((label, action)) = button {
                 <p class="tool-row">
                     <button type="button" class="button is-small" onclick={on_action.reform(move |_| action.clone())}>{ label }</button>
-                    <progress value={total.events.to_string()} max={hunt.budget.to_string()} aria-label={texts::PROGRESS} />
+                    <progress value={total.events.to_string()} max={hunt.whole_budget().to_string()} aria-label={texts::PROGRESS} />
                     <span class="numeric">{ texts::runs(total.runs) }</span>
                 </p>
             }
@@ -41,10 +41,14 @@ pub fn hunt_progress(
     }
 }
 
-fn result(total: &HuntReport) -> Html {
-    match total.summary() {
+fn result(hunt: &HuntState) -> Html {
+    if let Some(unclear) = hunt.rechecked().find(|total| !total.closes_bug()) {
+        return unclear.recheck_summary().into();
+    }
+    let rechecks = hunt.rechecked().map(|total| format!(" {}", total.recheck_summary()));
+    match hunt.runs.total.summary() {
         Ok(summary) => {
-            html! { <><Icon icon={IconKind::Shield} /><span><strong>{ texts::NOTHING }</strong>{ " " }{ summary }</span></> }
+            html! { <><Icon icon={IconKind::Shield} /><span><strong>{ texts::NOTHING }</strong>{ " " }{ summary }{ for rechecks }</span></> }
         }
         Err(problem) => problem.into(),
     }

@@ -1,11 +1,12 @@
-//! The buttons that save all programs and progress to a file, and load them again.
+//! The buttons that save all programs and progress to a file, load them again, and remove them from the browser.
 
+use crate::components::controls::confirm::ConfirmButton;
 use crate::components::controls::dialog::Dialog;
 use crate::components::controls::download::save_or_alert;
 use crate::components::controls::file_button::FileButton;
 use crate::components::controls::more::{InMenu, MenuGroup};
 use crate::components::controls::notice::{Notice, NoticeLevel};
-use crate::hooks::announce_import;
+use crate::hooks::{announce_choice, announce_import};
 use crate::store::{self, Backup, BackupError, ImportSummary};
 use crate::strings::saving::backup as texts;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
@@ -51,6 +52,11 @@ fn BackupForm() -> Html {
         let (Some(file), result) = (files.get(0), result.clone()) else { return };
         spawn_local(async move { result.set(Some(import(&file).await)) });
     });
+    let on_use = use_callback(result.setter(), |mut summary: ImportSummary, result| {
+        summary.use_programs();
+        announce_choice();
+        result.set(Some(Ok(summary)));
+    });
     html! {
         <>
             <p>{ texts::WHY }</p>
@@ -59,7 +65,29 @@ fn BackupForm() -> Html {
                 <button type="button" class="button is-primary" onclick={|_| download()}>{ texts::SAVE }</button>
                 <FileButton label={texts::LOAD} accept=".json,application/json" {on_files} />
             </p>
-            { for result.iter().map(result_notice) }
+            { for result.iter().map(|result| result_notice(result, &on_use)) }
+            <Removal />
+        </>
+    }
+}
+
+#[component]
+fn Removal() -> Html {
+    let has_failed = use_state_eq(|| false);
+    let on_confirm = use_callback(has_failed.setter(), |(), has_failed| {
+        let has_failed = has_failed.clone();
+        spawn_local(async move {
+            match store::remove_all().await {
+                Ok(()) => crate::view::restart(),
+                Err(_) => has_failed.set(true),
+            }
+        });
+    });
+    html! {
+        <>
+            <p>{ texts::SHARED }</p>
+            <ConfirmButton label={texts::REMOVE} warning={texts::REMOVE_WARNING} confirmation={texts::REMOVE_NOW} {on_confirm} />
+            if *has_failed { <Notice level={NoticeLevel::Error} title={texts::NOT_REMOVED} /> }
         </>
     }
 }
@@ -84,9 +112,9 @@ async fn import(file: &File) -> ImportResult {
     Ok(summary)
 }
 
-fn result_notice(result: &ImportResult) -> Html {
+fn result_notice(result: &ImportResult, on_use: &Callback<ImportSummary>) -> Html {
     let reason = match result {
-        Ok(summary) => return summary_notice(summary),
+        Ok(summary) => return summary_notice(summary, on_use),
         Err(BackupError::Unreadable) => texts::UNREADABLE.to_owned(),
         Err(BackupError::WrongFormat) => texts::WRONG_FORMAT.to_owned(),
         Err(BackupError::NewerVersion) => texts::NEWER_VERSION.to_owned(),
@@ -103,7 +131,8 @@ fn program_address(id: &str) -> String {
     }
 }
 
-fn summary_notice(summary: &ImportSummary) -> Html {
+fn summary_notice(summary: &ImportSummary, on_use: &Callback<ImportSummary>) -> Html {
+    let chosen = summary.clone();
     let is_unsaved = store::has_unsaved_work();
     let level = if is_unsaved { NoticeLevel::Warning } else { NoticeLevel::Info };
     html! {
@@ -113,6 +142,12 @@ fn summary_notice(summary: &ImportSummary) -> Html {
                 <ul>{ for summary.conflicts.iter().map(|task| html! {
                     <li><a href={program_address(task)}>{ task.clone() }</a></li>
                 }) }</ul>
+            }
+            if !summary.unused.is_empty() {
+                <p>{ texts::unused(summary.unused.len()) }</p>
+                <p><button type="button" class="button is-primary" onclick={on_use.reform(move |_| chosen.clone())}>{ texts::USE_FILE }</button></p>
+            } else if !summary.conflicts.is_empty() {
+                <p>{ texts::USES_FILE }</p>
             }
             if is_unsaved {
                 <p>{ texts::NOT_STORED }</p>

@@ -56,7 +56,7 @@ pub fn Lesson(props: &LessonProps) -> Html {
             if standing == Standing::OpenBug {
                 { open_bug_notice() }
             } else if is_solved && !props.has_failure {
-                { achievement(&task.card, standing) }
+                { achievement(&task.id, &task.card, standing) }
             }
             if is_solved && props.stage.is_some() { { stages::break_link(task, "button break-link") } }
             { case::story(task).filter(|_| is_solved).unwrap_or_default() }

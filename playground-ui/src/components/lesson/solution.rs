@@ -86,7 +86,6 @@ fn Comparison(props: &SolutionDialogsProps) -> Html {
     let solution = AttrValue::from(props.task.solution.clone());
     let on_replace = use_callback(props.clone(), |_: MouseEvent, props| {
         props.editor.replace(&props.task.solution);
-        props.on_action.emit(TaskAction::DismissNotice);
         props.on_action.emit(TaskAction::SetSolution(SolutionVisibility::Hidden));
         props.on_action.emit(TaskAction::ShowFile(None));
     });

@@ -43,7 +43,7 @@ pub fn passed_notice(props: &ResultsProps) -> Html {
             </p>
             <EarlierCodeCredit ..props.clone() />
             { props.hunt.clone() }
-            if has_claim { { achievement(&task.card, *standing) } }
+            if has_claim { { achievement(&task.id, &task.card, *standing) } }
         </div>
     }
 }

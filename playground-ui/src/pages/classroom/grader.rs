@@ -118,6 +118,7 @@ impl Grader {
             let plan = HuntPlan { first_seed: seed, budget: self.budget(cell.1) };
             return Request::Failure(Box::new(FailureRequest::Hunt {
                 program: TaskProgram { spec, source: program },
+                scenarios: Vec::new(),
                 plan,
             }));
         }

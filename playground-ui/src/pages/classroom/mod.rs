@@ -10,6 +10,7 @@ mod dropped_files;
 mod grade;
 mod grade_table;
 mod grader;
+mod hand_in;
 mod import;
 mod picker;
 mod teach;

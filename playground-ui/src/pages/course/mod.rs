@@ -46,7 +46,7 @@ pub fn course_overview(progress: &FetchState<CourseProgress>, retry: &Callback<(
                 <TaskSearch {progress} />
                 { super::classroom::current_assignment(progress) }
                 { for progress.tasks.iter().chain(&progress.projects).filter(|task| task.progress.is_solved())
-                    .filter_map(|task| achievement(&task.card, task.standing())) }
+                    .filter_map(|task| achievement(&task.id, &task.card, task.standing())) }
                 { open_bugs(progress) }
                 { paths(progress) }
                 { projects::project_overview(progress) }

@@ -33,8 +33,8 @@ pub fn DemoEditors(DemoEditorsProps { slot, draft, session }: &DemoEditorsProps)
     let tab = use_state_eq(|| MakerTab::Settings);
     let is_saved = use_state_eq(|| true);
     let version = use_state(|| 0);
-    let (settings, program) =
-        (*use_memo(*version, |_| (EditorHandle::default(), EditorHandle::default()))).clone();
+    let whole = use_memo((), |()| EditorHandle::default());
+    let (settings, program) = (*use_memo(*version, |_| (whole.new_part(), whole.new_part()))).clone();
     let set_saved = is_saved.setter();
     let on_switch = use_callback((draft.dispatcher(), version.clone()), |text, (draft, version)| {
         draft.dispatch(DraftEdit::File(text));
@@ -56,7 +56,7 @@ pub fn DemoEditors(DemoEditorsProps { slot, draft, session }: &DemoEditorsProps)
                 if let Some(session) = session { <RunFindings key={Rc::as_ptr(session).addr()} {session} editor={program} /> }
             </div>
             <AddButtons draft={draft.clone()} session={session.clone()} editor={settings} />
-            <SavedVersions {slot} program={&draft.file} editor={EditorHandle::default()} {on_switch} on_saved={move |is_saved| set_saved.set(is_saved)} />
+            <SavedVersions {slot} program={&draft.file} editor={(*whole).clone()} {on_switch} on_saved={move |is_saved| set_saved.set(is_saved)} />
             <p class={classes!("editor-status", (!*is_saved).then_some("is-unsaved"))}>
                 <span role="status">{ if *is_saved { editor_texts::saved(false) } else { editor_texts::NOT_SAVED } }</span>
                 <span>{ for texts::HELP.map(|(href, label)| html! { <>{ " " }<a {href} target="_blank">{ label }</a></> }) }</span>

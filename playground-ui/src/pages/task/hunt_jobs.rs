@@ -1,10 +1,10 @@
 //! Spreads the seeds of a hunt over workers of their own, and stores its result. Each worker takes the next seed when it is free.
 
 use super::failure_jobs::worker_count;
-use crate::hooks::{ExtraWorker, announce_hunt};
+use crate::hooks::{ExtraWorker, announce_change};
 use crate::services::use_services;
-use crate::state::{HuntAction, HuntState, RunConfig, with_whole_reports};
-use crate::store::HuntRecord;
+use crate::state::{HuntAction, HuntState, RunConfig, TaskState, with_whole_reports};
+use crate::store::{HuntRecord, PassedProgram, Passes, Survival, UnfinishedHunt};
 use crate::supervisor::{JobOutcome, JobUpdate, Supervisor};
 use gloo::timers::callback::Interval;
 use protocol::failure::{HuntPlan, HuntRun, TaskProgram};
@@ -24,42 +24,93 @@ pub struct HuntJob {
     pub task: Rc<Task>,
     pub stage: Option<usize>,
     program: TaskProgram,
-    first_seed: u64,
     workers: usize,
-    record_at_start: HuntRecord,
+    stored: UnfinishedHunt,
 }
 
 impl HuntJob {
-    pub fn new(task: &Rc<Task>, stage: Option<usize>, config: &RunConfig) -> Self {
+    /// Returns the hunt for the program of the last Run.
+    pub fn after_run(task: &Rc<Task>, state: &TaskState) -> Option<Self> {
+        let config = state.runs.config.as_ref()?;
+        let record_at_start = HuntRecord::load(&task.id);
+        let mut rechecks = record_at_start.rechecks(&task.card, state.stage.unwrap_or(1));
+        // A bug can also come from a Run, or from a hunt that the course no longer has.
+        rechecks.retain(|recheck| state.runs.hunts.contains(&recheck.scenario));
+        let program = config.program.to_string();
+        let stored = UnfinishedHunt {
+            stage: state.stage,
+            program,
+            first_seed: config.seed,
+            record_at_start,
+            rechecks,
+        };
+        Some(Self::new(task, config, stored))
+    }
+
+    /// Returns the hunt that was running when its tab was closed.
+    pub fn unfinished(task: &Task) -> Option<Self> {
+        let stored = UnfinishedHunt::load(&task.id)?;
+        let task = match stored.stage {
+            Some(number) if (1..=task.stages().len()).contains(&number) => task.at_stage(number),
+            Some(_) => return None,
+            None => task.clone(),
+        };
+        Some(Self::new(&Rc::new(task), &RunConfig::new(&stored.program, stored.first_seed), stored))
+    }
+
+    fn new(task: &Rc<Task>, config: &RunConfig, stored: UnfinishedHunt) -> Self {
         Self {
             task: Rc::clone(task),
-            stage,
+            stage: stored.stage,
             program: config.programs(task).own,
-            first_seed: config.seed,
             // The hunt runs in the background, so one core stays free.
             workers: (worker_count(config) - 1).max(1),
-            record_at_start: HuntRecord::load(&task.id),
+            stored,
         }
     }
 
-    fn save_result(&self, hunt: &HuntState) {
-        if let Some(find) = hunt.runs.total.find.clone() {
-            save_find(&self.task.id, find);
+    pub fn rechecks(&self) -> HuntAction {
+        HuntAction::SetRechecks(self.stored.rechecks.clone())
+    }
+
+    fn save(&self, hunt: &HuntState) {
+        let id = &self.task.id;
+        if hunt.is_running() {
+            return self.stored.save(id);
+        }
+        self.stored.remove(id);
+        let whole = hunt.whole();
+        if let Some(find) = whole.find {
+            HuntRecord::default().with_effort(&find.0, whole.events).save(id);
+            save_find(&self.task, &self.stored.program, find);
         } else if hunt.has_survived() {
-            self.record_at_start.with_survival(&self.task.card, self.stage.unwrap_or(1)).save(&self.task.id);
-            announce_hunt();
+            let stage = self.stage.unwrap_or(1);
+            let survival = Survival { runs: whole.judged_runs(), crashes: whole.crashes, cuts: whole.cuts };
+            let program = self.stored.program.clone();
+            Passes::record(id, PassedProgram { program, passed: stage, survived: stage, survival });
+            self.stored.record_at_start.with_survival(&self.task.card, stage).save(id);
+            announce_change();
         }
     }
 }
 
-pub fn save_find(task: &str, find: HuntRun) {
-    HuntRecord::load(task).with_find(find).save(task);
-    announce_hunt();
+/// A tab that closes drops nothing, so only its hunts stay in the storage.
+impl Drop for HuntJob {
+    fn drop(&mut self) {
+        self.stored.remove(&self.task.id);
+    }
+}
+
+pub fn save_find(task: &Task, program: &str, find: HuntRun) {
+    Passes::update(&task.id, |passes| passes.note_bug(program, task.card.stage_of_hunt(&find.0)));
+    HuntRecord::load(&task.id).with_find(find).save(&task.id);
+    announce_change();
 }
 
 struct SeedQueue {
     job: Rc<HuntJob>,
     job_number: u32,
+    scenarios: Vec<String>,
     /// The positions of the seeds that no worker has taken.
     positions: RefCell<Range<u32>>,
     unshown: RefCell<Vec<HuntAction>>,
@@ -67,8 +118,9 @@ struct SeedQueue {
 
 impl SeedQueue {
     fn new(job: &Rc<HuntJob>, hunt: &HuntState) -> Self {
-        let positions = RefCell::new(hunt.runs.total.runs as u32..u32::MAX);
-        Self { job: Rc::clone(job), job_number: hunt.job, positions, unshown: RefCell::default() }
+        let positions = RefCell::new(hunt.whole().runs as u32..u32::MAX);
+        let scenarios = Vec::from_iter(hunt.rechecked_scenario());
+        Self { job: Rc::clone(job), job_number: hunt.job, scenarios, positions, unshown: RefCell::default() }
     }
 
     /// The work ends when the result is dropped.
@@ -82,8 +134,12 @@ impl SeedQueue {
 
     fn feed(self: Rc<Self>, supervisor: Supervisor) {
         let Some(position) = self.positions.borrow_mut().next() else { return };
-        let plan = HuntPlan::one_run(self.job.first_seed.wrapping_add(position.into()));
-        let request = FailureRequest::Hunt { program: self.job.program.clone(), plan };
+        let plan = HuntPlan::one_run(self.job.stored.first_seed.wrapping_add(position.into()));
+        let request = FailureRequest::Hunt {
+            program: self.job.program.clone(),
+            scenarios: self.scenarios.clone(),
+            plan,
+        };
         let worker = supervisor.clone();
         let on_update = Callback::from(move |update: JobUpdate| match update {
             JobUpdate::Finished(JobOutcome::Completed) => Rc::clone(&self).feed(worker.clone()),
@@ -102,5 +158,7 @@ pub fn use_hunt(job: Option<Rc<HuntJob>>, hunt: &HuntState, on_action: Callback<
         running.map(|job| SeedQueue::new(job, hunt).start(&supervisor, on_action))
     });
     let hunt = hunt.clone();
-    use_effect_with(hunt.phase.clone(), move |_| job.iter().for_each(|job| job.save_result(&hunt)));
+    // An equal hunt that this one supersedes takes the record with it, so the first result saves it once more.
+    let moment = (hunt.phase.clone(), job.is_some(), hunt.runs.total.runs > 0);
+    use_effect_with(moment, move |_| job.iter().for_each(|job| job.save(&hunt)));
 }

@@ -17,6 +17,7 @@ mod navigation;
 mod page_hunt;
 mod panes;
 mod parallel_run;
+mod resumed_hunts;
 mod run_pane;
 mod run_source;
 mod stages;
@@ -44,6 +45,7 @@ pub struct TaskPageProps {
 #[component]
 pub fn TaskPage(props: &TaskPageProps) -> Html {
     let (track, retry) = use_track(&props.track);
+    resumed_hunts::use_resumed_hunts(&track);
     let services = use_services();
     use_memo((), move |()| {
         // The editor and the simulator download beside the task instead of after it.

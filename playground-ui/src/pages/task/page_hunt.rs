@@ -2,9 +2,9 @@
 
 use super::background_hunts::{BackgroundAction, use_background_hunts};
 use super::hunt_jobs::{HuntJob, save_find, use_hunt};
-use crate::hooks::announce_hunt;
+use crate::hooks::announce_change;
 use crate::state::{HuntPhase, RunConfig, RunStatus, TaskAction, TaskState};
-use crate::store::HuntRecord;
+use crate::store::{HuntRecord, PassedProgram, Passes};
 use std::rc::Rc;
 use tracks::Task;
 use yew::prelude::*;
@@ -12,21 +12,44 @@ use yew::prelude::*;
 #[hook]
 pub fn use_page_hunt(task: &Rc<Task>, state: &UseReducerHandle<TaskState>) {
     let (hunt, dispatcher) = (&state.hunt, state.dispatcher());
-    let job = use_memo(hunt.job, |_| {
-        state.runs.config.as_ref().map(|config| Rc::new(HuntJob::new(task, state.stage, config)))
+    let job = use_memo(hunt.phase != HuntPhase::Idle, |has_started| {
+        if *has_started { HuntJob::after_run(task, state).map(Rc::new) } else { None }
     });
-    use_hunt(
-        (*job).clone(),
-        hunt,
-        Callback::from(move |action| dispatcher.dispatch(TaskAction::Hunt(action))),
-    );
+    let on_action = Callback::from(move |action| dispatcher.dispatch(TaskAction::Hunt(action)));
+    use_hunt((*job).clone(), hunt, on_action.clone());
+    use_effect_with(job.as_deref().map(HuntJob::rechecks), move |rechecks| {
+        rechecks.iter().cloned().for_each(|action| on_action.emit(action));
+    });
+    use_saved_pass(task, state);
     use_handover((*job).clone(), state);
     use_invariant_bugs(task, state);
     // An earlier find that fails again opens its bug again.
     let repeated = state.runs.find().filter(|_| hunt.phase == HuntPhase::Idle).cloned();
-    use_effect_with((repeated, task.id.clone()), |(repeated, task)| {
-        repeated.iter().for_each(|report| save_find(task, (report.scenario.clone(), report.seed)));
+    let config = state.runs.config.clone();
+    let task = Rc::clone(task);
+    use_effect_with(repeated, move |repeated| {
+        if let (Some(report), Some(config)) = (repeated, config) {
+            save_find(&task, &config.program, (report.scenario.clone(), report.seed));
+        }
     });
+}
+
+/// Keeps the program of a Run that has passed. The editor may have another one by now.
+#[hook]
+fn use_saved_pass(task: &Task, state: &TaskState) {
+    let has_passed = matches!(state.runs.status, RunStatus::Finished { passed: true, .. });
+    let config = state.runs.config.as_ref().filter(|config| has_passed && config.is_unassisted());
+    let pass = config.map(|config| (Rc::clone(&config.program), state.stage.unwrap_or(1)));
+    // Like the progress, this is saved while rendering, so that no reload can come between the two.
+    use_memo(pass.clone(), |pass| {
+        if let Some((program, stage)) = pass {
+            Passes::record(
+                &task.id,
+                PassedProgram { program: program.to_string(), passed: *stage, ..PassedProgram::default() },
+            );
+        }
+    });
+    use_effect_with(pass, |pass| pass.iter().for_each(|_| announce_change()));
 }
 
 #[hook]
@@ -63,7 +86,7 @@ fn use_invariant_bugs(task: &Rc<Task>, state: &TaskState) {
                 Some(seed) => record.with_broken_invariant(stage, seed).save(&task.id),
                 None => record.with_closed_bugs(&task.card, stage).save(&task.id),
             }
-            announce_hunt();
+            announce_change();
         }
     });
 }

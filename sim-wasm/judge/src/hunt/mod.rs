@@ -51,6 +51,11 @@ impl Hunter {
         Ok((!turns.is_empty()).then_some(Self { task, turns, varied }))
     }
 
+    #[must_use]
+    pub fn has_hunt(&self, name: &str) -> bool {
+        self.turns.iter().any(|turn| turn == name)
+    }
+
     /// Carries out a plan on this thread. `on_progress` gets the total after each run but the last.
     pub fn hunt(&self, plan: HuntPlan, on_progress: &mut dyn FnMut(&HuntReport)) -> HuntReport {
         let mut total = self.run(plan.first_seed);

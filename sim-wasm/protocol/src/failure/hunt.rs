@@ -83,7 +83,7 @@ impl HuntReport {
         let note = self.undecided.first().map_or_else(String::new, |(scenario, seed)| {
             format!(" {} had no verdict, first {scenario} with seed {seed}.", runs(undecided))
         });
-        let survived = self.runs - undecided - self.discarded;
+        let survived = self.judged_runs();
         if survived == 0 || 2 * self.unjudged_events >= self.events {
             return Err(self.why_it_cannot_tell() + &note);
         }
@@ -114,7 +114,9 @@ impl HuntReport {
     }
 }
 
-fn counted(count: u64, one: &str, several: &str) -> String {
+/// Returns a number with its noun, such as "1,200 crashes".
+#[must_use]
+pub fn counted(count: u64, one: &str, several: &str) -> String {
     format!("{} {}", with_commas(count), if count == 1 { one } else { several })
 }
 

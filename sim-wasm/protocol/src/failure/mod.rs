@@ -2,12 +2,14 @@
 
 mod hunt;
 mod plan;
+mod recheck;
 mod search;
 mod story;
 mod variation;
 
-pub use hunt::{HUNT_EVENTS, HuntPlan, HuntReport, HuntRun, OrderedRuns, hunt_budget};
+pub use hunt::{HUNT_EVENTS, HuntPlan, HuntReport, HuntRun, OrderedRuns, counted, hunt_budget};
 pub use plan::{ChosenMessage, Move, RunPlan, RunSize};
+pub use recheck::Recheck;
 pub use search::{BreakingMove, MoveOption, NextMoves, PropertyReport, SearchEnd, SearchReport};
 pub use story::{AlignedSteps, ExcerptLine, ReplayVerdict, RunComparison, Story, StoryGap, StoryStep};
 pub use variation::{SAME_AS_SOLUTION, Variation, VariationRules};

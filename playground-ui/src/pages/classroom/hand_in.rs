@@ -1,0 +1,148 @@
+//! The form that saves a hand-in. It says for each task whether the very program in the file has passed.
+
+use crate::components::form::{FormValues, labelled};
+use crate::components::{Notice, NoticeLevel, VersionList, file_stem, save_bytes};
+use crate::hooks::announce_choice;
+use crate::state::{CourseProgress, CourseTask, ProgramVersions, Standing};
+use crate::store::{self, Backup, Draft, DraftVersions};
+use crate::strings::classroom::assignment as texts;
+use links::Assignment;
+use std::rc::Rc;
+use yew::prelude::*;
+
+const NAME_KEY: &str = "student";
+
+/// A sentence about the program in the file.
+enum Remark {
+    Plain(&'static str),
+    /// The student may expect more of the program.
+    Warning(&'static str),
+}
+
+#[derive(PartialEq)]
+pub struct HandInTask {
+    /// The task, without the marks that other programs have earned.
+    pub task: CourseTask,
+    versions: Rc<ProgramVersions>,
+}
+
+impl HandInTask {
+    pub fn load_all(progress: &CourseProgress, assignment: &Assignment) -> Rc<Vec<Self>> {
+        Rc::new(progress.find_all(&assignment.tasks).into_iter().map(Self::load).collect())
+    }
+
+    fn load(mut task: CourseTask) -> Self {
+        let id = tracks::split_stage(&task.id).0;
+        let versions = Rc::new(ProgramVersions::load(id, &Draft::load(id).unwrap_or_default().text));
+        for (stage, standing) in (1..).zip(&mut task.stages) {
+            *standing = versions.own_standing(stage, *standing);
+        }
+        if task.stages.last() == Some(&Standing::NotPassed) {
+            task.progress.seeds = 0;
+        }
+        Self { task, versions }
+    }
+
+    const fn stage(&self) -> usize {
+        self.task.stages.len()
+    }
+
+    fn remark(&self, demands_hunt: bool) -> Remark {
+        let Self { task, versions } = self;
+        if versions.has_passed(self.stage()) {
+            match task.standing() {
+                Standing::OpenBug => Remark::Warning(texts::OPEN_BUG),
+                _ if versions.has_survived(self.stage()) => Remark::Plain(texts::SURVIVED),
+                Standing::Survived if demands_hunt => Remark::Warning(texts::NOT_SURVIVED),
+                _ if demands_hunt && self.offer(true).is_some() => Remark::Warning(texts::NOT_SURVIVED),
+                _ => Remark::Plain(texts::PASSED),
+            }
+        } else if versions.other_that_passed(self.stage()).is_some() {
+            Remark::Warning(texts::CHANGED)
+        } else if task.progress.is_solved() {
+            Remark::Warning(texts::UNKNOWN)
+        } else if versions.current.is_empty() {
+            Remark::Plain(texts::NO_PROGRAM)
+        } else {
+            Remark::Plain(texts::NOT_PASSED)
+        }
+    }
+
+    /// Returns a better program than the current one, after the label of its button.
+    fn offer(&self, demands_hunt: bool) -> Option<(&'static str, String)> {
+        if demands_hunt && let Some(program) = self.versions.other_that_survived(self.stage()) {
+            return Some((texts::USE_SURVIVED, program.to_owned()));
+        }
+        Some((texts::USE_PASSED, self.versions.other_that_passed(self.stage())?.to_owned()))
+    }
+
+    fn row(&self, demands_hunt: bool) -> Html {
+        let Self { task, versions } = self;
+        let (sentence, is_warning) = match self.remark(demands_hunt) {
+            Remark::Plain(sentence) => (sentence, false),
+            Remark::Warning(sentence) => (sentence, true),
+        };
+        let has_others = !versions.others.is_empty();
+        let id = versions.task.clone();
+        let on_use = Callback::from(move |text: String| {
+            DraftVersions::update(&id, |stored| stored.select(&text));
+            announce_choice();
+        });
+        html! {
+            <li key={&*task.id} class={classes!((has_others || is_warning).then_some("notice"), is_warning.then_some("is-warning"))}
+                data-test="hand-in-task">
+                <p aria-live="polite"><strong>{ &task.card.title }{ ":" }</strong>{ " " }{ sentence }</p>
+                if has_others {
+                    <p>{ texts::versions(versions.others.len() + 1) }</p>
+                    <div class="saving-buttons">
+                        if let Some((label, program)) = self.offer(demands_hunt) {
+                            <button type="button" class="button is-small" onclick={on_use.reform(move |_| program.clone())}>{ label }</button>
+                        }
+                        <VersionList label={texts::CHOOSE} {versions} shows_current=true on_use={&on_use} />
+                    </div>
+                }
+            </li>
+        }
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct HandInFormProps {
+    pub assignment: Rc<Assignment>,
+    pub entries: Rc<Vec<HandInTask>>,
+}
+
+#[component]
+pub fn HandInForm(HandInFormProps { assignment, entries }: &HandInFormProps) -> Html {
+    let (form, status) = (use_node_ref(), use_state(String::new));
+    // After a change, the saved file no longer has the programs of the list.
+    use_effect_with((Rc::clone(entries), status.setter()), |(_, status)| status.set(String::new()));
+    let has_module =
+        assignment.tasks.iter().any(|id| store::module::chosen(tracks::split_stage(id).0).is_some());
+    let dependencies = (form.clone(), Rc::clone(assignment), status.setter());
+    let onsubmit = use_callback(dependencies, |event: SubmitEvent, (form, assignment, status)| {
+        event.prevent_default();
+        let Some(name) = FormValues::read(form).and_then(|values| values.text(texts::NAME)) else { return };
+        store::write_text(NAME_KEY, &name);
+        let file = file_stem(&format!("{name} {}", assignment.title)) + ".json";
+        if let Err(message) = save_bytes(&file, Backup::hand_in(name, &assignment.tasks).as_bytes()) {
+            return status.set(message);
+        }
+        let written = assignment.tasks.iter().filter(|id| Draft::load(tracks::split_stage(id).0).is_some());
+        status.set(texts::saved(&file, written.count(), assignment.tasks.len()));
+    });
+    let name = html! {
+        <input class="field" name={texts::NAME} required=true pattern=".*\\S.*" autocomplete="name" dir="auto"
+            maxlength={grading::NAME_CHARS_MAX.to_string()} ~defaultValue={store::read_text(NAME_KEY).unwrap_or_default()} />
+    };
+    html! {
+        <form ref={form} class="card" {onsubmit} data-test="hand-in">
+            <h2>{ texts::HAND_IN }</h2>
+            <p>{ texts::HOW }</p>
+            <ul class="hand-in-list">{ for entries.iter().map(|entry| entry.row(assignment.demands_hunt)) }</ul>
+            if has_module { <Notice level={NoticeLevel::Warning} title={texts::NO_MODULE} /> }
+            <div class="field-row">{ labelled(texts::NAME, name) }<button class="button is-primary">{ texts::SAVE }</button></div>
+            <p role="status">{ &*status }</p>
+        </form>
+    }
+}
