@@ -1,4 +1,4 @@
-//! Formats a broken invariant as text and as JSON.
+//! Formats the results of invariants as text and as JSON.
 
 use crate::table::table;
 use serde_json::{Value as Json, json};
@@ -6,6 +6,16 @@ use trace::{BrokenInvariant, NodeColumn, ScenarioReport, ValueRow};
 
 /// A row with a longer value gets one line per node, so that the table fits into a terminal.
 const CELL_CHARS_MAX: usize = 26;
+
+/// Returns indented lines for the invariants that held, and for the one that broke.
+pub fn format_results(report: &ScenarioReport) -> String {
+    let held = report.held_invariants.summary().map(|summary| format!("  {summary}\n"));
+    let broken = report
+        .broken_invariant
+        .as_ref()
+        .map(|broken| format!("  BUG   {}\n{}", broken.reason(), format_values(broken)));
+    held.into_iter().chain(broken).collect()
+}
 
 /// Returns the nodes' values side by side, as indented lines.
 pub fn format_values(broken: &BrokenInvariant) -> String {

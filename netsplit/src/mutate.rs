@@ -225,8 +225,7 @@ fn mutant_key(mutant: &Mutant) -> String {
 /// Mutates the functions that the learner writes, including helpers that only the solution has.
 fn mutants_of(task: &Task) -> Vec<Mutant> {
     let starter_functions = function_names(&task.starter).unwrap_or_default();
-    let solution_functions =
-        function_names(&protocol::without_invariants(&task.solution)).unwrap_or_default();
+    let solution_functions = function_names(&python::without_invariants(&task.solution)).unwrap_or_default();
     let is_learner_function = |name: &&str| {
         task.functions.iter().any(|function| function == name)
             || !starter_functions.iter().any(|function| function == name)

@@ -7,8 +7,8 @@ use crate::terminal::{ERROR, FAIL, FATAL, NOTE, PASS, UNDECIDED};
 use serde_json::{Value as Json, json};
 use std::fmt::Write as _;
 use trace::{
-    CheckReport, Diagnostic, EventId, EventKind, Origin, Outcome, ScenarioReport, Severity, Statistics, Time,
-    Trace, TracebackFrame, describe,
+    CheckReport, Diagnostic, EventId, EventKind, Origin, Outcome, RunVerdict, ScenarioReport, Severity,
+    Statistics, Time, Trace, TracebackFrame, describe,
 };
 
 /// At most this many events are printed per check.
@@ -24,9 +24,7 @@ pub fn format_report(file: &ProgramPaths, report: &ScenarioReport) -> String {
     for check in &report.checks {
         write_check(&mut out, &report.trace, check);
     }
-    if let Some(broken) = &report.broken_invariant {
-        let _ = write!(out, "  BUG   {}\n{}", broken.reason(), crate::invariant::format_values(broken));
-    }
+    out += &crate::invariant::format_results(report);
     for figure in &report.figures {
         let line = format!("  {}: {} {}", figure.name, figure.value, figure.unit);
         let _ = writeln!(out, "{}", line.trim_end());
@@ -47,7 +45,18 @@ pub fn format_after_fault(report: &ScenarioReport, fault: EventId) -> String {
     for check in &report.checks {
         write_check(&mut out, trace, check);
     }
-    out
+    out + &crate::invariant::format_results(report)
+}
+
+/// Formats a run that a limit has left undecided, and whose errors have been shown already.
+#[must_use]
+pub fn format_at_limit(report: &ScenarioReport, limit: &Diagnostic) -> String {
+    let ScenarioReport { scenario, title, seed, .. } = report;
+    let invariants = crate::invariant::format_results(report);
+    format!(
+        "{scenario}: {title}\n  {UNDECIDED:5} no verdict with seed {seed}: {}\n{invariants}",
+        limit.message
+    )
 }
 
 /// Names a run that hasn't passed, so that nobody has to wait for the end of a long command.
@@ -58,8 +67,15 @@ pub fn note_failure(report: &ScenarioReport) {
         .find(|check| check.outcome.is_fail())
         .map(|check| format!("{} fails", check.name));
     let cause = report.fatal_error().map(|error| error.message.clone()).or(failed);
-    if !report.passed() {
-        note_found(&report.scenario, report.seed, cause.as_deref().unwrap_or("a check has no verdict"));
+    let ScenarioReport { scenario, seed, .. } = report;
+    match report.verdict() {
+        RunVerdict::Passed => {}
+        RunVerdict::Failed => {
+            note_found(scenario, *seed, cause.as_deref().unwrap_or("the program has an error"))
+        }
+        RunVerdict::Undecided => {
+            crate::terminal::note(&format!("{scenario} has no verdict with seed {seed}"))
+        }
     }
 }
 
@@ -189,6 +205,11 @@ pub fn report_as_json(file: &ProgramPaths, report: &ScenarioReport, with_events:
         "title": report.title,
         "seed": report.seed,
         "passed": report.passed(),
+        "verdict": match report.verdict() {
+            RunVerdict::Passed => "pass",
+            RunVerdict::Failed => "fail",
+            RunVerdict::Undecided => "unknown",
+        },
         "checks": report.checks.iter().map(check_as_json).collect::<Json>(),
         "errors": diagnostics_as_json(file, &report.diagnostics),
         "figures": report.figures,
@@ -197,6 +218,9 @@ pub fn report_as_json(file: &ProgramPaths, report: &ScenarioReport, with_events:
     });
     if let Some(broken) = &report.broken_invariant {
         fields["broken_invariant"] = crate::invariant::as_json(broken);
+    }
+    if !report.held_invariants.names.is_empty() {
+        fields["held_invariants"] = json!(report.held_invariants);
     }
     if with_events {
         let event = |(event, id): (&trace::Event, u32)| json!({"at_us": event.at.0, "text": event_text(&report.trace, EventId(id))});
@@ -331,6 +355,7 @@ mod tests {
             diagnostics: vec![index_error()],
             statistics: Statistics::default(),
             broken_invariant: None,
+            held_invariants: trace::HeldInvariants::default(),
             figures: Vec::new(),
             digest: Digest::of(&trace),
             trace,

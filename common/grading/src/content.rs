@@ -128,6 +128,13 @@ pub fn check_program_size(bytes: u64) -> Result<(), String> {
     ))
 }
 
+/// Invariants never change a grade, so they don't count towards the size of a program.
+pub fn graded_bytes(program: &str) -> u64 {
+    let invariants =
+        protocol::split_files(program).into_iter().filter(|file| file.path == protocol::INVARIANTS_FILE);
+    (program.len() - invariants.map(|file| file.text.len()).sum::<usize>()) as u64
+}
+
 /// Saved work is recognised by its content, because browsers and editors change its extension.
 fn read(file: &UploadedFile, bytes_read: &mut u64) -> Result<UploadedContent, String> {
     let other = UploadedContent::Other("this is neither a .py file nor a file that Netsplit saved");
@@ -151,7 +158,7 @@ fn read(file: &UploadedFile, bytes_read: &mut u64) -> Result<UploadedContent, St
         Ok(text) if SavedWork::is_in(&text) => SavedWork::parse(&text).map(UploadedContent::Saved),
         _ if !is_python && !is_json => Ok(other),
         Ok(text) if is_python => {
-            check_program_size(text.len() as u64)?;
+            check_program_size(graded_bytes(&text))?;
             Ok(UploadedContent::Python { imports: imported_modules(&text), text })
         }
         Ok(text) if text.trim().is_empty() => Err("this file is empty".to_owned()),

@@ -2,8 +2,7 @@
 
 use protocol::failure::{FailingRun, RunPlan};
 use serde::{Deserialize, Serialize};
-use std::time::Duration;
-use trace::{Diagnostic, Origin, Outcome, ScenarioReport, Severity};
+use trace::{Diagnostic, Origin, Outcome, RunVerdict, ScenarioReport, Severity};
 
 /// A program chooses the text of its exceptions.
 const REASON_CHARS_MAX: usize = 1_000;
@@ -41,16 +40,18 @@ impl Grade {
         matches!(self, Self::Judged(failures) if failures.is_empty())
     }
 
-    pub(crate) fn lacks_verdict(&self) -> bool {
+    #[must_use]
+    pub fn lacks_verdict(&self) -> bool {
         !self.failures().is_empty() && !self.failures().iter().any(|failure| failure.has_verdict)
     }
 
     #[must_use]
-    pub const fn word(&self) -> &'static str {
+    pub fn word(&self) -> &'static str {
         match self {
             Self::Missing => "missing",
             Self::Waiting => "waiting",
             _ if self.has_passed() => "pass",
+            _ if self.lacks_verdict() => "undecided",
             Self::Judged(_) => "fail",
         }
     }
@@ -67,28 +68,21 @@ impl GradeFailure {
             Outcome::Fail { reason, .. } | Outcome::Unknown { reason } => Some(reason.clone()),
             Outcome::Pass => None,
         });
+        let has_verdict = report.verdict() == RunVerdict::Failed;
+        let cause = report.limit().filter(|_| !has_verdict).or(fatal).or(error);
         (!report.passed()).then(|| Self {
             run: Some((report.scenario.clone(), report.seed)),
             checks: failed().map(|check| check.name.clone()).collect(),
             is_final: fatal.is_some(),
-            has_verdict: failed().next().is_some() || report.diagnostics.iter().any(is_program_error),
-            ..Self::without_run(&fatal.or(error).map(describe).or(of_check).unwrap_or_default())
+            has_verdict,
+            ..Self::without_run(&cause.map(describe).or(of_check).unwrap_or_default())
         })
     }
 
     #[must_use]
     pub fn of_load(diagnostics: &[Diagnostic]) -> Self {
         let reason = diagnostics.first().map(describe).unwrap_or_default();
-        Self { has_verdict: diagnostics.iter().any(is_program_error), ..Self::without_run(&reason) }
-    }
-
-    /// A report doesn't say which limit has ended its run. After a long run it may be the clock, which proves nothing.
-    #[must_use]
-    pub fn after_wall_time(mut self, elapsed: Duration) -> Self {
-        if self.is_final && elapsed >= protocol::WALL_TIME_MAX {
-            self.has_verdict = false;
-        }
-        self
+        Self { has_verdict: diagnostics.iter().any(Diagnostic::blames_program), ..Self::without_run(&reason) }
     }
 
     /// Stands for a run that was stopped from outside, and so has no verdict.
@@ -117,6 +111,9 @@ impl GradeFailure {
     pub fn heading(&self) -> String {
         match &self.run {
             None => "The program couldn't run".to_owned(),
+            Some((scenario, seed)) if !self.has_verdict => {
+                format!("Scenario {scenario} has no verdict with seed {seed}")
+            }
             Some((scenario, seed)) if self.checks.is_empty() => {
                 format!("Scenario {scenario} didn't finish with seed {seed}")
             }
@@ -125,10 +122,6 @@ impl GradeFailure {
             }
         }
     }
-}
-
-fn is_program_error(diagnostic: &Diagnostic) -> bool {
-    diagnostic.origin == Origin::Program && diagnostic.severity != Severity::Note
 }
 
 fn describe(error: &Diagnostic) -> String {

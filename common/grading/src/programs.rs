@@ -1,6 +1,6 @@
 //! Chooses the program for a task among the files of one attempt, and finds the files that it imports.
 
-use crate::content::{AttemptFile, UploadedContent, check_program_size, has_extension};
+use crate::content::{AttemptFile, UploadedContent, check_program_size, graded_bytes, has_extension};
 use crate::names::{
     find_task, folder_of, is_main, is_set_aside, is_test, numbers_in, stem, version, without_task,
 };
@@ -39,7 +39,7 @@ impl ProgramCandidate<'_> {
             UploadedContent::Other(reason) => return Err((*reason).to_owned()),
             UploadedContent::Refused(reason) => return Err(reason.clone()),
         };
-        check_program_size(program.len() as u64).map(|()| program)
+        check_program_size(graded_bytes(&program)).map(|()| program)
     }
 
     /// A script that only starts `echo.py` doesn't take its place, but `main.py` does.
@@ -116,8 +116,7 @@ pub fn without_tests<'a>(files: &'a [AttemptFile], tasks: &[&str]) -> Vec<&'a At
 }
 
 fn holds_invariants(file: &AttemptFile) -> bool {
-    let UploadedContent::Python { text, .. } = &file.content else { return false };
-    stem(&file.place.own_path) == stem(protocol::INVARIANTS_FILE) && protocol::declares_invariants(text)
+    has_extension(&file.place.own_path, "py") && stem(&file.place.own_path) == stem(protocol::INVARIANTS_FILE)
 }
 
 /// Returns the task in the name of the file, or else of the nearest folder.

@@ -19,7 +19,8 @@ pub struct ChildCommand {
 }
 
 impl ChildCommand {
-    pub fn find(program: &Path, arguments: &[String]) -> Result<Self, String> {
+    /// `lead` is what the user types before the name of the program.
+    pub fn find(program: &Path, arguments: &[String], lead: &str) -> Result<Self, String> {
         let name = program.display();
         let problem = if program.is_dir() {
             "this is a folder. Name the program in it"
@@ -27,10 +28,11 @@ impl ChildCommand {
             "there is no such file"
         };
         let found = locate(program).ok_or_else(|| format!("{name}: {problem}."))?;
-        #[cfg(unix)]
-        if found.metadata().is_ok_and(|file| std::os::unix::fs::MetadataExt::mode(&file) & 0o111 == 0) {
+        if lacks_permission(&found) {
+            let interpreter =
+                if program.extension().is_some_and(|end| end == "py") { "python3" } else { "INTERPRETER" };
             return Err(format!(
-                "{name} isn't executable. Run `chmod +x` on it, or name its interpreter: --bin node -- FILE"
+                "{name} isn't executable. Run `chmod +x` on it, or name its interpreter: {lead} {interpreter} -- {name}"
             ));
         }
         if let Some(problem) = script_problem(&found).filter(|_| cfg!(unix)) {
@@ -38,6 +40,16 @@ impl ChildCommand {
         }
         Ok(Self { program: found, arguments: arguments.to_vec() })
     }
+}
+
+#[cfg(unix)]
+fn lacks_permission(path: &Path) -> bool {
+    path.metadata().is_ok_and(|file| std::os::unix::fs::MetadataExt::mode(&file) & 0o111 == 0)
+}
+
+#[cfg(not(unix))]
+fn lacks_permission(_path: &Path) -> bool {
+    false
 }
 
 /// The system blames the script itself if its interpreter is missing. A file that can't be read may still be run.

@@ -1,10 +1,9 @@
 //! Grades one program in a process of its own, as the page does in a worker. The interpreter can't interrupt every
 //! operation, such as the power of a huge number, and one hand-in must not hold up the class.
 
-use crate::stopwatch::Stopwatch;
 use crate::{judging, terminal};
 use grading::{Grade, GradeFailure};
-use judge::Hunter;
+use judge::{Hunter, RunSeries};
 use protocol::TaskSpec;
 use protocol::failure::{HuntPlan, HuntReport, TaskProgram};
 use serde::{Deserialize, Serialize};
@@ -59,12 +58,8 @@ impl ProgramJob {
             output.into_iter().map_while(Result::ok).for_each(|result| _ = sender.send(result))
         })?;
         let reason = loop {
-            let stopwatch = Stopwatch::start();
             match results.recv_timeout(timeout) {
-                Ok(GradingUpdate::Ran(Some(failure))) => {
-                    failures.push(failure.after_wall_time(stopwatch.elapsed()))
-                }
-                Ok(GradingUpdate::Ran(None)) => {}
+                Ok(GradingUpdate::Ran(failure)) => failures.extend(failure),
                 Ok(GradingUpdate::Hunted(report)) => hunted = Some(report),
                 Err(RecvTimeoutError::Disconnected) => {
                     break "The program made the simulator crash.".to_owned();
@@ -81,27 +76,22 @@ impl ProgramJob {
         Ok((Grade::Judged(failures), hunted))
     }
 
-    /// Keeps the order of the page's worker: all scenarios on the first seed, and then each one on the others.
     fn run(&self) {
-        let later = self.scenarios.iter().flat_map(|name| (1..self.seeds).map(move |offset| (name, offset)));
-        let mut failed = Vec::new();
-        for (name, offset) in self.scenarios.iter().map(|name| (name, 0)).chain(later) {
-            if failed.contains(&name) {
-                continue;
-            }
-            let failure =
-                match judging::run(&self.spec, &self.program, name, self.seed.wrapping_add(offset.into())) {
-                    Ok(report) => GradeFailure::of_report(&report),
-                    Err(diagnostics) => Some(GradeFailure::of_load(&diagnostics)),
-                };
+        let mut series = RunSeries::new(&self.scenarios, self.seed, self.seeds);
+        while let Some((scenario, seed)) = series.next_run() {
+            let failure = match judging::run(&self.spec, &self.program, &scenario, seed) {
+                Ok(report) => {
+                    series.finish_run(&report);
+                    GradeFailure::of_report(&report)
+                }
+                Err(diagnostics) => Some(GradeFailure::of_load(&diagnostics)),
+            };
             terminal::print_json(&GradingUpdate::Ran(failure.clone()));
-            match failure {
-                Some(failure) if failure.is_final => return,
-                Some(_) => failed.push(name),
-                None => {}
+            if failure.is_some_and(|failure| failure.is_final) {
+                return;
             }
         }
-        if let Some(plan) = self.hunt.filter(|_| failed.is_empty()) {
+        if let Some(plan) = self.hunt.filter(|_| series.has_passed()) {
             let failure = self.hunt(plan).unwrap_or_else(|errors| Some(GradeFailure::of_load(&errors)));
             terminal::print_json(&GradingUpdate::Ran(failure));
         }

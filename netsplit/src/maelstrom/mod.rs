@@ -23,7 +23,7 @@ use protocol::{FinishedRun, TaskSpec};
 use scenario::{HUNT, SCENARIO};
 use serde_json::json;
 use std::sync::{Mutex, PoisonError};
-use trace::{Diagnostic, DiagnosticTopic, Outcome, ScenarioReport};
+use trace::{Diagnostic, DiagnosticTopic, Outcome, RunVerdict, ScenarioReport};
 
 /// The summary lists this many of the seeds that fail.
 const SEEDS_LISTED_MAX: usize = 10;
@@ -56,7 +56,7 @@ pub fn command(options: &TestOptions) -> Result<bool, String> {
         Ok(outcome) => outcome,
         Err(errors) => {
             print_refusal(options, &program, &errors);
-            return Ok(false);
+            return if errors.iter().any(Diagnostic::is_limit) { Err(String::new()) } else { Ok(false) };
         }
     };
     external::expect_started(&outcome.report)?;
@@ -108,11 +108,8 @@ fn advise_cpython(options: &TestOptions, program: &LocalProgram, errors: &[Diagn
     external::cpython::advise(words, program);
 }
 
-/// A test without requests has shown no fault either.
 fn is_undecided(report: &ScenarioReport) -> bool {
-    let has_failed =
-        report.checks.iter().any(|check| check.outcome.is_fail() && check.name != judge::ACTIVITY);
-    !report.passed() && !has_failed && report.fatal_error().is_none()
+    report.verdict() == RunVerdict::Undecided
 }
 
 /// Returns `None` for a program that can only run in real time.
@@ -131,7 +128,7 @@ fn read_simulated(options: &TestOptions) -> Result<Option<LocalProgram>, String>
 type SeedsResult = Result<SeedsOutcome, Vec<Diagnostic>>;
 
 fn run_in_real_time(options: &TestOptions, spec: &TaskSpec) -> Result<(LocalProgram, SeedsResult), String> {
-    let command = ChildCommand::find(&options.bin, &options.arguments)?;
+    let command = ChildCommand::find(&options.bin, &options.arguments, "--bin")?;
     let needs = [
         (options.hunting.hunt, "--hunt", "control the time"),
         (options.story, "--story", "repeat the run"),

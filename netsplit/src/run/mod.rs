@@ -43,6 +43,8 @@ struct RunJob<'a> {
 #[derive(Debug, Default)]
 struct RunResult {
     passed: bool,
+    /// The program has neither passed nor failed.
+    is_undecided: bool,
     text: String,
     /// The fields that `--json` prints beside the task and the verdict.
     details: Vec<(&'static str, Json)>,
@@ -73,7 +75,7 @@ impl From<String> for RunError {
     }
 }
 
-/// Returns whether the program passed. Fails if the task, program or scenario doesn't exist.
+/// Returns whether the program passed. Fails if the task, program or scenario doesn't exist, or if there is no verdict.
 pub fn command(options: &RunOptions) -> Result<bool, String> {
     let task = stages::select(options.course.find_task(&options.task)?, options.stage)?;
     options.note_unused();
@@ -125,6 +127,7 @@ fn run_once(
         Err(RunError::Program(errors)) => RunResult {
             text: format!("{}The program can't be run.", format_diagnostics_in(job.file, &errors, None)),
             details: vec![("errors", diagnostics_as_json(job.file, &errors))],
+            is_undecided: errors.iter().any(Diagnostic::is_limit),
             needs_cpython: errors.iter().any(python::is_missing_feature),
             ..RunResult::default()
         },
@@ -146,7 +149,7 @@ fn run_once(
     if let Some(run) = result.shown.filter(|_| options.open) {
         open(&job, run, result.unrepeatable, is_first)?;
     }
-    Ok(result.passed)
+    if result.is_undecided && !options.watch { Err(String::new()) } else { Ok(result.passed) }
 }
 
 fn open(

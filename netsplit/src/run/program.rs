@@ -6,6 +6,7 @@ use crate::judging::on_judge_thread;
 use crate::program_paths::ProgramPaths;
 use protocol::{INVARIANTS_FILE, Submission};
 use std::path::{Path, PathBuf};
+use std::sync::Once;
 use tracks::{PROJECT_FILE, SOLUTION_FOLDERS, Task};
 
 const MAIN_FILES: [&str; 2] = [PROGRAM_FILE, "main.py"];
@@ -67,13 +68,19 @@ pub fn read_with_imports(main: &Path) -> Result<LocalProgram, String> {
 /// Adds the invariants that lie beside the main file, unless the program's text has some.
 pub fn with_invariants(program: LocalProgram, main: &Path) -> Result<LocalProgram, String> {
     let path = main.with_file_name(INVARIANTS_FILE);
-    if path == main || !is_file(&path) || protocol::invariants_of(&program.text).is_some() {
+    let has_file = protocol::split_files(&program.text).iter().any(|file| file.path == INVARIANTS_FILE);
+    if path == main || has_file || !is_file(&path) {
         return Ok(program);
     }
-    let invariants = files::read(&path)?;
-    if !protocol::declares_invariants(&invariants) {
-        return Ok(program);
-    }
+    let invariants = match files::read(&path) {
+        Ok(text) => text,
+        Err(problem) => {
+            // `--watch` reads the program ten times per second.
+            static NOTED: Once = Once::new();
+            NOTED.call_once(|| crate::terminal::note(&format!("The invariants aren't checked. {problem}")));
+            return Ok(program);
+        }
+    };
     let text = program.text + &protocol::join_files("", [(INVARIANTS_FILE, invariants.as_str())]);
     Ok(LocalProgram { paths: ProgramPaths::joined(main, &text), text })
 }

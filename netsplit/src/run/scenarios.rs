@@ -6,13 +6,14 @@ use crate::external::{self, ChildCommand};
 use crate::judging::{self, with_progress_on};
 use crate::report::{self, format_diagnostics, format_diagnostics_in, program_errors};
 use crate::{release1, terminal};
+use judge::RunSeries;
 use protocol::failure::{FailingRun, RunPlan};
 use protocol::{FLOOD, ScenarioInfo, TaskSpec};
 use std::io::IsTerminal as _;
 use std::sync::atomic::{AtomicUsize, Ordering};
-use trace::{Diagnostic, EventId, EventKind, ScenarioReport};
+use trace::{Diagnostic, EventId, EventKind, RunVerdict, ScenarioReport};
 
-/// The report of the first seed that fails, or else of the first that breaks an invariant, or else of the first seed.
+/// The report that stands for a scenario in a [`RunSeries`].
 pub(super) struct ScenarioVerdict {
     pub report: ScenarioReport,
     pub other_passing_seeds: Vec<u64>,
@@ -26,8 +27,8 @@ pub(super) fn run(job: &RunJob<'_>) -> Result<RunResult, RunError> {
     let mut result = summarize(job, &results);
     let passed = results.iter().filter(|result| result.report.passed()).count();
     result.text += &stages::overview(job.task, &results);
-    let failed = results.iter().filter(|result| !result.report.passed());
-    result.text += &list_failed(failed.map(|result| result.report.scenario.as_str()));
+    let failed = names_with(RunVerdict::Failed, &results);
+    result.text += &list_failed(failed.iter().copied());
     if let Some(last) = results.last().filter(|_| results.len() < total) {
         let (flooded, count) = (&last.report.scenario, results.len());
         result.text +=
@@ -41,8 +42,17 @@ pub(super) fn run(job: &RunJob<'_>) -> Result<RunResult, RunError> {
             report.scenario
         );
     }
-    result.text += &terminal::format_totals(passed, results.len() - passed);
+    result.text += &terminal::format_totals(passed, failed.len());
+    let undecided = names_with(RunVerdict::Undecided, &results);
+    if !undecided.is_empty() {
+        result.text += &format!(", {} without a verdict: {}", undecided.len(), undecided.join(", "));
+    }
     Ok(result)
+}
+
+fn names_with(verdict: RunVerdict, results: &[ScenarioVerdict]) -> Vec<&str> {
+    let reports = results.iter().map(|result| &result.report);
+    reports.filter(|report| report.verdict() == verdict).map(|report| report.scenario.as_str()).collect()
 }
 
 pub(super) fn failing_find(job: &RunJob<'_>) -> Result<Option<ScenarioVerdict>, RunError> {
@@ -64,7 +74,9 @@ pub(super) fn run_all(
     names: &[String],
 ) -> Result<Vec<ScenarioVerdict>, RunError> {
     let executable = job.options.program.as_deref().filter(|_| job.options.real_time);
-    let children = executable.map(|path| ChildCommand::find(path, &job.options.arguments)).transpose()?;
+    let lead = format!("netsplit run {} --real-time", job.options.task);
+    let children =
+        executable.map(|path| ChildCommand::find(path, &job.options.arguments, &lead)).transpose()?;
     if children.is_some() {
         terminal::note(external::REAL_TIME);
     }
@@ -103,18 +115,17 @@ fn run_seeds(
         None => judging::run(spec, &job.programs.own.source, name, seed),
     };
     let seeds = job.options.seeds_per_scenario();
-    let mut result = ScenarioVerdict { report: run(seeds[0])?, other_passing_seeds: Vec::new() };
-    for &seed in &seeds[1..] {
-        if !result.report.passed() {
-            break;
-        }
-        match run(seed)? {
-            report if report.is_flawless() => result.other_passing_seeds.push(seed),
-            report if report.passed() && !result.report.is_flawless() => {}
-            report => result = ScenarioVerdict { report, other_passing_seeds: Vec::new() },
+    let mut series = RunSeries::new(&[name.to_owned()], seeds[0], seeds.len() as u32);
+    let mut result = None;
+    while let Some((_, seed)) = series.next_run() {
+        let report = run(seed)?;
+        if series.finish_run(&report) {
+            result = Some(ScenarioVerdict { report, other_passing_seeds: Vec::new() });
+        } else if let Some(result) = result.as_mut().filter(|_| report.is_flawless()) {
+            result.other_passing_seeds.push(seed);
         }
     }
-    Ok(result)
+    Ok(result.expect("the first report stands until another replaces it"))
 }
 
 /// A terminal shows each scenario as it ends. A log gets only the failures of projects, which take long.
@@ -149,9 +160,10 @@ pub(super) fn summarize(job: &RunJob<'_>, results: &[ScenarioVerdict]) -> RunRes
     let shown = described.chain(failed()).chain(flawed).chain(reports()).next();
     RunResult {
         passed: failed().next().is_none(),
+        is_undecided: failed().next().is_some() && names_with(RunVerdict::Failed, results).is_empty(),
         text,
         details: vec![("runs", runs.collect())],
-        needs_cpython: errors.into_iter().any(python::is_missing_feature),
+        needs_cpython: failed().flat_map(|report| &report.diagnostics).any(python::is_missing_feature),
         shown: shown.map(run_of),
         unrepeatable: shown.filter(|_| job.options.real_time).cloned(),
     }
@@ -179,14 +191,22 @@ fn format_result(
         (true, _) => report::transcript(&report.trace) + &report::format_report(job.file, report),
         (false, false) => report::format_report(job.file, report),
         (false, true)
+            if let Some(limit) = report.limit().filter(|_| report.verdict() == RunVerdict::Undecided) =>
+        {
+            report::format_at_limit(report, limit)
+        }
+        (false, true)
             if job.task.project.is_some()
                 && let Some(fault) = last_fault_before_error(report) =>
         {
             report::format_after_fault(report, fault)
         }
         (false, true) => format!(
-            "{}: {}\n  error with seed {}. Fix it first, or add --trace to see the checks.\n",
-            report.scenario, report.title, report.seed
+            "{}: {}\n  error with seed {}. Fix it first, or add --trace to see the checks.\n{}",
+            report.scenario,
+            report.title,
+            report.seed,
+            crate::invariant::format_results(report)
         ),
     };
     if !other_passing_seeds.is_empty() {

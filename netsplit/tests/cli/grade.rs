@@ -105,7 +105,7 @@ fn an_operation_that_cannot_be_interrupted_is_stopped() {
     folder.write("stuck.py", "x = 7 ** 30_000_000");
     assert_rows(
         &folder.run("grade stuck.py --task echo --timeout 1 --csv -", 1),
-        &[("stuck,fail", "more than 1 s")],
+        &[("stuck,undecided", "more than 1 s")],
     );
 }
 

@@ -46,5 +46,28 @@ fn a_grade_ignores_invariants_in_a_file_and_in_a_program() {
     folder.write("class/first/my_long_named_generator.py", PROGRAM);
     folder.write("class/first/invariants.py", BELOW_TWO);
     folder.write("class/second/main.py", protocol::join_files(PROGRAM, [("invariants.py", BELOW_TWO)]));
+    folder.write("class/third/my_long_named_generator.py", PROGRAM);
+    folder.write("class/third/invariants.py", b"# caf\xe9");
+    let long = "count = {}\n".repeat(25_000);
+    folder.write("class/fourth/main.py", protocol::join_files(PROGRAM, [("invariants.py", &*long)]));
     folder.run("grade class --task projects/unique-ids:2 --hunt --budget 5k", 0);
+}
+
+#[test]
+fn invariants_that_hold_are_listed_and_take_no_memory_from_the_nodes() {
+    // Together, the two texts exceed the 256 MB of a run.
+    let invariants = BELOW_TWO.replace("< 2", ">= 0") + "kept = 'y' * 110_000_000";
+    let folder = with_invariants("invariant-memory", &invariants);
+    folder.write("student/my_generator.py", format!("{PROGRAM}\nbig = 'x' * 170_000_000"));
+    folder.expect(&format!("{RUN} --scenario one_node --seed 1"), 0, "1 invariant held over");
+}
+
+#[test]
+fn another_encoding_gives_a_note_and_other_line_ends_hide_no_file() {
+    let folder = with_invariants("invariant-encoding", "");
+    folder.write("student/invariants.py", b"# caf\xe9");
+    folder.expect(RUN, 0, "Save the file as UTF-8");
+    let joined = protocol::join_files(PROGRAM, [("invariants.py", BELOW_TWO)]);
+    folder.write("student/my_generator.py", joined.replace('\n', "\r"));
+    folder.expect(RUN, 0, "broke the invariant small");
 }

@@ -127,7 +127,6 @@ const MISBEHAVIOURS: &[(&str, &str)] = &[
         "(memory.fill (i32.const 0) (i32.const 10) (i32.const 65536)) (loop (call $print (i32.const 1) (i32.const 300) (i32.const 60000)) (br 0))",
         "the program writes without end",
     ),
-    ("(drop (memory.grow (i32.const 5000)))", "needs more than 256 MB of memory"),
     ("(call $recurse)", "the program overflowed its stack"),
     (
         "(call $print (i32.const 2) (i32.const 300) (i32.const 13)) (unreachable)",
@@ -154,6 +153,13 @@ fn a_module_that_misbehaves_fails_with_its_cause() {
         folder.write("node.wasm", module(body));
         folder.expect(ECHO, 1, cause);
     }
+}
+
+#[test]
+fn a_module_that_needs_too_much_memory_has_no_verdict() {
+    let folder = UserFolder::empty("greedy-module");
+    folder.write("node.wasm", module("(drop (memory.grow (i32.const 5000)))"));
+    folder.expect(ECHO, 2, "needs more than 256 MB of memory");
 }
 
 #[test]

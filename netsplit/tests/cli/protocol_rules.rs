@@ -126,14 +126,38 @@ fn an_executable_that_cannot_start_gets_the_cause() {
     expect_in_real_time(&folder, "test -w echo --nodes n1 --bin sh node.sh", 1, "as its `in_reply_to`");
 }
 
+const CAUGHT_WAIT: &str = "import threading, time\ndef repeat():\n    try: time.sleep(1)\n    except Exception: pass\n\
+    threading.Thread(target=repeat).start()";
+
+#[test]
+fn a_refusal_is_no_failing_grade() {
+    let folder = UserFolder::empty("refusal-grade");
+    folder.write("waits.py", CAUGHT_WAIT);
+    let csv = folder.run("grade waits.py --task echo --csv -", 1);
+    assert!(csv.contains("waits,undecided") && csv.contains("threads don't take turns"), "{csv}");
+}
+
+#[test]
+#[cfg(unix)]
+fn the_advice_for_a_script_fits_the_command() {
+    let folder = UserFolder::empty("script-advice");
+    folder.write("a.py", "");
+    folder.expect(
+        "run projects/counter a.py --real-time",
+        2,
+        "run projects/counter --real-time python3 -- a.py",
+    );
+    folder.expect("test -w echo --bin a.py --real-time", 2, "--bin python3 -- a.py");
+}
+
 #[test]
 fn a_missing_feature_gives_the_command_for_cpython() {
     let folder = UserFolder::empty("cpython-advice");
-    for program in ["import argparse", "def f():\n    yield", "print(input())"] {
+    for program in ["import argparse", "def f():\n    yield", "print(input())", CAUGHT_WAIT] {
         folder.write("a$b.py", program);
         let command = "netsplit test -w echo --nodes n1 --nemesis loss --bin python3 -- 'a$b.py'";
-        folder.expect("test -w echo --bin a$b.py --nodes n1 --nemesis clock,loss", 1, command);
+        folder.expect("test -w echo --bin a$b.py --nodes n1 --nemesis clock,loss", 2, command);
         let command = "netsplit run projects/counter --real-time --stage=1 python3 -- 'a$b.py'";
-        folder.expect("run projects/counter a$b.py --stage 1", 1, command);
+        folder.expect("run projects/counter a$b.py --stage 1", 2, command);
     }
 }

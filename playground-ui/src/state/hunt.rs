@@ -143,6 +143,14 @@ impl RunResults {
         self.scenarios.iter().find_map(|result| result.report.as_ref()?.unchecked_invariant())
     }
 
+    /// Returns the invariants that held in the shown run of every scenario.
+    pub fn held_invariants(&self) -> Vec<&str> {
+        let reports = self.scenarios.iter().filter_map(|result| result.report.as_ref());
+        let mut lists = reports.map(|report| &report.held_invariants.names);
+        let first = lists.next().into_iter().flatten();
+        first.filter(|name| lists.clone().all(|names| names.contains(name))).map(String::as_str).collect()
+    }
+
     /// Returns the first run that breaks an invariant, if all runs pass.
     pub fn run_with_broken_invariant(&self) -> Option<&SharedReport> {
         let all_pass = !self.is_busy() && self.count(ScenarioStatus::Passed) == self.scenarios.len();

@@ -7,7 +7,7 @@ use protocol::failure::ProgramPair;
 use protocol::{ExternalFile, NodePrograms, Response, ScenarioInfo, TaskSpec};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
-use trace::{Diagnostic, Figure, Origin, ProcessKind, ScenarioReport};
+use trace::{Diagnostic, Figure, Origin, ProcessKind, RunVerdict, ScenarioReport};
 use tracks::{EarlierSolution, Task};
 
 #[derive(Debug, Clone, PartialEq, Default)]
@@ -134,9 +134,8 @@ pub enum ScenarioStatus {
     Waiting,
     Running,
     Passed,
-    /// A check failed, or a fatal error ended the run.
     Failed,
-    /// No check failed, but at least one has no verdict.
+    /// The run has no verdict.
     Unknown,
 }
 
@@ -148,13 +147,10 @@ struct CurrentScenario {
 
 impl ScenarioStatus {
     pub fn of(report: &ScenarioReport) -> Self {
-        if report.passed() {
-            Self::Passed
-        } else if report.fatal_error().is_some() || report.checks.iter().any(|check| check.outcome.is_fail())
-        {
-            Self::Failed
-        } else {
-            Self::Unknown
+        match report.verdict() {
+            RunVerdict::Passed => Self::Passed,
+            RunVerdict::Failed => Self::Failed,
+            RunVerdict::Undecided => Self::Unknown,
         }
     }
 }

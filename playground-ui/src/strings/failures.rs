@@ -146,6 +146,10 @@ pub mod invariant {
         "Either the program or the invariant is wrong. This alone doesn't fail the scenario.";
     pub const VALUES: &str = "The nodes' values after this step";
     pub const GO_TO_STEP: &str = "Go to that step";
+
+    pub fn held(names: &[&str]) -> String {
+        format!("{} held in the runs below: {}", trace::pluralize(names.len(), "invariant"), names.join(", "))
+    }
 }
 
 pub mod hunt {

@@ -135,6 +135,10 @@ pub mod run {
         format!("Run {} of {total}", (done + 1).min(total))
     }
 
+    pub fn undecided(count: usize, total: usize) -> String {
+        format!("No verdict in {count} of {}", trace::pluralize(total, "scenario"))
+    }
+
     pub fn failed(count: usize, total: usize) -> String {
         format!("{count} of {} did not pass", trace::pluralize(total, "scenario"))
     }

@@ -357,6 +357,13 @@ impl World {
         self.recorder.diagnostics.retain(|diagnostic| diagnostic.severity != Severity::Fatal);
     }
 
+    /// Returns the earliest [`Process::refusal`].
+    #[must_use]
+    pub fn first_refusal(&self) -> Option<Diagnostic> {
+        let refusals = self.processes.iter().filter_map(|entry| entry.program.as_ref()?.refusal());
+        refusals.min_by_key(|refusal| refusal.event)
+    }
+
     pub fn diagnose(&mut self, diagnostic: Diagnostic) {
         let limits = self.limits;
         self.recorder.diagnose(diagnostic, &limits);

@@ -1,19 +1,28 @@
 //! Determines the final outcome of every check that a scenario declares.
 
 use engine::StopReason;
-use python::{ScenarioDeclaration, ScriptDirector};
+use python::{ScenarioDeclaration, ScenarioKind, ScriptDirector};
 use trace::{CheckReport, Outcome};
 
-/// Returns the outcomes in declaration order, with `activity` last.
+/// Returns the outcomes in declaration order, with `activity` last. Only an ordinary scenario promises that a right
+/// program makes enough happen. In a hunt or in a test with Maelstrom's options, too little activity leaves the run undecided.
 pub fn check_reports(
     declaration: Option<&ScenarioDeclaration>,
     director: &ScriptDirector,
     stop_reason: &StopReason,
+    is_maelstrom: bool,
 ) -> Vec<CheckReport> {
+    let may_be_quiet =
+        is_maelstrom || declaration.is_some_and(|declared| declared.kind == ScenarioKind::Hunt);
     let check_names = declaration.map(|declaration| declaration.checks.as_slice()).unwrap_or_default();
     let activity = [crate::ACTIVITY.to_owned()];
     let report = |name: &String| {
-        let outcome = outcome(name, director, stop_reason);
+        let outcome = match outcome(name, director, stop_reason) {
+            Outcome::Fail { reason, .. } if may_be_quiet && name == crate::ACTIVITY => {
+                Outcome::Unknown { reason }
+            }
+            other => other,
+        };
         let blind_spots = if outcome.is_pass() { director.blind_spots(name) } else { Vec::new() };
         CheckReport { name: name.clone(), outcome, blind_spots }
     };

@@ -114,7 +114,7 @@ impl SeededRun {
     }
 
     pub fn into_report(self) -> ScenarioReport {
-        build_report(self.engine, &self.stop_reason, &self.scenario, self.seed)
+        build_report(self.engine, &self.stop_reason, &self.scenario, self.seed, self.is_project)
     }
 }
 

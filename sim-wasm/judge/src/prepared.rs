@@ -140,7 +140,10 @@ impl PreparedTask {
                 node_programs: NodePrograms::Module(SOLUTION_FILE.to_owned()),
                 ..self.spec.clone()
             };
-            Ok(TaskPrograms::new(None, Some(solution_nodes(&spec)?), &spec))
+            let mut programs = TaskPrograms::new(None, Some(solution_nodes(&spec)?), &spec);
+            // The given code may break an invariant of the scenario, which the solution then shows.
+            programs.checks_invariants = self.programs.checks_invariants;
+            Ok(programs)
         };
         self.solution.get_or_init(parse).as_ref().map_err(Clone::clone)
     }
@@ -164,7 +167,7 @@ impl PreparedTask {
         let mut world = World::new(chooser, limits);
         self.notes.iter().for_each(|note| world.diagnose(note.clone()));
         let director = ScriptDirector::new(self.scenarios.clone(), scenario, Box::new(programs.clone()));
-        if let Some(invariants) = self.invariants.as_ref().filter(|_| programs.checks_invariants) {
+        if let Some(invariants) = self.invariants.as_ref().filter(|_| programs.are_all_own()) {
             invariants.attach(&mut world, &[]);
         }
         Engine::new(world, if self.is_project { director.with_retries_as_one_part() } else { director })
@@ -195,7 +198,7 @@ fn given_nodes(spec: &TaskSpec, edit: impl FnOnce(&mut NodeProgram)) -> Option<S
 /// functions that the learner has taken from it.
 fn solution_nodes(spec: &TaskSpec) -> Result<ScriptNodes, Diagnostic> {
     let mut files = given_files(spec);
-    let text = protocol::without_invariants(&spec.solution);
+    let text = python::without_invariants(&spec.solution);
     files.push(GivenFile { name: SOLUTION_FILE.to_owned(), text });
     Ok(ScriptNodes::new(NodeProgram::new(&files, &[], "")?))
 }

@@ -66,6 +66,11 @@ impl TaskPrograms {
         self.created.lock().expect("nothing panics with the lock").clone().into_iter().collect()
     }
 
+    /// Returns whether neither the solution nor a module takes the place of the submission.
+    pub fn are_all_own(&self) -> bool {
+        self.node_programs == NodePrograms::Learner
+    }
+
     /// Creates a node that runs `lib/<file>.py`.
     fn library_node(&mut self, file: &str, rules: &NodeRules) -> Result<Box<dyn Process>, Diagnostic> {
         if let Some(nodes) = self.library_programs.get(file) {

@@ -84,9 +84,10 @@ pub fn record(
 ) -> Result<(ScenarioReport, RecordedRun), Vec<Diagnostic>> {
     let (sender, receiver) = mpsc::channel();
     let chooser = Recording { chooser: Random { seed }, choices: sender };
-    let mut engine = PreparedTask::new(spec, program)?.engine(scenario, Box::new(chooser), Limits::default());
+    let task = PreparedTask::new(spec, program)?;
+    let mut engine = task.engine(scenario, Box::new(chooser), Limits::default());
     let stop_reason = engine.run();
-    let report = build_report(engine, &stop_reason, scenario, seed);
+    let report = build_report(engine, &stop_reason, scenario, seed, task.is_project);
     let choices: Vec<Choice> = receiver.try_iter().collect();
     let recorded = RecordedRun {
         kind: FORMAT.to_owned(),
@@ -112,8 +113,8 @@ pub fn replay(
     if let Some(ScenarioSources { scenarios, library }) = recorded.sources.clone() {
         (spec.scenarios, spec.library) = (scenarios, library);
     }
-    let mut engine =
-        PreparedTask::new(&spec, program)?.engine(&recorded.scenario, chooser, Limits::default());
+    let task = PreparedTask::new(&spec, program)?;
+    let mut engine = task.engine(&recorded.scenario, chooser, Limits::default());
     let stop_reason = engine.run();
-    Ok(build_report(engine, &stop_reason, &recorded.scenario, recorded.recording.seed))
+    Ok(build_report(engine, &stop_reason, &recorded.scenario, recorded.recording.seed, task.is_project))
 }

@@ -6,6 +6,8 @@
 //!    messages, injects faults and evaluates checks.
 //! 3. The report has an outcome for each check that the scenario declares. `Unknown` never counts as passed. If the run
 //!    is cut short, a check that hasn't failed is `Unknown`. If all pass, [`crate::uncaught`] looks for a programming error.
+//! 4. [`crate::refusal`] withdraws the failures that a gap in our Python can explain. [`ScenarioReport::verdict`] then says
+//!    what the run counts as. Every seeded run gets its report here, however it was started.
 //!
 //! Only [`run_paced`] can follow the real clock, for child processes. A seed decides every other run.
 
@@ -16,7 +18,7 @@ use engine::{Engine, Limits, Random, StopReason, World};
 use protocol::TaskSpec;
 use protocol::failure::{RunPlan, TaskProgram};
 use python::ScriptDirector;
-use trace::{Diagnostic, Digest, Origin, ScenarioReport, Severity, Time};
+use trace::{Diagnostic, DiagnosticTopic, Digest, Origin, ScenarioReport, Severity, Time};
 
 /// Runs a program in a scenario and evaluates the checks.
 ///
@@ -46,16 +48,10 @@ pub fn run_for_verdict(
     Ok(run_prepared(&task, scenario, seed))
 }
 
-fn run_prepared(task: &PreparedTask, scenario: &str, seed: u64) -> ScenarioReport {
+pub(crate) fn run_prepared(task: &PreparedTask, scenario: &str, seed: u64) -> ScenarioReport {
     let mut engine = task.engine(scenario, Box::new(Random { seed }), Limits::default());
     let stop_reason = engine.run();
-    let mut report = build_report(engine, &stop_reason, scenario, seed);
-    if task.is_project && !task.is_maelstrom {
-        report.diagnostics.extend(crate::flood::note(&report));
-        // The brief says what is required, and a learner can't change the settings that these sentences name.
-        report.checks.iter_mut().for_each(|check| check.blind_spots.clear());
-    }
-    report
+    build_report(engine, &stop_reason, scenario, seed, task.is_project)
 }
 
 /// Like [`run`], but `pace` decides how time passes. It returns the time up to which the run may continue.
@@ -68,14 +64,14 @@ pub fn run_paced(
     seed: u64,
     mut pace: impl FnMut(&mut World) -> Time,
 ) -> Result<ScenarioReport, Vec<Diagnostic>> {
-    let mut engine =
-        PreparedTask::of(program)?.engine(scenario, Box::new(Random { seed }), Limits::default());
+    let task = PreparedTask::of(program)?;
+    let mut engine = task.engine(scenario, Box::new(Random { seed }), Limits::default());
     let mut stop_reason = engine.run_until(Time::ZERO, u64::MAX);
     while stop_reason == StopReason::Idle && engine.world.now() <= engine.world.limits().time_max {
         let until = pace(&mut engine.world);
         stop_reason = engine.run_until(until, u64::MAX);
     }
-    Ok(build_report(engine, &stop_reason, scenario, seed))
+    Ok(build_report(engine, &stop_reason, scenario, seed, task.is_project))
 }
 
 /// Carries out a plan to its end.
@@ -94,8 +90,9 @@ pub(crate) fn build_report(
     stop_reason: &StopReason,
     scenario: &str,
     seed: u64,
+    is_project: bool,
 ) -> ScenarioReport {
-    let report = build_report_without_digest(engine, stop_reason, scenario, seed);
+    let report = build_report_without_digest(engine, stop_reason, scenario, seed, is_project);
     ScenarioReport { digest: Digest::of(&report.trace), ..report }
 }
 
@@ -105,32 +102,58 @@ pub(crate) fn build_report_without_digest(
     stop_reason: &StopReason,
     scenario: &str,
     seed: u64,
+    is_project: bool,
 ) -> ScenarioReport {
     let Engine { mut world, director, .. } = engine;
     if let Some((message, advice)) = early_stop_message(stop_reason, &world, &director) {
-        world.diagnose(Diagnostic::new(Severity::Fatal, Origin::Program, message, Some(advice.to_owned())));
+        let error = Diagnostic::new(Severity::Fatal, Origin::Program, message, Some(advice.to_owned()));
+        world.diagnose(error.with_topic(DiagnosticTopic::Limit));
     }
+    let is_maelstrom = world.limits().follows_maelstrom;
     let declaration = director.declarations().iter().find(|declaration| declaration.name == scenario);
-    let mut checks = check_reports(declaration, &director, stop_reason);
-    let figures = director.figures().to_vec();
-    let title = declaration.map(|declaration| declaration.title.clone()).unwrap_or_default();
+    let checks = check_reports(declaration, &director, stop_reason, is_maelstrom);
+    let has_error = world.recorder().diagnostics.iter().any(|found| found.severity != Severity::Note);
+    let may_fail = has_error || !checks.iter().all(|check| check.outcome.is_pass());
+    let refusal = may_fail.then(|| world.first_refusal()).flatten();
+    let held_invariants = world.held_invariants();
     let record = world.into_record();
-    // Other failed checks say more, and the page recognises a known mistake by them.
-    if checks.iter().all(|check| check.outcome.is_pass()) {
-        checks.extend(crate::uncaught::failed_check(&record.diagnostics, &record.trace));
-    }
-    ScenarioReport {
+    let mut report = ScenarioReport {
         scenario: scenario.to_owned(),
-        title,
+        title: declaration.map(|declaration| declaration.title.clone()).unwrap_or_default(),
         seed,
         checks,
         broken_invariant: record.broken_invariant,
+        held_invariants,
         diagnostics: record.diagnostics,
         statistics: record.statistics,
-        figures,
+        figures: director.figures().to_vec(),
         trace: record.trace,
         digest: Digest([0; 16]),
+    };
+    settle_verdict(&mut report, refusal);
+    if is_project && !is_maelstrom {
+        adapt_to_project(&mut report);
     }
+    report
+}
+
+fn settle_verdict(report: &mut ScenarioReport, refusal: Option<Diagnostic>) {
+    // Other failed checks say more, and the page recognises a known mistake by them.
+    if report.checks.iter().all(|check| check.outcome.is_pass()) {
+        report.checks.extend(crate::uncaught::failed_check(&report.diagnostics, &report.trace));
+    }
+    if report.passed() {
+        // A burst of requests also makes a right program queue them.
+        report.diagnostics.retain(|note| note.topic != Some(DiagnosticTopic::Backlog));
+    } else if let Some(refusal) = refusal {
+        crate::refusal::excuse(report, refusal);
+    }
+}
+
+fn adapt_to_project(report: &mut ScenarioReport) {
+    report.diagnostics.extend(crate::flood::note(report));
+    // The brief says what is required, and a learner can't change the settings that these sentences name.
+    report.checks.iter_mut().for_each(|check| check.blind_spots.clear());
 }
 
 /// Returns a message and advice for a run that stopped early, unless another diagnostic already explains it.

@@ -29,4 +29,5 @@ mod shared_code;
 mod storage;
 mod uncaught;
 mod variations;
+mod verdicts;
 mod why;

@@ -5,7 +5,7 @@
 use crate::cluster::{LivePrograms, build};
 use crate::playback::limit_message;
 use protocol::live::{EVENTS_MAX, Place, SessionRecord, TIME_MAX};
-use trace::{EventId, Time, Trace};
+use trace::{Diagnostic, EventId, Time, Trace};
 use workloads::{ClientOperation, Load};
 
 /// The replay looks this often whether the load has ended.
@@ -25,6 +25,7 @@ pub struct EndedLoad {
     pub functions: Vec<&'static str>,
     /// The first response that violates the workload's schema: a description, and its event unless it belongs to the setup.
     pub malformed: Option<(String, Option<EventId>)>,
+    pub refusal: Option<Diagnostic>,
 }
 
 /// Returns a sentence for the viewer if the load doesn't reach its end.
@@ -57,6 +58,7 @@ pub fn play_to_end(record: &SessionRecord, programs: LivePrograms) -> Result<End
             events: recorder.log.iter().cloned().collect(),
         },
         ended_at: ended_at.max(actions[index].place.at),
+        refusal: playback.world().first_refusal(),
         functions: load.rpcs().iter().map(|rpc| rpc.name).collect(),
         malformed: operations(load)
             .find_map(|operation| Some((operation.malformed.clone()?, operation.return_event))),

@@ -26,6 +26,23 @@ pub fn start_counting_memory() {
     BYTES_BEFORE_RUN.set(allocator::thread_bytes());
 }
 
+/// The bytes of something that accompanies a run, but must not use up its memory.
+#[derive(Debug, Clone, Copy, Default)]
+pub struct MemoryAccount(isize);
+
+impl MemoryAccount {
+    /// Counts what `work` allocates and frees towards this account alone. Meanwhile, limits apply to the account.
+    pub fn charge<T>(&mut self, work: impl FnOnce() -> T) -> T {
+        let before = allocator::thread_bytes();
+        let before_run = BYTES_BEFORE_RUN.replace(before.wrapping_sub(self.0));
+        let result = work();
+        let growth = allocator::thread_bytes().wrapping_sub(before);
+        self.0 = self.0.wrapping_add(growth);
+        BYTES_BEFORE_RUN.set(before_run.wrapping_add(growth));
+        result
+    }
+}
+
 #[derive(Debug, Clone, Copy, serde::Serialize, serde::Deserialize)]
 pub enum InstructionLimit {
     /// Applies from each resumption to the next suspension.

@@ -80,10 +80,7 @@ impl Request {
     pub fn external_files(&self) -> Vec<ExternalFile> {
         let programs = match self {
             Self::List { .. } | Self::Catalog | Self::CheckHistories(_) | Self::CanMix(_) => Vec::new(),
-            Self::Judge { program, .. }
-            | Self::Record { program, .. }
-            | Self::Replay { program, .. }
-            | Self::CheckFile { program } => vec![program],
+            Self::Judge { program, .. } | Self::CheckFile { program } => vec![program],
             Self::Badges { program, .. } | Self::Run { program, .. } => vec![&program.source],
             Self::Inspect { run, .. } => Vec::from_iter(run.source()),
             Self::Why(request) => Vec::from_iter(request.run.source()),

@@ -19,8 +19,7 @@ pub mod why;
 pub use external::{ExternalFile, FinishedRun, MODULE_BYTES_MAX};
 pub use picture::{PICTURE_FIELD, PictureFrame, PictureSpec};
 pub use program_files::{
-    IMPORT_LEVELS_MAX, INVARIANTS_FILE, PROGRAM_BYTES_MAX, ProgramFile, declares_invariants, invariants_of,
-    join_files, split_files, without_invariants,
+    IMPORT_LEVELS_MAX, INVARIANTS_FILE, PROGRAM_BYTES_MAX, ProgramFile, join_files, split_files,
 };
 pub use register::{RegisterAccess, TimedAccess};
 pub use task::{GivenFile, NodePrograms, SOLUTION_FILE, Submission, TaskSpec};
@@ -76,22 +75,6 @@ pub enum Request {
         seed: u64,
         /// The number of consecutive seeds per scenario. A scenario stops at its first failing seed.
         seeds: u32,
-    },
-    /// Judges one run and records its random choices. The responses are [`Response::Report`] and
-    /// [`Response::Recorded`].
-    Record {
-        spec: TaskSpec,
-        program: String,
-        scenario: String,
-        seed: u64,
-    },
-    /// Replays a recorded run with a program. The responses are [`Response::Report`] and
-    /// [`Response::Judged`].
-    Replay {
-        spec: TaskSpec,
-        program: String,
-        /// The text of an earlier [`Response::Recorded`].
-        recorded_run: String,
     },
     /// Repeats a run of `events` events to read the state of its nodes. The response is [`Response::Badges`].
     Badges {
@@ -187,10 +170,6 @@ pub enum Response {
     /// block the page.
     Events(Vec<Event>),
     Badges(RunBadges),
-    /// A recorded run as text, which can be saved, shared and replayed.
-    Recorded {
-        text: String,
-    },
     /// All runs of the request have finished.
     Judged {
         /// Whether every run passed.

@@ -10,7 +10,7 @@ pub const PROGRAM_BYTES_MAX: usize = 256 * 1024;
 /// A program can import from this many folders above that of its main file.
 pub const IMPORT_LEVELS_MAX: usize = 4;
 
-/// This file of a program runs outside the nodes, if [`declares_invariants`] accepts its text.
+/// This file of a program runs outside the nodes, unless the program imports it.
 pub const INVARIANTS_FILE: &str = "invariants.py";
 
 /// One file in the text of a program.
@@ -57,36 +57,6 @@ pub fn join_files<'a>(main: &'a str, others: impl IntoIterator<Item = (&'a str, 
     program
 }
 
-/// A program may also have an ordinary module called [`INVARIANTS_FILE`]. The text needn't parse, because a mistake in an
-/// invariant must not reach the nodes.
-#[must_use]
-pub fn declares_invariants(text: &str) -> bool {
-    let declares = |line: &str| {
-        let code = line.split('#').next().unwrap_or(line).trim_start_matches('\u{FEFF}').trim_end();
-        let is_import = code.starts_with("from sim import") && code.contains("invariant");
-        is_import
-            || code.starts_with("raft_invariants(")
-            || (code == "@invariant" && !text.contains("def invariant("))
-    };
-    text.lines().any(declares)
-}
-
-#[must_use]
-pub fn invariants_of(program: &str) -> Option<ProgramFile<'_>> {
-    split_files(program)
-        .into_iter()
-        .find(|file| file.path == INVARIANTS_FILE && declares_invariants(file.text))
-}
-
-/// Returns what the nodes run: the program with spaces in place of its invariants, so that no offset moves.
-#[must_use]
-pub fn without_invariants(program: &str) -> String {
-    let Some(file) = invariants_of(program) else { return program.to_owned() };
-    let start: usize = program.split_inclusive('\n').take(file.line_offset).map(str::len).sum();
-    let blank: String = file.text.bytes().map(|byte| if byte == b'\n' { '\n' } else { ' ' }).collect();
-    [&program[..start], &blank, &program[start + file.text.len()..]].concat()
-}
-
 /// Returns the path in a line that has the form of a marker.
 pub(crate) fn marked_path(line: &str) -> Option<&str> {
     let path = line.trim_start_matches('\u{FEFF}').strip_prefix(MARKER)?.trim_end();
@@ -95,12 +65,15 @@ pub(crate) fn marked_path(line: &str) -> Option<&str> {
     path.trim_start_matches("../").strip_suffix(".py")?.split('/').all(is_name).then_some(path)
 }
 
-/// Returns each line with its line break, and with its path if it is a marker.
+/// Returns each line with its line break, and with its path if it is a marker. A string that the invariants leave open
+/// doesn't hide the next file.
 fn lines_with_markers(text: &str) -> impl Iterator<Item = (&str, Option<&str>)> {
     let mut open_quote = None;
+    let mut file = None;
     text.split_inclusive('\n').map(move |line| {
         let path = marked_path(line).filter(|_| open_quote.is_none());
-        open_quote = quote_after(line, open_quote);
+        file = path.or(file);
+        open_quote = quote_after(line, open_quote).filter(|_| file != Some(INVARIANTS_FILE));
         (line, path)
     })
 }

@@ -24,7 +24,7 @@ pub struct CodeStatement<'a> {
 /// Returns a syntax error.
 pub fn code_statements(text: &str) -> Result<Vec<CodeStatement<'_>>, Diagnostic> {
     let source = SourceText::new(text, Origin::Program);
-    let module = SourceText::new(&protocol::without_invariants(text), Origin::Program).parse()?;
+    let module = SourceText::new(&crate::without_invariants(text), Origin::Program).parse()?;
     let mut lister = StatementLister { source, text, function: None, statements: Vec::new() };
     lister.visit_body(&module.body);
     lister.statements.sort_by_key(|statement| *statement.lines.start());

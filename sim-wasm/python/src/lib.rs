@@ -58,7 +58,7 @@ pub use explain::is_missing_feature;
 pub use invariants::Invariants;
 pub use mutants::{Mutant, mutants};
 pub use node::{NodeRules, ScriptNodes, ScriptProcess};
-pub use own_files::join_imported_files;
+pub use own_files::{join_imported_files, without_invariants};
 pub use program::NodeProgram;
 pub use resource_limits::{allow_other_memory, with_instruction_percent};
 pub use rewrite::with_line_reports;

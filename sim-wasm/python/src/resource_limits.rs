@@ -7,6 +7,7 @@ use monty_types::{ExcType, MontyException, ResourceLimits};
 use protocol::WALL_TIME_MAX;
 use std::cell::Cell;
 use std::sync::atomic::{AtomicUsize, Ordering};
+use std::time::Duration;
 
 /// A learner's code that runs this many instructions without a call of the host counts as an endless loop.
 pub const LEARNER_LIMIT: InstructionLimit = InstructionLimit::PerResume(600_000_000);
@@ -16,6 +17,9 @@ pub const SCENARIO_LIMIT: InstructionLimit = InstructionLimit::PerSource(3_000_0
 
 /// The invariants of one run share this limit, so that slow ones can't hold up its verdict.
 const INVARIANTS_LIMIT: InstructionLimit = InstructionLimit::PerSource(100_000_000);
+
+/// One instruction can be slow, such as a call of `sorted`. So a clock also limits the invariants of one step.
+const INVARIANTS_STEP_TIME_MAX: Duration = Duration::from_secs(3);
 
 /// The messages of the exceptions with which the instruction limit and the clock stop a program.
 pub const TOO_MANY_INSTRUCTIONS: &str = "instruction limit exceeded";
@@ -48,27 +52,30 @@ pub fn with_instruction_percent<T>(percent: u64, work: impl FnOnce() -> T) -> T 
 }
 
 pub fn tracker(limit: InstructionLimit) -> ResourceTracker {
-    tracker_with_memory(limit, MEMORY_MAX)
+    let memory_max = MEMORY_MAX.saturating_add(OTHER_MEMORY.load(Ordering::Relaxed));
+    let limits = ResourceLimits::default().max_memory(memory_max);
+    match limit {
+        InstructionLimit::PerResume(_) => scaled_tracker(limits.max_turn_duration(WALL_TIME_MAX), limit),
+        InstructionLimit::PerSource(_) => scaled_tracker(limits.max_feed_duration(2 * WALL_TIME_MAX), limit),
+    }
 }
 
-/// The invariants reach their limit on memory long before a node does.
+/// The invariants have memory of their own. Their time ends long before the page gives up on a silent worker.
 pub fn invariants_tracker() -> ResourceTracker {
-    tracker_with_memory(INVARIANTS_LIMIT, MEMORY_MAX / 2)
+    let limits = ResourceLimits::default()
+        .max_memory(MEMORY_MAX / 2)
+        .max_turn_duration(INVARIANTS_STEP_TIME_MAX)
+        .max_feed_duration(WALL_TIME_MAX / 2);
+    scaled_tracker(limits, INVARIANTS_LIMIT)
 }
 
-fn tracker_with_memory(limit: InstructionLimit, bytes: usize) -> ResourceTracker {
-    let memory_max = bytes.saturating_add(OTHER_MEMORY.load(Ordering::Relaxed));
-    let limits = ResourceLimits::default().max_memory(memory_max).max_recursion_depth(RECURSION_MAX);
+fn scaled_tracker(limits: ResourceLimits, limit: InstructionLimit) -> ResourceTracker {
     let scaled = |max: u64| max / 100 * INSTRUCTION_PERCENT.get();
-    let (limits, limit) = match limit {
-        InstructionLimit::PerResume(max) => {
-            (limits.max_turn_duration(WALL_TIME_MAX), InstructionLimit::PerResume(scaled(max)))
-        }
-        InstructionLimit::PerSource(max) => {
-            (limits.max_feed_duration(2 * WALL_TIME_MAX), InstructionLimit::PerSource(scaled(max)))
-        }
+    let limit = match limit {
+        InstructionLimit::PerResume(max) => InstructionLimit::PerResume(scaled(max)),
+        InstructionLimit::PerSource(max) => InstructionLimit::PerSource(scaled(max)),
     };
-    ResourceTracker::new(limits, Some(limit))
+    ResourceTracker::new(limits.max_recursion_depth(RECURSION_MAX), Some(limit))
 }
 
 /// Returns the exception that has ended a program. The interpreter's own doesn't say which limit was reached.

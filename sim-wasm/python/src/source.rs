@@ -14,7 +14,7 @@ use ruff_python_parser::{Parsed, parse_module};
 use ruff_text_size::TextRange;
 use std::collections::BTreeSet;
 use std::sync::Arc;
-use trace::{Diagnostic, Origin, Severity, TracebackFrame};
+use trace::{Diagnostic, DiagnosticTopic, Origin, Severity, TracebackFrame};
 
 /// A source before any rewriting.
 #[derive(Debug, Clone, Copy)]
@@ -30,17 +30,26 @@ impl<'a> SourceText<'a> {
         Self { file: None, text, origin }
     }
 
+    /// Blank lines don't count, because they stand in for other files, such as the invariants.
     pub fn check_length(self) -> Result<(), Diagnostic> {
-        if self.text.len() > protocol::PROGRAM_BYTES_MAX {
+        let lines = self.text.split_inclusive('\n').filter(|line| !line.trim_ascii().is_empty());
+        if lines.map(str::len).sum::<usize>() > protocol::PROGRAM_BYTES_MAX {
             let message = format!("this program is longer than {} kB", protocol::PROGRAM_BYTES_MAX / 1024);
-            return Err(self.diagnostic(1, (1, 1), message, None));
+            return Err(self.diagnostic(1, (1, 1), message, None).with_topic(DiagnosticTopic::Limit));
         }
         Ok(())
     }
 
     pub fn parse(self) -> Result<ModModule, Diagnostic> {
-        let source = self.text;
         self.check_length()?;
+        self.check_depth().map_err(|error| error.with_topic(DiagnosticTopic::Limit))?;
+        parse_module(self.text)
+            .map(Parsed::into_syntax)
+            .map_err(|error| crate::explain::syntax_error(self, &error))
+    }
+
+    fn check_depth(self) -> Result<(), Diagnostic> {
+        let source = self.text;
         if !monty::source_within_nesting_bound(source, 0) {
             let message = "brackets or blocks are nested too deeply".to_owned();
             let advice = Some("Split the expression.".to_owned());
@@ -52,9 +61,7 @@ impl<'a> SourceText<'a> {
             let advice = Some("Split it into several, or write a loop.".to_owned());
             return Err(self.diagnostic(line, (column, column + 1), message, advice));
         }
-        parse_module(source)
-            .map(Parsed::into_syntax)
-            .map_err(|error| crate::explain::syntax_error(self, &error))
+        Ok(())
     }
 
     /// The interpreter only says whether a text is too deep, so this searches for the shortest start that is.

@@ -12,11 +12,17 @@ pub enum EncodingError {
     },
 }
 
-/// Returns the text of a file without its byte order mark.
+/// Returns the text of a file without its byte order mark. A line that ends with CR alone gets LF instead.
 ///
 /// # Errors
 /// Fails if the bytes are neither UTF-8 nor UTF-16 text.
 pub fn decode_text(bytes: &[u8]) -> Result<Cow<'_, str>, EncodingError> {
+    let text = decode(bytes)?;
+    let has_lone_return = text.split('\r').skip(1).any(|rest| !rest.starts_with('\n'));
+    Ok(if has_lone_return { text.replace("\r\n", "\n").replace('\r', "\n").into() } else { text })
+}
+
+fn decode(bytes: &[u8]) -> Result<Cow<'_, str>, EncodingError> {
     match bytes {
         [0xff, 0xfe, rest @ ..] | rest @ [1..=255, 0, _, 0, ..] => decode_utf16(rest, u16::from_le_bytes),
         [0xfe, 0xff, rest @ ..] | rest @ [0, 1..=255, 0, ..] => decode_utf16(rest, u16::from_be_bytes),

@@ -1,10 +1,30 @@
-//! A broken invariant. It is no part of the trace, and never decides whether a run passes.
+//! The results of invariants. They are no part of the trace, and never decide whether a run passes.
 
-use crate::{CheckReport, EventId, Outcome, Time};
+use crate::{CheckReport, EventId, Outcome, Time, pluralize, with_commas};
 use serde::{Deserialize, Serialize};
 
 /// Shrinking, stories and links name a failure by its check. An invariant's name gets this prefix there.
 const CHECK_PREFIX: &str = "invariant ";
+
+/// The invariants that were checked to the end of a run, and were true after every step.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct HeldInvariants {
+    pub names: Vec<String>,
+    /// The steps of all nodes together.
+    pub steps: u64,
+}
+
+impl HeldInvariants {
+    /// Returns `None` if there are none.
+    #[must_use]
+    pub fn summary(&self) -> Option<String> {
+        let count = pluralize(self.names.len(), "invariant");
+        let steps = with_commas(self.steps);
+        let unit = if self.steps == 1 { "step" } else { "steps" };
+        (!self.names.is_empty())
+            .then(|| format!("{count} held over {steps} {unit}: {}", self.names.join(", ")))
+    }
+}
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BrokenInvariant {

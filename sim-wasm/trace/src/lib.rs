@@ -33,12 +33,12 @@ pub use event::{
 };
 pub use fault::OutageFilter;
 pub use id::{ConnectionId, EventId, MessageId, MessageRef, OpId, ProcessId};
-pub use invariant::{BrokenInvariant, NodeColumn, ValueRow};
+pub use invariant::{BrokenInvariant, HeldInvariants, NodeColumn, ValueRow};
 pub use outcome::{CheckReport, FailureSubject, Outcome};
 pub use part::{LinkCopy, MessageFault, PartSelection, RunPart};
 pub use report::{
-    Diagnostic, DiagnosticTopic, Figure, Origin, ScenarioReport, Severity, Statistics, TracebackFrame,
-    Variable,
+    Diagnostic, DiagnosticTopic, Figure, Origin, RunVerdict, ScenarioReport, Severity, Statistics,
+    TracebackFrame, Variable,
 };
 pub use time::Time;
 pub use value::{Value, ValueError};

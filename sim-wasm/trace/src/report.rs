@@ -1,6 +1,6 @@
 //! The report of a run: check outcomes, diagnostics, statistics and the trace.
 
-use crate::{BrokenInvariant, CheckReport, Digest, EventId, ProcessId, Time, Trace, Value};
+use crate::{BrokenInvariant, CheckReport, Digest, EventId, HeldInvariants, ProcessId, Time, Trace, Value};
 use serde::{Deserialize, Serialize};
 
 /// The result of running one scenario with one seed.
@@ -15,6 +15,8 @@ pub struct ScenarioReport {
     pub checks: Vec<CheckReport>,
     /// The first invariant that broke. The run can pass all the same.
     pub broken_invariant: Option<BrokenInvariant>,
+    #[serde(default)]
+    pub held_invariants: HeldInvariants,
     /// Problems in the program or the scenario. Repeated problems are merged and counted.
     pub diagnostics: Vec<Diagnostic>,
     pub statistics: Statistics,
@@ -23,7 +25,44 @@ pub struct ScenarioReport {
     pub digest: Digest,
 }
 
+/// What a run counts as, in the page, on the command line, in a grade and in a hunt.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum RunVerdict {
+    Passed,
+    /// The program is at fault.
+    Failed,
+    /// The run shows neither, for example because of a limit of Netsplit or an error in the scenario.
+    Undecided,
+}
+
 impl ScenarioReport {
+    /// Invariants have no say in this. The judge has already withdrawn the failed checks that a refusal can explain.
+    #[must_use]
+    pub fn verdict(&self) -> RunVerdict {
+        let has_failed_check = self.checks.iter().any(|check| check.outcome.is_fail());
+        let has_own_error =
+            self.refusal().is_none() && self.diagnostics.iter().any(Diagnostic::blames_program);
+        if self.passed() {
+            RunVerdict::Passed
+        } else if has_failed_check || has_own_error {
+            RunVerdict::Failed
+        } else {
+            RunVerdict::Undecided
+        }
+    }
+
+    /// Returns the first thing that Netsplit refused to do for the program, unless the run passed all the same.
+    #[must_use]
+    pub fn refusal(&self) -> Option<&Diagnostic> {
+        self.diagnostics.iter().find(|found| found.topic == Some(DiagnosticTopic::Refusal))
+    }
+
+    /// Returns the refusal, or else the limit that ended the run.
+    #[must_use]
+    pub fn limit(&self) -> Option<&Diagnostic> {
+        self.refusal().or_else(|| self.diagnostics.iter().find(|found| found.is_limit()))
+    }
+
     /// Returns whether all checks passed and no fatal error aborted the run.
     #[must_use]
     pub fn passed(&self) -> bool {
@@ -126,6 +165,12 @@ pub enum DiagnosticTopic {
     ProgrammingError,
     /// An exception that a parser raises for damaged data, such as a `ValueError`.
     ParsingError,
+    /// An exception that CPython wouldn't have raised.
+    Refusal,
+    /// Netsplit couldn't go on, which can also happen with a right program.
+    Limit,
+    /// Messages had to wait for a free handler.
+    Backlog,
 }
 
 /// An error or a note, written for the person who can fix its cause.
@@ -163,6 +208,28 @@ impl Diagnostic {
             count: 1,
             topic: None,
         }
+    }
+
+    #[must_use]
+    pub fn with_topic(self, topic: DiagnosticTopic) -> Self {
+        Self { topic: Some(topic), ..self }
+    }
+
+    /// Returns whether this tells of a limit of Netsplit.
+    #[must_use]
+    pub const fn is_limit(&self) -> bool {
+        matches!(self.topic, Some(DiagnosticTopic::Limit | DiagnosticTopic::Refusal))
+    }
+
+    /// Returns whether this alone shows a mistake in the program.
+    #[must_use]
+    pub fn blames_program(&self) -> bool {
+        let is_mistake = match self.severity {
+            Severity::Note => false,
+            Severity::Error => self.topic == Some(DiagnosticTopic::ProgrammingError),
+            Severity::Fatal => !self.is_limit(),
+        };
+        is_mistake && self.origin == Origin::Program
     }
 
     /// Returns the line to highlight, counted from 1: the innermost one that is not in given code.

@@ -6,7 +6,7 @@ use crate::system::{Interruption, SystemFunction, SystemState};
 use engine::{Context, Effect, INIT_TIME_MAX, Input, Process};
 use std::collections::BTreeSet;
 use std::sync::Arc;
-use trace::{Time, Value};
+use trace::{DiagnosticTopic, Time, Value};
 
 /// The memory of all modules in one run. Each node gets an equal share, up to [`NODE_MEMORY_MAX`].
 pub const RUN_MEMORY_MAX: usize = 2047 * 1024 * 1024;
@@ -109,6 +109,9 @@ fn report_end(end: GuestEnd, stdio: &mut StdioProtocol, context: &mut Context<'_
             let message =
                 format!("the program needs more than {} MB of memory", memory_bytes_max(context) >> 20);
             stdio.abort(message, "Look for a list or a queue that grows without end.", context);
+            if let Some(Effect::Abort(error)) = context.effects.last_mut() {
+                error.topic = Some(DiagnosticTopic::Limit);
+            }
         }
         GuestEnd::EndlessLoop => {
             let advice = "Time passes only while the program sleeps or waits for input, and nothing interrupts a goroutine. \

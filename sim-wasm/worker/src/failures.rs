@@ -76,7 +76,7 @@ fn repeat_finds(program: &TaskProgram, finds: &[HuntRun], post: &mut ResponseSin
     if let Some((scenario, seed)) = judge::repeat_finds(program, finds)? {
         let report = judge::run(&program.spec, &program.source, &scenario, seed)?;
         // A broken invariant must not keep a stage from passing.
-        passed = report.broken_invariant.is_some() && report.passed();
+        passed = report.broken_invariant.is_some() && report.verdict() != trace::RunVerdict::Failed;
         post_in_parts(report, post);
     }
     post(Response::Judged { passed });

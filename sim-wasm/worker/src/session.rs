@@ -3,7 +3,7 @@
 use crate::failures::FailureSession;
 use live::LiveSimulator;
 use protocol::{Request, Response, ScenarioInfo, TaskSpec};
-use trace::{Diagnostic, Origin, ScenarioReport, Severity};
+use trace::{Diagnostic, ScenarioReport};
 
 pub type ResponseSink<'a> = dyn FnMut(Response) + 'a;
 
@@ -47,14 +47,8 @@ impl WorkerSession {
                 let known = self.listed.as_ref().filter(|(listed, _)| *listed == spec);
                 let all = known.map_or_else(|| judge::list(&spec), |(_, all)| Ok(all.clone()))?;
                 self.listed = Some((spec.clone(), all.clone()));
-                judge_all(&JudgeJob { spec, program, seed, seeds }, all, &scenarios, post);
+                judge_all(&JudgeJob { spec, program, seed, seeds }, all, &scenarios, post)?;
             }
-            Request::Record { spec, program, scenario, seed } => {
-                let (report, recording) = judge::record(&spec, &program, &scenario, seed)?;
-                post(Response::Report(Box::new(report)));
-                post(Response::Recorded { text: recording.to_json() });
-            }
-            Request::Replay { spec, program, recorded_run } => replay(&spec, &program, &recorded_run, post)?,
             Request::Badges { program, plan, events, picture, exact } => {
                 let pictures =
                     judge::PictureOptions { spec: picture.as_ref(), exact: &exact, ..Default::default() };
@@ -80,26 +74,6 @@ fn check_file(program: &str) -> Result<(), Vec<Diagnostic>> {
     judge::find_program(program).map(drop).map_err(|error| vec![error])
 }
 
-fn replay(
-    spec: &TaskSpec,
-    program: &str,
-    recorded_run: &str,
-    post: &mut ResponseSink<'_>,
-) -> Result<(), Vec<Diagnostic>> {
-    let recording =
-        judge::RecordedRun::from_json(recorded_run).map_err(|reason| vec![invalid_recording(reason)])?;
-    let report = judge::replay(spec, program, &recording)?;
-    let passed = report.passed();
-    post(Response::Report(Box::new(report)));
-    post(Response::Judged { passed });
-    Ok(())
-}
-
-fn invalid_recording(message: String) -> Diagnostic {
-    let advice = "Record the run again, or run the scenario with a seed.";
-    Diagnostic::new(Severity::Fatal, Origin::Program, message, Some(advice.to_owned()))
-}
-
 struct JudgeJob {
     spec: TaskSpec,
     program: String,
@@ -107,62 +81,28 @@ struct JudgeJob {
     seeds: u32,
 }
 
-/// Runs every scenario with the first seed, so that the learner gets results early. Then runs the passing
-/// scenarios with the remaining seeds.
-fn judge_all(job: &JudgeJob, scenarios: Vec<ScenarioInfo>, selected: &[String], post: &mut ResponseSink<'_>) {
+/// Posts only the reports that stand for their scenario.
+fn judge_all(
+    job: &JudgeJob,
+    scenarios: Vec<ScenarioInfo>,
+    selected: &[String],
+    post: &mut ResponseSink<'_>,
+) -> Result<(), Vec<Diagnostic>> {
     let is_selected = |info: &ScenarioInfo| selected.is_empty() || selected.contains(&info.name);
     let names: Vec<String> = scenarios.into_iter().filter(is_selected).map(|info| info.name).collect();
     let total = job.seeds.max(1).saturating_mul(names.len() as u32);
     let mut done = 0;
-    let mut passing = Vec::new();
-    for name in &names {
-        let Some(passed) = run_scenario(job, name, job.seed, (done, total), true, post) else { return };
+    let mut series = judge::RunSeries::new(&names, job.seed, job.seeds);
+    while let Some((scenario, seed)) = series.next_run() {
+        post(Response::Progress { scenario: scenario.clone(), seed, done, total });
+        let report = judge::run(&job.spec, &job.program, &scenario, seed)?;
+        if series.finish_run(&report) {
+            post_in_parts(report, post);
+        }
         done += 1;
-        if passed {
-            passing.push(name);
-        }
     }
-    let mut passed = !names.is_empty() && passing.len() == names.len();
-    for name in passing {
-        for offset in 1..job.seeds {
-            let seed = job.seed.wrapping_add(u64::from(offset));
-            match run_scenario(job, name, seed, (done, total), false, post) {
-                None => return,
-                Some(true) => done += 1,
-                Some(false) => {
-                    passed = false;
-                    break;
-                }
-            }
-        }
-    }
-    post(Response::Judged { passed });
-}
-
-/// Returns whether the run passed, or `None` if the program can't be loaded. The report is posted only for a
-/// failure, a broken invariant, or if `always_report` is set.
-fn run_scenario(
-    job: &JudgeJob,
-    scenario: &str,
-    seed: u64,
-    (done, total): (u32, u32),
-    always_report: bool,
-    post: &mut ResponseSink<'_>,
-) -> Option<bool> {
-    post(Response::Progress { scenario: scenario.to_owned(), seed, done, total });
-    match judge::run(&job.spec, &job.program, scenario, seed) {
-        Ok(report) => {
-            let passed = ScenarioReport::passed(&report);
-            if always_report || !report.is_flawless() {
-                post_in_parts(report, post);
-            }
-            Some(passed)
-        }
-        Err(diagnostics) => {
-            post(Response::LoadFailed { diagnostics });
-            None
-        }
-    }
+    post(Response::Judged { passed: series.has_passed() });
+    Ok(())
 }
 
 pub fn post_in_parts(mut report: ScenarioReport, post: &mut ResponseSink<'_>) {

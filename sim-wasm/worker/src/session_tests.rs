@@ -128,30 +128,6 @@ fn an_unknown_scenario_does_not_pass() {
 }
 
 #[test]
-fn a_recorded_run_replays_with_the_same_or_another_program() {
-    let program = SOLUTION.to_owned();
-    let recorded =
-        responses_to(Request::Record { spec: spec(), program, scenario: "coin".to_owned(), seed: 5 });
-    let [Response::Report(first), Response::Recorded { text }] = &recorded[..] else {
-        panic!("{recorded:?}")
-    };
-    let replay = |program: &str, recording: &str| {
-        responses_to(Request::Replay {
-            spec: spec(),
-            program: program.to_owned(),
-            recorded_run: recording.to_owned(),
-        })
-    };
-    let replayed = replay(SOLUTION, text);
-    let [Response::Report(second), Response::Judged { passed }] = &replayed[..] else {
-        panic!("{replayed:?}")
-    };
-    assert_eq!((first.digest, first.passed()), (second.digest, *passed));
-    assert!(summarize(&replay("x = 1", text))[0].starts_with("coin 5: fail"));
-    assert_eq!(summarize(&replay(SOLUTION, "{}")), ["unloadable"]);
-}
-
-#[test]
 fn inspection_results_do_not_depend_on_earlier_requests() {
     let inspect = |session: &mut WorkerSession, event: u32| {
         let program = TaskProgram { spec: spec(), source: SOLUTION.to_owned() };

@@ -46,6 +46,25 @@ test.always("a broken invariant opens at its step, and is an open bug of a stage
   await expect(stages(page, "[data-standing=open-bug]")).toHaveCount(0);
 }, LAPTOP);
 
+test("the results say only what was tested", async ({ page, open }) => {
+  await openTask(page, open, "projects/unique-ids?stage=1");
+  await runWith(page, "node.count >= 0");
+  await says(page, "held-invariants", "1 invariant held in the runs below: mine");
+  await runWith(page, "(False, 'text')");
+  await says(page, "unchecked-invariant", "a tuple is always true");
+  await expect(part(page, "held-invariants")).toHaveCount(0);
+
+  await setProgram(page, withInvariant("True").replace("from sim import invariant\n\n@invariant", "count = {}"));
+  await run(page);
+  await says(page, "unchecked-invariant", "invariants.py has no invariant");
+
+  await setProgram(page, withInvariant("True").replace("count += 1", "try: import fractions\n    except ImportError: return"));
+  await run(page);
+  await says(page, "run-progress", "No verdict");
+  await says(page, "results", "met a limit of Netsplit");
+  await expect(page.locator("[data-outcome=fail]")).toHaveCount(0);
+}, LAPTOP);
+
 test("an invariant that a hunt has broken is repeated, and the Run still passes", async ({ page, open }) => {
   await openTask(page, open, "projects/unique-ids?stage=2");
   await runWith(page, "node.count < 90");

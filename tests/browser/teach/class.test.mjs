@@ -124,7 +124,7 @@ test("a class gets the command line's grades, and the teacher's work stays untou
   const hostile = { "endless.py": "while True:\n    pass", "greedy.py": "x = ['a' * 10**7 + str(i) for i in range(10**6)]" };
   await page.evaluate(dropFiles, Object.entries(hostile).map(([name, text]) => ({ name, base64: btoa(text) })));
   await graded(page, 7);
-  await expect(page.locator("[data-grade]")).toHaveText(["fail", "missing", "fail", "fail", "fail", "pass", "fail"]);
+  await expect(page.locator("[data-grade]")).toHaveText(["fail", "missing", "fail", "fail", "undecided", "pass", "fail"]);
 }, { ...LAPTOP, needs: "python" });
 
 test("a download and an export of the class give the file that Canvas imports", async ({ page, open }) => {

@@ -78,7 +78,9 @@ fn edited_program(path: &str, file: &MistakeFile, solutions: &[String; 2]) -> Re
     };
     // The checks alone must catch a mistake, so it lacks the invariants, which are the last file.
     let solution = &solutions[index];
-    let line_count = protocol::invariants_of(solution).map_or(usize::MAX, |file| file.line_offset - 1);
+    let invariants =
+        protocol::split_files(solution).into_iter().find(|file| file.path == protocol::INVARIANTS_FILE);
+    let line_count = invariants.map_or(usize::MAX, |file| file.line_offset - 1);
     let program: String = solution.split_inclusive('\n').take(line_count).collect();
     apply_edits(path, &file.edits, &format!("{name}/"), &program)
 }

@@ -2,7 +2,6 @@
 
 use crate::{CALL, CANVAS, ECHO, ImportedClass, import};
 use grading::GradeFailure;
-use protocol::WALL_TIME_MAX;
 use trace::{Diagnostic, Origin, Severity};
 
 /// Lee uploads these files to Canvas together. Ray solves one of the two tasks.
@@ -92,8 +91,9 @@ fn a_later_download_counts_unless_it_lacks_a_task() {
 fn only_the_programs_own_error_is_a_verdict() {
     let failure =
         |origin| GradeFailure::of_load(&[Diagnostic::new(Severity::Fatal, origin, String::new(), None)]);
-    assert!(failure(Origin::Program).after_wall_time(WALL_TIME_MAX / 2).has_verdict);
-    assert!(!failure(Origin::Program).after_wall_time(WALL_TIME_MAX).has_verdict);
+    assert!(failure(Origin::Program).has_verdict);
+    let error = Diagnostic::new(Severity::Fatal, Origin::Program, String::new(), None);
+    assert!(!GradeFailure::of_load(&[error.with_topic(trace::DiagnosticTopic::Limit)]).has_verdict);
     assert!(!failure(Origin::Scenario).has_verdict);
     assert!(!failure(Origin::Playground).has_verdict);
 }

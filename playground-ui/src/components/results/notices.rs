@@ -11,6 +11,7 @@ use crate::components::controls::icon::{Icon, IconKind};
 use crate::components::controls::notice::{Notice, NoticeLevel};
 use crate::state::{OutputLine, RunConfig, RunStatus, RunViewAction, TaskAction};
 use crate::strings::common;
+use crate::strings::failures::invariant;
 use crate::strings::task::{node_programs, outcomes, results as texts, run};
 use crate::supervisor::JobOutcome;
 use std::rc::Rc;
@@ -45,6 +46,7 @@ pub fn RunNotices(props: &ResultsProps) -> Html {
             if passed && is_unassisted {
                 { passed_notice(props) }
             }
+            { held_notice(props).filter(|_| passed).unwrap_or_default() }
             if let Some(first) = runs.load_errors.first() {
                 <Notice key="load-error" level={NoticeLevel::Error} title={load_error_title(first.origin)}
                     test_id="load-failed">
@@ -100,6 +102,11 @@ fn unchecked_notice(props: &ResultsProps) -> Option<Html> {
             <Diagnostics list={vec![note.clone()]} editor={props.editor.clone()} on_frame={props.on_frame()} />
         </div>
     })
+}
+
+fn held_notice(props: &ResultsProps) -> Option<Html> {
+    let names = Some(props.runs.held_invariants()).filter(|names| !names.is_empty())?;
+    Some(html! { <p key="held" class="notice" data-test="held-invariants">{ invariant::held(&names) }</p> })
 }
 
 /// Explains why a run that passed did not solve the task.

@@ -135,6 +135,9 @@ pub fn RunProgress(props: &RunProgressProps) -> Html {
             match runs.count(ScenarioStatus::Failed) + runs.count(ScenarioStatus::Unknown) {
                 0 => ("run-progress", String::new()),
                 1 if runs.find().is_some() => ("run-progress is-failed", hunt::FOUND.to_owned()),
+                count if runs.count(ScenarioStatus::Failed) == 0 => {
+                    ("run-progress is-open", texts::undecided(count, runs.scenarios.len()))
+                }
                 count => ("run-progress is-failed", texts::failed(count, runs.scenarios.len())),
             }
         }

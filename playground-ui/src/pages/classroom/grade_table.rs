@@ -48,7 +48,13 @@ pub fn table(book: &Gradebook, on_open: &Callback<OpenCell>) -> Html {
 }
 
 fn cell(grade: &Grade, onclick: Callback<MouseEvent>) -> Html {
-    let icon = if grade.has_passed() { IconKind::Pass } else { IconKind::Fail };
+    let icon = if grade.has_passed() {
+        IconKind::Pass
+    } else if grade.lacks_verdict() {
+        IconKind::Unknown
+    } else {
+        IconKind::Fail
+    };
     html! {
         <td data-grade={grade.word()}>
             if matches!(grade, Grade::Judged(_)) {

@@ -9,7 +9,6 @@ use protocol::{FailureRequest, Request, Response};
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
 use std::rc::Rc;
-use std::time::Duration;
 use yew::Callback;
 
 /// Each worker can take some hundred megabytes.
@@ -79,7 +78,6 @@ impl Grader {
         let failures = RefCell::new(Vec::new());
         let id = Rc::new(Cell::new(None));
         let submitted = Rc::clone(&id);
-        let started_ms = js_sys::Date::now();
         let on_update = Callback::from(move |update| match (grader.upgrade(), update) {
             (Some(grader), JobUpdate::Finished(outcome)) => {
                 grader.finish(worker, job, failures.take(), outcome)
@@ -96,8 +94,7 @@ impl Grader {
                 };
                 let hit_limit =
                     failure.as_ref().is_some_and(|failure| failure.is_final && failure.run.is_some());
-                let elapsed = Duration::from_millis((js_sys::Date::now() - started_ms) as u64);
-                failures.borrow_mut().extend(failure.map(|failure| failure.after_wall_time(elapsed)));
+                failures.borrow_mut().extend(failure);
                 if hit_limit && let Some(id) = id.get() {
                     grader.workers[worker].0.cancel(id);
                 }

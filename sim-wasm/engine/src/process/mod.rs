@@ -82,6 +82,11 @@ pub trait Process: Send {
         None
     }
 
+    /// Returns the first thing that the runtime refused to do for the program, in any incarnation.
+    fn refusal(&self) -> Option<Diagnostic> {
+        None
+    }
+
     /// Returns the state that the process exposes to checks, if any.
     fn view(&mut self, _context: &mut Context<'_>) -> Option<Value> {
         None
@@ -198,7 +203,7 @@ pub enum Effect {
 /// The environment of a process during one handler call.
 pub struct Context<'a> {
     pub me: ProcessId,
-    /// The event that the handler runs for. Only a debugger may read it.
+    /// The event that the handler runs for. The program must not learn it.
     pub event: Option<EventId>,
     /// This starts at 1 and increases with every restart.
     pub incarnation: u32,

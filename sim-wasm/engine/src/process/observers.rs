@@ -2,12 +2,14 @@
 
 use crate::world::World;
 use std::ops::ControlFlow;
-use trace::{BrokenInvariant, EventId, ProcessId, ProcessKind};
+use trace::{BrokenInvariant, EventId, HeldInvariants, ProcessId, ProcessKind};
 
 pub trait StepObserver: Send {
     /// The effects of the handler of `event` have been applied. Without an event, the node is about to crash, perhaps in
     /// the middle of a step. The observer is dropped if it breaks.
     fn observe(&mut self, world: &mut World, node: ProcessId, event: Option<EventId>) -> ControlFlow<()>;
+
+    fn held(&self) -> HeldInvariants;
 
     fn fork(&self) -> Option<Box<dyn StepObserver>>;
 }
@@ -21,6 +23,22 @@ impl World {
     /// Only the first one is kept, because later ones often follow from it.
     pub fn record_broken_invariant(&mut self, broken: BrokenInvariant) {
         self.recorder.broken_invariant.get_or_insert(broken);
+    }
+
+    #[must_use]
+    pub fn held_invariants(&self) -> HeldInvariants {
+        let mut all = HeldInvariants::default();
+        for held in self.observers.iter().map(|observer| observer.held()) {
+            all.steps = all.steps.max(held.steps);
+            for name in held.names {
+                let is_broken =
+                    self.recorder.broken_invariant.as_ref().is_some_and(|broken| broken.name == name);
+                if !is_broken && !all.names.contains(&name) {
+                    all.names.push(name);
+                }
+            }
+        }
+        all
     }
 
     pub(crate) fn notify_observers(&mut self, process: ProcessId, event: Option<EventId>) {

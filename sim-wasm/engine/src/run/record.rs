@@ -2,7 +2,10 @@
 
 use super::limits::Limits;
 use super::log::EventLog;
-use trace::{BrokenInvariant, Diagnostic, Event, EventId, EventKind, ProcessInfo, Statistics, Time, Trace};
+use trace::{
+    BrokenInvariant, Diagnostic, DiagnosticTopic, Event, EventId, EventKind, ProcessInfo, Statistics, Time,
+    Trace,
+};
 
 #[derive(Debug, Clone, Default)]
 pub struct Recorder {
@@ -88,10 +91,17 @@ impl Recorder {
         };
         if let Some(existing) = self.diagnostics.iter_mut().find(is_same) {
             existing.count += 1;
-        } else if self.diagnostics.len() < limits.diagnostics_max {
+        } else if self.has_room_for(&diagnostic, limits) {
             diagnostic.count = 1;
             self.diagnostics.push(diagnostic);
         }
+    }
+
+    /// Notes on invariants are counted apart, so that they can't crowd out an error that decides the run.
+    fn has_room_for(&self, new: &Diagnostic, limits: &Limits) -> bool {
+        let is_on_invariant = |found: &Diagnostic| found.topic == Some(DiagnosticTopic::UncheckedInvariant);
+        let alike = self.diagnostics.iter().filter(|found| is_on_invariant(found) == is_on_invariant(new));
+        alike.count() < limits.diagnostics_max
     }
 }
 

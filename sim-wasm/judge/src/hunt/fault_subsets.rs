@@ -48,7 +48,8 @@ impl SeedRunner {
     }
 
     /// # Errors
-    /// Fails if a handler doesn't finish, because every further seed would wait for it too.
+    /// Fails if a handler doesn't finish, because every further seed would wait for it too. Also fails if a refusal may
+    /// explain a failed check.
     pub fn run(&self, seed: u64) -> Result<SeedResult, Vec<Diagnostic>> {
         let mut result = SeedResult::default();
         for (scenario, limits) in &self.scenarios {
@@ -83,6 +84,11 @@ impl SeedRunner {
                 let run = FailingRun { plan: plan.clone(), check: check.to_owned() };
                 confirmed.push((run, reason.to_owned()));
             }
+        }
+        if !confirmed.is_empty()
+            && let Some(refusal) = own.engine.world.first_refusal()
+        {
+            return Err(vec![refusal]);
         }
         Ok(confirmed)
     }

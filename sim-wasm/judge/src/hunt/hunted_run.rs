@@ -6,7 +6,7 @@ use crate::run::build_report_without_digest;
 use engine::{Limits, Random, StopReason};
 use protocol::failure::{HuntReport, Variation};
 use std::collections::BTreeSet;
-use trace::{CheckReport, EventKind, FaultKind, ScenarioReport};
+use trace::{EventKind, FaultKind, RunVerdict, ScenarioReport};
 
 /// One run that floods the network must not use up the budget.
 const DECLARED_EVENTS_MAX: u64 = 200_000;
@@ -51,29 +51,32 @@ impl HuntedRun {
         let limits = Limits { events_max, ..Limits::default() };
         let mut engine = task.engine_with(programs, name, Box::new(Random { seed }), limits);
         let stop_reason = engine.run();
-        let report = build_report_without_digest(engine, &stop_reason, name, seed);
+        let report = build_report_without_digest(engine, &stop_reason, name, seed, task.is_project);
         Self { report, stop_reason }
     }
 
-    /// Leaves out `activity`: if too little has happened, that is the hunt's fault.
-    fn checks(&self) -> impl Iterator<Item = &CheckReport> {
-        self.report.checks.iter().filter(|check| check.name != crate::ACTIVITY)
-    }
-
+    /// An exception that alone fails the run counts as a check, even if the run was cut short.
     pub fn failed_checks(&self) -> BTreeSet<String> {
-        let failed = self.checks().filter(|check| check.outcome.is_fail());
-        failed.map(|check| check.name.clone()).collect()
+        let failed = self.report.checks.iter().filter(|check| check.outcome.is_fail());
+        let mut names: BTreeSet<_> = failed.map(|check| check.name.clone()).collect();
+        if names.is_empty()
+            && self.report.verdict() == RunVerdict::Failed
+            && self.stop_reason != StopReason::Aborted
+        {
+            names.insert(protocol::UNCAUGHT_ERROR.to_owned());
+        }
+        names
     }
 
-    /// Returns what the run's own checks and invariants say, which is never [`HuntVerdict::Discarded`].
+    /// Returns the verdict that the run also has alone, except that a broken invariant is a find. A run that a limit
+    /// has left undecided stays so, with or without invariants.
     pub fn verdict(&self) -> HuntVerdict {
-        let has_failed = self.stop_reason == StopReason::Aborted || !self.failed_checks().is_empty();
-        if has_failed || self.report.broken_invariant.is_some() {
-            HuntVerdict::Find
-        } else if self.checks().all(|check| check.outcome.is_pass()) {
-            HuntVerdict::Survived
-        } else {
-            HuntVerdict::Undecided
+        let has_bug = self.report.broken_invariant.is_some() && self.report.limit().is_none();
+        match self.report.verdict() {
+            RunVerdict::Failed => HuntVerdict::Find,
+            RunVerdict::Passed | RunVerdict::Undecided if has_bug => HuntVerdict::Find,
+            RunVerdict::Passed => HuntVerdict::Survived,
+            RunVerdict::Undecided => HuntVerdict::Undecided,
         }
     }
 
@@ -92,6 +95,9 @@ impl HuntedRun {
     /// `events` is the part of the budget that the verdict has used.
     pub fn summarize(&self, verdict: HuntVerdict, events: u64) -> HuntReport {
         assert!(events > 0, "each run uses some budget, so that a hunt ends");
+        // A handler that had to be stopped has taken as long as the longest run.
+        let was_slow = self.stop_reason == StopReason::Aborted && self.verdict() == HuntVerdict::Undecided;
+        let events = if was_slow { events.max(DECLARED_EVENTS_MAX) } else { events };
         let name_and_seed = (self.report.scenario.clone(), self.report.seed);
         let mut summary = HuntReport { runs: 1, events, ..HuntReport::default() };
         match verdict {

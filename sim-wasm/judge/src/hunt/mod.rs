@@ -1,10 +1,8 @@
 //! Judges a program with seed after seed. The verdict on a seed never depends on other seeds, so any core can take any seed.
 //!
-//! | runs | what decides |
-//! | --- | --- |
-//! | the hunts that `scenarios.py` declares | their own checks, in `hunted_run`; in a task, the solution must pass them |
-//! | the `variations` of a task's scenarios | the checks that the solution passes, or a `comparison` with its `traffic` |
-//! | the `fault_subsets` of `--seeds` | the checks that the solution passes |
+//! A run counts as its [`trace::ScenarioReport::verdict`] says, as it does outside a hunt. In a task, a failure is discarded
+//! unless the solution passes the same run. The runs come from the hunts that `scenarios.py` declares, from `variations` of a
+//! task's scenarios (some with a `comparison` of their `traffic`), or from the `fault_subsets` of `--seeds`.
 
 mod comparison;
 mod fault_subsets;

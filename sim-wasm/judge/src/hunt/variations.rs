@@ -127,7 +127,7 @@ impl VariedHunts {
             return own.summarize(HuntVerdict::Survived, own.cost());
         }
         let solution = HuntedRun::varied(task, &self.solution, &name, seed);
-        let verdict = if !solution.report.passed() {
+        let verdict = if !solution.report.is_flawless() {
             HuntVerdict::Discarded
         } else if own_verdict == HuntVerdict::Survived {
             self.compare(task, scenario, &own, &solution)
@@ -213,7 +213,9 @@ impl VariedHunts {
         let solution = HuntedRun::varied(task, &self.solution, &nudged, seed);
         match self.difference(&own, &solution) {
             Some(again) if again.subject == first.subject && again.position == first.position => {
-                HuntVerdict::Find
+                // Only the run with the comparison as a check shows whether a refusal explains the difference.
+                let alone = crate::run::run_prepared(task, &Variation::Requests.hunt_name(scenario), seed);
+                if alone.refusal().is_none() { HuntVerdict::Find } else { HuntVerdict::Discarded }
             }
             Some(_) | None => HuntVerdict::Discarded,
         }

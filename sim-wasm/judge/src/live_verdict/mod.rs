@@ -40,7 +40,10 @@ fn check_format(load: &EndedLoad) -> Option<LoadCheck> {
     Some(report(&FORMAT, outcome, load))
 }
 
-fn report(rule: &LoadRule, outcome: Outcome, EndedLoad { trace, .. }: &EndedLoad) -> LoadCheck {
+fn report(rule: &LoadRule, mut outcome: Outcome, EndedLoad { trace, refusal, .. }: &EndedLoad) -> LoadCheck {
+    if let Some(refusal) = refusal {
+        crate::refusal::withdraw(&mut outcome, &format!("Netsplit refused something ({})", refusal.message));
+    }
     let last = if let Outcome::Fail { witness, .. } = &outcome { witness.iter().max() } else { None };
     let place = |id: &EventId| Some(Place::new(trace, trace.time_of(*id)?, id.index() + 1));
     LoadCheck {

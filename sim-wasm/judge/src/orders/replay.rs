@@ -133,6 +133,7 @@ impl MoveRun {
             diagnostics: record.diagnostics,
             statistics: record.statistics,
             broken_invariant: None,
+            held_invariants: trace::HeldInvariants::default(),
             figures: Vec::new(),
             digest: Digest::of(&record.trace),
             trace: record.trace,

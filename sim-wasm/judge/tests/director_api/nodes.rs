@@ -99,17 +99,19 @@ fn a_view_that_acts_is_refused_and_does_not_change_the_run() {
 }
 
 #[test]
-fn the_report_says_once_that_messages_queue_for_a_handler() {
-    let notes = |requests: u32| {
+fn only_a_run_that_fails_says_once_that_messages_queue_for_a_handler() {
+    let notes = |requests: u32, ending: &str| {
         let body = format!(
             "cluster(nodes=1)\nc = client()\n\
              await gather(*[c.call('n1', {{'type': 'nap', 'ms': 9}}) for _ in range({requests})])\n\
-             works(trace.errors() == [], 'queueing is not an error')"
+             works(trace.errors() == [], 'queueing is not an error')\n{ending}"
         );
-        assert_passes(&body).diagnostics
+        judge::run(&spec(&body), super::support::NODE, "play", 1).unwrap().diagnostics
     };
-    assert_eq!(notes(64), []);
-    let [note] = &notes(70)[..] else { panic!("expected one note") };
+    let failure = "works(False, 'too slow')";
+    assert_eq!(notes(70, "pass"), []);
+    assert_eq!(notes(64, failure), []);
+    let [note] = &notes(70, failure)[..] else { panic!("expected one note") };
     assert_eq!(note.message, "64 handlers are waiting, so new messages and timers queue");
     assert!(note.advice.as_ref().unwrap().contains("`cluster(workers=64)`"));
     assert!(note.count == 1 && note.process.is_some() && note.event.is_some(), "{note:?}");

@@ -1,5 +1,6 @@
 //! Invariants: what they see, how a broken one is reported, and that they never change a run.
 
+mod files;
 mod raft;
 
 use crate::common::{assert_clean, format_diagnostics, spec};
@@ -75,6 +76,10 @@ fn no_mistake_in_an_invariant_changes_the_trace_or_the_verdict() {
     let plain = judge::run(&spec(SCENARIOS), COUNTER, "few", 1).unwrap();
     let cases = [
         ("def f(:", "the invariants weren't checked: "),
+        ("@invariant\ndef f(): assert (False, 'text')", "a tuple is always true"),
+        ("def g(): assert (False, 'text')\n@invariant\ndef f(): g()", "a tuple is always true"),
+        ("@invariant\ndef f(node): return node.total < 2 or []", "`f` returned []"),
+        ("def f(node): assert False", "invariants.py has no invariant"),
         ("from sim import send", "`sim` has no `send`"),
         ("@invariant\ndef f(cluster): pass", "no parameter `cluster`"),
         ("@invariant\nasync def f(): pass", "can't wait"),
@@ -93,6 +98,7 @@ fn no_mistake_in_an_invariant_changes_the_trace_or_the_verdict() {
         let notes = format_diagnostics(&report.diagnostics);
         assert!(report.is_flawless() && notes.contains(expected), "{invariants}: {notes}");
         assert_eq!(report.digest, plain.digest, "{invariants}");
+        assert_eq!(report.held_invariants.summary(), None, "{invariants}");
     }
 }
 
@@ -166,6 +172,20 @@ fn a_scenario_selects_invariants_of_the_library() {
     assert!(
         judge::run(&TaskSpec { skips_invariants: true, ..spec }, COUNTER, "given", 1).unwrap().is_flawless()
     );
+}
+
+#[test]
+fn a_hunt_discards_a_run_in_which_the_solution_breaks_an_invariant_of_the_scenario() {
+    let rules = "from sim import invariant\n@invariant\ndef below_three(node): assert node.total < 3\n";
+    let library = vec![("rules".to_owned(), rules.to_owned())];
+    let task = TaskSpec { library, variation: Some(Default::default()), ..spec(SCENARIOS) };
+    for (solution, is_find) in [(COUNTER.to_owned(), false), (COUNTER.replace("+= 1", "+= 0"), true)] {
+        let program = TaskProgram { spec: TaskSpec { solution, ..task.clone() }, source: COUNTER.to_owned() };
+        for hunt in ["given", "given.seeds"] {
+            let hunted = judge::Hunter::new(&program, &[hunt.to_owned()]).unwrap().unwrap().run(1);
+            assert_eq!(hunted.find.is_some(), is_find, "{hunt}");
+        }
+    }
 }
 
 #[test]

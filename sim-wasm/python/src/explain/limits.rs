@@ -6,7 +6,7 @@ use crate::node::TOO_MANY_WAKEUPS;
 use crate::resource_limits::{TOO_MANY_INSTRUCTIONS, TOO_SLOW};
 use monty_types::{ExcType, MontyException};
 use ruff_text_size::Ranged;
-use trace::{Diagnostic, Origin, Severity};
+use trace::{Diagnostic, DiagnosticTopic, Origin, Severity};
 
 /// Returns the message and advice if a limit stopped the interpreter, or `None` if the program itself raised
 /// the exception.
@@ -36,6 +36,13 @@ pub fn limit_explanation(exception: &MontyException, subject: &str) -> Option<(S
         _ => return None,
     };
     Some((summary, advice.to_owned()))
+}
+
+/// The clock and the memory differ between machines, so they prove nothing. The other limits define an endless loop.
+pub fn limit_topic(exception: &MontyException) -> Option<DiagnosticTopic> {
+    let depends_on_machine =
+        exception.exc_type() == ExcType::MemoryError || exception.message() == Some(TOO_SLOW);
+    depends_on_machine.then_some(DiagnosticTopic::Limit)
 }
 
 /// Adds the loop around the call that exceeded the limit on calls to the traceback.

@@ -7,7 +7,7 @@ use super::RaisedError;
 use super::names::similar;
 use crate::polyfill::{class_members, module_names};
 use crate::scan::has_word;
-use trace::{Diagnostic, Severity};
+use trace::{Diagnostic, DiagnosticTopic, Severity};
 
 /// The modules of CPython 3.14 that may be missing, besides those in [`REPLACEMENTS`].
 const STANDARD_MODULES: &str = "__future__ __main__ _thread abc annotationlib antigravity ast atexit bdb builtins \
@@ -104,16 +104,11 @@ fn missing(name: &str) -> String {
 /// Returns whether an error comes from something that the simulator lacks, but the user's own CPython may have.
 #[must_use]
 pub fn is_missing_feature(error: &Diagnostic) -> bool {
-    const PHRASES: [&str; 6] = [
-        "playground's Python",
-        "can't install packages here",
-        "threads don't take turns",
-        "would wait forever",
-        "would block the whole node",
-        "an integer outside",
-    ];
+    // These errors may also be the program's own, so they are no refusals.
+    const PHRASES: [&str; 2] = ["playground's Python", "can't install packages here"];
     let mut texts = [&error.message].into_iter().chain(&error.advice);
-    error.severity != Severity::Note && texts.any(|text| PHRASES.iter().any(|phrase| text.contains(phrase)))
+    let may_be_missing = texts.any(|text| PHRASES.iter().any(|phrase| text.contains(phrase)));
+    error.topic == Some(DiagnosticTopic::Refusal) || (may_be_missing && error.severity != Severity::Note)
 }
 
 pub fn builtin_advice(name: &str) -> Option<String> {

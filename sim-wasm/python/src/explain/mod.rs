@@ -5,7 +5,7 @@
 //! - `differences` finds the lines that work differently in CPython.
 //! - `traceback` and `calls` find the code that raised an exception.
 //! - `advice` says what to do about it, with `names`, `attributes`, `keys`, `calls`, `missing` and `own_files`.
-//! - `limits` explains why the interpreter stopped a program.
+//! - `limits` explains why the interpreter stopped a program, and `refusals` tells its gaps from mistakes.
 //!
 //! `tests/golden/errors` lists the mistakes with their lines and messages.
 
@@ -22,15 +22,17 @@ mod message;
 mod missing;
 mod names;
 mod own_files;
+mod refusals;
 mod syntax;
 mod traceback;
 mod warnings;
 
 pub use differences::FileDifferences;
 pub use keys::{MissedLookup, NO_SUCH_KEY};
-pub use limits::{limit_explanation, too_many_effects};
+pub use limits::{limit_explanation, limit_topic, too_many_effects};
 pub use message::{exception_topic, format_exception, shorten_line};
 pub use missing::is_missing_feature;
+pub use refusals::may_be_refusal;
 pub use syntax::syntax_error;
 pub use warnings::warnings;
 
@@ -38,7 +40,7 @@ use crate::api::Export;
 use crate::source::PythonScript;
 use index::{CodeSpan, SyntaxIndex};
 use monty_types::{ExcType, MontyException};
-use trace::{Diagnostic, Origin, Severity};
+use trace::{Diagnostic, DiagnosticTopic, Origin, Severity};
 
 /// Longer tracebacks lose their middle, because both ends are enough to understand a deep recursion.
 const FRAMES_MAX: usize = 12;
@@ -64,6 +66,17 @@ impl<'a> RaisedError<'a> {
         self.spans.last().copied()
     }
 
+    fn into_diagnostic(mut self) -> Diagnostic {
+        if self.spans.len() > FRAMES_MAX {
+            self.spans.drain(FRAMES_MAX / 2..self.spans.len() - FRAMES_MAX / 2);
+        }
+        let message = format_exception(&self.kind.to_string(), &self.text);
+        let topic = exception_topic(&self.kind.to_string(), &self.text);
+        let advice = own_files::advice(&self).or_else(|| advice::advice(&self));
+        let frames = self.spans.iter().map(|span| span.frame()).collect();
+        Diagnostic { frames, topic, ..Diagnostic::new(Severity::Fatal, self.origin, message, advice) }
+    }
+
     /// Returns one of the parts of the text that are in single quotes.
     fn quoted(&self, index: usize) -> Option<&str> {
         self.text.split('\'').nth(2 * index + 1)
@@ -78,24 +91,37 @@ pub fn diagnostic(
     exports: &'static [Export],
     unwind_path: &dyn Fn() -> Option<UnwindPath>,
 ) -> Diagnostic {
-    let modules: Vec<_> = sources.iter().map(|(script, _)| script.source().parse().ok()).collect();
+    with_syntax(sources.iter().map(|(script, _)| *script).collect(), |files| {
+        let (kind, text) = message::public_exception(exception);
+        let origin = sources.last().map_or(Origin::Program, |(script, _)| script.origin);
+        let spans = traceback::spans(exception, sources, files);
+        let mut error = RaisedError { kind, text, origin, exports, files, spans };
+        traceback::correct(&mut error, exception, unwind_path);
+        error.into_diagnostic()
+    })
+}
+
+/// Returns a note if CPython wouldn't have raised this exception of a node. `path` has the calls that led to it.
+pub fn refusal(
+    exception: &MontyException,
+    path: &UnwindPath,
+    scripts: &[PythonScript],
+) -> Option<Diagnostic> {
+    with_syntax(scripts.iter().collect(), |files| {
+        let (kind, text) = message::public_exception(exception);
+        let lines = path.iter().rev().map(|(file, line)| files[*file].line(*line));
+        let spans = lines.filter(|span| !span.range.is_empty()).collect();
+        let error =
+            RaisedError { kind, text, origin: Origin::Program, exports: crate::api::NODE, files, spans };
+        let refusal = refusals::is_refusal(&error).then(|| error.into_diagnostic())?;
+        Some(Diagnostic { severity: Severity::Note, ..refusal.with_topic(DiagnosticTopic::Refusal) })
+    })
+}
+
+fn with_syntax<T>(scripts: Vec<&PythonScript>, work: impl for<'a> FnOnce(&'a [SyntaxIndex<'a>]) -> T) -> T {
+    let modules: Vec<_> = scripts.iter().map(|script| script.source().parse().ok()).collect();
     let bodies = modules.iter().map(|module| module.as_ref().map_or(&[][..], |module| &module.body));
-    let files: Vec<_> = sources
-        .iter()
-        .zip(bodies)
-        .map(|((script, _), body)| SyntaxIndex::new(script.source(), body))
-        .collect();
-    let (kind, text) = message::public_exception(exception);
-    let origin = sources.last().map_or(Origin::Program, |(script, _)| script.origin);
-    let spans = traceback::spans(exception, sources, &files);
-    let mut error = RaisedError { kind, text, origin, exports, files: &files, spans };
-    traceback::correct(&mut error, exception, unwind_path);
-    if error.spans.len() > FRAMES_MAX {
-        error.spans.drain(FRAMES_MAX / 2..error.spans.len() - FRAMES_MAX / 2);
-    }
-    let message = format_exception(&kind.to_string(), &error.text);
-    let topic = exception_topic(&kind.to_string(), &error.text);
-    let advice = own_files::advice(&error).or_else(|| advice::advice(&error));
-    let frames = error.spans.iter().map(|span| span.frame()).collect();
-    Diagnostic { frames, topic, ..Diagnostic::new(Severity::Fatal, origin, message, advice) }
+    let files: Vec<_> =
+        scripts.iter().zip(bodies).map(|(script, body)| SyntaxIndex::new(script.source(), body)).collect();
+    work(&files)
 }

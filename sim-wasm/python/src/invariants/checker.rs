@@ -13,14 +13,27 @@ use trace::Diagnostic;
 const HOST_CALLS_MAX: u32 = 10_000;
 const MESSAGE_CHARS_MAX: usize = 600;
 
+const RAISED_ADVICE: &str = "Such a step isn't checked. An invariant sees only data, and no methods or properties. \
+    If only some nodes have a variable, test it with `hasattr`.";
+const RETURNED_ADVICE: &str =
+    "Such a step isn't checked. Write `assert` instead of `return`, or return `True` or `False`.";
+
 /// The name of an invariant, and the text of its exception.
 pub type InvariantMessage = (String, String);
 
 #[derive(Debug, Clone, Default)]
 pub struct StepVerdict {
     pub broken: Option<InvariantMessage>,
-    /// The exceptions that are no failed assertions.
-    pub raised: Vec<InvariantMessage>,
+    pub skipped: Vec<SkippedStep>,
+}
+
+/// An invariant was neither true nor false.
+#[derive(Debug, Clone)]
+pub struct SkippedStep {
+    pub name: String,
+    /// What the invariant did instead, such as `returned []`.
+    pub reason: String,
+    pub advice: &'static str,
 }
 
 pub struct InvariantChecker {
@@ -56,6 +69,11 @@ impl InvariantChecker {
         self.host.parameters.contains(parameter)
     }
 
+    /// Returns the names of the invariants that have skipped no step.
+    pub fn held(&self) -> impl Iterator<Item = &str> {
+        self.host.held.iter().map(|(_, name)| name.as_str())
+    }
+
     /// After an error, the checker has ended.
     pub fn check(&mut self, step: MontyObject, file: &InvariantFile) -> Result<StepVerdict, Diagnostic> {
         self.host.calls = 0;
@@ -88,10 +106,19 @@ impl InvariantChecker {
 struct CheckerHost {
     selected: Vec<String>,
     parameters: BTreeSet<String>,
+    /// Pairs of a function and an invariant. One function checks all of Raft's.
+    held: Vec<(String, String)>,
     /// The driver's call for the next step.
     waiting: u32,
     calls: u32,
     verdict: StepVerdict,
+}
+
+impl CheckerHost {
+    fn skip(&mut self, name: String, reason: String, advice: &'static str) {
+        self.held.retain(|(function, _)| *function != name);
+        self.verdict.skipped.push(SkippedStep { name, reason, advice });
+    }
 }
 
 impl Host for CheckerHost {
@@ -112,8 +139,12 @@ impl Host for CheckerHost {
                 self.verdict.broken.get_or_insert((text(name), text(message)));
             }
             ("_sim_raised", Some(name), Some(message)) => {
-                self.verdict.raised.push((text(name), text(message)))
+                self.skip(text(name), format!("raised {}", text(message)), RAISED_ADVICE)
             }
+            ("_sim_returned", Some(name), Some(value)) => {
+                self.skip(text(name), format!("returned {}", text(value)), RETURNED_ADVICE)
+            }
+            ("_sim_checks", Some(function), Some(name)) => self.held.push((text(function), text(name))),
             _ => {
                 return HostResponse::Raise(
                     ExcType::RuntimeError,

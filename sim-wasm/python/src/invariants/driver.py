@@ -3,6 +3,33 @@
 _sim_selected = _sim_selection()
 _sim_declared = []
 _sim_invariants = []
+# The file may give these names to its own variables.
+_sim_type, _sim_PLAIN, _sim_tuple = type, (str, int, float), tuple
+_sim_members = {}
+
+
+class _SimMemberOfEnum:
+    def __init__(self, value: Any, name: str) -> None:
+        self.value, self.name = value, name
+
+
+class _SimMemberOfSeveralEnums:
+    """The value doesn't tell which name is meant."""
+
+    def __init__(self, value: Any) -> None:
+        self.value = value
+
+
+def _sim_remember_member(value: Any, name: str) -> None:
+    if _sim_type(value) in _sim_PLAIN:
+        known = _sim_members.setdefault(value, _SimMemberOfEnum(value, name))
+        if getattr(known, "name", None) != name:
+            _sim_members[value] = _SimMemberOfSeveralEnums(value)
+
+
+# ./mod.rs puts this around each value whose `name` or `value` the file reads.
+def _sim_member(value: Any) -> Any:
+    return _sim_members.get(value, value) if _sim_members and _sim_type(value) in _sim_PLAIN else value
 
 
 def _sim_is_selected(name: str) -> bool:
@@ -22,6 +49,7 @@ def _sim_invariant(name: Any, parameters: Any = None, arguments: Any = None) -> 
 
     def register(function: Any) -> Any:
         if _sim_is_selected(name):
+            _sim_checks(name, name)
             _sim_register(name, parameters, arguments, function)
         return function
 
@@ -36,7 +64,9 @@ def _sim_check_steps() -> None:
     copies = {}
     running, crashed = [], []
     while True:
-        patch, (node, members, _sim_step_sent, _sim_step_received, _sim_step_now) = _sim_next_step()
+        patch, enums, (node, members, _sim_step_sent, _sim_step_received, _sim_step_now) = _sim_next_step()
+        for value, name in enums:
+            _sim_remember_member(value, name)
         if patch:
             copies[node] = _sim_patched(copies.get(node), patch)
         if members:
@@ -48,9 +78,12 @@ def _sim_check_steps() -> None:
         for name, function, arguments, takes_now, takes_sent, takes_received in _sim_invariants:
             if patch or members or takes_now or (takes_sent and _sim_step_sent) or (takes_received and _sim_step_received):
                 try:
-                    if function(*arguments()) is False:
+                    result = function(*arguments())
+                    if result is False:
                         _sim_broken(name, "")
+                    elif result is not None and (not result or _sim_type(result) is _sim_tuple):
+                        _sim_returned(name, f"{result!r}")
                 except AssertionError as error:
                     _sim_broken(name, str(error))
                 except Exception as error:
-                    _sim_raised(name, f"{type(error).__name__}: {error}")
+                    _sim_raised(name, f"{type(error).__name__}: {error}".replace("_Sim", ""))

@@ -6,18 +6,21 @@
 //! Architecture Invariant: nothing here changes a trace or a verdict. Every problem with the file becomes a note.
 
 mod checker;
+mod memory;
 mod observer;
 mod table;
 
 use crate::api::Export;
 use crate::director::reachable_words;
-use crate::mirror::MirroredNames;
-use crate::own_files::statements;
+use crate::mirror::{MEMBER_FIELDS, MirroredNames};
+use crate::own_files::{OwnFiles, invariants_of, statements};
 use crate::polyfill::ProgramFeatures;
-use crate::rewrite::{apply, insert};
+use crate::rewrite::{TextEdit, apply, insert};
 use crate::scan::for_each_expression;
 use crate::source::{PythonScript, SourceText};
 use engine::World;
+use memory::AccountedObserver;
+use metering::MemoryAccount;
 use observer::InvariantObserver;
 use ruff_python_ast::{Expr, Stmt, StmtFunctionDef};
 use ruff_text_size::Ranged;
@@ -40,7 +43,7 @@ impl Invariants {
     /// Returns `None` if a learner's program has no invariants.
     #[must_use]
     pub fn of_program(program: &str) -> Option<Self> {
-        let file = protocol::invariants_of(program)?;
+        let file = invariants_of(program)?;
         // Line numbers count through the whole program.
         let padded = "\n".repeat(file.line_offset) + &file.text.replace("\r\n", "\n");
         Some(Self::parse(SourceText::new(&padded, Origin::Program)))
@@ -58,8 +61,15 @@ impl Invariants {
     /// Makes a world check the `selected` invariants, or all of them if none is named.
     pub fn attach(&self, world: &mut World, selected: &[String]) {
         let file = self.0.clone().map_err(|error| *error);
-        match file.and_then(|file| InvariantObserver::new(file, selected)) {
-            Ok(observer) => world.add_observer(Box::new(observer)),
+        for note in file.iter().flat_map(|file| &file.asserted_tuples) {
+            add_note(world, note.clone());
+        }
+        let mut account = MemoryAccount::default();
+        match account.charge(|| InvariantObserver::new(file?, selected)) {
+            Ok(observer) => {
+                let inner = Box::new(observer);
+                world.add_observer(Box::new(AccountedObserver { account, inner: Some(inner) }));
+            }
             Err(error) => {
                 let message = format!("the invariants weren't checked: {}", error.message);
                 add_note(world, Diagnostic { message, ..error });
@@ -83,29 +93,35 @@ struct InvariantFile {
     names: MirroredNames,
     /// The first line of each function with `@invariant`.
     definitions: BTreeMap<String, TracebackFrame>,
+    /// A note for each `assert` that can't fail.
+    asserted_tuples: Vec<Diagnostic>,
 }
 
 impl InvariantFile {
     /// The interpreter can't tell a function's parameters, so each `@invariant` gets them as arguments.
     fn parse(source: SourceText<'_>) -> Result<Self, Diagnostic> {
         let module = source.parse()?;
-        let mut edits = Vec::new();
+        let mut edits = member_lookups(&module.body);
+        let mut asserted_tuples = Vec::new();
         let mut definitions = BTreeMap::new();
         for function in statements(&module.body).into_iter().filter_map(Stmt::as_function_def_stmt) {
-            let mut decorators =
-                function.decorator_list.iter().filter_map(|found| found.expression.as_name_expr());
-            let Some(decorator) = decorators.find(|name| name.id == "invariant") else { continue };
+            asserted_tuples.extend(asserted_tuple(function, source));
+            let mut decorators = function.decorator_list.iter().map(|found| &found.expression);
+            let Some(decorator) = decorators.find(|found| is_decorator(found, &module.body)) else {
+                continue;
+            };
             insert(&mut edits, decorator.end(), decorator_arguments(function, source)?);
             definitions.insert(function.name.to_string(), source.frame(function.name.range));
         }
         let text = apply(source.text, edits);
+        let text = OwnFiles::resolve_imports_of(SourceText { text: &text, ..source })?;
         let mut script = PythonScript::parse(
             SourceText { text: &text, ..source },
             EXPORTS,
             ProgramFeatures::find([source.text]),
         )?;
         script.original = source.text.into();
-        Ok(Self { script, names: attribute_names(&module.body), definitions })
+        Ok(Self { script, names: attribute_names(&module.body), definitions, asserted_tuples })
     }
 
     /// Returns the attributes that one invariant can read, or all if its code names none.
@@ -122,9 +138,55 @@ impl InvariantFile {
         self.names.iter().filter(|name| words.contains(*name)).cloned().collect()
     }
 
+    /// Returns whether an invariant, or a function that it calls, has an `assert` that can't fail.
+    fn asserts_tuple(&self, invariant: &str) -> bool {
+        let frames = self.asserted_tuples.iter().flat_map(|note| &note.frames);
+        let called = || reachable_words(invariant, &[(String::new(), self.script.original.to_string())]);
+        frames
+            .filter_map(|frame| frame.function.as_ref())
+            .any(|name| name == invariant || called().contains(name))
+    }
+
     fn note(&self, message: String, advice: &str) -> Diagnostic {
         Diagnostic::new(Severity::Note, self.script.origin, message, Some(advice.to_owned()))
     }
+}
+
+/// Accepts `invariant`, `sim.invariant`, and a name that an import gives it.
+fn is_decorator(expr: &Expr, body: &[Stmt]) -> bool {
+    let imported = body.iter().filter_map(Stmt::as_import_from_stmt).flat_map(|import| &import.names);
+    let mut aliases =
+        imported.filter(|alias| alias.name.as_str() == "invariant").filter_map(|alias| alias.asname.as_ref());
+    match expr {
+        Expr::Name(name) => name.id == "invariant" || aliases.any(|alias| alias.id == name.id),
+        Expr::Attribute(attribute) => attribute.attr.as_str() == "invariant",
+        _ => false,
+    }
+}
+
+fn asserted_tuple(function: &StmtFunctionDef, source: SourceText<'_>) -> Option<Diagnostic> {
+    let asserts = statements(&function.body).into_iter().filter_map(Stmt::as_assert_stmt);
+    let tuple = asserts.filter_map(|stmt| stmt.test.as_tuple_expr()).find(|tuple| !tuple.is_empty())?;
+    let message = "this `assert` never fails, because a tuple is always true".to_owned();
+    let advice = "Remove the outer brackets: `assert condition, \"message\"`.".to_owned();
+    let mut note = source.diagnostic_at(tuple.range, message, advice);
+    note.frames[0].function = Some(function.name.to_string());
+    Some(note)
+}
+
+/// `role.name` becomes `_sim_member(role).name`, because the copy of a `StrEnum` is a plain text.
+fn member_lookups(body: &[Stmt]) -> Vec<TextEdit> {
+    let mut edits = Vec::new();
+    for_each_expression(body, |expr| {
+        if let Expr::Attribute(attribute) = expr
+            && attribute.ctx.is_load()
+            && MEMBER_FIELDS.contains(&attribute.attr.as_str())
+        {
+            insert(&mut edits, attribute.value.start(), "_sim_member(".to_owned());
+            insert(&mut edits, attribute.value.end(), ")".to_owned());
+        }
+    });
+    edits
 }
 
 /// Returns the arguments of `_sim_invariant` in `driver.py`.

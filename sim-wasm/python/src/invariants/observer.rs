@@ -1,8 +1,8 @@
 //! Follows a run, and gives the checker each step that can matter to an invariant.
 
-use super::checker::{InvariantChecker, InvariantMessage, StepVerdict};
+use super::checker::{InvariantChecker, InvariantMessage, SkippedStep, StepVerdict};
 use super::{InvariantFile, add_note, table};
-use crate::mirror::NodeMirror;
+use crate::mirror::{NodeMirror, SnapshotValue};
 use crate::values::to_python_tuple;
 use engine::{StepObserver, World};
 use monty_types::MontyObject;
@@ -10,7 +10,8 @@ use std::collections::BTreeMap;
 use std::ops::ControlFlow;
 use std::sync::Arc;
 use trace::{
-    BrokenInvariant, Diagnostic, EventId, EventKind, NodeColumn, Payload, ProcessId, ProcessKind, Value,
+    BrokenInvariant, Diagnostic, EventId, EventKind, HeldInvariants, NodeColumn, Payload, ProcessId,
+    ProcessKind, Value,
 };
 
 pub struct InvariantObserver {
@@ -22,6 +23,7 @@ pub struct InvariantObserver {
 #[derive(Clone, Default)]
 struct ObservedRun {
     seen_events: usize,
+    steps: u64,
     /// The event that sent each message.
     sends: Vec<EventId>,
     nodes: BTreeMap<ProcessId, ObservedNode>,
@@ -118,6 +120,12 @@ fn messages(world: &World, sends: &[EventId]) -> Value {
 impl InvariantObserver {
     pub fn new(file: Arc<InvariantFile>, selected: &[String]) -> Result<Self, Diagnostic> {
         let checker = InvariantChecker::start(&file, selected)?;
+        if checker.held().next().is_none() {
+            let advice =
+                "Write `@invariant` above each function to check, after `from sim import invariant`.";
+            let name = file.script.file.as_deref().unwrap_or(protocol::INVARIANTS_FILE);
+            return Err(file.note(format!("{name} has no invariant"), advice));
+        }
         Ok(Self { file, checker, run: ObservedRun::default() })
     }
 
@@ -130,8 +138,12 @@ impl InvariantObserver {
             ("restarts", Value::Int(node.starts - 1)),
             ("has_sent", Value::Bool(node.has_sent)),
         ];
+        let known_enums = node.mirror.members().count();
         let patch = node.mirror.update(world, id, &self.file.names, &extra);
         let patch = patch.map_err(|message| self.file.note(message, "Read fewer of them."))?;
+        let has_new_enums = node.mirror.members().count() > known_enums;
+        let enums: Vec<_> =
+            node.mirror.members().filter(|_| has_new_enums).map(SnapshotValue::to_python).collect();
         let mut sent = std::mem::take(&mut node.unreported);
         if !self.checker.takes("sent") {
             sent.clear();
@@ -139,7 +151,7 @@ impl InvariantObserver {
         let is_new = node.last_step.replace(step) != Some(step);
         let received = self.run.send_before(world, step).filter(|_| is_new && self.checker.takes("received"));
         let has_news = patch.is_some() || self.run.has_new_members || !sent.is_empty() || received.is_some();
-        if !has_news && !self.checker.takes("now") {
+        if !has_news && !has_new_enums && !self.checker.takes("now") {
             return Ok(StepVerdict::default());
         }
         let now = Value::Float(world.now().0 as f64 / 1_000.0);
@@ -151,7 +163,8 @@ impl InvariantObserver {
             messages(world, received.as_slice()),
             now,
         ]);
-        self.checker.check(MontyObject::tuple([patch.unwrap_or_else(MontyObject::none), rest]), &self.file)
+        let patch = patch.unwrap_or_else(MontyObject::none);
+        self.checker.check(MontyObject::tuple([patch, MontyObject::list(enums), rest]), &self.file)
     }
 
     fn describe(
@@ -181,10 +194,8 @@ impl InvariantObserver {
         }
     }
 
-    fn exception_note(&self, (name, exception): InvariantMessage) -> Diagnostic {
-        let advice = "Such a step isn't checked. An invariant sees only data, and no methods or properties. \
-                      If only some nodes have a variable, test it with `hasattr`.";
-        let note = self.file.note(format!("the invariant `{name}` raised {exception}"), advice);
+    fn skipped_step_note(&self, SkippedStep { name, reason, advice }: SkippedStep) -> Diagnostic {
+        let note = self.file.note(format!("the invariant `{name}` {reason}"), advice);
         // Notes with the same line are merged, so they can't crowd out the program's errors.
         let import = self.file.script.imports.first().map(|(_, line)| *line);
         let frames = match (self.file.definitions.get(&name), import) {
@@ -206,6 +217,7 @@ impl StepObserver for InvariantObserver {
         if event.is_none() && !NodeMirror::can_read(world, node) {
             return ControlFlow::Continue(());
         }
+        self.run.steps += 1;
         let verdict = match self.check(world, node, step) {
             Ok(verdict) => verdict,
             Err(error) => {
@@ -215,15 +227,20 @@ impl StepObserver for InvariantObserver {
                 return ControlFlow::Break(());
             }
         };
-        for exception in verdict.raised {
+        for skipped in verdict.skipped {
             add_note(
                 world,
-                Diagnostic { process: Some(node), event: Some(step), ..self.exception_note(exception) },
+                Diagnostic { process: Some(node), event: Some(step), ..self.skipped_step_note(skipped) },
             );
         }
         let Some(broken) = verdict.broken else { return ControlFlow::Continue(()) };
         world.record_broken_invariant(self.describe(broken, world, node, step));
         ControlFlow::Break(())
+    }
+
+    fn held(&self) -> HeldInvariants {
+        let names = self.checker.held().filter(|name| self.run.steps > 0 && !self.file.asserts_tuple(name));
+        HeldInvariants { names: names.map(str::to_owned).collect(), steps: self.run.steps }
     }
 
     fn fork(&self) -> Option<Box<dyn StepObserver>> {

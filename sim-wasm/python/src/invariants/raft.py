@@ -216,4 +216,6 @@ def _sim_raft_invariants(
                 if message:
                     _sim_broken(name, message)
 
+    for rule in rules:
+        _sim_checks("raft_invariants", rule[0])
     _sim_register("raft_invariants", ["node"], lambda: (_sim_step_node,), check)

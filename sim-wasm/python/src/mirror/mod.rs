@@ -14,6 +14,7 @@ use engine::{Process, World};
 use monty_types::MontyObject;
 use reader::{SNAPSHOT_BYTES_MAX, SnapshotReader};
 use rustc_hash::FxBuildHasher;
+use std::collections::BTreeSet;
 use trace::{ProcessId, Value};
 
 /// Defines `_sim_patched(old, patch)`.
@@ -22,11 +23,16 @@ pub const PATCH_SOURCE: &str = include_str!("patch.py");
 /// The variables and fields to copy.
 pub type MirroredNames = indexmap::IndexSet<String, FxBuildHasher>;
 
+/// The fields of an enum's member.
+pub const MEMBER_FIELDS: [&str; 2] = ["name", "value"];
+
 /// The last two snapshots of one node. They are empty at first.
 #[derive(Debug, Clone, Default)]
 pub struct NodeMirror {
     latest: Vec<u8>,
     previous: Vec<u8>,
+    /// The snapshots of `(value, name)` for all members of enums that have been copied as a plain text or number.
+    members: BTreeSet<Vec<u8>>,
 }
 
 impl NodeMirror {
@@ -41,7 +47,7 @@ impl NodeMirror {
     ) -> Result<Option<MontyObject>, String> {
         std::mem::swap(&mut self.latest, &mut self.previous);
         self.latest.clear();
-        SnapshotReader::read_node(world, node, names, extra, &mut self.latest);
+        SnapshotReader::read_node(world, node, names, extra, &mut self.latest, &mut self.members);
         if self.latest.len() > SNAPSHOT_BYTES_MAX {
             let name = world.directory().name(node);
             return Err(format!("the variables of {name} are larger than {} MB", SNAPSHOT_BYTES_MAX >> 20));
@@ -57,6 +63,10 @@ impl NodeMirror {
             None => process.view(context).is_some(),
         });
         has_state == Some(true)
+    }
+
+    pub fn members(&self) -> impl Iterator<Item = SnapshotValue<'_>> {
+        self.members.iter().filter_map(|bytes| SnapshotValue::first_of(bytes))
     }
 
     pub fn latest(&self) -> Option<SnapshotValue<'_>> {

@@ -1,12 +1,13 @@
 //! Writes the snapshot of a node. A program that isn't Python has the fields of its view in place of variables.
 
 use super::snapshot::{SnapshotTag, close, open, write};
-use super::{MirroredNames, as_script};
+use super::{MEMBER_FIELDS, MirroredNames, as_script};
 use crate::node::ScriptProcess;
 use crate::own_files::peek_variable;
 use crate::program::NodeProgram;
 use engine::World;
 use monty::{PeekedKind, PeekedSession, PeekedValue};
+use std::collections::BTreeSet;
 use trace::{ProcessId, Value};
 
 /// Reading stops here, because a small object with shared parts can be huge as a copy.
@@ -15,6 +16,7 @@ pub const SNAPSHOT_BYTES_MAX: usize = 4 << 20;
 pub struct SnapshotReader<'a, 'v> {
     names: &'a MirroredNames,
     bytes: &'a mut Vec<u8>,
+    members: &'a mut BTreeSet<Vec<u8>>,
     /// The values around the current one. A reference back to one of them is opaque.
     ancestors: Vec<PeekedValue<'v>>,
 }
@@ -26,6 +28,7 @@ impl<'v> SnapshotReader<'_, 'v> {
         names: &MirroredNames,
         extra: &[(&str, Value)],
         bytes: &mut Vec<u8>,
+        members: &mut BTreeSet<Vec<u8>>,
     ) {
         let start = open(bytes, SnapshotTag::Object);
         write(bytes, SnapshotTag::Text, b"Node");
@@ -35,7 +38,7 @@ impl<'v> SnapshotReader<'_, 'v> {
         let own_names = names.iter().filter(|name| extra.iter().all(|(taken, _)| taken != name));
         let read = world.inspect(node, |process, context| {
             if let Some((program, session)) = as_script(process).and_then(ScriptProcess::peek) {
-                SnapshotReader { names, bytes, ancestors: Vec::new() }
+                SnapshotReader { names, bytes, members, ancestors: Vec::new() }
                     .variables(program, &session, own_names);
             } else if let Some(view) = process.view(context) {
                 for name in own_names {
@@ -110,20 +113,37 @@ impl<'v> SnapshotReader<'_, 'v> {
     /// A polyfill keeps the content of a `bytearray`, or of a subclass of `dict` or the like, in one field.
     fn instance(&mut self, value: PeekedValue<'v>, class: &str, is_whole: bool) {
         let mut content = None;
-        let mut is_enum = false;
+        let mut member_name = None;
         value.for_each_field(|name, field| match name {
             "_sim_data" | "_sim_buffer" => content = Some(field),
-            "_name_" => is_enum = true,
+            "_name_" => member_name = Some(field),
             _ => {}
         });
         match content {
             Some(content) if !matches!(content.kind(), PeekedKind::Instance(_)) => {
+                if let Some(name) = member_name {
+                    self.remember_member(content, name);
+                }
                 self.value(content, is_whole)
             }
-            _ => {
-                self.object(value, class, is_whole || is_enum || value.get("__dataclass_fields__").is_some())
-            }
+            _ => self.object(
+                value,
+                class,
+                is_whole || member_name.is_some() || value.get("__dataclass_fields__").is_some(),
+            ),
         }
+    }
+
+    fn remember_member(&mut self, value: PeekedValue<'v>, name: PeekedValue<'v>) {
+        if !MEMBER_FIELDS.iter().any(|field| self.names.contains(*field)) {
+            return;
+        }
+        let length = self.bytes.len();
+        let start = open(self.bytes, SnapshotTag::Tuple);
+        self.value(value, true);
+        self.value(name, true);
+        close(self.bytes, start);
+        self.members.insert(self.bytes.split_off(length));
     }
 
     fn object(&mut self, value: PeekedValue<'v>, class: &str, is_whole: bool) {

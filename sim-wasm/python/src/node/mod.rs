@@ -12,7 +12,7 @@
 //! After a `KeyError`, another one finds the keys of the dict (`lookups`).
 //! A handler that keeps failing in the same way is replayed less and less often (`failures`).
 //!
-//! A limit on instructions stops a handler with an endless loop. The run then ends without a verdict.
+//! A limit on instructions stops a handler with an endless loop. The run then ends, and fails.
 //! A replay that counts iterations and recursive calls finds the line.
 //!
 //! A node can be forked only natively, because the worker leaves out the interpreter's serializer to save download size.
@@ -23,6 +23,7 @@ mod input_log;
 mod io_log;
 mod lookups;
 mod process;
+mod refusals;
 mod replay;
 mod rules;
 mod runtime;

@@ -6,6 +6,7 @@
 use super::NodeRules;
 use super::failures::{KnownFailures, failure_effect, has_type_of};
 use super::input_log::InputLog;
+use super::refusals::RefusalLog;
 use super::replay::{NodeRecording, ReplayTarget};
 use super::runtime::NodeRuntime;
 use super::state::HandlerFailure;
@@ -44,6 +45,7 @@ pub struct ScriptProcess {
     program: Arc<NodeProgram>,
     rules: NodeRules,
     known_failures: KnownFailures,
+    refusals: RefusalLog,
     runtime: Option<NodeRuntime>,
     input_log: Option<InputLog>,
     reads_text: bool,
@@ -56,6 +58,7 @@ impl ScriptProcess {
             program,
             rules,
             known_failures: KnownFailures::default(),
+            refusals: RefusalLog::default(),
             runtime: None,
             input_log: None,
             reads_text: false,
@@ -72,8 +75,9 @@ impl ScriptProcess {
         self.input_log = self.program.locates_errors.then(|| InputLog::new(context));
         let runtime = self.runtime.insert(NodeRuntime::new(context, &self.rules, None));
         runtime.state.recorder.clone_from(&self.program.recorder);
-        let result =
-            runtime.recorded(context, |runtime, context| runtime.start(&self.program, false, context));
+        let result = self.refusals.watch(&self.program, runtime, context, |runtime, context| {
+            runtime.start(&self.program, false, context)
+        });
         self.finish(result, ReplayTarget::Nothing, context);
     }
 
@@ -172,6 +176,7 @@ impl ScriptProcess {
         let mut diagnostic = self.diagnostic(exception, &script_names, &|| None);
         (diagnostic.severity, diagnostic.message, diagnostic.advice) =
             (Severity::Fatal, message, Some(advice));
+        diagnostic.topic = explain::limit_topic(exception);
         if let Some(recording) = recording.filter(|_| diagnostic.frames.is_empty()) {
             self.locate_endless_loop(&mut diagnostic, &recording, target, context);
         }
@@ -297,7 +302,9 @@ impl Process for ScriptProcess {
             input_log.record(input, context);
         }
         let Some(runtime) = &mut self.runtime else { return };
-        let result = runtime.recorded(context, |runtime, context| runtime.handle(input, context));
+        let result = self
+            .refusals
+            .watch(&self.program, runtime, context, |runtime, context| runtime.handle(input, context));
         self.finish(result, ReplayTarget::Nothing, context);
     }
 
@@ -315,11 +322,16 @@ impl Process for ScriptProcess {
             program: Arc::clone(&self.program),
             rules: self.rules.clone(),
             known_failures: self.known_failures.clone(),
+            refusals: self.refusals.clone(),
             runtime,
             input_log: self.input_log.clone(),
             reads_text: self.reads_text,
             accepts_connections: self.accepts_connections,
         }))
+    }
+
+    fn refusal(&self) -> Option<Diagnostic> {
+        self.refusals.first(&self.program)
     }
 
     fn reads_text(&self) -> bool {

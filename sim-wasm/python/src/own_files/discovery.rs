@@ -8,7 +8,7 @@ use ruff_python_ast::helpers::any_over_expr;
 use ruff_python_ast::statement_visitor::{StatementVisitor, walk_stmt};
 use ruff_python_ast::{Expr, ModModule, Stmt};
 use std::collections::BTreeSet;
-use trace::{Diagnostic, Origin};
+use trace::{Diagnostic, DiagnosticTopic, Origin};
 
 /// The limit includes the main file. A chain of this many imports stays within the interpreter's depth of calls.
 const FILES_MAX: usize = 50;
@@ -103,7 +103,8 @@ impl<'a> ModuleFinder<'a> {
         }
         let line = source.position(text.len() - text.trim_start().len()).0;
         let message = format!("this program has more than {FILES_MAX} files");
-        Err(source.diagnostic(line, (1, 1), message, Some("Merge some of them.".to_owned())))
+        let error = source.diagnostic(line, (1, 1), message, Some("Merge some of them.".to_owned()));
+        Err(error.with_topic(DiagnosticTopic::Limit))
     }
 
     /// As in CPython, a folder hides a standard module only if it has an `__init__.py`.

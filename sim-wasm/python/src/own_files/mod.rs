@@ -1,19 +1,21 @@
 //! A learner's program can consist of several files in one text (see [`protocol::split_files`]). The interpreter
 //! has one namespace and can't import a source, so this module supplies both.
 //!
-//! - `discovery` follows the imports to the files.
+//! - `discovery` follows the imports to the files, and `invariants` finds the one that no node runs.
 //! - `statements` and `wildcards` rewrite the imports into calls of `polyfill/library/importing.py`.
 //! - `namespace` and `scopes` keep the top-level names of a module in an object.
 //!
 //! Architecture Invariant: each file is padded with empty lines, so every line number refers to the whole text.
 
 mod discovery;
+mod invariants;
 mod namespace;
 mod scopes;
 mod statements;
 mod wildcards;
 
 pub use discovery::{join_imported_files, statements};
+pub use invariants::{invariants_of, without_invariants};
 pub use namespace::without_namespaces;
 
 use crate::outline::assigned_names;
@@ -83,9 +85,9 @@ pub struct OwnFiles(Vec<OwnFile>);
 
 impl OwnFiles {
     pub fn parse(program: &str) -> Result<Self, Diagnostic> {
-        SourceText::new(program, Origin::Program).check_length()?;
         // The interpreter would keep the "\r" in a string of several lines.
-        let program = protocol::without_invariants(program).replace("\r\n", "\n");
+        let program = without_invariants(program).replace("\r\n", "\n");
+        SourceText::new(&program, Origin::Program).check_length()?;
         match Self::of_several(&program)? {
             Some(files) => Ok(files),
             None => Ok(Self(vec![OwnFile::main(program)?])),
@@ -116,6 +118,14 @@ impl OwnFiles {
     /// names in `replaced`.
     pub fn resolve_imports(&self, replaced: &[String]) -> Vec<String> {
         self.0.iter().map(|file| statements::resolve(file, self, replaced)).collect()
+    }
+
+    /// Does the same for a file that stands alone.
+    pub fn resolve_imports_of(source: SourceText<'_>) -> Result<String, Diagnostic> {
+        let text = source.text.to_owned();
+        let files =
+            Self(vec![OwnFile { name: String::new(), path: String::new(), text, syntax: source.parse()? }]);
+        Ok(statements::resolve(&files.0[0], &files, &[]))
     }
 
     /// Parses a result of [`Self::resolve_imports`].

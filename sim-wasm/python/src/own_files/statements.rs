@@ -31,7 +31,9 @@ pub(super) fn member(module: &str, name: &str) -> String {
 }
 
 pub(super) fn is_in_sim(name: &str) -> bool {
-    internal_name(NODE, canonical_name(name)).is_some()
+    [NODE, crate::invariants::EXPORTS]
+        .iter()
+        .any(|exports| internal_name(exports, canonical_name(name)).is_some())
 }
 
 fn local_name(alias: &Alias) -> &str {

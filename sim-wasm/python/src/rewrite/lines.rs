@@ -12,7 +12,7 @@ use trace::Origin;
 /// error stays as it is.
 #[must_use]
 pub fn with_line_reports(text: &str) -> String {
-    let text = &protocol::without_invariants(text);
+    let text = &crate::without_invariants(text);
     let source = SourceText::new(text, Origin::Program);
     let Ok(module) = source.parse() else { return text.to_owned() };
     let mut instrumenter = LineInstrumenter { source, edits: Vec::new(), is_in_function: false };

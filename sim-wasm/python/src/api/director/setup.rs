@@ -25,7 +25,7 @@ pub const SCENARIO: ApiSection = ApiSection {
              doesn't allow. With `crash_on_error`, an exception in a handler crashes the node. `neighbours` \
              is a shape (`line`, `grid`, `tree2`, `tree3`, `tree4`, `total`) or a dict of lists of names. \
              `cores` is the number of CPU cores of each node, and `workers` the number of handlers that can \
-             wait at the same time (at most 512). Further messages queue, and the report has a note about it. \
+             wait at the same time (at most 512). Further messages queue, and a run that fails has a note about it. \
              `program` makes all nodes run another program than the learner's: one \
              of the [modules](modules.md), or a file of the course such as `\"lib/worker.py\"`. `programs` \
              does this for single nodes: `{\"n2\": \"lib/worker.py\"}`. `names` lists your own names for the nodes. \

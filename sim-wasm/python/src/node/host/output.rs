@@ -8,7 +8,7 @@ use crate::node::state::{HandlerFailure, SourceLine};
 use crate::values::{self, describe_value, from_python, view_from_python};
 use engine::Effect;
 use monty_types::{CallArgs, ExcType, MontyObject};
-use trace::{Diagnostic, Origin, Severity, Value};
+use trace::{Diagnostic, DiagnosticTopic, Origin, Severity, Value};
 
 /// The engine truncates log lines further.
 const LINE_CHARS_MAX: usize = 4_000;
@@ -177,7 +177,8 @@ impl NodeHost<'_> {
             "Look for an `await` that takes long or never ends. The scenario sets this limit with \
              `cluster(workers={workers})`."
         );
-        self.effects.push(Effect::Note(program_diagnostic(Severity::Note, message, Some(advice))));
+        let note = Diagnostic::new(Severity::Note, Origin::Program, message, Some(advice));
+        self.effects.push(Effect::Note(Box::new(note.with_topic(DiagnosticTopic::Backlog))));
     }
 }
 

@@ -1,0 +1,110 @@
+//! Tests what a run counts as: a limit of Netsplit is no verdict, and every way to start a run agrees.
+
+use crate::common::{assert_clean, format_diagnostics, spec};
+use protocol::TaskSpec;
+use protocol::failure::{RunPlan, TaskProgram};
+use trace::{RunVerdict, ScenarioReport};
+
+const SCENARIOS: &str = include_str!("invariants/scenarios.py");
+const HUNT: &str = "hunt_few";
+
+/// CPython can do all of these.
+const REFUSED: [&str; 14] = [
+    "import threading, time; threading.Thread(target=time.sleep, args=[1]).start()",
+    "import time; time.sleep(1)",
+    "import queue; queue.Queue().get(timeout=1)",
+    "import fractions",
+    "from contextlib import contextmanager",
+    "import sys; sys.getrecursionlimit()",
+    "'{a}'.format_map({'a': 1})",
+    "memoryview(b'a')",
+    "import re; re.sub('a', lambda found: 'b', 'a')",
+    "import logging; logging.basicConfig(filename='log')",
+    "open('data', 'w')",
+    "down = lambda n: n and down(n - 1); down(500)",
+    "send('n2', {'type': 'big', 'value': 2**70})",
+    "import collections; collections.defaultdict(lambda: now())[1]",
+];
+
+const RESPOND: &str = "reply(msg, {'type': 'add_ok'})";
+
+/// The statement is in line 6, and the response follows it.
+fn program(statement: &str, on_error: &str) -> String {
+    format!(
+        "from sim import node, now, reply, send\nclass Own: pass\n@node.on('add')\ndef add(msg):\n    try:\n        \
+         {statement}\n        {RESPOND}\n    except Exception:\n        {on_error}\n"
+    )
+}
+
+/// Checks the verdict of the run alone, from a plan, and in a hunt.
+#[track_caller]
+fn assert_verdict(scenarios: &str, source: &str, expected: RunVerdict) -> ScenarioReport {
+    let spec = TaskSpec { task: "projects/test".to_owned(), ..spec(scenarios) };
+    let report = judge::run(&spec, source, HUNT, 1).unwrap();
+    assert_eq!(report.verdict(), expected, "{source}\n{}", format_diagnostics(&report.diagnostics));
+    let program = TaskProgram { spec, source: source.to_owned() };
+    assert!(judge::run_plan(&program, &RunPlan::whole(HUNT, 1)).unwrap() == report, "{source}");
+    let hunted = judge::Hunter::new(&program, &[]).unwrap().unwrap().run(1);
+    assert_eq!(hunted.find.is_some(), expected == RunVerdict::Failed, "{source}");
+    assert_eq!(hunted.undecided.len(), usize::from(expected == RunVerdict::Undecided), "{source}");
+    report
+}
+
+#[test]
+fn a_refusal_gives_no_verdict_and_names_its_line_even_if_it_is_caught() {
+    for statement in REFUSED {
+        for on_error in ["pass", "raise", "raise KeyError('other')"] {
+            let report = assert_verdict(SCENARIOS, &program(statement, on_error), RunVerdict::Undecided);
+            assert_eq!(report.refusal().unwrap().line(), Some(6), "{statement}, {on_error}");
+        }
+    }
+    assert_verdict(SCENARIOS, "def numbers():\n    yield 1\n", RunVerdict::Undecided);
+}
+
+#[test]
+fn a_program_with_a_fallback_passes_without_a_note() {
+    for statement in REFUSED {
+        assert_clean(&assert_verdict(SCENARIOS, &program(statement, RESPOND), RunVerdict::Passed));
+    }
+}
+
+#[test]
+fn an_exception_that_cpython_raises_too_excuses_nothing() {
+    for statement in [
+        "raise NotImplementedError('not yet supported')",
+        "if msg: raise PermissionError('Permission denied')",
+        "import ujson",
+        "import json; json.dumsp(1)",
+        "import json; json.parse('1')",
+        "Own().__len__()",
+        "None.term",
+        "undefined",
+        "import asyncio; assert hasattr(asyncio.Queue(), 'colour')",
+        "import collections, time; collections.defaultdict(lambda: time.time())[1]; return",
+    ] {
+        assert_verdict(SCENARIOS, &program(statement, "pass"), RunVerdict::Failed);
+    }
+    let with_wildcard = format!("from random import *\n{}", program("undefined", "pass"));
+    assert_verdict(SCENARIOS, &with_wildcard, RunVerdict::Failed);
+}
+
+#[test]
+fn a_check_that_failed_before_the_refusal_stays_failed() {
+    let source = program("assert node.id == 'n2'; import fractions", "pass");
+    assert!(assert_verdict(SCENARIOS, &source, RunVerdict::Failed).refusal().is_some());
+}
+
+#[test]
+fn a_run_that_reaches_a_limit_has_no_verdict_with_or_without_invariants() {
+    let storm = program("for _ in range(4000): send('n2', {'type': 'add'})", "raise");
+    let broken = "# file: invariants.py\nfrom sim import invariant\n@invariant\ndef never(): assert False\n";
+    assert!(protocol::is_flood(&assert_verdict(SCENARIOS, &storm, RunVerdict::Undecided)));
+    assert_verdict(SCENARIOS, &(storm + broken), RunVerdict::Undecided);
+    assert_verdict(SCENARIOS, &program("'x' * 300_000_000", "pass"), RunVerdict::Undecided);
+}
+
+#[test]
+fn a_hunt_in_which_too_little_happens_is_not_survived() {
+    let scenarios = SCENARIOS.replace("activity(True)", "activity(False, 'Nothing happened.')");
+    assert_verdict(&scenarios, &program("pass", "pass"), RunVerdict::Undecided);
+}
