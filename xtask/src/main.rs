@@ -5,6 +5,7 @@
 mod browser;
 mod cargo;
 mod download;
+mod history;
 mod monty;
 mod package;
 mod program;

@@ -33,7 +33,7 @@ pub fn command(caller: &Path, arguments: &[&str]) -> DevResult {
 pub fn test_archive() -> DevResult {
     let program = build_with_site(&site::folder(), false)?;
     let archive = write_archives(&program, &empty_folder(target_folder().join("archives"))?)?;
-    executable("tests/archive.sh").arg(archive).arg(site::folder()).run()
+    shell::command("bash tests/archive.sh").arg(archive).arg(site::folder()).run()
 }
 
 fn build_with_site(site: &str, is_release: bool) -> DevResult<PathBuf> {

@@ -43,7 +43,7 @@ pub fn target_folder() -> PathBuf {
     absolute(variable("CARGO_TARGET_DIR").as_deref().unwrap_or("target"))
 }
 
-/// All checkouts share this folder. It holds installed tools, and the proofs of `verify`.
+/// All checkouts share this folder. It holds installed tools, the proofs of `verify`, and the states that have passed.
 pub fn cache_folder() -> PathBuf {
     let in_home = || env::home_dir().unwrap_or_else(target_folder).join(".cache/netsplit");
     variable("NETSPLIT_CACHE").map_or_else(in_home, absolute)
@@ -79,6 +79,11 @@ pub fn executable(path: impl AsRef<OsStr>) -> Command {
     command.env("CARGO_TARGET_DIR", target_folder());
     // These flags would replace those of .cargo/config.toml, and the page would not build.
     command.env_remove("RUSTFLAGS");
+    // By convention, any value but the empty one turns colours off. Trunk refuses all but `true` and `false`.
+    match variable("NO_COLOR") {
+        Some(_) => command.env("NO_COLOR", "true"),
+        None => command.env_remove("NO_COLOR"),
+    };
     command
 }
 

@@ -1,18 +1,15 @@
 //! `./dev test`: chooses the stages of a tier, and runs two at once, because linking and browsers often leave a core idle.
 
+use crate::history::TestedChange;
 use crate::setup::{WASI_TARGET, need_from_rustup, need_site_tools};
-use crate::shell::{self, DevError, DevResult, RunCommand as _, cache_folder, variable};
+use crate::shell::{DevError, DevResult, cache_folder, info};
 use crate::stages::{self, StageReport, TestCounts};
 use crate::test_tools::{TestTool, provide};
 use std::ffi::OsString;
-use std::fs;
-use std::path::PathBuf;
 use std::sync::Mutex;
 
-/// The quick tier proves this many tasks besides the changed ones.
-const SAMPLED_TASKS: &str = "4";
-/// A fresh clone in CI can't tell where a push begins, so it takes the commits of this span of time.
-const PUSH_SECONDS: u64 = 6 * 60 * 60;
+/// Without a history, no Python program counts as changed. The lint then checks this track.
+const LINTED_TRACK: &str = "02-identifiers";
 
 /// Commands that run in turn. If the first one fails, the others can't run.
 type StageChain<'a> = Vec<Vec<&'a str>>;
@@ -29,30 +26,37 @@ pub fn command(arguments: &[&str]) -> DevResult {
         };
     let mut environment = install_tools()?;
     environment.push(("NETSPLIT_TIER".to_owned(), if is_quick { "quick" } else { "all" }.into()));
-    let cache = format!("--cache={}", proofs_folder().display());
-    let since = base_commit().map(|commit| format!("--since={commit}"));
-    let chains = if is_quick { quick_tier(&cache, since.as_deref()) } else { full_tier(&cache) };
+    let cache = format!("--cache={}", cache_folder().join("verified").display());
+    let change = TestedChange::find()?;
+    let base = change.as_ref().map(|change| change.base.as_str());
+    environment.push(("NETSPLIT_SINCE".to_owned(), base.unwrap_or_default().into()));
+    let chains = if is_quick { quick_tier(&cache, base) } else { full_tier(&cache) };
     let mut reports = run_chains(chains, &environment)?;
-    if has_passed(&reports, "verify") && has_passed(&reports, "lint") {
-        record_commit()?;
-    }
     // This stage replaces the program that the others use.
     if !is_quick && has_passed(&reports, "build") {
         reports.push(stages::run(&["archive"], &environment)?);
     }
-    summarize(&reports)
+    summarize(&reports)?;
+    change.as_ref().map_or(Ok(()), TestedChange::record_pass)
 }
 
-fn quick_tier<'a>(cache: &'a str, since: Option<&'a str>) -> Vec<StageChain<'a>> {
+fn quick_tier<'a>(cache: &'a str, base: Option<&'a str>) -> Vec<StageChain<'a>> {
+    let (lint, verify) = if let Some(base) = base {
+        info(&format!("running the fixed tests, and those for the changes since {base}"));
+        (vec!["lint", "--since", base], vec!["verify", cache, "--sample=0", "--since", base])
+    } else {
+        info("running only the fixed tests, because these sources have no git history that shows changes");
+        (vec!["lint", LINTED_TRACK], vec!["verify", "demos"])
+    };
     vec![
         vec![vec!["clippy"]],
         vec![vec!["fmt"]],
         vec![vec!["tidy"]],
-        vec![[&["lint"], since.as_slice()].concat()],
+        vec![lint],
         vec![vec!["build", "--quick"], vec!["browser"], vec!["journeys"]],
         vec![vec!["unit"]],
         vec![vec!["solutions", cache]],
-        vec![[&["verify", cache, "--sample", SAMPLED_TASKS], since.as_slice()].concat()],
+        vec![verify],
     ]
 }
 
@@ -75,34 +79,6 @@ fn install_tools() -> DevResult<Vec<(String, OsString)>> {
     let mut environment = provide(&TestTool::ALL)?;
     environment.retain(|(name, _)| name.starts_with("NETSPLIT_NO_"));
     Ok(environment)
-}
-
-fn proofs_folder() -> PathBuf {
-    cache_folder().join("verified")
-}
-
-/// Returns the commit from which the quick tier counts changes. Without one, everything counts as changed.
-fn base_commit() -> Option<String> {
-    let proved = fs::read_to_string(proofs_folder().join("last-commit")).ok();
-    let before_push = variable("CI").and_then(|_| commit_before_push());
-    let parents = ["@{upstream}^", "HEAD^"].map(|parent| Some(parent.to_owned()));
-    let candidates = [variable("NETSPLIT_SINCE"), proved, before_push].into_iter().chain(parents);
-    let shared_with = |commit: String| shell::command("git merge-base HEAD").arg(commit.trim()).probe();
-    candidates.flatten().find_map(shared_with)
-}
-
-fn commit_before_push() -> Option<String> {
-    let last_commit_time: u64 = shell::command("git log -1 --format=%ct").probe()?.parse().ok()?;
-    let push_start = last_commit_time.saturating_sub(PUSH_SECONDS);
-    shell::command(&format!("git rev-list -1 --first-parent --min-age={push_start} HEAD")).probe()
-}
-
-fn record_commit() -> DevResult {
-    if shell::command("git status --porcelain -- tracks *.py").probe().as_deref() == Some("") {
-        fs::create_dir_all(proofs_folder())?;
-        fs::write(proofs_folder().join("last-commit"), shell::command("git rev-parse HEAD").read()?)?;
-    }
-    Ok(())
 }
 
 fn has_passed(reports: &[StageReport], name: &str) -> bool {

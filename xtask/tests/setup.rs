@@ -7,7 +7,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-const UTILITIES: &str = "bash cat cp dirname env find grep gzip id ln sh sha256sum tar";
+/// Linux and macOS both have these.
+const UTILITIES: &str = "bash cat cksum cp dirname env find grep gzip id ln sh tar";
 
 const SKIPPING_CARGO: &str = r#"[ "$1 ${NETSPLIT_NO_GO:+skips}" != "test skips" ] || echo "skip unit: a_test (needs go: $NETSPLIT_NO_GO)""#;
 
@@ -17,13 +18,13 @@ struct FakeMachine {
 
 impl FakeMachine {
     fn fresh(name: &str, kernel: &str, os_release: &str) -> Self {
-        let root = Path::new(env!("CARGO_TARGET_TMPDIR")).join("setup").join(name);
+        let root = Path::new(env!("CARGO_TARGET_TMPDIR")).join("fake machines").join(name);
         let _ = fs::remove_dir_all(&root);
         fs::create_dir_all(&root).unwrap();
         let machine = Self { root };
         machine.shell(&format!(
             r#"mkdir -p bin node_modules target/debug target/xtask/debug; project="{}/.."
-            cp "$project/dev" .; ln -s "{}" target/xtask/debug
+            cp "$project/dev" .; chmod +x dev; ln -s "{}" target/xtask/debug
             for name in {UTILITIES}; do ln -s "$(command -v $name)" bin/$name; done
             echo 'trunk-version = "=1.2.3"' >Trunk.toml
             touch package-lock.json; echo '{os_release}' >os-release"#,
@@ -31,6 +32,7 @@ impl FakeMachine {
             env!("CARGO_BIN_EXE_netsplit-xtask")
         ));
         machine.install("uname", &format!("echo {kernel}"));
+        machine.install("sha256sum", r#"cksum "$1""#);
         machine
     }
 
@@ -46,6 +48,26 @@ impl FakeMachine {
         machine.shell("mkdir -p tests/guests; touch tests/guests/build.sh");
         machine.install("trunk", "echo trunk 1.2.3");
         machine
+    }
+
+    /// Every stage passes on this machine, but the Rust tests fail while there is a file `bug`.
+    fn with_history(name: &str) -> Self {
+        let machine = Self::equipped(name, "ID=fedora");
+        machine
+            .install("cargo", "[ $1 = test ] && [ -e bug ] && exit 1; echo test result: 1 passed, 0 failed");
+        machine.install("node", "[ $1 = --version ] && echo v20.19.0 || echo 1 passed, 0 failed");
+        machine.install("netsplit", "echo 1 passed, 0 failed");
+        machine.shell(r#"mv bin/netsplit target/debug; ln -s "$(command -v git)" bin; git init --quiet"#);
+        machine.shell(r"printf '%s\n' '/*/' commit >.gitignore");
+        machine
+    }
+
+    /// Commits what a script changes, and returns the option that counts changes from this commit.
+    fn commit(&self, script: &str) -> String {
+        self.shell(script);
+        self.shell("git add --all; git -c user.name=A -c user.email= commit --no-gpg-sign -qm a");
+        self.shell("git rev-parse HEAD >commit");
+        format!("--since {}", fs::read_to_string(self.root.join("commit")).unwrap())
     }
 
     /// A child process writes all scripts, because Linux can't run a file that another test's fork holds open.
@@ -118,7 +140,7 @@ fn tools_on_the_path_are_used_only_in_the_pinned_version() {
 fn a_released_binary_is_downloaded_once_instead_of_being_built() {
     let machine = FakeMachine::equipped("download", "ID=fedora");
     machine.shell("mkdir release; mv bin/trunk release");
-    machine.shell("tar -czf release.tgz -C release trunk; sha256sum release.tgz >release.sha256");
+    machine.shell("tar -czf release.tgz -C release trunk; bin/sha256sum release.tgz >release.sha256");
     machine.install("curl", r#"case "$*" in *.sha256) cat release.sha256 ;; *) cat release.tgz ;; esac"#);
     let url = &format!("v1.2.3/trunk-{}-unknown-linux-", std::env::consts::ARCH);
     assert!(!machine.expect("build", 0, &[url]).contains("cargo install"));
@@ -145,7 +167,7 @@ fn windows_is_told_to_build_the_site_in_wsl() {
 fn run_finds_files_in_the_callers_folder_and_in_the_checkout() {
     let machine = FakeMachine::equipped("folders", "ID=fedora");
     machine.shell("mkdir -p elsewhere; touch elsewhere/mine.py");
-    machine.install("netsplit", "cat $3 $5 && echo found both");
+    machine.install("netsplit", r#"cat "$3" "$5" && echo found both"#);
     machine.shell("mv bin/netsplit target/debug");
     machine.install("mine", "cd elsewhere && ../dev run a/b mine.py --replay Trunk.toml");
     machine.shell(
@@ -181,11 +203,11 @@ fn all_stages_run_and_a_failed_one_fails_the_command() {
         "--- browser",
         "--- compiler",
         "--- archive",
-        "5 passed, 7 failed",
+        "6 passed, 6 failed",
     ];
     assert!(machine.expect("test --all", 1, &all).contains("=== ./dev build\n"));
     let quick =
-        machine.expect("test", 1, &["=== ./dev build --quick", "--sample 4", "--- solutions", "--- unit"]);
+        machine.expect("test", 1, &["=== ./dev build --quick", "verify demos", "--- solutions", "--- unit"]);
     assert!(!quick.contains("compiler") && !quick.contains("archive"), "{quick}");
     machine.expect("test --al", 1, &["only the option --all"]);
 }
@@ -206,7 +228,7 @@ fn a_missing_tool_skips_its_tests_by_name_but_stops_ci() {
 fn go_is_downloaded_without_root() {
     let machine = FakeMachine::equipped("go", "ID=fedora");
     machine.install("cargo", SKIPPING_CARGO);
-    machine.shell("mkdir -p go/bin; mv bin/go go/bin; tar -czf go.tgz go; sha256sum go.tgz >go.sha256");
+    machine.shell("mkdir -p go/bin; mv bin/go go/bin; tar -czf go.tgz go; bin/sha256sum go.tgz >go.sha256");
     machine.install("curl", r#"case "$*" in *.sha256) cat go.sha256 ;; *) cat go.tgz ;; esac"#);
     let address = "go1.24.4.linux-";
     assert!(
@@ -231,13 +253,65 @@ fn all_texts_name_the_version_of_node_that_dev_checks() {
 #[test]
 fn a_checkout_builds_into_its_own_folder() {
     let machine = FakeMachine::equipped("checkouts", "ID=fedora");
-    machine.install("cargo", "echo into $CARGO_TARGET_DIR");
+    machine.install("cargo", r#"echo "into $CARGO_TARGET_DIR""#);
     machine.expect("clippy", 0, &["/checkouts/target\n"]);
 }
 
 #[test]
-fn tidy_checks_the_folder_that_it_is_given() {
+fn tidy_checks_the_folder_that_it_is_given_without_git() {
     let machine = FakeMachine::equipped("tidy", "ID=fedora");
-    machine.shell("ln -s $(command -v git) bin; git init --quiet folder; echo 'fn main() {}' >folder/a.rs");
-    machine.expect("tidy folder", 1, &["a.rs:1: ", "0 passed, 1 failed"]);
+    machine.shell(
+        "mkdir -p folder/src folder/target; echo 'fn main() {}' | tee folder/src/a.rs >folder/target/b.rs",
+    );
+    machine.expect("tidy folder", 1, &["src/a.rs:1: ", "0 passed, 1 failed"]);
+}
+
+#[test]
+fn trunk_gets_no_color_in_the_form_that_it_accepts() {
+    let machine = FakeMachine::equipped("colours", "ID=fedora");
+    machine.install(
+        "trunk",
+        r#"[ $1 = --version ] && echo trunk 1.2.3 || echo "NO_COLOR is ${NO_COLOR-unset}""#,
+    );
+    for (value, passed_on) in [("1", "true"), ("yes", "true"), ("false", "true"), ("", "unset")] {
+        for command in ["serve", "build"] {
+            machine.expect_with(&[("NO_COLOR", value)], command, 0, &[&format!("NO_COLOR is {passed_on}")]);
+        }
+    }
+}
+
+#[test]
+fn a_change_counts_until_every_stage_has_passed() {
+    if testing::lacks(testing::NeededTool::Git) {
+        return;
+    }
+    let machine = FakeMachine::with_history("history");
+    let since_first = machine.commit("true");
+    machine.commit("touch bug");
+    machine.expect("test", 1, &[&since_first]);
+    machine.commit("touch a");
+    let since_last = machine.commit("touch b");
+    machine.expect("test", 1, &[&since_first]);
+    machine.shell("rm bug");
+    machine.expect("test", 0, &[&since_first]);
+    // Only the uncommitted files have passed, so the last commit is no base.
+    assert!(!machine.expect("test", 0, &[]).contains(&since_last));
+    let since_fix = machine.commit("true");
+    let since_unproved = machine.commit("touch c");
+    machine.expect_with(&[("NETSPLIT_SINCE", "HEAD")], "test", 0, &[&since_unproved]);
+    machine.commit("touch d");
+    machine.expect("test", 0, &[&since_fix]);
+}
+
+#[test]
+fn sources_inside_another_repository_do_not_use_its_history() {
+    if testing::lacks(testing::NeededTool::Git) {
+        return;
+    }
+    FakeMachine::with_history("outer").commit("true");
+    let machine = FakeMachine::with_history("outer/unpacked");
+    machine.shell("rm -rf .git");
+    machine.expect("test", 0, &["only the fixed tests"]);
+    machine.shell("echo 'fn main() {}' >a.rs");
+    machine.expect("tidy", 1, &["a.rs:1: "]);
 }

@@ -33,6 +33,7 @@ pub fn report_skip(needed: &str) {
 
 #[derive(Debug, Clone, Copy)]
 pub enum NeededTool {
+    Git,
     Go,
     Node,
     Python,
@@ -47,6 +48,7 @@ pub fn python() -> String {
 /// Returns whether the tool is missing. The test is then reported as skipped, and must return.
 pub fn lacks(tool: NeededTool) -> bool {
     let (name, is_present) = match tool {
+        NeededTool::Git => ("git", output("git", &["--version"]).is_some()),
         // This package came with version 1.22.
         NeededTool::Go => ("Go 1.22", output("go", &["list", "go/version"]).is_some()),
         NeededTool::Node => ("Node", output("node", &["--version"]).is_some()),

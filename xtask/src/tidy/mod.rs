@@ -1,11 +1,10 @@
 //! `./dev tidy`: checks the style rules of CONTRIBUTING.md that neither Clippy nor oxlint has a lint for.
-//!
-//! It reads all files that git tracks or would add, which excludes build output.
 
+mod files;
 mod rules;
 mod type_names;
 
-use crate::shell::{self, DevError, DevResult, RunCommand as _};
+use crate::shell::{DevError, DevResult};
 use rules::RepositoryFile;
 use std::fmt;
 use std::path::Path;
@@ -39,11 +38,13 @@ pub enum StyleRule {
     MachinePath,
     /// Open work belongs in the issue tracker, not in comments.
     WorkMarker,
+    /// Styles work in the oldest browsers that the README names.
+    NewCss,
 }
 
-/// Prints all violations. Fails if there are any, or if git can't list the files.
+/// Prints all violations. Fails if there are any, or if the files can't be listed.
 pub fn command(root: &Path) -> DevResult {
-    let files = list_files(root)?;
+    let files = files::list(root)?;
     let mut failed = 0;
     let mut checked = 0;
     let mut type_names = TypeNames::default();
@@ -58,16 +59,6 @@ pub fn command(root: &Path) -> DevResult {
     }
     println!("{} passed, {failed} failed", checked - failed);
     if failed == 0 { Ok(()) } else { Err(DevError::REPORTED) }
-}
-
-fn list_files(root: &Path) -> DevResult<Vec<String>> {
-    let names =
-        shell::command("git ls-files --cached --others --exclude-standard -z").current_dir(root).read()?;
-    let mut names: Vec<String> =
-        names.split('\0').filter(|name| !name.is_empty()).map(str::to_owned).collect();
-    names.sort();
-    names.dedup();
-    Ok(names)
 }
 
 #[cfg(test)]
@@ -97,6 +88,14 @@ mod tests {
     fn a_file_must_have_fewer_than_400_lines() {
         assert_eq!(rules("a.rs", &"// A\n".repeat(399)), []);
         assert_eq!(rules("a.rs", &"// A\n".repeat(400)), [(StyleRule::FileLength, 400)]);
+    }
+
+    #[test]
+    fn css_values_that_old_browsers_ignore_are_reported() {
+        for style in ["  float: inline-start;", "a { color: red; clear:inline-end }"] {
+            assert_eq!(rules("a.css", &format!("/* A. */\n{style}")), [(StyleRule::NewCss, 2)]);
+        }
+        assert_eq!(rules("a.css", "/* A. */\na { float: left; margin-inline-start: 0 }"), []);
     }
 
     #[test]

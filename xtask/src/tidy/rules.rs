@@ -28,6 +28,10 @@ const MACHINE_FOLDERS: [(&str, &str); 5] =
 /// Each marker is split in two for the same reason.
 const WORK_MARKERS: [(&str, &str); 2] = [("TO", "DO"), ("FIX", "ME")];
 
+/// These values need Chrome 118, and esbuild doesn't translate them for older browsers.
+const NEW_CSS: [&str; 4] =
+    ["float:inline-start", "float:inline-end", "clear:inline-start", "clear:inline-end"];
+
 impl RepositoryFile<'_> {
     pub fn extension(&self) -> &str {
         let name = self.path.rsplit('/').next().unwrap_or(self.path);
@@ -59,6 +63,7 @@ pub fn check(source: &RepositoryFile<'_>) -> Vec<StyleViolation> {
     for (number, line) in source.lines() {
         violations.extend(check_machine_path(source, number, line));
         violations.extend(check_work_marker(source, number, line));
+        violations.extend(check_new_css(source, number, line));
     }
     violations
 }
@@ -109,4 +114,14 @@ fn check_work_marker(source: &RepositoryFile<'_>, number: usize, line: &str) -> 
     let word = words.iter().find(|word| is_word(word))?;
     let message = format!("{word} marks open work; finish the work, or move the note to an issue");
     Some(source.violation(number, StyleRule::WorkMarker, message))
+}
+
+fn check_new_css(source: &RepositoryFile<'_>, number: usize, line: &str) -> Option<StyleViolation> {
+    if source.extension() != "css" {
+        return None;
+    }
+    let compact: String = line.split_whitespace().collect();
+    let declaration = NEW_CSS.iter().find(|declaration| compact.contains(**declaration))?;
+    let message = format!("Chrome 108 ignores {declaration}; use left or right");
+    Some(source.violation(number, StyleRule::NewCss, message))
 }
