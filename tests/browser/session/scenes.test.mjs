@@ -44,7 +44,7 @@ test("the actions after a scene wait through undo, a link and the viewer's own a
   await expect(crashed(page)).toHaveCount(1);
 }, CLIPBOARD);
 
-test("a link from before scenes opens at its result, and goes on to the next scene", async ({ page, open }) => {
+test.always("a link from before scenes opens at its result, and goes on to the next scene", async ({ page, open }) => {
   await openSession({ page, open }, EARLIER_LINK);
   await phase(page, 3, "reached");
   await expect(part(page, "session-problem")).toHaveCount(0);

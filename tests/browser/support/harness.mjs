@@ -9,7 +9,7 @@ import { dist } from "./paths.mjs";
 import { Problems, reportWorkerViolations } from "./problems.mjs";
 import { serve } from "./serve.mjs";
 import { withoutOfflineCopy } from "./session.mjs";
-import { QUICK_TAG, isSampled } from "./tier.mjs";
+import { tierTags } from "./tier.mjs";
 import { skipReason } from "./tools.mjs";
 import { addWorkerScript } from "./workers.mjs";
 
@@ -71,20 +71,21 @@ const withFixtures = base.extend({
   allowProblem: ({ problems }, use) => use((pattern) => problems.allowed.push(pattern)),
 });
 
-function register(name, body, { needs, ...options }, isInQuickTier) {
+function register(name, body, { needs, ...options }, isFixed) {
+  const tag = tierTags(body, isFixed);
   withFixtures.describe(() => {
     const reason = skipReason("chromium", needs);
     withFixtures.skip(Boolean(reason), reason);
     withFixtures.use(options);
-    withFixtures(name, { tag: isInQuickTier ? [QUICK_TAG] : [] }, body);
+    withFixtures(name, { tag }, body);
   });
 }
 
 /**
  * Registers a test. `options` are those of Playwright, such as `{ colorScheme: "dark" }`, and the three above.
- * `needs` names a tool that may be missing: "go" or "python".
+ * `needs` names a tool that may be missing: "git", "go" or "python".
  */
-export const test = (name, body, options = {}) => register(name, body, options, isSampled(name));
+export const test = (name, body, options = {}) => register(name, body, options, false);
 
 /** Registers a test that the quick tier runs for every commit: the main path of a page, or work of an earlier release. */
 test.always = (name, body, options = {}) => register(name, body, options, true);

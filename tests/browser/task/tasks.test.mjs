@@ -4,7 +4,6 @@
 import { checks, mistakes, nativeDigests, openTask, program, run, sampledTasks, setProgram } from "../support/course.mjs";
 import { showOptions, tasks, toml, waitUntilAllPass, waitUntilIdle } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
-import { shuffled } from "../support/sample.mjs";
 import { part } from "../support/session.mjs";
 
 // The sample has at least 100 digests, which cover every scenario of its tasks.
@@ -75,7 +74,7 @@ for (const task of testsAllMistakes ? tasks : sampledTasks) {
     await openTask(page, open, task);
     await expect(part(page, "similar-mistakes"), "nothing is offered before a run").toHaveCount(0);
     await starterFailsWithReasons(page);
-    for (const mistake of shuffled(mistakes(task)).slice(0, testsAllMistakes ? Infinity : 1)) await mistakeIsExplained(page, mistake);
+    for (const mistake of mistakes(task).slice(0, testsAllMistakes ? Infinity : 1)) await mistakeIsExplained(page, mistake);
     await solutionPasses(page, task);
     await digestsMatchNative(page, task);
     await progressIsSaved({ page, open }, task);
