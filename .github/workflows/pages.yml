@@ -1,4 +1,5 @@
-# Publishes the site on GitHub Pages once it has passed the quick tier. docs/hosting.md says how to turn it on in a fork.
+# Tests each push to main. If GitHub Pages is on, it publishes the site once that has passed all browser tests.
+# docs/hosting.md says how to turn Pages on in a fork.
 name: Pages
 
 on:
@@ -7,20 +8,21 @@ on:
   workflow_dispatch:
 
 permissions:
+  actions: read
   contents: read
 
 concurrency: pages
 
 jobs:
   test:
-    # A push to a fork without Pages should not fail.
-    if: github.event_name == 'workflow_dispatch' || github.event.repository.has_pages
     uses: ./.github/workflows/test.yml
     with:
-      site: true
+      site: ${{ github.event_name == 'workflow_dispatch' || github.event.repository.has_pages }}
 
   publish:
     needs: test
+    # A push to a fork without Pages should not fail.
+    if: github.event_name == 'workflow_dispatch' || github.event.repository.has_pages
     runs-on: ubuntu-latest
     permissions:
       pages: write

@@ -7,6 +7,7 @@ on:
     tags: ["v*"]
 
 permissions:
+  actions: read
   contents: read
 
 defaults:
@@ -35,6 +36,7 @@ jobs:
   archive:
     needs: test
     strategy:
+      fail-fast: false
       matrix:
         include:
           # A program from an old Linux also runs on newer ones. This image is Ubuntu 22.04, like Gradescope's.
@@ -52,7 +54,6 @@ jobs:
         run: |
           curl --fail --silent --show-error --proto '=https' https://sh.rustup.rs | sh -s -- -y --default-toolchain none
           echo "$HOME/.cargo/bin" >>"$GITHUB_PATH"
-      - run: git config --global core.autocrlf false
       - uses: actions/checkout@v5
         with:
           persist-credentials: false

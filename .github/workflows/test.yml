@@ -1,10 +1,9 @@
-# Runs the quick tier for a change, or with `all` every test. With `site`, it also keeps the site for publishing.
+# Runs the quick tier for a change, or with `all` every test. With `site`, it also builds the site for publishing, and
+# runs all browser tests on it. For a push to main, pages.yml calls this workflow.
 name: Test
 
 on:
   pull_request:
-  push:
-    branches: [main]
   workflow_call:
     inputs:
       all:
@@ -15,45 +14,35 @@ on:
         default: false
 
 permissions:
+  actions: read
   contents: read
+
+env:
+  NETSPLIT_URL: ${{ vars.NETSPLIT_URL }}
 
 jobs:
   test:
-    # This runner has Chrome, Firefox, Python and rustup.
     runs-on: ubuntu-24.04
-    timeout-minutes: ${{ inputs.all && 180 || 60 }}
-    env:
-      NETSPLIT_SINCE: ${{ github.event.pull_request.base.sha || github.event.before }}
-      NETSPLIT_URL: ${{ vars.NETSPLIT_URL }}
+    timeout-minutes: 180
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-          # The quick tier asks git which tasks have changed.
+          # The quick tier asks git what has changed.
           fetch-depth: 0
-      - uses: actions/setup-node@v5
+      - uses: ./.github/actions/setup
         with:
-          node-version: 22
-      - uses: actions/setup-go@v6
-        with:
-          go-version: "1.24"
-          cache: false
-      - name: Install WebKit and the fonts of the tests
+          cache-key: all-${{ inputs.all }}-site-${{ inputs.site }}
+      - name: Find the last commit that has passed, or else the first commit
+        if: ${{ !inputs.all }}
+        env:
+          GH_TOKEN: ${{ github.token }}
         run: |
-          sudo apt-get update
-          sudo apt-get install --yes --no-install-recommends webkit2gtk-driver xvfb fonts-dejavu-core fonts-liberation
-          # WebKit's sandbox needs user namespaces.
-          sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-      - name: Find the address of the site
-        if: env.NETSPLIT_URL == ''
-        run: |
-          host="${GITHUB_REPOSITORY_OWNER,,}.github.io" path="${GITHUB_REPOSITORY#*/}/"
-          [ "${path,,}" != "$host/" ] || path=
-          echo "NETSPLIT_URL=https://$host/$path" >>"$GITHUB_ENV"
-      - run: rustup toolchain install --no-self-update
-      - uses: Swatinem/rust-cache@v2
-        with:
-          key: all-${{ inputs.all }}-site-${{ inputs.site }}
+          gh api "repos/$GITHUB_REPOSITORY/actions/workflows/pages.yml/runs?status=success&per_page=100" \
+            --jq '.workflow_runs[].head_sha' >"$RUNNER_TEMP/bases"
+          git rev-list --max-parents=0 HEAD >>"$RUNNER_TEMP/bases"
+          git rev-list --topo-order HEAD >"$RUNNER_TEMP/history"
+          echo "NETSPLIT_SINCE=$(grep -m 1 -Fxf "$RUNNER_TEMP/bases" "$RUNNER_TEMP/history")" >>"$GITHUB_ENV"
       - run: ./dev test ${{ inputs.all && '--all' || '' }}
       - name: Build the published site, and try it in three browsers
         if: inputs.site && !inputs.all
@@ -64,3 +53,26 @@ jobs:
           name: site
           path: dist
           if-no-files-found: error
+          include-hidden-files: true
+
+  browser:
+    needs: test
+    if: inputs.site
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3, 4, 5, 6, 7, 8]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/setup
+        with:
+          cache-key: native
+      - uses: actions/download-artifact@v7
+        with:
+          name: site
+          path: dist
+      - run: NETSPLIT_SAMPLE=all ./dev browser --shard=${{ matrix.shard }}/${{ strategy.job-total }}

@@ -1,4 +1,5 @@
-# Runs the tests that the quick tier only samples.
+# Runs the tests that the quick tier leaves out. GitHub turns schedules off in forks and after 60 idle days, so
+# publishing doesn't rely on this workflow.
 name: Weekly
 
 on:
@@ -7,6 +8,7 @@ on:
   workflow_dispatch:
 
 permissions:
+  actions: read
   contents: read
 
 jobs:
@@ -14,3 +16,13 @@ jobs:
     uses: ./.github/workflows/test.yml
     with:
       all: true
+      site: true
+
+  macos:
+    runs-on: macos-latest
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: ./dev unit
