@@ -1,7 +1,7 @@
 //! Chooses the column of an export that gets the grades, and reads its points. An unclear column is an error.
 
 use crate::names::is_number;
-use crate::roster::{EXPORT_AGAIN, POINTS_POSSIBLE, Roster, RosterFormat};
+use crate::roster::{EXPORT_AGAIN, POINTS_POSSIBLE, Roster, RosterFormat, RosterStudent};
 
 const UNTITLED: &str = "Netsplit";
 const WORKSHEET_GRADE: &str = "Grade";
@@ -31,6 +31,8 @@ impl ColumnChoice {
 
 /// Canvas heads the column of an assignment with `TITLE (ID)`.
 struct CanvasAssignment<'a> {
+    /// The heading as the export spells it.
+    written: &'a str,
     title: &'a str,
     id: &'a str,
     points: &'a str,
@@ -90,12 +92,30 @@ impl Roster {
         }
     }
 
+    /// Returns the student's cell in the column, unless it has no grade yet.
+    pub(crate) fn present_grade<'a>(
+        &self,
+        student: &'a RosterStudent,
+        column: &GradeColumn,
+    ) -> Option<&'a str> {
+        let ColumnChoice::Existing(heading) = &column.choice else { return None };
+        let assignment = self.assignments().find(|assignment| assignment.heading() == *heading);
+        let written = assignment.map_or(heading.as_str(), |assignment| assignment.written);
+        let cell = self.cell(&student.row, written);
+        (!matches!(cell, "" | "-")).then_some(cell)
+    }
+
     /// The totals of a grading period, such as `Current Score (2026)`, only look like assignments.
     fn assignments(&self) -> impl Iterator<Item = CanvasAssignment<'_>> {
         self.header.iter().filter_map(|heading| {
             let (title, id) = split_heading(heading)?;
             let points = self.cell(&self.points, heading);
-            (!same_text(points, "(read only)")).then_some(CanvasAssignment { title, id, points })
+            (!same_text(points, "(read only)")).then_some(CanvasAssignment {
+                written: heading,
+                title,
+                id,
+                points,
+            })
         })
     }
 
@@ -192,7 +212,7 @@ fn same_text(a: &str, b: &str) -> bool {
 }
 
 /// Reads `10`, `1,000.00` and `1.000,00`, but not `1.000`, which is 1 in some countries and 1000 in others.
-fn parse_points(text: &str) -> Option<f64> {
+pub fn parse_points(text: &str) -> Option<f64> {
     let (whole, fraction) = text.rsplit_once(['.', ',']).unwrap_or((text, "0"));
     let groups: Vec<&str> = whole.split(['.', ',', ' ']).collect();
     let digits = groups.concat();

@@ -1,13 +1,17 @@
 //! Writes the file that Canvas or Moodle imports, with the columns that Canvas's `gradebook_importer.rb` and Moodle's
 //! `importgradeslib.php` require.
 //!
-//! Architecture Invariant: an import has only grades that are sure. The platform keeps the grades of everyone else.
+//! Architecture Invariant: an import has only grades that are sure, and none for an excused student.
+//! The platform keeps the grades of everyone else.
 
+use crate::columns::parse_points;
 use crate::export::{line, without_formula};
 use crate::matching::RosterMatch;
-use crate::roster::{POINTS_POSSIBLE, Roster, RosterFormat};
+use crate::roster::{POINTS_POSSIBLE, Roster, RosterFormat, RosterStudent};
 use crate::{ColumnChoice, Grade, GradeColumn, Gradebook, StudentRow, doubts};
 use trace::pluralize;
+
+const LEFT_OUT: &str = "Left out of the import.";
 
 /// Both platforms compare headings exactly, and Canvas also needs this order.
 const CANVAS_COLUMNS: &[&str] =
@@ -39,27 +43,94 @@ impl Gradebook {
     #[must_use]
     pub fn left_out_note(&self, row: &StudentRow) -> Option<String> {
         let reason = self.import_position(row)?.err()?;
-        Some(format!("Left out of the import. {reason}"))
+        Some(format!("{LEFT_OUT} {reason}"))
+    }
+}
+
+/// A sure grade, and what the import does with it.
+struct ImportEntry<'a> {
+    student: &'a RosterStudent,
+    grade: String,
+    effect: ImportEffect<'a>,
+}
+
+enum ImportEffect<'a> {
+    /// The export has no grade, or the same one.
+    Enters,
+    Changes {
+        from: &'a str,
+    },
+    LeftOut {
+        reason: &'static str,
+    },
+}
+
+impl ImportEntry<'_> {
+    const fn is_written(&self) -> bool {
+        !matches!(self.effect, ImportEffect::LeftOut { .. })
     }
 
-    /// Returns the rows of the import, each with its position in the export.
-    fn imported(&self) -> impl Iterator<Item = (&StudentRow, usize)> {
-        self.rows.iter().filter_map(|row| Some((row, self.import_position(row)?.ok()?)))
+    fn note(&self) -> Option<String> {
+        let student = self.student.empty_hand_in().label();
+        match self.effect {
+            ImportEffect::Enters => None,
+            ImportEffect::Changes { from } => {
+                Some(format!("{student}: The grade changes from {from} to {}.", self.grade))
+            }
+            ImportEffect::LeftOut { reason } => Some(format!("{student}: {LEFT_OUT} {reason}")),
+        }
     }
 }
 
 impl Roster {
-    /// Says how many grades go into which column, and out of how many points.
+    fn entries(&self, book: &Gradebook, column: &GradeColumn) -> Vec<ImportEntry<'_>> {
+        let entry = |row: &StudentRow| {
+            let student = &self.students[book.import_position(row)?.ok()?];
+            let hundredths = (100.0 * column.points * row.passed() as f64 / book.tasks.len() as f64).round();
+            let grade = (hundredths / 100.0).to_string();
+            Some(ImportEntry { student, effect: self.effect(student, column, &grade), grade })
+        };
+        book.rows.iter().filter_map(entry).collect()
+    }
+
+    fn effect<'a>(&self, student: &'a RosterStudent, column: &GradeColumn, grade: &str) -> ImportEffect<'a> {
+        if self.cell(&student.row, "Grade can be changed").eq_ignore_ascii_case("No") {
+            return ImportEffect::LeftOut { reason: "The export says that this grade can't be changed." };
+        }
+        let Some(present) = self.present_grade(student, column) else { return ImportEffect::Enters };
+        match present.to_lowercase().as_str() {
+            "ex" | "excused" => ImportEffect::LeftOut { reason: "The student is excused." },
+            "n/a" => {
+                ImportEffect::LeftOut { reason: "The export says that the assignment doesn't apply (N/A)." }
+            }
+            _ if parse_points(present) == parse_points(grade) => ImportEffect::Enters,
+            _ => ImportEffect::Changes { from: present },
+        }
+    }
+
+    /// Names each student whose grade in the export the import changes, or must not change.
+    #[must_use]
+    pub fn import_notes(&self, book: &Gradebook, column: &GradeColumn) -> Vec<String> {
+        self.entries(book, column).iter().filter_map(ImportEntry::note).collect()
+    }
+
+    /// Says how many grades go into which column, out of how many points, and how many existing grades that changes.
     #[must_use]
     pub fn import_summary(&self, book: &Gradebook, column: &GradeColumn) -> String {
-        let grades = pluralize(book.imported().count(), "grade");
+        let entries = self.entries(book, column);
+        let grades = pluralize(entries.iter().filter(|entry| entry.is_written()).count(), "grade");
+        let changed = entries.iter().filter(|entry| matches!(entry.effect, ImportEffect::Changes { .. }));
+        let changes = pluralize(changed.count(), "existing grade");
         let place = match &column.choice {
             ColumnChoice::Existing(heading) => format!("the column \"{heading}\""),
             ColumnChoice::New(title) => format!("a new column \"{title}\""),
         };
         let points = column.points.to_string();
         let unit = if points == "1" { "point" } else { "points" };
-        format!("{} gets {grades} in {place}, out of {points} {unit}.", self.platform())
+        format!(
+            "{} gets {grades} in {place}, out of {points} {unit}. The import changes {changes}.",
+            self.platform()
+        )
     }
 
     #[must_use]
@@ -72,10 +143,8 @@ impl Roster {
             let points = column.points.to_string();
             csv += &line([POINTS_POSSIBLE].into_iter().chain(gap).chain([points.as_str()]), without_formula);
         }
-        for (row, position) in book.imported() {
-            let student = &self.students[position];
-            let hundredths = (100.0 * column.points * row.passed() as f64 / book.tasks.len() as f64).round();
-            let grade = (hundredths / 100.0).to_string();
+        let written = self.entries(book, column).into_iter().filter(ImportEntry::is_written);
+        for ImportEntry { student, grade, .. } in written {
             let cell = |heading: &&str| match *heading {
                 "ID" => student.id.as_str(),
                 _ => self.cell(&student.row, heading),

@@ -69,7 +69,7 @@ impl PlatformImport<'_> {
         self.roster.to_csv(book, &self.column)
     }
 
-    /// Names each student who is left out, and then the column with its points.
+    /// Names each student who is left out or whose grade changes, and then the column with its points.
     pub fn report(&self, book: &Gradebook) -> String {
         let mut text = String::new();
         for row in &book.rows {
@@ -77,6 +77,9 @@ impl PlatformImport<'_> {
                 book.left_out_note(row)
                     .map(|note| format!("{}: {}: {note}\n", crate::terminal::NOTE, row.hand_in.label())),
             );
+        }
+        for note in self.roster.import_notes(book, &self.column) {
+            text += &format!("{}: {note}\n", crate::terminal::NOTE);
         }
         text += &self.roster.import_summary(book, &self.column);
         if matches!(self.column.choice, ColumnChoice::New(_)) && !self.roster.existing_columns().is_empty() {

@@ -30,6 +30,22 @@ fn a_wrong_program_gets_no_points_and_an_unreadable_one_no_grade() {
 }
 
 #[test]
+fn an_excused_student_and_a_changed_grade_are_named() {
+    let folder = with_class("import-excused");
+    folder.write("export.csv", EXPORT.replace("A,1,S\nB,2,S", "A,1,S,,,7.50\nB,2,S,,,EX"));
+    folder.write("class/b_2_102_echo.py", "pass");
+    let text = folder.run(&format!("{GRADE} --roster-csv import.csv --column echo"), 1);
+    assert!(folder.read("import.csv").ends_with("Possible,,,10\r\nA,1,S,10\r\n"));
+    for part in [
+        "from 7.50 to 10",
+        "B (2): Left out of the import. The student is excused",
+        "changes 1 existing grade.",
+    ] {
+        assert!(text.contains(part), "{text}");
+    }
+}
+
+#[test]
 fn a_program_that_the_clock_stops_gets_no_grade() {
     let folder = with_class("import-stuck");
     folder.write("class/a_1_101_echo.py", "while True:\n    x = 7 ** 30_000_000");

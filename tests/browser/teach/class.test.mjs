@@ -160,6 +160,17 @@ test("the teacher chooses the column, and sees its points and who is left out", 
   await assertAccessible(page);
 }, { ...LAPTOP, needs: "python" });
 
+test("an import leaves out an excused student, and names the grade that it changes", async ({ page, open }) => {
+  const zip = zipOf({ "a_1_101_echo.py": program(ECHO, "solution"), "b_2_102_echo.py": "pass" });
+  const gradebook = "Student,ID,Section,Lab (5)\nPoints Possible,,,10\nA,1,S,7.50\nB,2,S,EX\n";
+  await open("#/grade");
+  await choose(page, "Choose files", zip);
+  await page.evaluate(dropFiles, [{ name: "export.csv", base64: btoa(gradebook) }]);
+  await page.getByLabel("Column of export.csv").selectOption("Lab (5)");
+  await expect(part(page, "import")).toContainText(/changes 1 existing grade.*A \(1\).*from 7.50 to 10.*B \(2\).*is excused/);
+  expect(readFileSync(await download(page, "Save for Canvas"), "utf8")).toMatch(/,10\r\nA,1,S,10\r\n$/);
+}, { ...LAPTOP, needs: "python" });
+
 test("the damaged archive of a class is named before a task is ticked", async ({ page, open }) => {
   await open("#/grade");
   await choose(page, "Choose files", { name: "class.zip", mimeType: "application/zip", buffer: Buffer.from("PK") });

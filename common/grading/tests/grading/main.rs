@@ -9,6 +9,7 @@ mod doubts;
 mod generated;
 mod limits;
 mod matching;
+mod present_grades;
 mod rosters;
 
 use grading::{Grade, GradeFailure, Gradebook, GradedTask, HandIn, Roster, Upload, UploadedFile};

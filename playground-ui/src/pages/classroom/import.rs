@@ -26,7 +26,12 @@ pub fn import_card(
         Callback::from(move |_| _ = save_or_alert(&name, csv.as_bytes()))
     });
     let status = match &column {
-        Ok(column) => html! { <p>{ roster.import_summary(book, column) }</p> },
+        Ok(column) => html! {
+            <>
+                <p>{ roster.import_summary(book, column) }</p>
+                { for roster.import_notes(book, column).into_iter().map(|note| html! { <p class="quiet">{ note }</p> }) }
+            </>
+        },
         Err(reason) => html! { <Notice level={NoticeLevel::Warning} title={reason.clone()} /> },
     };
     html! {
