@@ -3,7 +3,7 @@
 //! The site holds a template with its scripts inline, so this needs no bundler.
 
 use super::{SiteFiles, SiteOption};
-use crate::{course, files, terminal};
+use crate::{course, files, judging, report, terminal};
 use publish::{SiteFile, TEMPLATE};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -76,8 +76,16 @@ fn names_a_run(query: &str) -> bool {
 fn find_run(name: &str, query: &str, site: &SiteOption) -> Result<String, String> {
     let task =
         site.course.find_task(name).map_err(|message| format!("Only a task has live runs. {message}"))?;
-    task.check_run_parameters(query)?;
+    task.check_run_parameters(query, run_names)?;
     find_page(&task.id, site)
+}
+
+/// The page accepts the same names.
+fn run_names(task: &tracks::Task) -> Result<Vec<String>, String> {
+    // The interpreter needs the large stack of a judge's thread.
+    let listed = judging::in_parallel(&[task.spec()], judge::list_all).remove(0);
+    let [scenarios, _, hunts] = listed.map_err(|errors| report::format_diagnostics(&errors))?;
+    Ok(scenarios.into_iter().chain(hunts).map(|scenario| scenario.name).collect())
 }
 
 /// Returns the route of a page. A demo wins over a task of the same name, because the task can also be named with

@@ -164,6 +164,25 @@ fn a_single_file_opens_a_live_run_only_if_the_task_has_it() {
 }
 
 #[test]
+fn a_single_file_and_a_syllabus_can_name_a_hunt() {
+    let folder = with_site("single-hunt");
+    for (id, parameters, exists) in [
+        ("projects/raft-store", "scenario=hunt_crashes", true),
+        ("projects/raft-store", "scenario=hunt_crashes&stage=1", false),
+        ("08-store/read-index", "scenario=hunt_faults", true),
+        ("07-consensus/tendermint", "scenario=hunt_model", true),
+        ("01-messages/echo", "scenario=hunt_faults", false),
+    ] {
+        let query = format!("program=solution&{parameters}");
+        let (code, text) = if exists { (0, "opens at") } else { (2, "has no scenario") };
+        folder.expect(&format!("single {id}?{query} --from built"), code, text);
+        let task = netsplit::course::tasks(&crate::COURSE).find(|task| task.id == id).unwrap();
+        let in_syllabus = task.check_run_parameters(&query, |task| Ok(task.written_run_names()));
+        assert_eq!(in_syllabus.is_ok(), exists, "{id}: {in_syllabus:?}");
+    }
+}
+
+#[test]
 fn a_single_file_has_its_route_and_the_files_of_the_site() {
     let folder = with_site("single");
     folder.expect("single gossip?a=\"&b=<p> --from built", 0, "opens at demo/gossip");

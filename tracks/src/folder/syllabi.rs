@@ -68,7 +68,7 @@ impl CourseReader {
         let (id, query) = run.address.split_once('?').unwrap_or((&run.address, ""));
         let check_in = |tracks: &[Track]| {
             let task = tracks.iter().flat_map(|track| &track.tasks).find(|task| task.id == id)?;
-            Some(task.check_run_parameters(query))
+            Some(task.check_run_parameters(query, |task| Ok(task.written_run_names())))
         };
         let check_in_base = || {
             let base = CourseSource { files: self.source.base.clone()?, base: None };
