@@ -82,6 +82,27 @@ fn mistakes_in_a_demo_are_reported() {
 }
 
 #[test]
+fn a_sliders_value_can_be_a_whole_text_and_a_wrong_one_is_told_its_range() {
+    let problems = |action: &str, value: i32| {
+        let slider = format!(
+            "[slider]\nlabel = '{{value}}'\nshows = '{{value}}'\nvalues = [5, {value}]\n[slider.step]\n\
+             text = '{{value}}'\nresult = '{{value}}'\nfor_ms = 1\ndo = [{{ {action} }}]"
+        );
+        problems(&(step("for_ms = 1") + &slider), STARTER)
+    };
+    assert_eq!(problems("loss_percent = '{value}'", 100), "");
+    for (action, value, range) in [
+        ("loss_percent = '{value}'", 101, "0 to 100"),
+        ("loss_percent = '{value}'", 500, "0 to 100"),
+        ("latency_ms = ['{value}', 9]", -5, "0 to 4294967295"),
+        ("wait_ms = '{value}'", 0, "1 to 4294967295"),
+    ] {
+        let problems = problems(action, value);
+        assert!(problems.contains(&format!("`{value}`, expected a whole number from {range}")), "{problems}");
+    }
+}
+
+#[test]
 fn verify_plays_every_value_of_a_slider() {
     let problems = |values: &str| {
         let slider = format!(

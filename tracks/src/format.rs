@@ -165,7 +165,7 @@ pub struct Replacement {
 pub fn parse<T: DeserializeOwned>(path: &str, text: &str) -> Result<T, AuthorError> {
     toml::from_str(text).map_err(|error| {
         let offset = error.span().map_or(0, |span| span.start);
-        let message = error.message().replace('\n', " ");
+        let message = crate::number_ranges::plain_message(&error);
         let fix = "the fields and their types are listed in tracks/README.md";
         AuthorError::new(LintRule::Fields, path, message, fix).at_line(line_of(text, offset))
     })

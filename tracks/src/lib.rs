@@ -13,6 +13,7 @@ mod earlier;
 mod figure;
 pub mod glossary;
 pub mod manual;
+mod number_ranges;
 mod pack;
 mod poster;
 mod program_name;

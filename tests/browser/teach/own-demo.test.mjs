@@ -58,6 +58,17 @@ test("the preview follows the file, errors have lines, and a crash by hand becom
   expect([saved.steps[1].do, saved.program.code]).toEqual([[{ crash: "n2" }], "x = '''a'''\ndef broken(:\n"]);
 }, LAPTOP);
 
+test("the long texts of a slider stay inside its row", async ({ page, open }) => {
+  const word = "W".repeat(40);
+  const step = "[slider.step]\ntext = 'T'\nresult = 'R'\nfor_ms = 1";
+  await openSession({ page, open }, "#/make");
+  await setProgram(page, `${SETTINGS}\n[slider]\nlabel = '${word}'\nshows = '{value} ${word}'\nvalues = [1, 2]\n${step}\n`);
+  const row = page.locator(".demo-slider");
+  await row.getByRole("slider").press("ArrowRight");
+  await expect(row).toContainText(`2 ${word}`);
+  await expect.poll(() => row.evaluate((label) => label.scrollWidth - label.clientWidth)).toBe(0);
+}, LAPTOP);
+
 test.always("one of our demos, a file and a link each start a draft of their own", async ({ page, open }) => {
   const title = (name) => page.getByRole("heading", { name }).waitFor();
   const stranger = `\ufeff${EXAMPLE.replace("Push-sum finds", "<img src=x>").replaceAll("\n", "\r\n")}`;

@@ -28,7 +28,7 @@ pub enum DemoAction {
     },
     Drop(MessageSelector),
     Delay(MessageSelector, u32),
-    LossPercent(u8),
+    LossPercent(#[serde(deserialize_with = "crate::number_ranges::percent")] u8),
     LatencyMs(u32, u32),
     ClockSkewMs(Selector, i32),
     WaitMs(std::num::NonZeroU32),

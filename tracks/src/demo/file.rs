@@ -4,6 +4,7 @@ use crate::demo::{
     Demo, DemoAction, DemoButton, DemoCaption, DemoCard, DemoCast, DemoPicture, DemoStep, Selector,
     SliderPosition, StepCondition, slider, tables,
 };
+use crate::number_ranges::plain_message;
 use crate::source::line_of;
 use indexmap::IndexMap;
 use protocol::live::{LiveSetup, LoadSetup, ProcessSetup};
@@ -104,13 +105,14 @@ impl DemoFile {
         let explain = |error: toml::de::Error| {
             let line = line_of(text, error.span().map_or(0, |span| span.start));
             let content = text.lines().nth(line as usize - 1).unwrap_or_default();
+            let message = plain_message(&error);
             let cause = match content.chars().find(|letter| "\"“”„‘\u{a0}".contains(*letter)) {
                 _ if content.starts_with("```") => "this line is a fence from Markdown; delete it",
-                None | Some('"') => error.message(),
+                None | Some('"') => &message,
                 Some('\u{a0}') => "this line has a no-break space; type a plain space instead",
                 Some(_) => "this line has curly quotes; type straight ones (\") instead",
             };
-            DemoError { line: Some(line), message: cause.replace('\n', " ") }
+            DemoError { line: Some(line), message: cause.to_owned() }
         };
         let mut table = DeTable::parse(text).map_err(explain)?;
         if let Some(slider) = table.get_mut().get_mut("slider") {

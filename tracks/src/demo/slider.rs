@@ -14,6 +14,8 @@ use toml::Spanned;
 use toml::de::{DeInteger, DeValue};
 
 const PLACEHOLDER: &str = "{value}";
+/// The other fields of a slider and its step hold only text.
+const FIELDS_WITH_NUMBERS: [&str; 6] = ["do", "until", "for_ms", "within_ms", "scene", "scene_until"];
 const POSITIONS_MAX: usize = 20;
 pub const VALUES_RULE: &str = "the table [slider] needs `values`: a list of 2 to 20 whole numbers";
 
@@ -62,19 +64,28 @@ pub fn expand(slider: &mut Spanned<DeValue<'_>>) -> Option<()> {
     let values = values.as_array().filter(|values| (2..=POSITIONS_MAX).contains(&values.len()))?;
     let copies = values.iter().map(|value| {
         let mut copy = slider.clone();
-        substitute(copy.get_mut(), value.get_ref().as_integer()?);
+        substitute(copy.get_mut(), value.get_ref().as_integer()?, false);
         Some(copy)
     });
     *slider.get_mut() = DeValue::Array(copies.collect::<Option<_>>()?);
     Some(())
 }
 
-fn substitute<'a>(field: &mut DeValue<'a>, value: &DeInteger<'a>) {
+fn substitute<'a>(field: &mut DeValue<'a>, value: &DeInteger<'a>, takes_numbers: bool) {
     match field {
-        DeValue::String(text) if text == PLACEHOLDER => *field = DeValue::Integer(value.clone()),
+        DeValue::String(text) if takes_numbers && text == PLACEHOLDER => {
+            *field = DeValue::Integer(value.clone())
+        }
         DeValue::String(text) => *text = text.replace(PLACEHOLDER, &value.to_string()).into(),
-        DeValue::Array(items) => items.iter_mut().for_each(|item| substitute(item.get_mut(), value)),
-        DeValue::Table(table) => table.iter_mut().for_each(|(_, item)| substitute(item.get_mut(), value)),
+        DeValue::Array(items) => {
+            items.iter_mut().for_each(|item| substitute(item.get_mut(), value, takes_numbers))
+        }
+        DeValue::Table(table) => {
+            for (key, item) in table.iter_mut() {
+                let has_numbers = FIELDS_WITH_NUMBERS.contains(&key.get_ref().as_ref());
+                substitute(item.get_mut(), value, takes_numbers || has_numbers);
+            }
+        }
         _ => {}
     }
 }
