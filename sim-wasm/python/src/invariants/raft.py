@@ -212,7 +212,9 @@ def _sim_raft_invariants(
         changes = members.remember(old, new)
         if changes:
             for name, rule, trigger in rules:
-                message = changes & trigger and rule(members, old, new)
+                if not changes & trigger:
+                    continue
+                message = rule(members, old, new)
                 if message:
                     _sim_broken(name, message)
 
