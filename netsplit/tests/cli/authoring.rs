@@ -69,6 +69,9 @@ fn the_cache_skips_only_what_has_passed_unchanged() {
 
 #[test]
 fn a_sample_has_the_tasks_that_changed_in_any_commit_of_the_last_day() {
+    if testing::lacks(testing::NeededTool::Git) {
+        return;
+    }
     let folder = with_finished_task("sample");
     let commit = |time: &str| {
         let script = "git init -q; git add -A; git -c user.name=A -c user.email=a@example.org commit -qm a --allow-empty";

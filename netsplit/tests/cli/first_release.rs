@@ -5,6 +5,9 @@ use std::process::Command;
 
 #[test]
 fn old_command_lines_do_their_work() {
+    if testing::lacks(testing::NeededTool::Git) {
+        return;
+    }
     let folder = UserFolder::empty("first-release");
     let course = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/first_release_course");
     let mut copy = Command::new("sh");

@@ -220,8 +220,10 @@ mod recipes {
         install(&folder, "source");
         folder.write("submission/work.json", saved("a", &echo_solution()));
         folder.write("submission/init.py", "pass");
+        // Gradescope has `timeout`, but macOS doesn't.
+        let stand_in = "command -v timeout || timeout() { shift; \"$@\"; }\n";
         for script in &code_blocks("grading.md", "sh")[1..] {
-            shell(&folder, &script.replace("/autograder", "."));
+            shell(&folder, &[stand_in, &script.replace("/autograder", ".")].concat());
         }
         let tests = &serde_json::from_str::<serde_json::Value>(&folder.read("results/results.json")).unwrap()
             ["tests"];

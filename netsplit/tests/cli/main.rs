@@ -38,7 +38,7 @@ struct UserFolder(PathBuf);
 
 impl UserFolder {
     fn empty(test: &str) -> Self {
-        let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("cli").join(test);
+        let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("user folders").join(test);
         _ = std::fs::remove_dir_all(&path);
         std::fs::create_dir_all(&path).unwrap();
         Self(path)

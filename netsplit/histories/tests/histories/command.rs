@@ -92,9 +92,12 @@ fn check(words: &str) -> Result<Vec<CaseReport>, String> {
     let word = |word: &str| {
         if word.contains('.') { folder().join(word).into_os_string() } else { OsString::from(word) }
     };
+    check_arguments(words.split_whitespace().map(word))
+}
+
+fn check_arguments(arguments: impl IntoIterator<Item = OsString>) -> Result<Vec<CaseReport>, String> {
     let parser = CheckArguments::augment_args(clap::Command::new("check").no_binary_name(true));
-    let matches =
-        parser.try_get_matches_from(words.split_whitespace().map(word)).map_err(|error| error.to_string())?;
+    let matches = parser.try_get_matches_from(arguments).map_err(|error| error.to_string())?;
     check_files(&CheckArguments::from_arg_matches(&matches).unwrap(), CHECKS, &|| 0.0, &|| ())
 }
 
@@ -199,9 +202,9 @@ fn the_list_has_checks_models_and_formats() {
 
 #[test]
 fn an_undecided_check_is_unknown() {
-    let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("one-operation.txt");
+    let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("one operation.txt");
     fs::write(&path, "c1 calls read\nc1 ok {\"value\": 3}\n").unwrap();
-    let reports = check(&format!("register {}", path.display())).unwrap();
+    let reports = check_arguments(["register".into(), path.into()]).unwrap();
     assert_eq!(reports[0].verdict, CaseVerdict::Unknown);
     let text = format_reports(&reports, false);
     assert!(text.starts_with("unknown ") && text.ends_with(": One is too few\n"), "{text}");
