@@ -78,7 +78,6 @@ fn old_programs_pass_the_current_scenarios() {
 }
 
 #[test]
-#[ignore = "slow: ./dev test --all runs it"]
 fn old_programs_pass_the_old_scenarios_with_the_current_library() {
     assert_drafts_pass(|task| {
         let mut spec = archived_spec(task);

@@ -1,4 +1,4 @@
-//! Compares shrunk runs with minima that were proved by hand. The size of a run is the number of its nodes, requests,
+//! Compares shrunk runs with minima that the comments below derive. The size of a run is the number of its nodes, requests,
 //! faults and unusual delays. A random loss or duplicate counts twice: once for `net.loss`, and once for the message.
 
 use crate::failures::{planted, program};
@@ -67,7 +67,8 @@ fn planted_bugs_shrink_close_to_their_minimum() {
         ratios.push(result.size.total() as f64 / minimum as f64);
     }
     ratios.sort_by(f64::total_cmp);
-    assert!(ratios[6] == 1.0 && ratios[11] <= 1.5, "{ratios:?}");
+    // As benches/README.md says, eleven reach their minimum, and one has 7 parts instead of 6.
+    assert!(ratios[10] == 1.0 && ratios[11] <= 7.0 / 6.0, "{ratios:?}");
 }
 
 #[test]

@@ -103,3 +103,14 @@ fn solutions_and_modules_pass_their_probes() {
         }
     });
 }
+
+/// A change to the simulator changes no task's files, so the quick tier would otherwise run only solutions.
+#[test]
+fn a_fixed_set_of_tasks_is_proved_with_its_starters_and_mistakes() {
+    let folder = UserFolder::empty("fixed-tasks");
+    for task in
+        ["01-messages/call", "06-elections/persistent-vote", "incidents/twin-pods", "projects/unique-ids"]
+    {
+        folder.expect(&format!("verify {task}"), 0, " 0 failed");
+    }
+}
