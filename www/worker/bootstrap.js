@@ -1,6 +1,21 @@
 // Follows the glue script of each worker. The first message is the module, and all later ones are requests.
 // It posts a status after each request. After a crash, the instance is never used again.
 
+// The interpreter limits a handler's wall time, and reads this clock many times per second. After a long gap between two
+// readings, the computer has probably slept. So one gap counts for less than that limit.
+{
+  const GAP_MS_MAX = 10_000;
+  const realNow = performance.now.bind(performance);
+  let readAtMs = 0;
+  let awakeMs = 0;
+  performance.now = () => {
+    const nowMs = realNow();
+    awakeMs += Math.min(nowMs - readAtMs, GAP_MS_MAX);
+    readAtMs = nowMs;
+    return awakeMs;
+  };
+}
+
 self.onmessage = async ({ data: module }) => {
   const reportCrash = (error) => self.postMessage({ crashed: String(error) });
   try {

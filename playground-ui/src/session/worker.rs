@@ -59,7 +59,7 @@ impl Drop for WorkerContact {
 }
 
 impl LiveSession {
-    /// A supervisor may call back at once, so the state is never borrowed while it runs.
+    /// Cancelling a job calls back at once, so the state is never borrowed while a supervisor runs.
     pub(super) fn request_slice(self: &Rc<Self>) {
         let mut state = self.state.borrow_mut();
         if let Some(request) = state.worker.badges.take() {

@@ -11,6 +11,8 @@ use std::collections::VecDeque;
 pub const SLOW_AFTER_MS: f64 = 3_000.0;
 /// If the worker is silent for this long, the job times out.
 pub const SILENCE_MS_MAX: f64 = 60_000.0;
+/// After a longer gap between two ticks, the computer has slept or the tab was frozen, and so was the worker.
+const GAP_MS_MAX: f64 = 2_000.0;
 /// A worker that uses more is replaced after its job, because WebAssembly memory never shrinks.
 const MEMORY_BYTES_MAX: f64 = 256e6;
 /// After this many consecutive crashes during startup, the supervisor stops spawning workers.
@@ -27,6 +29,7 @@ pub struct Generation(pub u32);
 pub enum SupervisorInput {
     Submit(JobId),
     Cancel(JobId),
+    /// Ends all workers for good. No job hears of it, so none can respond with another attempt.
     Close,
     /// The worker's code was downloaded and compiled.
     Loaded,
@@ -99,8 +102,16 @@ struct WorkerSlot {
 #[derive(Debug, Clone, Copy)]
 struct RunningJob {
     job: JobId,
-    last_activity_ms: f64,
+    silent_ms: f64,
+    /// The time up to which the silence is counted.
+    counted_until_ms: f64,
     reported_slow: bool,
+}
+
+impl RunningJob {
+    const fn active_at(job: JobId, now_ms: f64) -> Self {
+        Self { job, silent_ms: 0.0, counted_until_ms: now_ms, reported_slow: false }
+    }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -109,6 +120,7 @@ enum CodeStatus {
     Loading,
     Loaded,
     Unusable(JobOutcome),
+    Closed,
 }
 
 #[derive(Debug, Default)]
@@ -145,6 +157,10 @@ impl SupervisorCore {
         matches!(self.code, CodeStatus::Unusable(JobOutcome::LoadFailed(_)))
     }
 
+    pub const fn is_closed(&self) -> bool {
+        matches!(self.code, CodeStatus::Closed)
+    }
+
     pub fn retry_load(&mut self) {
         self.code = CodeStatus::Loading;
     }
@@ -152,12 +168,11 @@ impl SupervisorCore {
     /// Returns the effects that the caller must apply, in order.
     pub fn handle(&mut self, now_ms: f64, input: SupervisorInput) -> Vec<SupervisorEffect> {
         match input {
+            _ if self.is_closed() => {}
             SupervisorInput::Submit(job) => self.queue.push_back(job),
             SupervisorInput::Cancel(job) => self.cancel(job),
-            SupervisorInput::Close => self.disable(JobOutcome::Cancelled),
-            SupervisorInput::Loaded if self.code == CodeStatus::Loading => self.code = CodeStatus::Loaded,
-            // The download has outlasted the supervisor.
-            SupervisorInput::Loaded => {}
+            SupervisorInput::Close => self.close(),
+            SupervisorInput::Loaded => self.code = CodeStatus::Loaded,
             SupervisorInput::LoadFailed(reason) => self.disable(JobOutcome::LoadFailed(reason)),
             SupervisorInput::Response(generation, response) => self.on_response(now_ms, generation, response),
             SupervisorInput::Finished(generation, memory_bytes) => self.on_finished(generation, memory_bytes),
@@ -187,7 +202,7 @@ impl SupervisorCore {
         if self.running.is_none()
             && let Some(job) = self.queue.pop_front()
         {
-            self.running = Some(RunningJob { job, last_activity_ms: now_ms, reported_slow: false });
+            self.running = Some(RunningJob::active_at(job, now_ms));
             self.effects.push(SupervisorEffect::Post(generation, job));
         }
         if self.needs_spare && self.spare.is_none() {
@@ -241,7 +256,7 @@ impl SupervisorCore {
         if self.is_active(generation)
             && let Some(running) = &mut self.running
         {
-            (running.last_activity_ms, running.reported_slow) = (now_ms, false);
+            *running = RunningJob::active_at(running.job, now_ms);
         }
     }
 
@@ -286,11 +301,12 @@ impl SupervisorCore {
 
     fn on_tick(&mut self, now_ms: f64) {
         let Some(running) = &mut self.running else { return };
-        let silent_ms = now_ms - running.last_activity_ms;
-        if silent_ms > SILENCE_MS_MAX {
+        running.silent_ms += (now_ms - running.counted_until_ms).clamp(0.0, GAP_MS_MAX);
+        running.counted_until_ms = now_ms;
+        if running.silent_ms > SILENCE_MS_MAX {
             self.finish_job(JobOutcome::TimedOut);
             self.kill_active();
-        } else if silent_ms > SLOW_AFTER_MS && !running.reported_slow {
+        } else if running.silent_ms > SLOW_AFTER_MS && !running.reported_slow {
             running.reported_slow = true;
             let job = running.job;
             self.notify(job, JobUpdate::Slow);
@@ -309,13 +325,23 @@ impl SupervisorCore {
         }
     }
 
-    fn disable(&mut self, outcome: JobOutcome) {
-        self.finish_job(outcome.clone());
+    fn kill_all(&mut self) {
         self.kill_active();
         if let Some(worker) = self.spare.take() {
             self.effects.push(SupervisorEffect::Kill(worker.generation));
         }
+    }
+
+    fn disable(&mut self, outcome: JobOutcome) {
+        self.finish_job(outcome.clone());
+        self.kill_all();
         self.code = CodeStatus::Unusable(outcome);
+    }
+
+    fn close(&mut self) {
+        self.running = None;
+        self.kill_all();
+        self.code = CodeStatus::Closed;
     }
 }
 

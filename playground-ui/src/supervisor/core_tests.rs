@@ -33,6 +33,32 @@ fn finished(job: JobId, outcome: JobOutcome) -> SupervisorEffect {
     SupervisorEffect::Notify(job, JobUpdate::Finished(outcome))
 }
 
+/// Ticks at each of these seconds, and returns all effects.
+fn tick(core: &mut SupervisorCore, seconds: std::ops::RangeInclusive<u32>) -> Vec<SupervisorEffect> {
+    seconds.flat_map(|second| core.handle(f64::from(second) * 1_000.0, SupervisorInput::Tick)).collect()
+}
+
+#[test]
+fn a_closed_supervisor_ends_its_workers_and_never_calls_back() {
+    let mut core = busy_core();
+    let killed = [1, 2].map(|number| SupervisorEffect::Kill(Generation(number)));
+    assert_eq!(core.handle(1.0, SupervisorInput::Close), killed);
+    let failure = SupervisorInput::LoadFailed("late".to_owned());
+    for input in
+        [SupervisorInput::Submit(TWO), SupervisorInput::Cancel(ONE), failure, SupervisorInput::Loaded]
+    {
+        assert_eq!(core.handle(2.0, input), []);
+    }
+    assert!(!core.needs_ticks());
+}
+
+#[test]
+fn the_time_in_which_the_computer_sleeps_is_no_silence() {
+    let mut core = busy_core();
+    assert_eq!(tick(&mut core, 3_600..=3_600), []);
+    assert!(tick(&mut core, 3_601..=3_660).contains(&finished(ONE, JobOutcome::TimedOut)));
+}
+
 #[test]
 fn a_job_waits_for_the_code_and_for_a_worker() {
     let mut core = core();
@@ -82,9 +108,9 @@ fn late_messages_from_a_killed_worker_are_ignored() {
 #[test]
 fn a_silent_job_is_reported_as_slow_once_and_then_times_out() {
     let mut core = busy_core();
-    assert_eq!(core.handle(2_900.0, SupervisorInput::Tick), []);
+    assert_eq!(tick(&mut core, 1..=3), []);
     assert_eq!(core.handle(3_100.0, SupervisorInput::Tick), [SupervisorEffect::Notify(ONE, JobUpdate::Slow)]);
-    assert_eq!(core.handle(9_000.0, SupervisorInput::Tick), []);
+    assert_eq!(tick(&mut core, 4..=60), []);
     let effects = core.handle(60_001.0, SupervisorInput::Tick);
     assert_eq!(effects[..2], [finished(ONE, JobOutcome::TimedOut), SupervisorEffect::Kill(Generation(1))]);
 }
@@ -93,6 +119,7 @@ fn a_silent_job_is_reported_as_slow_once_and_then_times_out() {
 fn a_response_resets_the_timeout() {
     let mut core = busy_core();
     let progress = Response::Progress { scenario: "calm".to_owned(), seed: 1, done: 0, total: 3 };
+    tick(&mut core, 1..=59);
     core.handle(59_000.0, SupervisorInput::Response(Generation(1), Box::new(progress)));
     assert_eq!(core.handle(61_000.0, SupervisorInput::Tick), []);
 }
@@ -167,8 +194,10 @@ fn a_worker_of_another_release_is_refused() {
 #[test]
 fn only_reports_of_the_active_worker_postpone_the_timeout() {
     let mut core = busy_core();
+    tick(&mut core, 1..=60);
     core.handle(SILENCE_MS_MAX, SupervisorInput::Working(Generation(1)));
     assert_eq!(core.handle(SILENCE_MS_MAX + 1.0, SupervisorInput::Tick), []);
+    tick(&mut core, 61..=120);
     core.handle(2.0 * SILENCE_MS_MAX, SupervisorInput::Working(Generation(2)));
     let effects = core.handle(2.0 * SILENCE_MS_MAX + 1.0, SupervisorInput::Tick);
     assert_eq!(effects[0], finished(ONE, JobOutcome::TimedOut));

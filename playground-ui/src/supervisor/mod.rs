@@ -81,9 +81,12 @@ impl Supervisor {
         Self { download: Rc::clone(&self.download), ..Self::new(self.binary, core) }
     }
 
-    /// Cancels all jobs and ends all workers for good.
+    /// Ends all workers for good. No job gets another update, not even one that is submitted later.
     pub fn close(&self) {
         self.handle(SupervisorInput::Close);
+        // A callback can own something that uses this supervisor when it is dropped.
+        let abandoned = std::mem::take(&mut self.state.borrow_mut().jobs);
+        drop(abandoned);
     }
 
     fn new(binary: &'static str, core: SupervisorCore) -> Self {
@@ -144,7 +147,8 @@ impl Supervisor {
         }
     }
 
-    /// Queues a job. `on_update` receives its updates, and the last one is [`JobUpdate::Finished`].
+    /// Queues a job. `on_update` receives its updates, and the last one is [`JobUpdate::Finished`]. In a browser, no
+    /// update comes before this call has returned.
     pub fn submit(&self, request: &Request, on_update: Callback<JobUpdate>) -> JobId {
         if let Some(response) = prerender::source().and_then(|source| source.respond(request)) {
             self.preload();
@@ -155,6 +159,9 @@ impl Supervisor {
         let mut state = self.state.borrow_mut();
         state.last_job_id += 1;
         let job = JobId(state.last_job_id);
+        if state.core.is_closed() {
+            return job;
+        }
         let modules = request.external_files();
         // Encoding plain data can't fail. If it did, the worker would report the empty request as a bug.
         let request = postcard::to_allocvec(request).unwrap_or_default();
@@ -174,9 +181,15 @@ impl Supervisor {
         if prerender::IS_ACTIVE {
             return;
         }
+        let is_submission = matches!(input, SupervisorInput::Submit(_));
         let effects = self.state.borrow_mut().core.handle(js_sys::Date::now(), input);
         for effect in effects {
-            self.apply_effect(effect);
+            if is_submission && matches!(effect, SupervisorEffect::Notify(..)) {
+                let this = self.clone();
+                wasm_bindgen_futures::spawn_local(async move { this.apply_effect(effect) });
+            } else {
+                self.apply_effect(effect);
+            }
         }
         self.update_ticker();
     }
