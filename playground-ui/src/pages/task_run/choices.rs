@@ -7,26 +7,25 @@ use crate::route::{Link, Route};
 use crate::store::assignment;
 use crate::strings::live_run as texts;
 use crate::strings::session::guide;
-use crate::view::go_to;
+use crate::view::{fragment, go_to};
 use protocol::ScenarioInfo;
+use std::rc::Rc;
 use trace::{ScenarioReport, capitalize};
 use tracks::{ProgramName, Task};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 pub fn choices(
-    task: &Task,
+    task: &Rc<Task>,
     address: &RunAddress,
     scenarios: &[ScenarioInfo],
     shown: &ScenarioReport,
 ) -> Html {
-    let select = |name, options: Html, change: fn(&mut RunAddress, String)| {
-        let (address, id) = (address.clone(), task.id.clone());
+    let select = |name, options: Html, change: fn(&mut RunAddress, &str)| {
+        let task = Rc::clone(task);
         let onchange = move |event: Event| {
-            let mut address = address.clone();
-            change(&mut address, event.target_unchecked_into::<HtmlSelectElement>().value());
-            let parameters = address.parameters().expect("a shared program came from a link");
-            go_to(&format!("#/{id}?{}", parameters.trim_start_matches('&')));
+            let value = event.target_unchecked_into::<HtmlSelectElement>().value();
+            change_address(&task, |address| change(address, &value));
         };
         labelled(
             name,
@@ -42,13 +41,39 @@ pub fn choices(
         .filter(|_| assignment::offers_hints(&task.id));
     html! {
         <form class="run-choices" aria-label={texts::CHOICES}>
-            { select(texts::SCENARIO, scenario_options(scenarios, shown), |address, name| (address.scenario, address.seed) = (Some(name), None)) }
-            { select(texts::PROGRAM, program_options(task, address, 0), |address, name| _ = address.programs.splice(..1, ProgramName::parse(&name))) }
-            { select(texts::BESIDE, second, |address, name| _ = address.programs.splice(1.., ProgramName::parse(&name))) }
+            { select(texts::SCENARIO, scenario_options(scenarios, shown), choose_scenario) }
+            { select(texts::PROGRAM, program_options(task, address, 0), choose_first_program) }
+            { select(texts::BESIDE, second, choose_second_program) }
             { for mistakes.map(|mistake| html! { <p><span class="quiet">{ texts::ABOUT_MISTAKE }</span>{ " " }{ render_code_spans(&mistake.explanation) }</p> }) }
             <Link to={Route::parse(&task.id)}>{ guide::BUILD }</Link>
         </form>
     }
+}
+
+/// A choice changes the browser's address, because the run in view can still be that of the choice before.
+fn change_address(task: &Task, change: impl FnOnce(&mut RunAddress)) {
+    // If the viewer has just typed a wrong address, the page is about to explain that.
+    let Ok(mut address) = RunAddress::parse(&fragment(), task) else { return };
+    change(&mut address);
+    let parameters = address.parameters().expect("a shared program came from a link");
+    go_to(&format!("#/{}?{}", task.id, parameters.trim_start_matches('&')));
+}
+
+fn choose_scenario(address: &mut RunAddress, name: &str) {
+    address.scenario = Some(name.to_owned());
+    address.seed = None;
+}
+
+fn choose_first_program(address: &mut RunAddress, name: &str) {
+    if let Some(first) = address.programs.first_mut() {
+        *first = ProgramName::parse(name).expect("the list has only names of programs");
+    }
+}
+
+/// The choice "nothing" has an empty name.
+fn choose_second_program(address: &mut RunAddress, name: &str) {
+    address.programs.truncate(1);
+    address.programs.extend(ProgramName::parse(name));
 }
 
 /// A hunt is listed only while its run is shown.
