@@ -3,6 +3,7 @@
 
 import { fileUrl, followAddress, script } from "./address.js";
 import { examineFile, isSupportedBrowser, watchPolicy } from "./causes.js";
+import { watchForCrashes } from "./crash.js";
 import { greetHost } from "./host.js";
 import { reloadButton, showBanner, showFailure } from "./notice.js";
 import { applySettings, loadStill, removeStill } from "./still.js";
@@ -32,20 +33,6 @@ function failFor(url, error) {
   examineFile(url, error).then(function (cause) { fail(cause.kind, cause.error); });
 }
 
-function isTrap(error) {
-  return typeof WebAssembly === "object" && error instanceof WebAssembly.RuntimeError;
-}
-
-// After a WebAssembly trap the page no longer responds to anything, so tell the visitor.
-function watchForTraps() {
-  window.addEventListener("error", function (event) {
-    if (isTrap(event.error)) showBanner("crash", event.error);
-  });
-  window.addEventListener("unhandledrejection", function (event) {
-    if (isTrap(event.reason)) showBanner("crash", event.reason);
-  });
-}
-
 function scheduleSlowNotice() {
   setTimeout(function () {
     var status = document.getElementById("boot-status");
@@ -53,7 +40,7 @@ function scheduleSlowNotice() {
     status.textContent = "Still loading. Your connection seems to be slow…";
     status.appendChild(reloadButton());
     // A still hides the loading screen.
-    if (document.documentElement.hasAttribute("data-still")) document.getElementById("still").appendChild(status);
+    if (document.documentElement.hasAttribute("data-still")) document.getElementById("still").prepend(status);
   }, SLOW_AFTER_MS);
 }
 
@@ -92,10 +79,7 @@ function load() {
   document.head.appendChild(module);
 }
 
-window.addEventListener("netsplit-started", function () {
-  started = true;
-  watchForTraps();
-});
+window.addEventListener("netsplit-started", function () { started = true; });
 window.addEventListener("netsplit-failed", function (event) {
   var cause = event.detail;
   if (cause.url) failFor(cause.url, cause.error.cause);
@@ -122,6 +106,7 @@ if (obstacle()) fail(obstacle());
 else {
   followAddress();
   greetHost();
+  watchForCrashes();
   watchPolicy(function (blocked) { fail("policy", blocked); });
   if (!isSingleFile) {
     narrowPolicy();

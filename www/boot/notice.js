@@ -53,10 +53,6 @@ var REASONS = {
       "Otherwise, send its owner this text."
     ]
   },
-  crash: {
-    message: "Netsplit has stopped because of a bug. Your code is still saved in this browser.",
-    advice: ["Reload the page, and please report the text below."]
-  },
   type: {
     title: "The web server sends files with the wrong type",
     message: "Browsers use Netsplit's files only if the server sends .js as text/javascript, and .css as text/css.",
@@ -67,12 +63,12 @@ var REASONS = {
   },
   bug: {
     title: "Netsplit couldn't start",
-    message: "This is a bug in Netsplit. Your code is still saved in this browser.",
+    message: "This is a bug in Netsplit.",
     advice: ["Reload the page.", "If it happens again, please report it with the text below."]
   }
 };
 
-function element(tag, text, children) {
+export function element(tag, text, children) {
   var node = document.createElement(tag);
   if (text) node.appendChild(document.createTextNode(text));
   for (var i = 0; children && i < children.length; i++) node.appendChild(children[i]);
@@ -92,7 +88,7 @@ export function reloadButton() {
   return button;
 }
 
-function details(error) {
+export function details(error) {
   return element("pre", String(error) + "\nbuild " + build);
 }
 

@@ -128,6 +128,11 @@ function openAt(view, [first, last]) {
   view.dispatch({ selection: { anchor: start }, effects: EditorView.scrollIntoView(EditorSelection.range(end, start)) });
 }
 
+const writableViews = new Set();
+
+// The notice of a crash offers these for copying.
+const texts = () => [...writableViews].map((view) => view.state.doc.toString());
+
 // See `EditorConfig` and `EditorEvent` in playground-ui/src/editor.rs for the shapes of `config` and the events.
 function create(host, config, onEvent, onReplacement) {
   const options = { ...config, onEvent, onReplacement };
@@ -138,6 +143,7 @@ function create(host, config, onEvent, onReplacement) {
     parent: root,
     root,
   });
+  if (!options.readOnly) writableViews.add(view);
   if (options.opensAt) openAt(view, options.opensAt);
   return {
     // Replaces the whole text as a single undo step.
@@ -157,7 +163,10 @@ function create(host, config, onEvent, onReplacement) {
       view.focus();
     },
     focus: () => view.focus(),
-    destroy: () => view.destroy(),
+    destroy() {
+      writableViews.delete(view);
+      view.destroy();
+    },
   };
 }
 
@@ -169,4 +178,4 @@ function mount(host, { reference, diff }) {
   return { destroy: () => dom.remove() };
 }
 
-globalThis.netsplitEditor = { create, mount };
+globalThis.netsplitEditor = { create, mount, texts };
