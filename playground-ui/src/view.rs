@@ -27,6 +27,17 @@ extern "C" {
     pub fn set_parameter(name: &str, value: &str) -> Result<(), JsValue>;
 }
 
+#[wasm_bindgen]
+extern "C" {
+    /// `www/boot/crash.js` covers the page with a notice.
+    #[wasm_bindgen(js_name = netsplitCrash)]
+    pub fn show_crash(cause: &str);
+
+    /// Names the current entry of the browser's history. `www/browser/place.js` has this function.
+    #[wasm_bindgen(js_name = netsplitHistoryEntry)]
+    pub fn history_entry() -> String;
+}
+
 // `www/browser/guest.js` has these functions.
 #[wasm_bindgen(js_namespace = netsplitGuest)]
 extern "C" {

@@ -2,6 +2,7 @@
 // They are bundled into one file, because every request delays the start of the page.
 
 import "./embedded.js";
+import "./focus.js";
 import "./forms.js";
 import "./guest.js";
 import "./handover.js";

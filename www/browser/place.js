@@ -23,7 +23,7 @@ const isLoading = () => document.querySelector("#still, .boot") || !document.que
 
 function save() {
   clearTimeout(timer);
-  if (!frame && !isLoading() && !isAt(history.state?.place ?? [0, 0])) history.replaceState({ place: currentPlace() }, "");
+  if (!frame && !isLoading() && !isAt(history.state?.place ?? [0, 0])) history.replaceState({ ...history.state, place: currentPlace() }, "");
 }
 
 function saveSoon() {
@@ -54,6 +54,17 @@ function leaveToReader() {
   removeEventListener("netsplit-started", restore);
   release();
 }
+
+// The app keeps more about an entry, under this name. Two entries can have the same address.
+globalThis.netsplitHistoryEntry = () => {
+  const name = history.state?.name ?? String(Math.random());
+  try {
+    if (name !== history.state?.name) history.replaceState({ ...history.state, name }, "");
+  } catch {
+    // The browser has refused one change too many, so Back will find an entry without a name.
+  }
+  return name;
+};
 
 addEventListener("netsplit-started", restore);
 addEventListener("popstate", restore);

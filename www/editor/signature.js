@@ -61,11 +61,13 @@ const tooltip = StateField.define({
   },
 });
 
-// Escape goes on to the other handlers, so that Escape and then Tab still leaves the editor.
+// Escape goes on to the editor's other handlers, so that Escape and then Tab still leaves it. The page doesn't get the key.
 const closing = EditorView.domEventObservers({
   keydown(event, view) {
     const isOnlyTooltip = view.state.field(tooltip) && completionStatus(view.state) !== "active";
-    if (event.key === "Escape" && isOnlyTooltip) view.dispatch({ effects: close.of(null) });
+    if (event.key !== "Escape" || !isOnlyTooltip) return;
+    event.stopPropagation();
+    view.dispatch({ effects: close.of(null) });
   },
 });
 

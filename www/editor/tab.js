@@ -23,13 +23,24 @@ function turn(view, value) {
   if (view.state.field(isEditing) !== value) view.dispatch({ effects: setEditing.of(value) });
 }
 
+let followsRunKey = false;
+
+// An Escape that ends the editing must not also stop the page's Run, unless the key before it has started that Run.
+function noteKey(event, view) {
+  if (event.key === "Escape") {
+    if (view.state.field(isEditing) && !followsRunKey) event.stopPropagation();
+    turn(view, false);
+  }
+  followsRunKey = event.key === "Enter" && (event.ctrlKey || event.metaKey);
+}
+
 const whileEditing = (command) => (view) => view.state.field(isEditing) && command(view);
 
 export const tabKey = [
   isEditing,
   keymap.of([{ key: "Tab", run: whileEditing(indentMore), shift: whileEditing(indentLess) }]),
   EditorView.domEventObservers({
-    keydown: (event, view) => event.key === "Escape" && turn(view, false),
+    keydown: noteKey,
     click: (_event, view) => turn(view, !view.state.readOnly),
   }),
   // The editor also loses the focus when the learner looks at another window.

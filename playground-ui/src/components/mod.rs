@@ -48,6 +48,7 @@ pub use failures::{
 };
 pub use header::Header;
 pub use header::footer::Footer;
+pub use header::hunts::{HuntEntry, HuntNews};
 pub use lesson::Lesson;
 pub use lesson::figure::FigureContext;
 pub use lesson::hints::Hints;

@@ -46,8 +46,18 @@ pub fn standing_bar(all: &[Standing]) -> Html {
     html! { <span class="standing-bar" aria-hidden="true">{ for all.iter().map(segment) }</span> }
 }
 
-pub fn open_bug_notice() -> Html {
-    html! { <Notice level={NoticeLevel::Warning} title={texts::BUG_TITLE} test_id="open-bug"><p>{ texts::BUG_ADVICE }</p></Notice> }
+/// In another stage of a project, the notice leads to the first stage with the bug, which shows its failure.
+pub fn open_bug_notice(task: &str, stages: &[Standing], shown_stage: Option<usize>) -> Html {
+    let first = stages.iter().position(|stage| *stage == Standing::OpenBug).map(|index| index + 1);
+    let elsewhere = first.filter(|first| shown_stage.is_some_and(|shown| shown != *first));
+    html! {
+        <Notice level={NoticeLevel::Warning} title={texts::BUG_TITLE} test_id="open-bug">
+            <p>{ texts::BUG_ADVICE }</p>
+            if let Some(number) = elsewhere {
+                <p><a href={format!("#/{}", tracks::stage_id(task, number))}>{ texts::stage_of_bug(number) }</a></p>
+            }
+        </Notice>
+    }
 }
 
 fn evidence(id: &str, task: &TaskCard) -> String {

@@ -32,7 +32,7 @@ pub use session::{use_new_session, use_session, use_trace_copies};
 pub use size::{AssumedSize, use_media_query, use_size, use_width, with_assumed_size};
 pub use storage::{
     announce_change, announce_choice, announce_import, use_choice_count, use_import_count,
-    use_restart_after_removal, use_storage_revision, use_unload_warning,
+    use_navigation_count, use_restart_after_removal, use_storage_revision, use_unload_warning,
 };
 pub use theme::{Theme, ThemeChoice, use_theme_root};
 pub use view::use_view;

@@ -2,7 +2,7 @@
 //! key start at the new heading.
 
 use crate::strings;
-use crate::view::{PageView, fragment, may_take_focus};
+use crate::view::{PageView, history_entry, may_take_focus};
 use std::cell::RefCell;
 use wasm_bindgen::JsCast as _;
 use web_sys::HtmlElement;
@@ -11,13 +11,13 @@ use yew::prelude::*;
 pub const HEADING_ID: &str = "page-title";
 
 thread_local! {
-    /// The route with which the page was loaded, until the user leaves it.
-    static FIRST_ROUTE: RefCell<Option<String>> = RefCell::new(Some(fragment()));
+    /// The entry of the history with which the page was loaded, until the user leaves it.
+    static FIRST_ENTRY: RefCell<Option<String>> = RefCell::new(Some(history_entry()));
 }
 
 pub fn has_navigated() -> bool {
-    FIRST_ROUTE.with_borrow_mut(|first| {
-        if *first != Some(fragment()) {
+    FIRST_ENTRY.with_borrow_mut(|first| {
+        if *first != Some(history_entry()) {
             *first = None;
         }
         first.is_none()

@@ -43,6 +43,13 @@ pub fn use_import_count() -> u32 {
     use_event_count(&[IMPORT_EVENT])
 }
 
+/// Counts links, Back and Forward. Unlike `use_fragment`, it also notices a link to the address with which the page
+/// was opened, after the page has added parameters to it.
+#[hook]
+pub fn use_navigation_count() -> u32 {
+    use_event_count(&["popstate"])
+}
+
 #[hook]
 pub fn use_choice_count() -> u32 {
     use_event_count(&[CHOICE_EVENT])

@@ -31,6 +31,11 @@ impl CourseTask {
         Standing::of_whole(&self.stages)
     }
 
+    /// Continue leads to such a task.
+    pub fn needs_work(&self) -> bool {
+        !self.progress.is_solved() || self.standing() == Standing::OpenBug
+    }
+
     /// Returns whether this is a project or a case that the track leads to.
     pub fn follows(&self, track: &str) -> bool {
         let of_case = self.card.case.iter().flat_map(|case| &case.tracks);
@@ -129,12 +134,12 @@ impl CourseProgress {
         Some((path, *self.on_path(path).first()?))
     }
 
-    /// Returns the first unsolved task from the last opened one on, and whether the learner has begun. In a
+    /// Returns the first task that needs work, from the last opened one on, and whether the learner has begun. In a
     /// browser that only has a backup, the furthest tried task counts as the last opened one. A learner who
     /// follows a path stays on it, and one who works on a project returns to it.
     pub fn resume(&self, last_opened: Option<&str>, path: Option<&str>) -> Option<(&CourseTask, bool)> {
         let is_last = |task: &CourseTask| Some(task.id.as_str()) == last_opened;
-        let is_open = |task: &&CourseTask| !task.progress.is_solved();
+        let is_open = |task: &&CourseTask| task.needs_work();
         let path = path.zip(last_opened).and_then(|(slug, id)| self.path_with(slug, id));
         let mut on_path = path.map(|path| self.on_path(path)).unwrap_or_default();
         let position = on_path.iter().position(|task| is_last(task));

@@ -1,6 +1,7 @@
 //! Opens the run behind a figure of the lesson. That run isn't the learner's, so it stays apart from the results
 //! and the progress, and the debugger doesn't show its code.
 
+use super::attention::{Attention, Awaited};
 use super::failures::PlannedReport;
 use super::{Column, RunConfig, RunViewAction, RunViewTab, SharedReport, TaskState};
 use crate::supervisor::JobUpdate;
@@ -38,6 +39,11 @@ impl TaskState {
         (self.run_view.judged.as_ref()? == report).then_some(&plan.figure)
     }
 
+    pub(super) fn await_figure(&mut self, name: String) {
+        self.awaited_figure = Some(AwaitedFigure { name, has_failed: false });
+        self.attention = Attention::awaiting(Awaited::Figure);
+    }
+
     pub(super) fn handle_figure_update(&mut self, plan: Rc<FigurePlan>, update: JobUpdate) {
         let Some(awaited) = self.awaited_figure.as_mut().filter(|awaited| awaited.name == plan.figure.name)
         else {
@@ -47,7 +53,10 @@ impl TaskState {
             JobUpdate::Response(response) => {
                 let Response::Report(report) = *response else { return };
                 self.awaited_figure = None;
-                self.show_figure((*report).into(), plan);
+                // Otherwise the learner has turned to another run, and the figure itself is the button that offers this one.
+                if self.attention.has_room_for(Awaited::Figure) {
+                    self.show_figure(SharedReport::from(*report).made_by(&plan.config), plan);
+                }
             }
             JobUpdate::Finished(_) => awaited.has_failed = true,
             JobUpdate::Slow => {}
@@ -58,10 +67,9 @@ impl TaskState {
         self.run_view.show(&report);
         self.apply_to_run_view(RunViewAction::Tab(RunViewTab::Cluster));
         self.run_view.apply(RunViewAction::Select(plan.figure.event));
-        self.workbench.show_pair(Column::Run, Column::Lesson);
+        self.reveal_run(Column::Lesson);
         let whole = RunPlan::whole(&report.scenario, report.seed);
-        self.planned =
-            Some(PlannedReport { report: report.clone(), config: plan.config.clone(), plan: whole });
+        self.planned = Some(PlannedReport { report: report.clone(), plan: whole });
         self.loaded_figure = Some((report, plan));
     }
 }

@@ -1,9 +1,10 @@
 //! The hunt that follows a green Run. Its find becomes one more failed scenario of that Run, and is shrunk at once.
 
-use super::{FailureAction, RunResults, RunViewTab, ScenarioStatus, SharedReport, TaskState, ToolProblem};
+use super::attention::{Awaited, LateResult};
+use super::{RunResults, ScenarioStatus, SharedReport, TaskState, ToolProblem};
 use crate::supervisor::JobUpdate;
-use protocol::failure::{FailingRun, HuntReport, OrderedRuns, Recheck, RunPlan, hunt_budget};
-use protocol::{Response, UNCAUGHT_ERROR};
+use protocol::Response;
+use protocol::failure::{HuntReport, OrderedRuns, Recheck, hunt_budget};
 
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct HuntState {
@@ -179,23 +180,9 @@ impl TaskState {
     }
 
     fn show_find(&mut self, report: &SharedReport) {
+        let report = self.runs.own(report.clone());
         self.runs.add_find(report.clone());
-        self.tell_unasked(report);
-    }
-
-    /// The columns stay as they are, because the learner may be reading.
-    pub(super) fn tell_unasked(&mut self, report: &SharedReport) {
-        self.run_view.show(report);
-        self.workbench.shows_all_results = false;
-        let checks = report.checks_with_invariant();
-        let failed = checks.iter().find(|check| check.outcome.is_fail() && check.name != UNCAUGHT_ERROR);
-        if let (Some(check), Some(config)) = (failed, self.runs.config.clone()) {
-            let run =
-                FailingRun { plan: RunPlan::whole(&report.scenario, report.seed), check: check.name.clone() };
-            self.failures.apply(FailureAction::Explain(config, run));
-            self.failures.is_unasked = true;
-            self.run_view.tab = RunViewTab::Story;
-        }
+        self.deliver(Awaited::Run, LateResult::Failure(report));
     }
 }
 

@@ -1,5 +1,6 @@
 //! The state of the course and the task page, as plain data. It uses no browser APIs, so it is tested natively.
 
+mod attention;
 mod course;
 mod culprit;
 mod debugger;
@@ -14,9 +15,11 @@ mod standing;
 mod task;
 mod task_runs;
 mod task_tools;
+mod task_visits;
 mod versions;
 mod workbench;
 
+pub use attention::{LateResult, TouchedPlace};
 pub use course::{CourseProgress, CourseTask, stages_passed};
 pub use culprit::CulpritSearch;
 pub use debugger::{
@@ -37,5 +40,6 @@ pub use run_view::{
 pub use runs::{RunConfig, RunFigures, RunResults, RunStatus, ScenarioResult, ScenarioStatus};
 pub use standing::Standing;
 pub use task::{LineJump, SolutionVisibility, TaskAction, TaskState};
+pub use task_visits::{BugReplay, VisitAction};
 pub use versions::ProgramVersions;
 pub use workbench::{Column, Reading, Screen, Workbench, WorkbenchAction};

@@ -1,6 +1,7 @@
 //! A reference-counted report that is compared by pointer. A trace can have tens of thousands of events,
 //! which is too many to compare on every render.
 
+use super::RunConfig;
 use crate::supervisor::JobUpdate;
 use protocol::Response;
 use std::cell::RefCell;
@@ -12,17 +13,20 @@ use trace::{
 use yew::Callback;
 
 #[derive(Debug, Clone)]
-pub struct SharedReport(Rc<ScenarioReport>);
+pub struct SharedReport {
+    report: Rc<ScenarioReport>,
+    config: Option<Rc<RunConfig>>,
+}
 
 impl From<ScenarioReport> for SharedReport {
     fn from(report: ScenarioReport) -> Self {
-        Self(Rc::new(report))
+        Self { report: Rc::new(report), config: None }
     }
 }
 
 impl PartialEq for SharedReport {
     fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.0, &other.0)
+        Rc::ptr_eq(&self.report, &other.report)
     }
 }
 
@@ -30,11 +34,21 @@ impl Deref for SharedReport {
     type Target = ScenarioReport;
 
     fn deref(&self) -> &ScenarioReport {
-        &self.0
+        &self.report
     }
 }
 
 impl SharedReport {
+    /// Ties the report to the program and the options that have produced it.
+    pub fn made_by(self, config: &RunConfig) -> Self {
+        Self { config: Some(Rc::new(config.clone())), ..self }
+    }
+
+    /// Every report of the task page has this. Whatever repeats the run must use it, and not the latest configuration.
+    pub fn config(&self) -> Option<&RunConfig> {
+        self.config.as_deref()
+    }
+
     /// Holds the trace of a live session for the views of judged runs. It has no checks, statistics or digest.
     pub fn unjudged(trace: Trace) -> Self {
         Self::from(ScenarioReport {

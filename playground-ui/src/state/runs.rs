@@ -199,9 +199,10 @@ impl RunResults {
         self.most_relevant()?.report.as_ref().filter(|report| !self.is_busy() && report.exception().is_some())
     }
 
-    /// Returns the diagnostics of the learner's program, without duplicates.
+    /// Returns the diagnostics of the latest run's program, without duplicates.
     pub fn program_diagnostics(&self) -> Vec<&Diagnostic> {
         let reports = self.scenarios.iter().filter_map(|result| result.report.as_ref());
+        let reports = reports.filter(|report| report.config() == self.config.as_ref());
         let all = self.load_errors.iter().chain(reports.flat_map(|report| &report.diagnostics));
         let mut unique: Vec<&Diagnostic> = Vec::new();
         for diagnostic in all.filter(|diagnostic| diagnostic.origin == Origin::Program) {
@@ -283,11 +284,15 @@ impl RunResults {
                 }
                 self.current.insert(worker, CurrentScenario { scenario, has_report: false });
             }
-            Response::Report(report) => self.handle_report(worker, SharedReport::from(*report)),
+            Response::Report(report) => self.handle_report(worker, self.own((*report).into())),
             Response::Judged { .. } => self.finish_current(worker),
             Response::LoadFailed { diagnostics } => self.load_errors = diagnostics,
             _ => {}
         }
+    }
+
+    pub(super) fn own(&self, report: SharedReport) -> SharedReport {
+        report.made_by(self.config.as_ref().expect("only a run that has started reports"))
     }
 
     /// A seed without a report has passed, because the worker reports only first seeds and failures.

@@ -1,5 +1,6 @@
 //! The root of the task page's state, and the reducer that applies actions to it.
 
+use super::attention::{Attention, Awaited, LateResult, TouchedPlace};
 use super::debugger::{DebuggerAction, DebuggerState};
 use super::failures::{FailureAction, FailureTools, PlannedReport};
 use super::figure::{AwaitedFigure, FigurePlan};
@@ -7,6 +8,7 @@ use super::hunt::{HuntAction, HuntState};
 use super::report::SharedReport;
 use super::run_view::{Inspection, RunViewAction, RunViewState};
 use super::runs::{RunConfig, RunResults};
+use super::task_visits::{BugReplay, VisitAction};
 use super::workbench::{Column, Reading, Workbench, WorkbenchAction};
 use crate::store::{BestResults, Draft, TaskProgress};
 use crate::supervisor::JobUpdate;
@@ -58,6 +60,10 @@ pub struct TaskState {
     pub hunt: HuntState,
     /// Whether the Run under way has yet to bring its column into view.
     pub(super) is_run_unseen: bool,
+    pub attention: Attention,
+    /// The result that has arrived while the learner was using the run view.
+    pub offer: Option<LateResult>,
+    pub bug_replay: Option<BugReplay>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -118,6 +124,10 @@ pub enum TaskAction {
     /// Tells the story of the failed check with this name.
     Explain(SharedReport, String),
     Failure(FailureAction),
+    SearchUpdate(u32, JobUpdate),
+    Touched(TouchedPlace),
+    AcceptOffer,
+    Visit(VisitAction),
     Hunt(HuntAction),
     Debugger(DebuggerAction),
     /// Lists every time that a line of the editor ran.
@@ -158,6 +168,9 @@ impl TaskState {
             best: BestResults::default(),
             hunt: HuntState::default(),
             is_run_unseen: false,
+            attention: Attention::awaiting(Awaited::Run),
+            offer: None,
+            bug_replay: None,
         }
     }
 
@@ -192,10 +205,12 @@ impl TaskState {
     fn apply(&mut self, action: TaskAction) {
         self.route(action);
         self.stop_outdated_hunt();
+        self.drop_shown_offer();
         self.update_debugger();
         self.leave_closed_tab();
     }
 
+    #[expect(clippy::too_many_lines, reason = "a table with one line for each action")]
     fn route(&mut self, action: TaskAction) {
         match action {
             TaskAction::Edited(text) => self.draft.text = text,
@@ -219,15 +234,17 @@ impl TaskState {
             TaskAction::OpenStage(number, progress) => self.open_stage(number, progress),
             TaskAction::RevealHint => self.hints_revealed += 1,
             TaskAction::SetSolution(solution) => self.solution = solution,
-            TaskAction::OpenFigure(name) => {
-                self.awaited_figure = Some(AwaitedFigure { name, has_failed: false })
-            }
+            TaskAction::OpenFigure(name) => self.await_figure(name),
             TaskAction::FigureUpdate(plan, update) => self.handle_figure_update(plan, update),
             TaskAction::ShowRun(report) => _ = self.show(&report),
             TaskAction::ShowInRun(report, action) => self.show(&report).apply(action),
             TaskAction::ShowWitness(report, check) => self.show_witness(&report, &check),
             TaskAction::Explain(report, check) => self.explain(&report, check),
             TaskAction::Failure(action) => self.apply_to_tools(action),
+            TaskAction::SearchUpdate(job, update) => self.handle_search_update(job, update),
+            TaskAction::Touched(place) => self.touch(place),
+            TaskAction::AcceptOffer => self.accept_offer(),
+            TaskAction::Visit(action) => self.apply_to_visit(action),
             TaskAction::Hunt(action) => self.apply_to_hunt(action),
             TaskAction::RunView(action) => self.apply_to_run_view(action),
             TaskAction::Debugger(action) => self.apply_to_debugger(action),
@@ -246,6 +263,7 @@ impl TaskState {
         self.debugger.apply(DebuggerAction::Close, &mut self.run_view);
         (self.runs, self.run_view, self.planned, self.awaited_figure) = Default::default();
         (self.failures.focus, self.failures.search) = (None, None);
+        (self.offer, self.bug_replay) = (None, None);
         self.hunt.reset();
         (self.workbench.reading, self.workbench.shows_all_results) = (Reading::Lesson, false);
         self.workbench.show_pair(Column::Lesson, Column::Code);
@@ -254,10 +272,9 @@ impl TaskState {
     /// Returns what a worker needs to repeat the run of the run view.
     pub fn shown_run(&self) -> Option<(RunConfig, RunPlan)> {
         let report = self.run_view.judged.as_ref()?;
-        match self.planned.as_ref().filter(|planned| planned.report == *report) {
-            Some(planned) => Some((planned.config.clone(), planned.plan.clone())),
-            None => Some((self.runs.config.clone()?, RunPlan::whole(&report.scenario, report.seed))),
-        }
+        let plan =
+            self.shown_plan().cloned().unwrap_or_else(|| RunPlan::whole(&report.scenario, report.seed));
+        Some((report.config()?.clone(), plan))
     }
 
     /// Like [`Self::shown_run`], but with the viewer's actions.

@@ -212,3 +212,66 @@ fn a_hunt_ignores_the_runs_of_an_older_job_and_those_after_an_edit() {
     use_up_budget(&mut state, 1, HuntReport::default());
     assert_eq!((state.hunt.has_survived(), state.hunt.phase), (false, HuntPhase::Stopped));
 }
+
+fn finish_run(state: &mut TaskState) {
+    state.apply(TaskAction::RunUpdate(JobUpdate::Finished(JobOutcome::Completed)));
+}
+
+fn shown_program(state: &TaskState) -> String {
+    state.shown_run().unwrap().0.program.to_string()
+}
+
+/// Returns a page that shows a run of `pass`, while a Run of `x = 1` is under way.
+fn running_again() -> TaskState {
+    let mut state = state();
+    run_until_first_report(&mut state);
+    finish_run(&mut state);
+    state.apply(TaskAction::Edited("x = 1".to_owned()));
+    run_until_first_report(&mut state);
+    state
+}
+
+#[test]
+fn the_run_in_view_keeps_its_program_during_the_next_run() {
+    let mut state = running_again();
+    assert_eq!(shown_program(&state), "pass");
+    assert!(state.is_shown_run_edited());
+    finish_run(&mut state);
+    assert_eq!(shown_program(&state), "x = 1");
+}
+
+#[test]
+fn a_result_waits_behind_a_button_only_if_the_learner_has_used_the_run_in_view() {
+    for (place, shown) in [(TouchedPlace::RunView, "pass"), (TouchedPlace::Column(Column::Code), "x = 1")] {
+        let mut state = running_again();
+        state.apply(TaskAction::Touched(place));
+        finish_run(&mut state);
+        assert_eq!(shown_program(&state), shown);
+        state.apply(TaskAction::AcceptOffer);
+        assert_eq!(shown_program(&state), "x = 1");
+    }
+}
+
+#[test]
+fn a_result_opens_beside_the_column_of_a_busy_learner() {
+    for column in [Column::Lesson, Column::Code] {
+        let mut state = state();
+        state.apply(TaskAction::RunRequested(config(&state)));
+        state.apply(TaskAction::Touched(TouchedPlace::Column(column)));
+        finish_run(&mut state);
+        assert_eq!(columns(&state, Screen::Phone), [column]);
+        assert_eq!(columns(&state, Screen::Laptop), [column, Column::Run]);
+    }
+}
+
+#[test]
+fn the_results_of_a_visit_return_only_to_their_program() {
+    let mut visit = running_again();
+    finish_run(&mut visit);
+    for (program, has_results) in [("x = 1", true), ("x = 2", false)] {
+        let mut state = state();
+        state.apply(TaskAction::Edited(program.to_owned()));
+        state.apply(TaskAction::Visit(VisitAction::Resume(Rc::new(visit.clone()))));
+        assert_eq!(state.has_results(), has_results);
+    }
+}

@@ -1,9 +1,11 @@
 //! How the picture, the story and the debugger take turns in the run's column.
 
+use super::attention::{Attention, Awaited, LateResult};
 use super::{
     Column, DebuggerAction, FailureAction, RunViewAction, RunViewState, RunViewTab, SharedReport, TaskState,
 };
 use super::{FailureFocus, StoryState, failure_event};
+use crate::supervisor::JobUpdate;
 use picture::RunCursor;
 use protocol::debug::{CodeLine, DebugQuery};
 use protocol::failure::{FailingRun, RunPlan};
@@ -42,6 +44,7 @@ impl TaskState {
                 | DebuggerAction::Search(_)
                 | DebuggerAction::ShowSearch(_)
         ) {
+            self.attention = Attention::ON_RUN_VIEW;
             self.show_beside_code(RunViewTab::Variables);
         }
         self.debugger.apply(action, &mut self.run_view);
@@ -70,6 +73,7 @@ impl TaskState {
     }
 
     pub(super) fn show(&mut self, report: &SharedReport) -> &mut RunViewState {
+        self.attention = Attention::ON_RUN_VIEW;
         self.run_view.show(report);
         if self.run_view.tab == RunViewTab::Story {
             self.run_view.tab = RunViewTab::Cluster;
@@ -124,7 +128,7 @@ impl TaskState {
 
     pub(super) fn explain(&mut self, report: &SharedReport, check: String) {
         let run = FailingRun { plan: RunPlan::whole(&report.scenario, report.seed), check };
-        if let Some(config) = self.runs.config.clone() {
+        if let Some(config) = report.config().cloned() {
             self.apply_to_tools(FailureAction::Explain(config, run));
         }
     }
@@ -135,7 +139,18 @@ impl TaskState {
         }
     }
 
+    pub(super) fn handle_search_update(&mut self, job: u32, update: JobUpdate) {
+        let Some(story) = self.failures.handle_search_update(job, update) else { return };
+        if self.attention == Attention::awaiting(Awaited::Search) {
+            self.reveal_run(Column::Code);
+        }
+        self.deliver(Awaited::Search, LateResult::Counterexample(story.into()));
+    }
+
     pub(super) fn apply_to_tools(&mut self, action: FailureAction) {
+        if let Some(result) = awaited_after(&action) {
+            self.attention = Attention::awaiting(result);
+        }
         if action == FailureAction::CloseFocus {
             self.return_to_results();
         }
@@ -145,11 +160,26 @@ impl TaskState {
         if self.failures.openings != openings {
             self.show_beside_code(RunViewTab::Story);
         }
-        let Some((planned, event)) = run else { return };
+        // Otherwise the learner is using the run in view, and each step of the story leads to this one.
+        let Some((planned, event)) = run.filter(|_| self.attention.has_room_for(Awaited::Story)) else {
+            return;
+        };
         self.run_view.show(&planned.report);
         if let Some(event) = event {
             self.run_view.apply(RunViewAction::Select(event));
         }
         self.planned = Some(planned);
+    }
+}
+
+const fn awaited_after(action: &FailureAction) -> Option<Awaited> {
+    match action {
+        FailureAction::Explain(..)
+        | FailureAction::OpenLink(..)
+        | FailureAction::Story(_)
+        | FailureAction::StartPlaying(..)
+        | FailureAction::Play(_) => Some(Awaited::Story),
+        FailureAction::StartSearch(..) => Some(Awaited::Search),
+        FailureAction::CloseFocus | FailureAction::FocusUpdate(..) | FailureAction::StopSearch => None,
     }
 }

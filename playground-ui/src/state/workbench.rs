@@ -6,7 +6,7 @@ pub struct Workbench {
     /// The column that came into view last. A phone shows only this one.
     pub current: Column,
     /// The column that a laptop shows beside it.
-    partner: Column,
+    pub(super) partner: Column,
     /// Whether the learner has hidden the lesson on a wide screen.
     pub is_lesson_hidden: bool,
     /// Whether every screen shows only the current column.

@@ -52,6 +52,17 @@ impl HuntRecord {
         *self == Self::default()
     }
 
+    /// Returns the finds of the bugs that are open at this stage.
+    pub fn open_finds(&self, card: &TaskCard, stage: usize) -> Vec<HuntRun> {
+        let open: BTreeSet<_> = self.open_hunts(card, stage).collect();
+        self.finds.iter().filter(|(hunt, _)| open.contains(hunt)).cloned().collect()
+    }
+
+    /// Returns whether the find is an invariant that broke in a scenario, and not in a hunt.
+    pub fn is_from_run((hunt, _): &HuntRun) -> bool {
+        hunt.starts_with(RUN_OF_STAGE)
+    }
+
     /// A stage also runs the hunts of the earlier stages, so it has their bugs too.
     pub fn has_open_bug(&self, card: &TaskCard, stage: usize) -> bool {
         self.open_hunts(card, stage).next().is_some()

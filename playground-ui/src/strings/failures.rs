@@ -177,12 +177,13 @@ pub mod hunt {
         format!("The scenarios pass, but run {runs} of the hunt fails. You keep your progress.")
     }
 
-    /// The title of a task follows each of these.
     pub mod background {
-        pub const RUNNING: &str = "The hunt goes on in";
-        pub const SURVIVED: &str = "The hunt found no failure in";
-        pub const FOUND: &str = "The hunt found a bug in";
-        pub const UNDECIDED: &str = "The hunt couldn't tell in";
+        pub const RUNNING: &str = "The hunt goes on";
+        pub const SURVIVED: &str = "The hunt found no failure";
+        pub const FOUND: &str = "The hunt found a bug";
+        pub const UNDECIDED: &str = "The hunt couldn't tell";
+        /// Joins one of these to the title of a task.
+        pub const IN: &str = " in ";
     }
 }
 

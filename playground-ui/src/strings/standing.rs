@@ -6,8 +6,11 @@ pub const PASSED: &str = "Passed";
 pub const OPEN_BUG: &str = "Open bug";
 pub const SURVIVED: &str = "Survived the hunt";
 pub const OPEN_BUGS: &str = "Open bugs:";
-pub const BUG_TITLE: &str = "A hunt has found a bug, which is still open.";
-pub const BUG_ADVICE: &str = "Run repeats the failing run. The bug closes when your program survives a hunt.";
+pub const BUG_TITLE: &str = "A bug that was found earlier is still open.";
+pub const BUG_ADVICE: &str =
+    "It closes when your program passes a Run with no broken invariant, and survives any hunt that follows.";
+pub const BUG_REPLAYED: &str =
+    "The page has repeated the run of the open bug, and your program has failed it.";
 pub const EARNED: &str = "Achievement earned.";
 pub const TESTED: &str = "That tests this goal, but can't prove it:";
 pub const SURVIVED_EARLIER: &str = "One of your programs survived the hunt.";
@@ -20,6 +23,10 @@ pub fn survived(runs: u64, crashes: u64, cuts: u64) -> String {
     let parts: Vec<_> = happened.map(|(count, one, several)| counted(count, one, several)).collect();
     let with = if parts.is_empty() { "" } else { " with " };
     format!("One of your programs survived {runs}{with}{}.", parts.join(" and "))
+}
+
+pub fn stage_of_bug(number: usize) -> String {
+    format!("Go to stage {number}, where the bug begins")
 }
 
 pub fn goal(task: &str) -> String {

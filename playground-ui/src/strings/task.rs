@@ -126,6 +126,9 @@ pub mod run {
     pub const CHANGED: &str = "Press Run to test your changes";
     pub const PASSED: &str = "All checks passed";
     pub const UNLOADABLE: &str = "No scenario could run";
+    pub const OFFER: &str = "You still see the run that you were using.";
+    pub const SHOW_NEW_RUN: &str = "Show the new run";
+    pub const SHOW_FAILURE: &str = "Show the new failure";
     pub const ORDER_FAILED: &str = "An order of events fails";
     pub const SLOW: &str = "This run is taking a long time. You can keep waiting, or stop it and look for an \
         endless loop in your program.";

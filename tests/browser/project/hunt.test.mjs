@@ -5,20 +5,12 @@ import { openTask, run, setProgram } from "../support/course.mjs";
 import { choose, download } from "../support/files.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { netsplit } from "../support/program.mjs";
+import { WRAPPING } from "../support/projects.mjs";
 import { LAPTOP, button, link, part, says } from "../support/session.mjs";
 import { loadBackup, saveBackup, storeRecords } from "../support/work.mjs";
 
 const STAGE = "projects/unique-ids?stage=2";
 
-// No scenario of the first two stages asks one node for 90 IDs.
-const WRAPPING = `from sim import node, reply
-sent = []
-
-@node.on("generate")
-def generate(msg):
-    sent.append(1)
-    reply(msg, {"type": "generate_ok", "id": f"{node.id}-{len(sent) % 90}"})
-`;
 const RIGHT = WRAPPING.replace(" % 90", "");
 
 async function runProgram(page, program) {
@@ -71,6 +63,8 @@ test("the hunt of a stage goes on in the next stage, and its button ends its wor
   await link(part(page, "solved"), "Next stage").click();
   await says(page, "background-hunt", "The hunt goes on");
   await expect.poll(() => page.workers().length).toBeGreaterThan(2);
+  await part(page, "background-hunt").click();
+  await assertAccessible(page);
   await button(page, "Stop the hunt").click();
   await expect.poll(() => page.workers().length).toBe(2);
   await expect(part(page, "background-hunt")).toHaveCount(0);

@@ -33,3 +33,16 @@ export async function explainAtOnce(page) {
     expect(await part(page, "story").count()).toBe(1);
   }).toPass();
 }
+
+/** Returns a program for the project "Unique IDs" that responds with this Python expression. */
+export const idProgram = (id) => `from sim import node, reply
+sent = []
+
+@node.on("generate")
+def generate(msg):
+    sent.append(1)
+    reply(msg, {"type": "generate_ok", "id": ${id}})
+`;
+
+// No scenario of the first two stages asks one node for 90 IDs, so only a hunt finds this bug.
+export const WRAPPING = idProgram('f"{node.id}-{len(sent) % 90}"');

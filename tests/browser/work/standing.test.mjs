@@ -28,7 +28,8 @@ test("a find stays open until a hunt is survived, and opens again if the bug ret
   await says(page, "story-reason", "Expected: ");
   await assertAccessible(page);
   await page.reload();
-  await expect(part(page, "open-bug")).toBeInViewport();
+  await expect(part(page, "replayed-bug")).toBeInViewport();
+  await says(page, "story-reason", "Expected: ");
   await assertAccessible(page);
   const older = await saveBackup(page);
   await run(page);

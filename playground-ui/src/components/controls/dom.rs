@@ -26,6 +26,11 @@ pub fn find_in_page(selector: &str) -> Option<Element> {
     crate::view::document()?.query_selector(selector).ok()?
 }
 
+/// Something that arrives late must then leave the focus and the editor's file alone.
+pub fn is_typing() -> bool {
+    find_in_page(":is(.editor, textarea, input[type=text], input[type=search]):focus-within").is_some()
+}
+
 pub fn focus(element: Option<Element>) {
     let element = element.filter(|_| may_take_focus());
     // If this fails, the viewer can still get there with the Tab key.

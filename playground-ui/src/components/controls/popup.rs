@@ -1,7 +1,7 @@
 //! The behaviour of a panel that a button opens: Escape closes it, and so does a press or the focus outside.
 
 use super::dom::{find, focus, targets};
-use gloo::events::{EventListener, EventListenerOptions};
+use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
 use wasm_bindgen::JsCast as _;
 use web_sys::Node;
 use yew::prelude::*;
@@ -22,6 +22,10 @@ pub fn use_popup(root: &NodeRef, commands: Option<&'static str>) -> UseStateHand
             Some(event) => event.key() == "Escape",
             None => event.type_() == "click" && commands.is_some_and(|commands| targets(event, commands)),
         };
+        // Safari leaves the focus on the body after a click on the button.
+        if is_done && event.type_() == "keydown" && (is_inside || !targets(event, "#app")) {
+            event.prevent_default();
+        }
         if is_done && is_inside {
             focus(find(&root, "button"));
         }
@@ -31,7 +35,7 @@ pub fn use_popup(root: &NodeRef, commands: Option<&'static str>) -> UseStateHand
     };
     use_effect_with(*is_open, move |is_open| {
         let listeners = crate::view::window().filter(|_| *is_open).map(|window| {
-            let options = EventListenerOptions::run_in_capture_phase();
+            let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
             ["pointerdown", "focusin", "keydown", "click"]
                 .map(|name| EventListener::new_with_options(&window, name, options, on_event.clone()))
         });

@@ -6,7 +6,7 @@ mod values;
 mod why;
 
 use super::controls::icon::{Icon, IconKind};
-use crate::components::controls::dom::{focus, has_modifier, targets};
+use crate::components::controls::dom::{self, focus, has_modifier, targets};
 use crate::state::{DebuggerAction, DebuggerState, FileLines};
 use crate::strings::debugger as texts;
 use protocol::why::WhyQuestion;
@@ -44,8 +44,8 @@ pub fn debug_button(is_open: bool, on_action: &Callback<DebuggerAction>) -> Html
 pub fn Debugger(props: &DebuggerProps) -> Html {
     let DebuggerProps { debugger, on_action, .. } = props;
     let (next_button, lines) = (use_node_ref(), use_context::<FileLines>().unwrap_or_default());
-    // A click in the gutter leaves the focus in the editor.
-    let takes_focus = debugger.search.is_none();
+    // A click in the gutter leaves the focus in the editor. So does a panel that loads while the learner types.
+    let takes_focus = debugger.search.is_none() && !dom::is_typing();
     let body = use_node_ref();
     let first = if debugger.why.needs_worker { body.clone() } else { next_button.clone() };
     use_effect_with((), move |()| focus(first.cast().filter(|_| takes_focus)));

@@ -1,7 +1,7 @@
 //! A WASI module in place of the program: the page takes the file, and a card stands where the editor was.
 
 use crate::components::FileButton;
-use crate::components::controls::dom::{find, focus};
+use crate::components::controls::dom::{find, focus, reveal};
 use crate::components::{Notice, NoticeLevel};
 use crate::hooks::{ModuleInput, ModuleStatus, use_file_drops, use_module_check};
 use crate::strings::{common, external as texts};
@@ -30,17 +30,19 @@ pub fn ModuleDrop(ModuleDropProps { slot, on_change, children }: &ModuleDropProp
         ModuleStatus::Refused(message) => Some((NoticeLevel::Error, message.clone(), common::CLOSE)),
         ModuleStatus::NotStored => Some((NoticeLevel::Warning, texts::NOT_STORED.to_owned(), common::CLOSE)),
     };
+    let node = use_node_ref();
+    use_effect_with((node.clone(), notice.is_some()), |(node, _)| reveal(node, ".notice"));
     html! {
         <ContextProvider<ModuleInput> context={input}>
-            { children.clone() }
             <div class="module-target" hidden={!is_dragging}><strong>{ texts::DROP }</strong>{ texts::PRIVATE }</div>
-            <div class="module-status">
+            <div ref={node} class="module-status">
                 if let Some((level, title, label)) = notice {
                     <Notice {level} {title} test_id="module-status">
                         <button type="button" class="button is-small" onclick={move |_| status.set(ModuleStatus::Idle)}>{ label }</button>
                     </Notice>
                 }
             </div>
+            { children.clone() }
         </ContextProvider<ModuleInput>>
     }
 }

@@ -1,7 +1,6 @@
 //! Lets the learner choose the next event by hand. Each message or node is a row with its possible moves.
 
 use super::ToolContext;
-use crate::components::controls::dom::focus;
 use crate::components::controls::markdown::render_code_spans;
 use crate::state::{FailureAction, PlayAction, PlayState};
 use crate::strings::failures::{self, play as texts};
@@ -18,7 +17,6 @@ pub struct PlayViewProps {
 pub fn PlayView(props: &PlayViewProps) -> Html {
     let PlayViewProps { state, context } = props;
     let options = state.next.as_ref().map(|next| next.options.as_slice()).unwrap_or_default();
-    let list = use_list_focus(state);
     let action = |action, is_on: bool| is_on.then_some(FailureAction::Play(action));
     let explain = state.failing_run().map(|run| FailureAction::Explain(state.config.clone(), run));
     let may_suggest = !options.is_empty() && !state.is_moving && !state.is_suggesting;
@@ -36,24 +34,11 @@ pub fn PlayView(props: &PlayViewProps) -> Html {
                 if explain.is_some() { { context.button(failures::EXPLAIN, "is-primary", explain) } }
             </p>
             { context.problem(state.problem.as_ref(), state.config.seed) }
-            <ul ref={list} class="moves" tabindex="-1" aria-label={texts::MOVES} aria-busy={state.is_moving.to_string()} data-test="moves">
+            <ul class="moves" tabindex="-1" aria-label={texts::MOVES} aria-busy={state.is_moving.to_string()} data-test="moves">
                 { rows(options, props) }
             </ul>
         </>
     }
-}
-
-/// The button of a move disappears with its message. The list then takes the focus, so that Tab leads to the next move.
-#[hook]
-fn use_list_focus(state: &PlayState) -> NodeRef {
-    let list = use_node_ref();
-    use_effect_with((list.clone(), state.next.clone()), |(list, _)| {
-        let active = crate::view::document().and_then(|document| document.active_element());
-        if active.is_none_or(|active| active.tag_name() == "BODY") {
-            focus(list.cast());
-        }
-    });
-    list
 }
 
 fn status(state: &PlayState) -> String {

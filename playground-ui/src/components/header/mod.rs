@@ -3,6 +3,7 @@
 pub mod backup;
 pub mod footer;
 pub mod help;
+pub mod hunts;
 
 use super::controls::dom::{find_in_page, focus, targets};
 use super::controls::icon::{Icon, IconKind};
@@ -16,6 +17,7 @@ use crate::view::{fragment, is_player, on_site};
 use backup::BackupMenu;
 use gloo::events::EventListener;
 use help::Help;
+use hunts::HuntMenu;
 use wasm_bindgen::JsCast as _;
 use yew::prelude::*;
 
@@ -61,6 +63,7 @@ pub fn Header(props: &HeaderProps) -> Html {
                     { props.children.clone() }
                 }
             </div>
+            <HuntMenu />
             { props.tools.clone() }
             <MoreMenu node={menu.clone()} />
             <BackupMenu />
@@ -87,6 +90,7 @@ fn embed_bar(props: &HeaderProps) -> Html {
     html! {
         <header class="bar">
             { props.children.clone() }
+            <HuntMenu />
             { props.tools.clone() }
             <a class="bar-home" href={on_site(&fragment())}><Logo /><span>{ strings::embed::OPEN }</span></a>
         </header>
@@ -130,7 +134,8 @@ fn use_help_shortcut(help: &UseStateHandle<bool>) {
                     event.dyn_ref::<KeyboardEvent>().is_some_and(|event| shortcut(event) == "?");
                 if is_help_key
                     && targets(event, "[data-shortcuts]")
-                    && !targets(event, "input, select, textarea")
+                    && !targets(event, "input, select, textarea, dialog")
+                    && !event.default_prevented()
                 {
                     help.set(true);
                 }

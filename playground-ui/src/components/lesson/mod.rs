@@ -54,7 +54,7 @@ pub fn Lesson(props: &LessonProps) -> Html {
             </ul>
             if let Some(stage) = props.stage { { stages::stepper(task, stage, &props.stages) } }
             if standing == Standing::OpenBug {
-                { open_bug_notice() }
+                { open_bug_notice(&task.id, &props.stages, props.stage) }
             } else if is_solved && !props.has_failure {
                 { achievement(&task.id, &task.card, standing) }
             }

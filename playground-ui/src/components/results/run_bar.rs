@@ -58,6 +58,7 @@ pub fn SeedField(props: &SeedFieldProps) -> Html {
     let on_submit = on_submit.clone();
     let on_key_down = Callback::from(move |event: KeyboardEvent| {
         if event.key() == "Enter" {
+            event.prevent_default();
             on_submit.emit(());
         }
     });

@@ -225,6 +225,7 @@ impl SessionControls {
     pub fn handle_key(self: &Rc<Self>, event: KeyboardEvent) {
         if has_modifier(&event)
             || event.repeat()
+            || event.default_prevented()
             || targets(&event, ".dialog, form, select, .session-code, .debugger")
         {
             return;

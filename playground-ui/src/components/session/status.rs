@@ -1,5 +1,5 @@
 //! Tells the viewer how the session is doing. Each text has a reserved place or lies on top of the stage, so
-//! nothing moves when it appears.
+//! nothing moves when it appears. Only the notice of a problem takes room, because it would cover nodes.
 
 use super::controls::{SessionControls, ViewerIntent};
 use crate::components::controls::notice::{Notice, NoticeLevel};

@@ -35,7 +35,7 @@ pub fn link_row(label: &str, links: Vec<Html>) -> Option<Html> {
 /// Shows how long the tasks take, after a button for the first unsolved one.
 pub fn start_row(tasks: &[&CourseTask], start_label: &str) -> Html {
     let has_begun = tasks.iter().any(|task| task.progress.tried);
-    let button = tasks.iter().find(|task| !task.progress.is_solved()).map(|task| {
+    let button = tasks.iter().find(|task| task.needs_work()).map(|task| {
         let label = if has_begun { &texts::resume(&task.card.title) } else { start_label };
         link(task_route(task), "button is-primary", label)
     });

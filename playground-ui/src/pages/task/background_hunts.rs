@@ -1,10 +1,10 @@
-//! The hunts whose page the learner has left. They run one at a time, and a note in the corner tells how they end.
+//! The hunts whose page the learner has left. They run one at a time, and a button in the header tells how they end.
 
 use super::hunt_jobs::{HuntJob, use_hunt};
-use crate::components::{IconKind, icon_button, standing_icon};
-use crate::state::{HuntAction, HuntState, Standing};
-use crate::strings::common;
-use crate::strings::failures::hunt::{STOP, background as texts};
+use crate::components::{HuntEntry, HuntNews};
+use crate::route::Destination;
+use crate::state::{HuntAction, HuntState};
+use crate::strings::failures::hunt::background as texts;
 use gloo::timers::callback::Timeout;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -25,6 +25,30 @@ struct BackgroundHunt {
     key: u32,
     job: Rc<HuntJob>,
     hunt: HuntState,
+}
+
+impl BackgroundHunt {
+    fn news(&self) -> HuntNews {
+        match self.hunt.runs.total.find {
+            _ if self.hunt.is_running() => HuntNews::Running,
+            _ if self.hunt.has_survived() => HuntNews::Survived,
+            Some(_) => HuntNews::Found,
+            None => HuntNews::Undecided,
+        }
+    }
+
+    fn destination(&self) -> Destination {
+        let HuntJob { task, stage, .. } = &*self.job;
+        let id = stage.map_or_else(|| task.id.clone(), |number| tracks::stage_id(&task.id, number));
+        let title = task.card.title_at(*stage).expect("the hunt began at this stage");
+        Destination { href: format!("#/{id}").into(), title: title.into() }
+    }
+
+    fn in_header(&self, on_action: &Callback<BackgroundAction>) -> HuntEntry {
+        let key = self.key;
+        let on_remove = on_action.reform(move |_| BackgroundAction::Remove(key));
+        HuntEntry { news: self.news(), task: self.destination(), on_remove }
+    }
 }
 
 #[derive(Clone, Default)]
@@ -76,10 +100,11 @@ pub fn BackgroundHunts(props: &BackgroundHuntsProps) -> Html {
         let is_waiting = entry.hunt.is_running() && active != Some(entry.key);
         html! { <HuntNote key={entry.key} entry={entry.clone()} {is_waiting} /> }
     };
+    let entries: Rc<[_]> = queue.hunts.iter().map(|entry| entry.in_header(&on_action)).collect();
     html! {
         <ContextProvider<Callback<BackgroundAction>> context={on_action}>
-            <>{ props.children.clone() }</>
-            <div class="background-hunts" aria-live="polite">{ for queue.hunts.iter().map(note) }</div>
+            <ContextProvider<Rc<[HuntEntry]>> context={entries}>{ props.children.clone() }</ContextProvider<Rc<[HuntEntry]>>>
+            <div class="visually-hidden hunt-news" aria-live="polite">{ for queue.hunts.iter().map(note) }</div>
         </ContextProvider<Callback<BackgroundAction>>>
     }
 }
@@ -90,31 +115,16 @@ struct HuntNoteProps {
     is_waiting: bool,
 }
 
+/// Works on a hunt, and tells screen readers how it goes.
 #[component]
 fn HuntNote(HuntNoteProps { entry, is_waiting }: &HuntNoteProps) -> Html {
     let (BackgroundHunt { job, hunt, .. }, key) = (entry, entry.key);
     let on_action = use_background_hunts();
     let on_update = on_action.reform(move |action| BackgroundAction::Update(key, action));
     use_hunt((!is_waiting).then(|| Rc::clone(job)), hunt, on_update);
-    let on_remove = on_action.reform(move |_: MouseEvent| BackgroundAction::Remove(key));
     use_memo(hunt.has_survived(), |has_survived| {
         has_survived
             .then(|| Timeout::new(SURVIVAL_SHOWN_MS, move || on_action.emit(BackgroundAction::Remove(key))))
     });
-    let (standing, text) = match hunt.runs.total.find {
-        _ if hunt.is_running() => (None, texts::RUNNING),
-        _ if hunt.has_survived() => (Some(Standing::Survived), texts::SURVIVED),
-        Some(_) => (Some(Standing::OpenBug), texts::FOUND),
-        None => (None, texts::UNDECIDED),
-    };
-    let id = job.stage.map_or_else(|| job.task.id.clone(), |number| tracks::stage_id(&job.task.id, number));
-    let (icon, label) =
-        if hunt.is_running() { (IconKind::Stop, STOP) } else { (IconKind::Close, common::CLOSE) };
-    html! {
-        <p data-test="background-hunt">
-            { standing.map(standing_icon) }{ text }{ " " }
-            <a href={format!("#/{id}")} onclick={(!hunt.is_running()).then(|| on_remove.clone())}>{ job.task.card.title_at(job.stage) }</a>
-            { icon_button(icon, label, on_remove) }
-        </p>
-    }
+    html! { <p>{ entry.news().text() }{ texts::IN }{ entry.destination().title }</p> }
 }

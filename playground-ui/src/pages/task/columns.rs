@@ -1,7 +1,7 @@
 //! The frame of the three columns. A hidden column leaves a strip in its place, or a tab on a phone.
 
 use super::panes::Panes;
-use crate::components::dom::{find_in_page, focus};
+use crate::components::dom::{find_in_page, focus, is_inside};
 use crate::components::{InMenu, MenuGroup, standing_icon};
 use crate::editor::EditorHandle;
 use crate::state::{Column, Screen, Standing, WorkbenchAction};
@@ -95,4 +95,22 @@ pub fn use_visible_focus(panes: &Panes<'_>) {
             focus_column(bench.current, &editor);
         }
     });
+}
+
+/// If a tablet is turned or a window shrinks, the column with the focus stays in view.
+#[hook]
+pub fn use_focused_column(panes: &Panes<'_>) {
+    // An effect could come after the browser has taken the focus from a hidden column.
+    use_memo(panes.screen, |_| {
+        let focused = find_in_page("#app :focus").and_then(|element| column_of(&element));
+        if let Some(column) = focused {
+            panes.arrange(WorkbenchAction::Show(column)).emit(());
+        }
+    });
+}
+
+/// A strip only stands in for its column, and isn't part of it.
+pub fn column_of(element: &web_sys::Element) -> Option<Column> {
+    let content = |column: Column| format!("[data-column={}] > :not(.column-strip)", column.slug());
+    Column::ALL.into_iter().find(|column| is_inside(element, &content(*column)))
 }

@@ -7,8 +7,8 @@ use super::page_hunt::use_page_hunt;
 use super::parallel_run::ParallelRun;
 use super::run_source::use_run_source;
 use super::stages::{addressed_stage, load_progress, use_saved_progress};
+use super::visits::{use_bug_replay, use_visits};
 use crate::hooks::{ProgramSlot, use_carried_program, use_storage_revision};
-use crate::route::use_fragment;
 use crate::services::use_services;
 use crate::session::{RunSource, SessionOptions};
 use crate::state::{Inspection, RunConfig, RunViewAction, Standing, TaskAction, TaskState};
@@ -112,6 +112,7 @@ pub fn use_task_controller(task: &Rc<Task>) -> TaskController {
     use_page_hunt(task, &state);
     use_task_debugger(task, &state);
     use_traced_file(task, &state);
+    use_bug_replay(task, &state);
     let run = run_callback(task, &state, jobs.clone());
     let inspect = inspect_callback(task, &state, jobs.clone());
     let stop = Callback::from(move |()| jobs.cancel_run());
@@ -162,14 +163,15 @@ fn copied_program() -> Option<String> {
 /// learner's earlier code.
 #[hook]
 fn use_stage(task: &Rc<Task>, state: &UseReducerHandle<TaskState>, jobs: PageJobs) -> Rc<Task> {
-    use_fragment();
     let (whole, current) = (Rc::clone(task), state.clone());
-    use_effect_with(fragment(), move |_| {
-        if let Some(number) = addressed_stage(&whole).filter(|number| current.stage != Some(*number)) {
+    use_visits(task, state, move || {
+        let stage = addressed_stage(&whole);
+        if let Some(number) = stage.filter(|number| current.stage != Some(*number)) {
             // A cancelled run reports its end, which must not count as a run of the new stage.
             jobs.cancel_all();
             current.dispatch(TaskAction::OpenStage(number, load_progress(&whole, Some(number))));
         }
+        stage
     });
     use_memo((state.stage, Rc::clone(&state.earlier)), |(stage, earlier)| {
         stage.map_or_else(|| task.with_earlier_code(earlier), |number| task.at_stage(number))

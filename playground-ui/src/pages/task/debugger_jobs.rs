@@ -1,5 +1,6 @@
 //! Connects the debugger to the task's run and to the editor.
 
+use crate::components::dom::is_typing;
 use crate::hooks::use_debugger_jobs;
 use crate::state::{TaskAction, TaskState};
 use std::rc::Rc;
@@ -22,7 +23,7 @@ pub fn use_traced_file(task: &Task, state: &UseReducerHandle<TaskState>) {
     });
     let dispatcher = state.dispatcher();
     use_effect_with((state.debugger.target.clone(), file), move |(_, file)| {
-        if let Some(file) = *file {
+        if let Some(file) = file.filter(|_| !is_typing()) {
             dispatcher.dispatch(TaskAction::FollowFile(file));
         }
     });

@@ -35,10 +35,11 @@ pub fn use_failure_jobs(task: &Rc<Task>, state: &UseReducerHandle<TaskState>) {
     );
     let search = tools.search.clone().filter(|search| search.is_running);
     let job = tools.search_job;
+    let on_search = state.dispatcher();
     let for_search = Rc::clone(task);
     use_job(
         search.is_some().then_some(job),
-        dispatch.reform(move |update| FailureAction::SearchUpdate(job, update)),
+        Callback::from(move |update| on_search.dispatch(TaskAction::SearchUpdate(job, update))),
         move || Some(as_request(search?.request(&for_search))),
     );
     // The router renders the page again when only the parameters of the address change.

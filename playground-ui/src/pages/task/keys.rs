@@ -1,7 +1,7 @@
 //! The keys that work anywhere on the task page.
 
 use super::panes::Panes;
-use crate::components::dom::{has_modifier, targets};
+use crate::components::dom::{find_in_page, has_modifier, targets};
 use crate::hooks::use_latest;
 use crate::state::Column;
 use crate::view::PageView;
@@ -15,21 +15,18 @@ pub fn use_shortcuts(panes: &Panes<'_>) {
     let run = panes.controller.run.clone();
     let stop = panes.controller.stop.clone();
     let switch = switch_column(panes);
-    let on_key = use_latest(Callback::from(move |event: KeyboardEvent| {
-        match event.key().as_str() {
-            "Escape" => stop.emit(()),
-            // The editor has its own binding for Ctrl+Enter.
-            _ if event.default_prevented() || event.repeat() || targets(&event, "dialog, .presenter") => {}
-            "Enter" if event.ctrl_key() || event.meta_key() => {
-                event.prevent_default();
-                run.emit(());
-            }
-            "F2" | "F6" if !has_modifier(&event) => {
-                event.prevent_default();
-                switch.emit(event);
-            }
-            _ => {}
+    let on_key = use_latest(Callback::from(move |event: KeyboardEvent| match event.key().as_str() {
+        _ if is_taken(&event) => {}
+        "Escape" => stop.emit(()),
+        "Enter" if event.ctrl_key() || event.meta_key() => {
+            event.prevent_default();
+            run.emit(());
         }
+        "F2" | "F6" if !has_modifier(&event) => {
+            event.prevent_default();
+            switch.emit(event);
+        }
+        _ => {}
     }));
     use_effect_with((), move |()| {
         let options = EventListenerOptions::enable_prevent_default();
@@ -42,6 +39,12 @@ pub fn use_shortcuts(panes: &Panes<'_>) {
         });
         move || drop(listener)
     });
+}
+
+/// One key press does one thing. A handler that uses a key prevents its default, and an open dialog has all keys.
+fn is_taken(event: &KeyboardEvent) -> bool {
+    let has_dialog = find_in_page("dialog[open]").is_some();
+    event.default_prevented() || event.repeat() || event.is_composing() || has_dialog
 }
 
 /// If no column is of the kind that a key asks for, the key goes to the next one. With Shift, it goes to the left.

@@ -1,7 +1,8 @@
 //! The layout of the task page: the lesson, the code and the run, as columns of full height. A wide screen shows all
 //! three, a laptop two, and a phone one.
 
-use super::columns::use_visible_focus;
+use super::attention::use_touches;
+use super::columns::{use_focused_column, use_visible_focus};
 use super::controller::use_task_controller;
 use super::keys::use_shortcuts;
 use super::lesson_figures::use_lesson_figures;
@@ -53,6 +54,8 @@ pub fn TaskLayout(props: &TaskLayoutProps) -> Html {
     use_page(&itinerary.title);
     use_shortcuts(&panes);
     use_visible_focus(&panes);
+    use_focused_column(&panes);
+    use_touches(&controller.state);
     use_saved_workbench(controller.state.workbench);
     let columns = use_columns(&panes);
     html! {

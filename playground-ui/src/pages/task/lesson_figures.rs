@@ -23,8 +23,11 @@ pub fn use_lesson_figures(controller: &TaskController, run_view: &NodeRef) -> Fi
         }
     });
     let shown = state.shown_figure().and(state.run_view.judged.clone());
-    use_effect_with((shown, run_view.clone()), |(shown, run_view)| {
-        dom::focus(shown.as_ref().and_then(|_| dom::find(run_view, ".stage")));
+    let is_busy = state.attention.is_busy;
+    use_effect_with((shown, run_view.clone()), move |(shown, run_view)| {
+        if shown.is_some() && !is_busy {
+            dom::focus(dom::find(run_view, ".stage"));
+        }
     });
     let on_open =
         use_callback(on_action.clone(), |name, on_action| on_action.emit(TaskAction::OpenFigure(name)));

@@ -1,6 +1,7 @@
 //! The page of a task, where the learner reads the lesson, writes a program, runs it and inspects the
 //! results.
 
+mod attention;
 mod background_hunts;
 mod columns;
 mod controller;
@@ -21,6 +22,7 @@ mod resumed_hunts;
 mod run_pane;
 mod run_source;
 mod stages;
+mod visits;
 
 pub use background_hunts::BackgroundHunts;
 

@@ -10,11 +10,12 @@ use crate::components::{
 use crate::pages::{AppPart, Lazy};
 use crate::route::Route;
 use crate::state::{
-    Column, FailureAction, FailureFocus, RunConfig, RunStatus, Standing, TaskAction, WorkbenchAction,
+    BugReplay, Column, FailureAction, FailureFocus, LateResult, RunConfig, RunStatus, Standing, TaskAction,
+    WorkbenchAction,
 };
 use crate::strings::failures::search;
-use crate::strings::project;
 use crate::strings::task::{figure, results, run};
+use crate::strings::{project, standing};
 use protocol::Submission;
 use protocol::failure::RunPlan;
 use yew::prelude::*;
@@ -30,17 +31,42 @@ impl Panes<'_> {
         let shares_room = state.run_view.run.is_some() || state.failures.focus.is_some();
         let is_brief = shares_room && !state.workbench.shows_all_results;
         let on_toggle = shares_room.then(|| self.arrange(WorkbenchAction::ShowAllResults(is_brief)));
-        // The lesson has the same notice.
-        let recalls_bug = self.controller.standing() == Standing::OpenBug
-            && state.runs.status == RunStatus::Idle
-            && !self.shows(Column::Lesson);
         html! {
             <ResultsPane verdict={self.verdict()} {is_brief} {on_toggle} has_figures={!state.runs.figures.is_empty()}>
-                if recalls_bug { <div class="results-body">{ open_bug_notice() }</div> }
+                { self.offer().unwrap_or_default() }{ self.open_bug() }
                 { find_notice(&state.runs, &state.hunt.runs.total) }
                 { state.shown_story().filter(|_| is_brief).and_then(story_reason).unwrap_or_default() }
                 { self.scenarios() }{ self.rare_failures().unwrap_or_default() }
             </ResultsPane>
+        }
+    }
+
+    fn offer(&self) -> Option<Html> {
+        let label = match self.controller.state.offer.as_ref()? {
+            LateResult::Run(_) => run::SHOW_NEW_RUN,
+            LateResult::Failure(_) | LateResult::Counterexample(_) => run::SHOW_FAILURE,
+        };
+        let onclick = self.controller.on_action.reform(|_: MouseEvent| TaskAction::AcceptOffer);
+        Some(html! {
+            <p class="late-result" data-test="late-result">
+                <span role="status">{ run::OFFER }</span>
+                <button type="button" class="button is-small" {onclick}>{ label }</button>
+            </p>
+        })
+    }
+
+    fn open_bug(&self) -> Html {
+        let TaskController { state, stages, .. } = self.controller;
+        // The lesson has the same notice.
+        let needs_notice = self.controller.standing() == Standing::OpenBug
+            && state.runs.status == RunStatus::Idle
+            && !self.shows(Column::Lesson);
+        html! {
+            if state.bug_replay == Some(BugReplay::Failed) {
+                <p class="hunt-find" role="status" data-test="replayed-bug">{ standing::BUG_REPLAYED }</p>
+            } else if needs_notice {
+                <div class="results-body">{ open_bug_notice(&self.task.id, stages, state.stage) }</div>
+            }
         }
     }
 

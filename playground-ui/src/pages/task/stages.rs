@@ -10,8 +10,8 @@ use std::rc::Rc;
 use tracks::{Task, stage_id};
 use yew::prelude::*;
 
-/// Returns the stage that the address asks for, or else the first one that the learner hasn't passed. A link to a
-/// failure needs a stage that has its scenario. An ordinary task has no stage.
+/// Returns the stage that the address asks for, or else that of an open bug, or else the first one that the learner hasn't
+/// passed. A link to a failure needs a stage that has its scenario. An ordinary task has no stage.
 pub fn addressed_stage(task: &Task) -> Option<usize> {
     let (fragment, count) = (fragment(), task.stages().len());
     let asked = parameter(&fragment, "stage").and_then(|text| text.parse::<usize>().ok());
@@ -21,7 +21,14 @@ pub fn addressed_stage(task: &Task) -> Option<usize> {
         task.stage_of(&name)
     });
     let first_open = || stages_passed(&task.id, &task.card, TaskProgress::load) + 1;
-    (count > 0).then(|| asked.max(needed).unwrap_or_else(first_open).clamp(1, count))
+    let chosen = asked.max(needed).or_else(|| stage_of_open_bug(task));
+    (count > 0).then(|| chosen.unwrap_or_else(first_open).clamp(1, count))
+}
+
+/// Later stages have the bug too. A task is one stage.
+pub fn stage_of_open_bug(task: &Task) -> Option<usize> {
+    let hunts = HuntRecord::load(&task.id);
+    (1..=task.card.last_stage()).find(|stage| hunts.has_open_bug(&task.card, *stage))
 }
 
 pub fn load_progress(task: &Task, stage: Option<usize>) -> TaskProgress {

@@ -11,13 +11,13 @@ pub use address::{label, run_source, shared_parameters};
 use super::NotFound;
 use super::demo::{loading, session_page, use_session_options};
 use super::task::{TaskPage, TaskPageProps};
-use crate::components::{RunPoster, ScenePair, SessionView, dom, load_failure, third_party_tag};
+use crate::components::{RunPoster, ScenePair, SessionView, load_failure, third_party_tag};
 use crate::hooks::{ExtraWorker, FetchState, HEADING_ID, use_load, use_page, use_track, use_view};
 use crate::route::use_fragment;
 use crate::services::{AppServices, use_services};
 use crate::session::{JudgedStart, LiveSession, SessionOptions};
 use crate::strings::{live_run as texts, not_found, task};
-use crate::view::{PageView, document, parameter};
+use crate::view::{PageView, parameter};
 use opening::OpenedRuns;
 use std::rc::Rc;
 use tracks::Task;
@@ -65,7 +65,6 @@ fn TaskRun(TaskRunProps { task }: &TaskRunProps) -> Html {
     if runs != FetchState::Loading {
         shown.replace(runs.ready());
     }
-    use_kept_focus(runs.ready());
     let solution =
         html! { <p><a href={format!("#/{}?program=solution", task.id)}>{ texts::OPEN_SOLUTION }</a></p> };
     match (shown.borrow().clone(), runs) {
@@ -76,13 +75,6 @@ fn TaskRun(TaskRunProps { task }: &TaskRunProps) -> Html {
         }
         _ => load_failure(texts::FAILED, task::FAILED, &retry),
     }
-}
-
-/// Another run replaces the whole panel, and with it the field in which the viewer has chosen that run.
-#[hook]
-fn use_kept_focus(runs: Option<Rc<OpenedRuns>>) {
-    let focused = document().and_then(|document| document.active_element()).map(|element| element.id());
-    use_effect_with(runs, move |_| dom::focus(focused.and_then(|id| document()?.get_element_by_id(&id))));
 }
 
 fn poster(task: &Rc<Task>) -> Html {

@@ -45,7 +45,6 @@ pub enum FailureFocus {
 #[derive(Debug, Clone, PartialEq)]
 pub struct PlannedReport {
     pub report: SharedReport,
-    pub config: RunConfig,
     pub plan: RunPlan,
 }
 
@@ -85,7 +84,6 @@ pub enum FailureAction {
     /// The flag turns the reductions on.
     StartSearch(RunConfig, ScenarioInfo, bool),
     StopSearch,
-    SearchUpdate(u32, JobUpdate),
 }
 
 impl FailureTools {
@@ -107,17 +105,18 @@ impl FailureTools {
                     (Some(SearchPanel::new(config, info, reduces)), self.search_job + 1);
             }
             FailureAction::StopSearch => self.search.iter_mut().for_each(|search| search.is_running = false),
-            FailureAction::SearchUpdate(job, update) => {
-                let search =
-                    self.search.as_mut().filter(|search| job == self.search_job && search.is_running)?;
-                let (run, config) = (search.handle(update)?, search.config.clone());
-                self.open(FailureFocus::Story(StoryState::explaining(config, run).into()));
-            }
         }
         None
     }
 
-    fn open(&mut self, focus: FailureFocus) {
+    /// Returns the story of a counterexample, when the search has ended with one.
+    pub(super) fn handle_search_update(&mut self, job: u32, update: JobUpdate) -> Option<StoryState> {
+        let search = self.search.as_mut().filter(|search| job == self.search_job && search.is_running)?;
+        let run = search.handle(update)?;
+        Some(StoryState::explaining(search.config.clone(), run))
+    }
+
+    pub(super) fn open(&mut self, focus: FailureFocus) {
         (self.focus, self.focus_job) = (Some(focus), self.focus_job + 1);
         self.is_unasked = false;
         self.openings += 1;

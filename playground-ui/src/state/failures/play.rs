@@ -1,7 +1,7 @@
 //! The state of a learner who chooses each event by hand.
 
 use super::{PlannedReport, RunToShow, ToolProblem};
-use crate::state::RunConfig;
+use crate::state::{RunConfig, SharedReport};
 use crate::supervisor::JobUpdate;
 use protocol::failure::{BreakingMove, FailingRun, Move, NextMoves, RunPlan};
 use protocol::{FailureRequest, Response, ScenarioInfo};
@@ -83,8 +83,7 @@ impl PlayState {
                 Response::Report(report) => {
                     let last = report.trace.events.len().checked_sub(1).map(|last| EventId(last as u32));
                     let planned = PlannedReport {
-                        report: (*report).into(),
-                        config: self.config.clone(),
+                        report: SharedReport::from(*report).made_by(&self.config),
                         plan: self.plan(),
                     };
                     return Some((planned, last));

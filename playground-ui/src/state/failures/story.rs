@@ -116,8 +116,7 @@ impl StoryState {
             (Response::Report(report), _) => self.report = Some((*report).into()),
             (Response::Story(story), _) => {
                 let planned = PlannedReport {
-                    report: self.report.take()?,
-                    config: self.config.clone(),
+                    report: self.report.take()?.made_by(&self.config),
                     plan: self.run.plan.clone(),
                 };
                 // Without a mark, the reader walks back from the failure.
@@ -128,8 +127,7 @@ impl StoryState {
             }
             (Response::Compared(comparison), StoryPhase::Comparing(edited)) => {
                 let planned = PlannedReport {
-                    report: self.report.take()?,
-                    config: edited.clone(),
+                    report: self.report.take()?.made_by(edited),
                     plan: comparison.plan.clone(),
                 };
                 self.comparison = Some((Rc::new(comparison), planned.clone()));

@@ -1,0 +1,66 @@
+// Tests what Back, a reload and Continue bring back.
+
+import { openTask, run, setProgram, showOptions } from "../support/course.mjs";
+import { workerDelays } from "../support/delays.mjs";
+import { expect, test } from "../support/harness.mjs";
+import { WRAPPING, idProgram } from "../support/projects.mjs";
+import { LAPTOP, keys, link, openSession, part, says } from "../support/session.mjs";
+import { ECHO } from "../support/work.mjs";
+
+const IDS = "projects/unique-ids";
+
+const expectStage = (page, number) => expect(page.locator(".crumb-task")).toContainText(`${number}/`);
+
+test("Back brings the seed and the failure back, and a reload the seed", async ({ page, open }) => {
+  await openTask(page, open, ECHO);
+  await setProgram(page, "x = 1\n");
+  await showOptions(page);
+  await part(page, "seed-input").fill("4711");
+  await run(page);
+  const verdict = await part(page, "run-progress").textContent();
+  await keys(page, "a");
+  await page.getByRole("menuitem", { name: "Compare or embed" }).click();
+  await part(page, "session").waitFor();
+  await page.goBack();
+  await expect(part(page, "run-progress")).toHaveText(verdict);
+  await expect(page.locator(".run-seed")).toContainText("4711");
+  await page.reload();
+  await expect(part(page, "seed-input")).toHaveValue("4711");
+}, LAPTOP);
+
+test("Back and a reload return to the stage that has passed", async ({ page, open }) => {
+  await openTask(page, open, IDS);
+  await setProgram(page, idProgram("len(sent)"));
+  await run(page);
+  await link(part(page, "solved"), "Next stage").click();
+  await expectStage(page, 2);
+  await page.goBack();
+  await says(page, "run-progress", "Stage 1 passed");
+  await page.reload();
+  await expectStage(page, 1);
+}, LAPTOP);
+
+test("Continue opens the stage of an open bug with its story, and a later stage leads there", async ({ page, open }) => {
+  await openTask(page, open, `${IDS}?stage=2`);
+  await setProgram(page, WRAPPING);
+  await run(page);
+  const reason = await part(page, "story-reason").textContent();
+  await open("#/");
+  await page.reload();
+  await part(page, "start").click();
+  await expectStage(page, 2);
+  await expect(part(page, "story-reason")).toHaveText(reason);
+  await open(`#/${IDS}?stage=3`);
+  await link(part(page, "open-bug"), "Go to stage 2").click();
+  await expect(part(page, "replayed-bug")).toBeVisible();
+}, LAPTOP);
+
+test("two quick choices beside a live run both count", async ({ page, open }) => {
+  const workers = await workerDelays(page);
+  await openSession({ page, open }, `#/${ECHO}?program=solution`);
+  await workers.holdAll();
+  await page.locator(".run-choices select").nth(1).selectOption("starter");
+  await page.getByLabel("Beside it").selectOption("solution");
+  await workers.release();
+  await expect(page.locator(".side-title b")).toHaveText([/starter/i, /solution/i]);
+}, LAPTOP);
