@@ -100,13 +100,13 @@ pub fn use_visible_focus(panes: &Panes<'_>) {
 /// If a tablet is turned or a window shrinks, the column with the focus stays in view.
 #[hook]
 pub fn use_focused_column(panes: &Panes<'_>) {
+    let screen = use_mut_ref(|| panes.screen);
     // An effect could come after the browser has taken the focus from a hidden column.
-    use_memo(panes.screen, |_| {
-        let focused = find_in_page("#app :focus").and_then(|element| column_of(&element));
-        if let Some(column) = focused {
-            panes.arrange(WorkbenchAction::Show(column)).emit(());
-        }
-    });
+    if screen.replace(panes.screen) != panes.screen
+        && let Some(column) = find_in_page("#app :focus").as_ref().and_then(column_of)
+    {
+        panes.arrange(WorkbenchAction::Show(column)).emit(());
+    }
 }
 
 /// A strip only stands in for its column, and isn't part of it.
