@@ -58,10 +58,10 @@ def crashed_during(op: Any) -> bool:
     )
 
 
-def responses(ops: Any, fields: dict) -> list:
+def responses(ops: Any, fields: dict | None = None) -> list:
     """Checks `answered`: every running node responded in the right form. Returns the operations that are safe to use.
 
-    `fields` maps each type of request to the fields of its response, as in `well_formed`.
+    Scenarios without `require_forms` can give its `forms` as `fields`.
     """
     usable, silent = [], []
     for op in calls(ops):
@@ -69,6 +69,6 @@ def responses(ops: Any, fields: dict) -> list:
             if not silent and not crashed_during(op):
                 silent.append(op)
                 check("answered", False, f"{outcome(op)}. Every request must get the response that the brief shows.", op)
-        elif well_formed("answered", op, fields.get(op.request["type"]), errors=[]):
+        elif well_formed("answered", op, (fields or {}).get(op.request["type"]), errors=[]):
             usable.append(op)
     return usable

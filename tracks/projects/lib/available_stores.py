@@ -2,7 +2,7 @@
 from typing import Any
 
 from lib.available import RESPONSE_MS, responses, run_load
-from lib.outside import FIRST_VALUE
+from lib.outside import FIRST_VALUE, require_forms
 from sim import check, client, gather, now, sleep, workload
 
 STEPS_MAX = 30
@@ -38,8 +38,8 @@ def mismatch(op: Any) -> str:
 
 
 def results(op: Any) -> list:
-    """The reads and writes in a response, or [] if there is no well-formed response."""
-    return op.body["txn"] if op.ok and not mismatch(op) else []
+    """The reads and writes in a response, or [] if there is no successful response."""
+    return op.body["txn"] if op.ok else []
 
 
 def writes(op: Any) -> dict:
@@ -53,6 +53,7 @@ class Clients:
         self.nodes, self.callers, self.ops = nodes, {node: client() for node in nodes}, []
         # The workload counts its keys from 0, so scripts use keys from 100.
         self.last_value = FIRST_VALUE
+        require_forms("answered", {}, mismatch)
 
     async def run(self, node: str, steps: list) -> Any:
         op = await self.callers[node].call(node, {"type": "txn", "txn": steps}, timeout=RESPONSE_MS)
@@ -105,11 +106,9 @@ class Clients:
 
     def judge(self) -> bool:
         """Checks `answered` and `reads`, and returns whether the history is fit for further checks."""
-        served, writers = responses(self.ops, {}), self.writers()
+        served, writers = responses(self.ops), self.writers()
         for op in served:
-            problem = mismatch(op)
-            if problem:
-                return check("answered", False, f"{name(op)} got txn_ok. {problem}", op)
+            problem = ""
             own: dict = {}
             for kind, key, value in op.body["txn"]:
                 if kind == "w":

@@ -2,7 +2,8 @@
 from typing import Any
 
 from lib.available import RESPONSE_MS, responses, run_load
-from lib.requests import ask_all, describe, wrong_type
+from lib.outside import require_forms
+from lib.requests import ask_all, wrong_type
 from sim import check, client, now, sleep, workload
 
 
@@ -16,16 +17,14 @@ def grid_of(nodes: list[str]) -> dict:
     return grid
 
 
-def has_list(read: Any) -> bool:
-    return read.ok and isinstance(read.body.get("messages"), list)
+def item_problem(op: Any) -> str:
+    values = op.body["messages"] if op.request["type"] == "read" else []
+    wrong = [value for value in values if not isinstance(value, int)]
+    return wrong_type("Each item of `messages`", wrong[0], int) if wrong else ""
 
 
 def values_in(read: Any) -> set:
-    """The values that a read returned. `judge` reports a response that has no list of numbers."""
-    try:
-        return set(read.body["messages"])
-    except TypeError:
-        return set()
+    return set(read.body["messages"])
 
 
 class Clients:
@@ -35,6 +34,7 @@ class Clients:
         self.nodes, self.caller, self.ops = nodes, client(), []
         # The first value that missed a deadline: the last arguments of its `check`.
         self.late: tuple | None = None
+        require_forms("answered", {"read": {"messages": list}}, item_problem)
 
     async def send_grid(self, nodes: list[str] | None = None) -> None:
         ops = await ask_all(self.caller, nodes or self.nodes, {"type": "topology", "topology": grid_of(self.nodes)})
@@ -65,7 +65,7 @@ class Clients:
             is_last = now() >= began + within
             reads = await ask_all(self.caller, waiting, {"type": "read"}, timeout=RESPONSE_MS)
             self.ops += reads
-            behind = [read for read in reads if has_list(read) and wanted - values_in(read)]
+            behind = [read for read in reads if read.ok and wanted - values_in(read)]
             if not behind:
                 return now() - began
             if is_last:
@@ -76,14 +76,8 @@ class Clients:
             await sleep(max(0.001, min(max(100, (now() - began) / 4), began + within - now())))
 
     def judge(self) -> list | None:
-        """Checks `answered`, `delivered` and `exact`. Returns the reads, or None if values are missing or malformed."""
-        reads = [op for op in responses(self.ops, {"read": {"messages": list}}) if op.request["type"] == "read"]
-        for read in reads:
-            for value in read.body["messages"][:1] + read.body["messages"][-1:]:
-                if not isinstance(value, int):
-                    problem = wrong_type("Each item of `messages`", value, int)
-                    check("answered", False, f"{describe(read)} got read_ok. {problem}", read)
-                    return None
+        """Checks `answered`, `delivered` and `exact`. Returns the reads, or None if values are missing."""
+        reads = [op for op in responses(self.ops) if op.request["type"] == "read"]
         problem = self.late or vanished(reads)
         if problem:
             check("delivered", False, *problem)

@@ -2,6 +2,7 @@
 from typing import Any
 
 from lib.available import RESPONSE_MS, responses, run_load
+from lib.outside import require_forms
 from lib.requests import ask_all, describe
 from sim import check, client, now, sleep
 
@@ -9,9 +10,8 @@ from sim import check, client, now, sleep
 STEADY_MS = 1200
 
 
-def value_of(read: Any) -> int | None:
-    value = read.body.get("value") if read.ok else None
-    return value if isinstance(value, int) else None
+def value_of(read: Any) -> int:
+    return read.body["value"]
 
 
 class Clients:
@@ -21,6 +21,7 @@ class Clients:
         self.nodes, self.caller, self.ops = nodes, client(), []
         # The first wrong total: the last arguments of its `check`.
         self.wrong: tuple | None = None
+        require_forms("answered", {"read": {"value": int}})
 
     async def add(self, node: str, delta: int) -> bool:
         op = await self.caller.call(node, {"type": "add", "delta": delta}, timeout=RESPONSE_MS)
@@ -31,7 +32,7 @@ class Clients:
         """Reads these nodes at once, and returns the reads that got a number."""
         reads = await ask_all(self.caller, nodes, {"type": "read"}, timeout=RESPONSE_MS)
         self.ops += reads
-        return [read for read in reads if value_of(read) is not None]
+        return [read for read in reads if read.ok]
 
     async def load(self, kind: Any, **options: Any) -> None:
         """Runs `workload.g_counter` or `workload.pn_counter`."""
@@ -95,7 +96,7 @@ class Clients:
 
     def judge(self, bounded: bool = False) -> None:
         """Checks `answered` and `total`. With `bounded`, it also checks `reads`, for a counter that only grows."""
-        served = responses(self.ops, {"read": {"value": int}})
+        served = responses(self.ops)
         check("total", self.wrong is None, *(self.wrong or ()))
         if bounded:
             problem = self.read_out_of_bounds([op for op in served if op.request["type"] == "read"])

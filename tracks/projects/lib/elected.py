@@ -3,7 +3,7 @@ from typing import Any
 
 from lib.evidence import happened
 from lib.faults import WEAK_MOMENTS
-from lib.outside import UNKNOWN, calls, is_served, outcome, told, well_formed
+from lib.outside import UNKNOWN, calls, field_problem, is_served, outcome, require_forms, told, well_formed
 from lib.requests import ask_all, text
 from sim import check, client, cluster, disks, fault, gather, heal, net, now, random, sleep, start, trace, uniform, wait_for
 
@@ -19,14 +19,15 @@ class Stuck(Exception):
 class Cluster:
     """Use it as `async with Cluster(3) as group:`. The block ends early if the program makes no progress.
 
-    It fails the checks `responses` and `progress`. A subclass says in `fields` and `errors` which responses are allowed.
+    It fails the checks `responses` and `progress`. A subclass adds its responses to `fields`, and can allow other `errors`.
     """
 
     def __init__(self, size: int) -> None:
         self.nodes = cluster(nodes=size, latency=uniform(2, 8), workers=512)
         disks.rules(sync_ms=SYNC_MS, crash="lost")
         self.caller, self.observer = client(), client("observer")
-        self.fields: dict = {}
+        self.fields: dict = {"leader": {"leader": None}}
+        require_forms("responses", self.fields, leader_problem)
         self.errors = [0, 11, 13, 20, 22]
         self.ops: list = []
         self.is_loaded = False
@@ -136,9 +137,8 @@ class Cluster:
         found = []
         for op in await ask_all(self.observer, nodes, {"type": "leader"}, timeout=100):
             check_handled(op)
-            is_known = op.ok and op.body.get("leader") is not None
-            if well_formed("responses", op, {"leader": str, "term": int} if is_known else {"leader": None}, [0, 11, 13]):
-                if is_known:
+            if well_formed("responses", op, errors=[0, 11, 13]):
+                if op.body["leader"] is not None:
                     found.append(op)
             elif op.body is not None and op.code not in (0, 11, 13):
                 raise Stuck()
@@ -201,7 +201,7 @@ class Cluster:
     def record(self, op: Any) -> None:
         if op.events:
             check_handled(op)
-            well_formed("responses", op, self.fields.get(op.request["type"]), self.errors)
+            well_formed("responses", op, errors=self.errors)
             self.ops.append(op)
 
     async def serve(self, body: dict, caller: Any = None) -> Any:
@@ -249,6 +249,11 @@ class Cluster:
         self.split(self.others(helper))
         if power_cut:
             await self.power_cut()
+
+
+def leader_problem(op: Any) -> str:
+    names_leader = op.request["type"] == "leader" and op.body["leader"] is not None
+    return field_problem(op.body, {"leader": str, "term": int}) if names_leader else ""
 
 
 def precedes(first: Any, second: Any) -> bool:

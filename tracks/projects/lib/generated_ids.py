@@ -2,7 +2,7 @@
 from typing import Any
 
 from lib.available import RESPONSE_MS, responses, run_load
-from lib.outside import outcome
+from lib.outside import outcome, require_forms
 from sim import check, client, gather, workload
 
 ID_MAX = 2**63 - 1
@@ -14,6 +14,7 @@ class Clients:
 
     def __init__(self, nodes: list[str]) -> None:
         self.nodes, self.caller, self.ops = nodes, client(), []
+        require_forms("answered", {"generate": {"id": None}})
 
     async def generate(self, nodes: list[str], timeout: float = RESPONSE_MS) -> None:
         """Sends one request to each of these nodes at the same moment. A node may appear many times."""
@@ -30,7 +31,7 @@ class Clients:
 
     def judge(self) -> list:
         """Checks `answered` and `unique`, and returns the requests that got an ID."""
-        served = responses(self.ops, {"generate": {"id": None}})
+        served = responses(self.ops)
         for op in [op for op in served if op.body["id"] is None][:1]:
             check("answered", False, f"{outcome(op)}. An ID must not be null.", op)
         if served:

@@ -2,7 +2,7 @@
 # Every call goes through the runner, so a scenario sees who does which work and when, whatever the design.
 from typing import Any
 
-from lib.outside import well_formed
+from lib.outside import require_forms, shorten, well_formed
 from lib.requests import text
 from sim import activity, actor, actor_reply, check, client, constant, crypto, net, now, random, sleep, trace
 
@@ -43,6 +43,7 @@ class Runner:
     def __init__(self, nodes: list[str]) -> None:
         self.jobs: dict[str, Job] = {}
         self.caller = client()
+        require_forms("responses", {"run": {"result": dict}})
         # The calls that have begun, and the waiting calls of each incarnation of a node.
         self.calls: list[dict] = []
         self.queues: dict[tuple, list] = {}
@@ -69,7 +70,7 @@ class Runner:
     async def on_message(self, msg: dict) -> None:
         node, problem = msg["src"], self.problem_with(msg["body"])
         if problem:
-            check("responses", False, f"{node} sent {text(msg['body'])[:150]} to the runner at {now():,.0f} ms. {problem}", msg)
+            check("responses", False, f"{node} sent {shorten(msg['body'])} to the runner at {now():,.0f} ms. {problem}", msg)
             actor_reply(msg, {"type": "error", "code": 12, "text": problem})
             return
         crashes = len(trace.crashes(node))
@@ -106,7 +107,7 @@ class Runner:
         activity(bool(op.events), "The client sent no request.")
         if op.events:
             check("finishes", op.ok, "" if op.ok else self.explain_delay(job, op, within), op)
-        if well_formed("responses", op, {"result": dict}):
+        if well_formed("responses", op):
             self.check_result(job, op)
         return op
 

@@ -1,7 +1,8 @@
 # The clients of the Kafka-style log. They remember what brokers have confirmed, and read it back.
 from typing import Any
 
-from lib.outside import FIRST_VALUE, Call, all_served, calls, is_served, outcome, told, well_formed, with_late_response
+from lib.outside import COUNT_MAX, FIRST_VALUE, Call, all_served, calls, is_served, outcome, require_forms, told
+from lib.outside import well_formed, with_late_response
 from lib.requests import ask_all
 from sim import activity, check, client, gather, measure, now, random, sleep
 
@@ -15,11 +16,12 @@ FIELDS = {"send": {"offset": int}, "poll": {"msgs": dict}, "commit_offsets": {},
 
 
 def is_offset(value: Any) -> bool:
-    return isinstance(value, int) and not isinstance(value, bool) and value >= 0
+    return isinstance(value, int) and not isinstance(value, bool) and 0 <= value <= COUNT_MAX
 
 
-def form_problem(kind: str, body: dict) -> str:
+def offset_problem(op: Any) -> str:
     """Returns the problem in the fields of a response, or an empty text."""
+    kind, body = op.request["type"], op.body
     if kind == "send" and not is_offset(body["offset"]):
         return "`offset` must be a whole number from 0 on."
     if kind == "list_committed_offsets" and not all([is_offset(offset) for offset in body["offsets"].values()]):
@@ -47,23 +49,16 @@ class Clients:
         # A single broker also gets the message 0, which a careless test takes for a missing one.
         self.sent = FIRST_VALUE if len(nodes) > 1 else 0
         self.has_read_to_end = True
-        self.is_well_formed = True
+        require_forms("responses", FIELDS, offset_problem)
         # For each key: the highest offset that a client has seen, and the operation that first showed it.
         self.ends: dict[str, tuple] = {}
 
     def note(self, op: Any) -> bool:
         """Checks the form of a response and remembers its offsets. Returns whether it is a usable success."""
         self.ops.append(op)
-        if not op.ok:
+        if not well_formed("responses", op):
             return False
         kind = op.request["type"]
-        if not well_formed("responses", op, FIELDS[kind]):
-            self.is_well_formed = False
-            return False
-        problem = form_problem(kind, op.body)
-        if problem:
-            self.is_well_formed = False
-            return check("responses", False, f"{outcome(op)}. {problem}", op)
         if kind == "send":
             self.raise_end(op.request["key"], op.body["offset"], op)
         elif kind == "poll":
@@ -151,7 +146,7 @@ class Clients:
                 self.has_read_to_end = False
                 return
             if not self.note(op):
-                if op.ok or op.sent_at >= deadline:
+                if op.sent_at >= deadline:
                     all_served("available", [op], context)
                     return
                 await sleep(PROBE_MS)
@@ -208,10 +203,9 @@ class Clients:
         about_messages = [op for op in self.ops if not isinstance(op, Call) and op.request["type"] in ("send", "poll")]
         about_messages += [op for op in workload_ops or [] if op["type"] in ("send", "poll")]
         # One poll may lag or stop early. So if a shrunk run lacks the following polls, an unseen message proves nothing.
-        is_cut_short = self.is_well_formed and not self.has_read_to_end
-        if is_cut_short and measure.kafka(about_messages)["bad_error_types"] == ["unseen"]:
+        if not self.has_read_to_end and measure.kafka(about_messages)["bad_error_types"] == ["unseen"]:
             return
         # The second call would repeat a failure of the first one under the wrong name.
-        if self.is_well_formed and check.kafka("offsets", about_messages)["valid"] is True:
+        if check.kafka("offsets", about_messages)["valid"] is True:
             check.kafka("committed", durable_commits=True)
             self.check_late_refusals()

@@ -3,12 +3,14 @@
 # The checks are `responses` (form and meaning), `available`, `linearizable` and `once` (retries).
 from typing import Any
 
-from lib.outside import FIRST_VALUE, is_excused, is_served, outcome, skipped_waits, told, well_formed
+from lib.outside import FIRST_VALUE, is_excused, is_served, outcome, require_forms, skipped_waits, told, well_formed
 from lib.replicated_store import judge_refusal, judge_refused_changes, judge_registers
 from lib.requests import describe, text
 from sim import check, client, gather, net, now, random, sleep
 
 SERVE_MS = 500
+# Only the sharded store gets a `query`.
+FORMS = {"read": {"value": None}, "query": {"owners": list}}
 ERRORS = {"read": (0, 11, 13, 20), "write": (0, 11, 13), "cas": (0, 11, 13, 20, 22)}
 
 
@@ -29,6 +31,7 @@ class Clients:
 
     def __init__(self) -> None:
         self.history, self.idle, self.latest, self.count = [], [], {}, FIRST_VALUE
+        require_forms("responses", FORMS)
 
     def new_value(self, size: int = 0) -> Any:
         """A number, or a text of this size that is hard to compress."""
@@ -45,7 +48,7 @@ class Clients:
     def record(self, op: Any) -> None:
         self.history.append(op)
         body, kind = op.request, op.request["type"]
-        if well_formed("responses", op, {"value": None} if kind == "read" else None, ERRORS[kind]) and kind != "read":
+        if well_formed("responses", op, errors=ERRORS[kind]) and kind != "read":
             self.latest[body["key"]] = body["value" if kind == "write" else "to"]
 
     async def serve(self, node: str, body: dict, context: str = "") -> Any:

@@ -42,7 +42,7 @@ class LockService(Cluster):
 
     def __init__(self, size: int, checks: list[str]) -> None:
         super().__init__(size)
-        self.fields = {"acquire": {"token": int}, "put": {"revision": int}, "watch": {"events": list}}
+        self.fields.update({"acquire": {"token": int}, "put": {"revision": int}, "watch": {"events": list}})
         self.errors = [0, 11, 13, 22]
         self.checks, self.values = checks, 0
 
@@ -108,7 +108,7 @@ class LockService(Cluster):
     async def watch_all(self) -> None:
         """The leader must report every revision up to a new put."""
         last, revision = await self.serve(self.put()), 1
-        while last.ok and isinstance(last.body.get("revision"), int) and revision <= last.body["revision"]:
+        while last.ok and revision <= last.body["revision"]:
             op = await self.serve(watch(revision))
             if not events_of(op):
                 check("events", not op.events, f"{outcome(last)}, but then {outcome(op)}.", [last, op], last)
@@ -191,13 +191,11 @@ def judge_fencing(grants: list, releases: dict, puts: list) -> None:
 
 
 def revision_of(op: Any) -> int:
-    revision = op.body.get("revision") if op.ok else None
-    return revision if isinstance(revision, int) else 0
+    return op.body["revision"] if op.ok and op.request["type"] == "put" else 0
 
 
 def events_of(op: Any) -> list:
-    events = op.body.get("events") if op.ok else None
-    return events if isinstance(events, list) else []
+    return op.body["events"] if op.ok else []
 
 
 def judge_events(puts: list, watches: list) -> None:

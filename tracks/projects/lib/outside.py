@@ -13,6 +13,8 @@ RESULTS = (20, 21, 22)
 UNKNOWN = (0, 13)
 # Clients count their values from here. No term, index, offset or time in ms is this large, so a story can follow them.
 FIRST_VALUE = 700_000
+# Clients count on from the offsets, tokens and revisions that they get, and a message holds numbers of 64 bits.
+COUNT_MAX = 2**63 - 1000
 # Some hunts end their texts with this. It has what a careless file format takes for a separator, or counts wrongly.
 AWKWARD_TEXT = ' "é|\n:,\\ '
 
@@ -45,7 +47,7 @@ def with_late_response(op: Any) -> Any:
     if op.body is not None or not op.events:
         return op
     request = next(sent for sent in trace.messages(src=op.client, dest=op.node) if sent["event"] > op.events[0])
-    responses = [sent for sent in trace.messages(src=op.node, dest=op.client) if sent["body"] and sent["delivered"]]
+    responses = [sent for sent in trace.messages(src=op.node, dest=op.client) if isinstance(sent["body"], dict) and sent["delivered"]]
     responses = [sent for sent in responses if sent["body"].get("in_reply_to") == request["body"]["msg_id"]]
     # A response to one copy of a request says nothing about the others.
     if len(request["delivered"]) != 1 or not responses:
@@ -75,6 +77,8 @@ def told(context: str, reason: str) -> str:
 
 
 def shorten(body: dict | None) -> str:
+    if body and body.get("type") == "error" and not isinstance(body.get("code"), int):
+        return "an error"
     words = text(body)
     return words if len(words) <= 200 else f"{words[:190]}...)"
 
@@ -88,27 +92,63 @@ def outcome(op: Any) -> str:
     return f"{request} got {shorten(op.body)}{waited}"
 
 
-def well_formed(name: str, op: Any, fields: dict | None = None, errors: Any = None) -> bool:
-    """Checks the form of a response, and returns whether it is a success whose fields are safe to use.
+def field_problem(body: dict, fields: dict) -> str:
+    """`fields` maps names to `int`, `str`, `list`, `dict`, or None for any value. Returns "" if the body has them all."""
+    for field, kind in fields.items():
+        if field not in body:
+            return f"The response must have the field `{field}`."
+        if kind is not None and not isinstance(body[field], kind):
+            return wrong_type(f"`{field}`", body[field], kind)
+        if kind is int and body[field] > COUNT_MAX:
+            return f"`{field}` must leave room for higher numbers of 64 bits."
+    return ""
 
-    `fields` maps names to `int`, `str`, `list`, `dict`, or None for any value. `errors` lists the allowed error codes,
-    by default all. A missing response doesn't fail the check.
+
+def form_problem(op: Any, fields: dict) -> str:
+    """Why a response is neither an error with a code, nor a success with these fields. Returns "" if it is one of them."""
+    if not op.ok:
+        return field_problem(op.body, {"code": int})
+    expected = f"{op.request['type']}_ok"
+    if op.body.get("type") != expected:
+        return f"The type of the response must be {expected}."
+    return field_problem(op.body, fields)
+
+
+def is_outdated(op: Any) -> bool:
+    """Whether the client of a numbered request has sent a later one. A store may then respond in any way."""
+    if "seq" not in op.request:
+        return False
+    requests = [sent["body"] for sent in trace.messages(src=op.client)]
+    return any(body.get("client") == op.request["client"] and body["seq"] > op.request["seq"] for body in requests)
+
+
+def require_forms(name: str, forms: dict, inner_problem: Any = None) -> None:
+    """The first malformed response to any client fails the check `name` and ends the run, so no other code sees one.
+
+    `forms` maps types of requests to the fields of their responses, as in `field_problem`. `inner_problem(op)` looks
+    into the fields of a success, and returns a sentence or "".
+    """
+
+    def find_problem(op: Any) -> str:
+        problem = form_problem(op, forms.get(op.request["type"], {}))
+        if op.ok and inner_problem and not problem:
+            problem = inner_problem(op)
+        return f"{outcome(op)}. {problem}" if problem and not is_outdated(op) else ""
+
+    check.responses(name, find_problem)
+
+
+def well_formed(name: str, op: Any, fields: dict | None = None, errors: Any = None) -> bool:
+    """Checks the form of one response, and returns whether it is a success. A missing response doesn't fail the check.
+
+    `fields` is for scenarios without `require_forms`. `errors` lists the allowed error codes, by default all.
     """
     if op.body is None:
         return False
-    problem, expected = "", f"{op.request['type']}_ok"
-    if not op.ok:
-        if errors is not None and op.code not in errors:
-            codes = ", ".join([str(code) for code in errors])
-            problem = f"The allowed error codes are {codes}." if errors else "This request must not fail."
-    elif op.body.get("type") != expected:
-        problem = f"The type of the response must be {expected}."
-    else:
-        for field, kind in (fields or {}).items():
-            if field not in op.body:
-                problem = problem or f"The response must have the field `{field}`."
-            elif kind is not None:
-                problem = problem or wrong_type(f"`{field}`", op.body[field], kind)
+    problem = form_problem(op, fields or {})
+    if not op.ok and errors is not None and op.code not in errors:
+        codes = ", ".join([str(code) for code in errors])
+        problem = f"The allowed error codes are {codes}." if errors else "This request must not fail."
     check(name, not problem, f"{outcome(op)}. {problem}" if problem else "", op)
     return op.ok and not problem
 

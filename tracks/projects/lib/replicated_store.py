@@ -126,7 +126,7 @@ class Store(Election):
 
     def __init__(self, size: int) -> None:
         super().__init__(size)
-        self.fields = {"read": {"value": None}}
+        self.fields["read"] = {"value": None}
         self.keys: list = []
         self.values = 0
         # The attempts of a numbered request are one operation, and large values would flood a failure message.

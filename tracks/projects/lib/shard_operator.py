@@ -33,7 +33,7 @@ async def query_owners(nodes: list[str], members: list[str], before: list | None
     ops = await gather(*[client().call(node, {"type": "query"}, timeout=500) for node in nodes])
     for op in ops:
         require_served(op, "")
-    ops = [op for op in ops if well_formed("responses", op, {"owners": list}, (0, 11, 13))]
+    ops = [op for op in ops if well_formed("responses", op, errors=(0, 11, 13))]
     if not ops:
         return None
     owners, share, problem = ops[0].body["owners"], len(SHARDS) // len(members), ""

@@ -2,7 +2,7 @@
 # replaced from one that vanished.
 from typing import Any
 
-from lib.outside import all_served, told, well_formed, with_late_response
+from lib.outside import all_served, require_forms, told, well_formed, with_late_response
 from sim import activity, check, client, gather, now, random
 
 TIMEOUT_MS = 1000
@@ -23,6 +23,12 @@ class Put:
 def shown(values: list) -> str:
     """Values for a message, without their padding."""
     return "[" + ", ".join([f'"{value.split(" ")[0][:20]}"' for value in values]) + "]"
+
+
+def item_problem(op: Any) -> str:
+    values = op.body["values"] if op.request["type"] == "get" else []
+    are_texts = all([isinstance(value, str) for value in values])
+    return "" if are_texts else "Each item of `values` must be the text that a client has put."
 
 
 def history_of(values: list[str], puts: dict[str, Put]) -> set[str]:
@@ -50,6 +56,7 @@ class Clients:
         # A get must reflect each earlier confirmed put for which this function of both operations is true.
         self.must_reflect: Any = lambda put, get: True
         self.may_refuse: list[str] = []
+        require_forms("responses", {"get": {"values": list, "context": None}}, item_problem)
 
     def new_keys(self, count: int) -> list[str]:
         keys = [f"cart-{len(self.puts) + index}-{random.randint(100, 999)}" for index in range(count)]
@@ -93,12 +100,9 @@ class Clients:
     async def get(self, node: str, key: str) -> Any:
         """Returns the operation if it has values that were put, and otherwise None."""
         op = await self.call(node, {"type": "get", "key": key})
-        if not well_formed("responses", op, {"values": list, "context": None}):
+        if not well_formed("responses", op):
             return None
         values, puts = op.body["values"], self.puts[key]
-        if not all([isinstance(value, str) for value in values]):
-            self.fail("responses", op, f"{str(values)[:100]}. Each item of `values` must be the text that a client has put.", [])
-            return None
         unknown = [value for value in values if value not in puts]
         if unknown:
             self.fail("current", op, f"{shown(unknown)}, but no client has put that value to this key.", [])

@@ -1,7 +1,8 @@
 # Clients that send transactions of appends and reads. The checks are `responses`, `commits`, `reads` and `atomic`.
 from typing import Any
 
-from lib.outside import FIRST_VALUE, UNKNOWN, is_excused, outcome, skipped_waits, told, well_formed, with_late_response
+from lib.outside import FIRST_VALUE, UNKNOWN, is_excused, outcome, require_forms, skipped_waits, told
+from lib.outside import well_formed, with_late_response
 from lib.requests import describe
 from sim import check, client, now, random, sleep
 
@@ -18,7 +19,16 @@ def reads(keys: Any) -> list[list]:
 def matches(step: list, result: Any) -> bool:
     if not isinstance(result, list) or len(result) != 3 or result[:2] != step[:2]:
         return False
-    return result[2] == step[2] if step[0] == "append" else result[2] is None or isinstance(result[2], list)
+    if step[0] == "append" or result[2] is None:
+        return result[2] == step[2]
+    return isinstance(result[2], list) and all([isinstance(number, int) for number in result[2]])
+
+
+def step_problem(op: Any) -> str:
+    steps, results = op.request["txn"], op.body["txn"]
+    if len(results) == len(steps) and all(matches(step, result) for step, result in zip(steps, results)):
+        return ""
+    return "The response must have the same steps, with a list of whole numbers or null for each read."
 
 
 class Transactions:
@@ -26,6 +36,7 @@ class Transactions:
 
     def __init__(self, groups: int) -> None:
         self.groups, self.history, self.idle, self.next_key, self.number = groups, [], [], 600, FIRST_VALUE
+        require_forms("responses", {"txn": {"txn": list}}, step_problem)
 
     def new_keys(self, *groups: int) -> list[int]:
         """An unused key for each of these groups, which are counted from 0."""
@@ -41,18 +52,12 @@ class Transactions:
         return steps
 
     async def run(self, node: str, steps: list[list], timeout: int = COMMIT_MS) -> Any:
-        """Sends a transaction. Returns the operation, whose `results` are None unless it has a well-formed txn_ok."""
+        """Sends a transaction. Returns the operation, whose `results` are None unless it has committed."""
         caller = self.idle.pop() if self.idle else client()
         op = await caller.call(node, {"type": "txn", "txn": steps}, timeout=timeout)
         self.idle.append(caller)
         self.history.append(op)
-        op.results = None
-        if well_formed("responses", op, {"txn": list}, ERRORS):
-            results = op.body["txn"]
-            if len(results) == len(steps) and all(matches(step, result) for step, result in zip(steps, results)):
-                op.results = results
-            else:
-                check("responses", False, f"{outcome(op)} (expected: the same steps, with a list or null for each read).", op)
+        op.results = op.body["txn"] if well_formed("responses", op, errors=ERRORS) else None
         return op
 
     async def commit(self, node: str, steps: list[list], context: str = "Nothing was in its way, but") -> Any:

@@ -39,7 +39,7 @@ async def one_server():
 # Stage 2
 
 
-@scenario("Clients send requests again", checks=["available", "once"])
+@scenario("Clients send requests again", checks=["responses", "available", "once"])
 async def retries():
     servers, _ = await begin(1)
     retried = Retries([1, 2, 3])
@@ -53,6 +53,7 @@ async def retries():
     is_undone = ops[0].ok and ops[1].ok and ops[3].ok and ops[3].body.get("value") != 20
     check("once", not is_undone, f"{reason} (expected: 20).", ops)
     all_served("available", [ops[0], ops[1], ops[3]])
+    check("responses", True)
     happened(operations=5)
 
 

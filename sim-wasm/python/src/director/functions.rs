@@ -269,6 +269,7 @@ mod tests {
         "c.rpc",
         "actor",
         "check",
+        "check.responses",
         "activity",
         "heal",
         "client",

@@ -9,6 +9,7 @@ ConnectionError = IsADirectoryError
 _sim_scenarios = {}
 _sim_actors = {}
 _sim_tasks = []
+_sim_response_checks = {}
 
 
 def _sim_name_of(function):
@@ -108,6 +109,16 @@ class _SimOp:
         if body is not None:
             self.ok = body.get("type") != "error"
             self.code = None if self.ok else body.get("code")
+            self._check_response()
+
+    def _check_response(self):
+        for name, find_problem in _sim_response_checks.items():
+            problem = find_problem(self)
+            if problem:
+                _sim_check_object(name, False, problem, self)
+                _sim_give_up()
+                # The run has ended, so no report shows this. It keeps the caller from reading the response.
+                raise RuntimeError(problem)
 
     def took(self):
         return self.done_at - self.sent_at
@@ -186,6 +197,9 @@ class _SimLoad:
         # `answer` is the old name of `response`. Sharing the object avoids converting large bodies twice.
         for op in ops:
             op["answer"] = op["response"]
+            if _sim_response_checks and op["response"] is not None:
+                call = _SimOp(op["client"], op["node"], op["request"], op["events"][0], op["invoked"])
+                call.complete(op["response"], op["events"][-1], op["ended"])
         return ops
 
     def counts(self, *args, **kwargs):
@@ -210,6 +224,9 @@ class _SimCheck:
             return True
         _sim_record_check(name, False, reason if says is None else says, _sim_events(witness), _sim_events(promise), value, key)
         return False
+
+    def responses(self, name, find_problem):
+        _sim_response_checks[name] = find_problem
 
 
 class _SimMeasure:

@@ -84,6 +84,14 @@ pub const CHECKS: ApiSection = ApiSection {
             "check.linearizable(\"safe\", w, model=\"register\")",
         ),
         function(
+            "check.responses",
+            "(name, find_problem)",
+            "Keeps malformed responses away from the scenario. From now on, `find_problem(op)` sees each response \
+             before `c.call` or `w.ops` returns it. `op` has the fields that `c.call` gives. If the function \
+             returns a failure message, the check `name` fails and the run ends. This never passes the check.",
+            "check.responses(\"answered\", lambda op: None if \"type\" in op.body else \"A response has no type.\")",
+        ),
+        function(
             "measure.NAME",
             "(of=None, **options)",
             "Returns the same as `check.NAME`, but can't fail the run. A number is in `value`.",
