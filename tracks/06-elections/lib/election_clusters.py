@@ -1,11 +1,13 @@
 # The clusters that the adversary attacks in the tasks on elections.
-from lib.cluster_hunts import ALL_FAULTS, HuntedCluster
+from lib.cluster_hunts import ALL_FAULTS, RECOVERY_MS, RETRY_MS, HuntedCluster
 from lib.contracts import Contract
 from lib.node_model import FOLLOWS_LESSON, one_in
 from lib.raft import latest_event, state
 from sim import check, clock, join, now, random, sleep, start
 
 DRIFT_PPM = 50_000
+# No put during the faults has this value.
+LAST_VALUE = 3
 
 
 class ElectionCluster(HuntedCluster):
@@ -29,11 +31,21 @@ class LeaseCluster(ElectionCluster):
             clock.drift(name, random.choice([-DRIFT_PPM, DRIFT_PPM]))
         start(self.watch_holders())
 
+    def holders(self) -> list[str]:
+        return [name for name in self.nodes if state(name).get("lease")]
+
+    async def expect_service(self) -> None:
+        since = now()
+        while not self.holders() and now() < since + RECOVERY_MS:
+            await sleep(20)
+        reason = f"No fault was left at {since:,.0f} ms, but no node held the lease at {now():,.0f} ms."
+        check(FOLLOWS_LESSON, bool(self.holders()), reason, latest_event())
+
     async def watch_holders(self) -> None:
         """A lease ends without any step of its node, so this is no invariant."""
         while True:
             await sleep(20)
-            holders = [name for name in self.nodes if state(name).get("lease")]
+            holders = self.holders()
             if len(holders) > 1:
                 check(FOLLOWS_LESSON, False, f"At {now():,.0f} ms, {' and '.join(holders)} both held the lease.", latest_event())
 
@@ -55,6 +67,19 @@ class FencedCluster(HuntedCluster):
 
     async def read(self, node: str) -> None:
         await self.callers.call("storage", {"type": "read"}, timeout=20)
+
+    async def expect_service(self) -> None:
+        """A `put` gets no response, so a read must show its value."""
+        since, puts = now(), []
+        while now() < since + RECOVERY_MS:
+            put = await self.callers.call(self.any_leader(), {"type": "put", "value": LAST_VALUE}, timeout=RETRY_MS)
+            read = await self.must_serve({"type": "read"}, "storage")
+            if not put.events or not read.ok or read.body.get("value") == LAST_VALUE:
+                return
+            puts.append(put)
+        reason = f"No fault was left at {since:,.0f} ms. Clients then sent {len(puts)} puts of {LAST_VALUE}, "
+        reason += f"but the storage server didn't have that value at {now():,.0f} ms."
+        check(FOLLOWS_LESSON, False, reason, [puts[-1], latest_event()])
 
 
 class RankedCluster(HuntedCluster):

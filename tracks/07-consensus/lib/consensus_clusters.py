@@ -16,6 +16,9 @@ class BankCluster(HuntedCluster):
     async def judge(self) -> None:
         await judge_balances(FOLLOWS_LESSON, self.raft)
 
+    async def expect_service(self) -> None:
+        await self.must_succeed(lambda node: self.ask(node, {"type": "execute", "command": self.fresh_number()}))
+
 
 class CompactingCluster(BankCluster):
     sizes = [3]
@@ -39,7 +42,14 @@ class ChangingCluster(BankCluster):
         return (await self.call(node, {"type": "change_members", kind: name})).ok
 
     async def judge(self) -> None:
-        """The lesson promises no recovery, because a removed node can keep disturbing the leader."""
+        """A removed node needn't reach the leader's balance."""
+
+    async def expect_service(self) -> None:
+        """The lesson promises no recovery if a node has missed its removal, because it can keep disturbing the leader."""
+        configurations = [sorted(state(name).get("members", [])) for name in self.nodes]
+        of_members = [members for name, members in zip(self.nodes, configurations) if name in members]
+        if all(members == of_members[0] for members in of_members):
+            await super().expect_service()
 
 
 class PaxosCluster(HuntedCluster):
@@ -55,6 +65,10 @@ class PaxosCluster(HuntedCluster):
             reason = f"{describe(op)} returned {op.body['value']}, but {describe(done[0])} returned {done[0].body['value']}."
             check(FOLLOWS_LESSON, False, reason, [done[0], op])
 
+    async def expect_service(self) -> None:
+        for node in self.nodes:
+            await self.must_serve({"type": "propose", "value": self.fresh_number()}, node)
+
 
 class MultiPaxosCluster(HuntedCluster):
     # These acceptors use no disk.
@@ -63,6 +77,9 @@ class MultiPaxosCluster(HuntedCluster):
 
     async def write(self, node: str) -> bool:
         return (await self.call(node, {"type": "execute", "command": self.fresh_number() - 1})).ok
+
+    async def expect_service(self) -> None:
+        await self.must_succeed(lambda node: self.ask(node, {"type": "execute", "command": self.fresh_number()}))
 
 
 class ZoneCluster(MultiPaxosCluster):

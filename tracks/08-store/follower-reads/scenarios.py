@@ -5,7 +5,7 @@ from lib.node_model import model_hunt
 from lib.raft import HEARTBEAT_MS, delay, kill, restart
 from lib.read_models import FollowerReadModel
 from lib.requests import describe, text
-from lib.store_clusters import ReadingCluster
+from lib.store_clusters import FollowerCluster
 from lib.stores import error, expect, read, read_ok, start_store, write
 from sim import check, clock, fault, gather, heal, net, now, random, scenario, sleep, start, wait_for
 
@@ -202,4 +202,4 @@ async def long_waits():
 
 
 model_hunt(FollowerReadModel)
-adversary_hunt(ReadingCluster)
+adversary_hunt(FollowerCluster)

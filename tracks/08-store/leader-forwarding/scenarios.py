@@ -4,7 +4,7 @@ from lib.node_model import model_hunt
 from lib.raft import HEARTBEAT_MS, Raft, delay
 from lib.request_models import ForwardingModel
 from lib.requests import describe, text
-from lib.store_clusters import StoreCluster
+from lib.store_clusters import ForwardingCluster
 from lib.stores import WRITE_OK, append, cas, error, expect, judge_lin_kv, read, read_ok, start_store, write
 from sim import check, client, gather, heal, net, scenario, sleep, start, trace
 
@@ -86,4 +86,4 @@ async def recurring_faults():
 
 
 model_hunt(ForwardingModel)
-adversary_hunt(StoreCluster)
+adversary_hunt(ForwardingCluster)

@@ -1,12 +1,14 @@
 # The clusters that the adversary attacks in the tasks on the store. Only a store with sessions tolerates copies of requests.
+from typing import Any
+
 from lib.cluster_hunts import ALL_FAULTS, HuntedCluster
 from lib.node_model import FOLLOWS_LESSON, one_in
 from lib.raft import latest_event, state
 from lib.raft_logs import wait_for_agreement
-from lib.store_sessions import SessionLoad
+from lib.store_sessions import SessionLoad, numbered
 from lib.store_transactions import get, txn
-from lib.stores import cas, read, write
-from sim import check, clock, fault, random, sleep
+from lib.stores import append, cas, read, write
+from sim import check, clock, fault, gather, random, sleep
 
 DRIFT_PPM = 50_000
 
@@ -28,7 +30,7 @@ class StoreCluster(HuntedCluster):
         await self.call(node, read(f"k{self.key()}"))
 
     async def finish(self) -> bool:
-        """Returns whether any request has succeeded. Without one, a checker has no verdict."""
+        """Returns whether any request has succeeded. Without one, a checker has no verdict, and `expect_service` decides."""
         leader = await wait_for_agreement(self.raft)
         await self.read(leader)
         await self.write(leader)
@@ -38,6 +40,23 @@ class StoreCluster(HuntedCluster):
     async def judge(self) -> None:
         if await self.finish():
             check.lin_kv(FOLLOWS_LESSON, self.ops)
+
+    async def use(self, node: str) -> Any:
+        """Sends each kind of request for a new key. Returns the first operation that fails, or else the last one."""
+        key = f"last{self.fresh_number()}"
+        op = await self.ask(node, write(key, "a"))
+        for body in [read(key), cas(key, "a", "b"), append(key, "c")]:
+            if op.ok:
+                op = await self.ask(node, body)
+        return op
+
+    async def expect_service(self) -> None:
+        await self.must_succeed(self.use)
+
+
+class ForwardingCluster(StoreCluster):
+    async def expect_service(self) -> None:
+        await gather(*[self.must_succeed(self.use, node) for node in self.nodes])
 
 
 class SessionCluster(HuntedCluster):
@@ -51,6 +70,14 @@ class SessionCluster(HuntedCluster):
     async def judge(self) -> None:
         await self.load.judge(FOLLOWS_LESSON)
 
+    async def expect_service(self) -> None:
+        """One of the sessions goes on."""
+        user = random.choice(self.load.users)
+        seq = len([op for op in self.load.ops if op.client == user.name and op.events])
+        appended = await self.must_serve(numbered(user, seq + 1, append("x", "last")))
+        if appended.ok:
+            await self.must_serve(numbered(user, seq + 2, read("x")))
+
 
 class ReadingCluster(StoreCluster):
     def __init__(self) -> None:
@@ -58,6 +85,13 @@ class ReadingCluster(StoreCluster):
         for name in self.nodes:
             # A slow node takes longer to apply an entry than to confirm its leadership.
             fault.slow(name, random.choice([4, 100]))
+
+
+class FollowerCluster(ReadingCluster):
+    async def expect_service(self) -> None:
+        last = await self.must_succeed(self.use)
+        if last.ok:
+            await gather(*[self.must_serve(read(last.request["key"]), node) for node in self.nodes])
 
 
 class LeasingCluster(ReadingCluster):
@@ -87,6 +121,11 @@ class TransactionCluster(StoreCluster):
         if await self.finish():
             check.txn_list_append(FOLLOWS_LESSON, self.ops)
 
+    async def use(self, node: str) -> Any:
+        key = f"k{self.key()}"
+        op = await self.ask(node, txn(["append", key, self.fresh_number()]))
+        return await self.ask(node, txn(get(key))) if op.ok else op
+
 
 class VersionCluster(HuntedCluster):
     contract = StoreCluster.contract
@@ -101,6 +140,19 @@ class VersionCluster(HuntedCluster):
 
     async def read(self, node: str) -> None:
         await self.call(node, {"type": "gc"})
+
+    async def transact(self, node: str) -> Any:
+        """Returns the first operation that fails, or else the commit."""
+        begin = await self.ask(node, {"type": "begin"})
+        if not begin.ok:
+            return begin
+        op = await self.ask(node, {**read("a"), "start": begin.body["start"]})
+        commit = {"type": "commit", "start": begin.body["start"], "writes": {"a": self.fresh_number()}}
+        return await self.ask(node, commit) if op.ok else op
+
+    async def expect_service(self) -> None:
+        await self.must_succeed(self.transact)
+        await self.must_serve({"type": "gc"})
 
 
 class AvailableCluster(HuntedCluster):
@@ -119,3 +171,8 @@ class AvailableCluster(HuntedCluster):
         stores = {name: state(name).get("store") for name in self.nodes}
         reason = f"600 ms after all faults, the nodes held {stores} (expected: the same values)."
         check(FOLLOWS_LESSON, all(store == stores["n1"] for store in stores.values()), reason, latest_event())
+
+    async def expect_service(self) -> None:
+        for node in self.nodes:
+            await self.must_serve(txn(["w", "d", self.fresh_number()]), node)
+            await self.must_serve(txn(get("d")), node)
