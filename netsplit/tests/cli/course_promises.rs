@@ -88,6 +88,16 @@ fn overlapping_requests_do_not_hide_a_refused_value() {
 }
 
 #[test]
+fn a_job_is_done_exactly_when_all_its_keys_have_results() {
+    let right = checkout_file("tests/right_programs/projects/mapreduce/task_per_key.py");
+    let folder = UserFolder::empty("finished-jobs");
+    folder.write("never.py", right.replace("key not in self.results", "not self.results.get(key)"));
+    folder.expect("run projects/mapreduce never.py --scenario zero_results --seed 1", 1, "got no response");
+    folder.write("early.py", right.replace("self.keys.keys() >= set(self.splits)", "self.results"));
+    folder.expect("run projects/mapreduce early.py --scenario late_crashes", 1, "lacks the key");
+}
+
+#[test]
 fn solutions_and_modules_pass_their_probes() {
     in_parallel(&files_in("tests/probes"), |(task, path, probes)| {
         let task = Task { scenarios: format!("{}\n\n{probes}", task.scenarios), ..(*task).clone() };

@@ -39,6 +39,27 @@ def random_job(name: str, split_count: int, key_count: int, pairs_per_split: int
     return Job(name, {f"part-{index}": (ms, pairs[index::split_count]) for index, ms in enumerate(times)})
 
 
+def falsy_job(name: str) -> Job:
+    """A careless test takes a value or a result of 0 or empty text for a missing one."""
+    first = [["balance", 5], ["stock", 0], ["note", ""], ["sales", 2]]
+    second = [["balance", -5], ["note", ""], ["sales", 0]]
+    return Job(name, {"part-0": (100, first), "part-1": (100, second)}, add_up)
+
+
+def add_up(values: list) -> Any:
+    """Joins texts, or adds numbers. A wrong program can mix them."""
+    texts = [value for value in values if isinstance(value, str)]
+    return "".join(sorted(texts)) if texts else sum(values)
+
+
+def disjoint_job(name: str, split_count: int) -> Job:
+    """Each split has a key of its own, so the output of some splits says nothing about the other keys."""
+    splits = {}
+    for index, number in enumerate(random.sample(range(1000), split_count)):
+        splits[f"part-{index}"] = (random.randint(100, 400), [[f"w{number}", random.randint(1, 99)]])
+    return Job(name, splits)
+
+
 class Runner:
     def __init__(self, nodes: list[str]) -> None:
         self.jobs: dict[str, Job] = {}

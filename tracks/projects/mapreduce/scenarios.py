@@ -1,7 +1,7 @@
 """A client runs jobs while workers crash or slow down, and the coordinator restarts."""
 from lib.adversary import Adversary
 from lib.contracts import Contract
-from lib.job_runner import Job, Runner, random_job
+from lib.job_runner import Job, Runner, disjoint_job, falsy_job, random_job
 from lib.outside import show_costs, show_recovery
 from sim import check, cluster, fault, figure, gather, heal, hunt, net, now, random, scenario, sleep, start, trace
 from sim import uniform, wait_for
@@ -37,6 +37,12 @@ async def several_jobs():
     runner = await begin(1)
     await runner.run(Job("nothing", {}), SMALL_JOB_MS)
     await small_jobs(runner)
+
+
+@scenario("Some values and results are 0 or empty text", checks=CHECKS)
+async def zero_results():
+    runner = await begin(1)
+    await runner.run(falsy_job("accounts"), SMALL_JOB_MS)
 
 
 # Stage 2
@@ -175,6 +181,7 @@ async def hunt_job(contract):
         contract = contract.but(victims=2, faults=1)
     others = [run_other_job(runner)] if random.random() < 0.4 else []
     await gather(runner.run(job, HUNT_MS), attack(job, contract), *others)
+    await runner.run(falsy_job("afterwards"), HUNT_MS)
 
 
 # A hunt looks for jobs that are wrong or stuck, so it allows more time than the budgets.
@@ -256,6 +263,20 @@ async def repeated_request():
     runner.check_waste(job)
 
 
+@scenario("The coordinator crashes at the end of small jobs, whose splits share no keys", checks=CHECKS)
+async def late_crashes():
+    runner = await begin()
+    jobs = [disjoint_job(f"job-{index}", split_count) for index, split_count in enumerate([2, 3, 4, 4])]
+    for job in [*jobs, falsy_job("accounts")]:
+        began = now()
+        start(runner.request(job, CRASHES_MS))
+        await after_calls("reduce", len(job.values) - random.randint(0, 1))
+        fault.kill("n1")
+        await sleep(500)
+        fault.restart("n1")
+        await runner.run(job, CRASHES_MS, since=began)
+
+
 async def crash_with_coordinator() -> None:
     worker = random.choice(WORKERS)
     if await wait_for(crashed="n1"):
@@ -276,6 +297,7 @@ async def hunt_restarts():
     await runner.run(job, HUNT_MS)
     await first
     await runner.run(job, HUNT_MS)
+    await runner.run(falsy_job("afterwards"), HUNT_MS)
 
 
 hunt("hunt_coordinator", "The coordinator crashes at any moment", CHECKS, hunt_restarts, weight=2)

@@ -121,11 +121,13 @@ async def sortable():
     happened(operations=300, cuts=1)
 
 
-@scenario("IDs stay in order when a node restarts", checks=SORTABLE)
-async def sortable_restart():
+async def restart_in_order(skew_ms: int) -> None:
     clients = begin(2)
     disks.rules(sync_ms=1, crash="lost")
     victim, other = random.sample(clients.nodes, 2)
+    if skew_ms:
+        clock.skew(victim, skew_ms)
+        clock.skew(other, -skew_ms)
     for _ in range(2):
         await clients.generate([victim] * 15)
         await restart([victim], 10)
@@ -137,6 +139,16 @@ async def sortable_restart():
     await clients.generate(clients.nodes)
     clients.judge_sortable(in_cluster=True)
     happened(operations=38, kills=2)
+
+
+@scenario("IDs stay in order when a node restarts", checks=SORTABLE)
+async def sortable_restart():
+    await restart_in_order(0)
+
+
+@scenario("A node whose clock is ahead restarts, and another node's clock is behind", checks=SORTABLE)
+async def skewed_restart():
+    await restart_in_order(50)
 
 
 async def hunt_sorted(contract, sync_ms=1, crash="lost"):
@@ -225,6 +237,32 @@ async def torn_writes():
     await clients.generate(["n1"])
     clients.judge_sortable(in_cluster=False)
     happened(operations=25, kills=7)
+
+
+@scenario("A clock jumps forward during a sync, and back after a crash", checks=SORTABLE)
+async def jump_during_sync():
+    clients = begin(1)
+    disks.rules(sync_ms=10, crash="lost")
+    await clients.generate(["n1"])
+    # A further request can make the node save again, and so hide what the first sync has left out.
+    for during, after in [(0, 0), (1, 0), (0, 1), (3, 1)]:
+        clock.jump("n1", HOUR_MS)
+        first = start(clients.generate(["n1"]))
+        await wait_for(disk="sync", node="n1", timeout=100)
+        await sleep(random.randint(1, 7))
+        clock.jump("n1", HOUR_MS)
+        await clients.generate(["n1"] * during)
+        await first
+        await clients.one_by_one("n1", after)
+        fault.kill("n1")
+        clock.jump("n1", -HOUR_MS)
+        await sleep(10)
+        fault.restart("n1")
+        await clients.generate(["n1"])
+        # The clock catches up, so that the next round's first jump goes beyond all earlier IDs.
+        clock.jump("n1", HOUR_MS)
+    clients.judge_sortable(in_cluster=False)
+    happened(operations=15, kills=4)
 
 
 EVERYTHING = RESTARTS.but(jump_ms=HOUR_MS, crashes_in_handlers=True)
