@@ -64,6 +64,12 @@ async def three_shards():
     happened(operations=5, cuts=2)
 
 
+async def expect_service(clients: Transactions, node: str) -> None:
+    """The audits try one node after the other, so they miss a single node that refuses."""
+    context = f"No fault began after {now():,.0f} ms. More than 3 s later,"
+    await clients.insist([node], lambda: clients.appends(clients.new_keys(0, 1)), now() + RECOVER_MS, context)
+
+
 async def hunt_transactions(contract, is_strict=False):
     groups = contract.terms["groups"]
     nodes, clients = await (begin(6, 2, HUNT_WORKERS) if groups else begin(3, 3, HUNT_WORKERS))
@@ -102,6 +108,7 @@ async def hunt_transactions(contract, is_strict=False):
         fault.power_cut(nodes)
         await heal(0)
         await clients.audit(nodes, now() + RECOVER_MS, f"All nodes have been up since {now():,.0f} ms. More than 3 s later,")
+    await gather(*[expect_service(clients, node) for node in working])
     if is_strict:
         check.txn_list_append("serializable", models=["strict-serializable"])
 

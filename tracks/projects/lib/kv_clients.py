@@ -65,6 +65,9 @@ class Clients:
         """Reads these keys, or all that have a confirmed write, as `write_all` writes them."""
         return await self.send_all(nodes, [read(key) for key in (list(self.latest) if keys is None else keys)], context)
 
+    async def cas_all(self, nodes: list[str], keys: Any, context: str | None = "") -> list:
+        return await self.send_all(nodes, [cas(key, self.latest.get(key, 0), self.new_value()) for key in keys], context)
+
     async def send_all(self, nodes: list[str], bodies: list[dict], context: str | None) -> list:
         # A store that handles one request at a time needs up to four messages of 8 ms for each: 12 * 32 ms < 500 ms.
         ops, first = [], random.randrange(len(nodes))
@@ -77,17 +80,27 @@ class Clients:
         return ops
 
     async def insist(self, nodes: list[str], kind: str, keys: Any, until: float, context: str) -> None:
-        """Reads or writes each key until that is served. An attempt that starts after `until` must be served."""
+        """Sends this kind of request for each key until it is served. An attempt that starts after `until` must be served."""
         left = list(keys)
         while left:
             is_last = now() >= until
-            send = self.read_all if kind == "read" else self.write_all
+            send = {"read": self.read_all, "write": self.write_all, "cas": self.cas_all}[kind]
             ops = await send(nodes, left, context if is_last else None)
             if not all(op.events for op in ops):
                 skipped_waits.append(until)
             left = [op.request["key"] for op in ops if op.events and not is_served(op) and not is_last]
             await sleep(200 if left else 0)
         check("available", True)
+
+    async def expect_service(self, nodes: list[str], keys: Any, within: float, context: str) -> None:
+        """The nodes share these keys, and must serve each kind of request for them. For `within` ms, they may refuse."""
+        until = now() + within
+
+        async def use(node: str, key: int) -> None:
+            for kind in ("write", "cas", "read"):
+                await self.insist([node], kind, [key], until, context)
+
+        await gather(*[use(nodes[index % len(nodes)], key) for index, key in enumerate(keys)])
 
     async def work(self, nodes: list[str], keys: Any, ms: float, think: int = 100) -> list:
         """One client per item of `nodes` sends random requests for so many ms. Returns them when all have ended."""

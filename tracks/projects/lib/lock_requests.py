@@ -145,6 +145,9 @@ class LockRequests:
             await service.watch_all()
         elif "events" in service.checks:
             await service.serve(service.put())
+        grant = await service.take("unused", "auditor")
+        if grant.ok:
+            await service.serve(release("unused", "auditor", token_of(grant)))
 
 
 def judge_wait(op: Any, put: Any) -> None:

@@ -17,6 +17,14 @@ def group_of(node: str) -> str:
     return f"g{node[1:]}"
 
 
+def groups_of(nodes: list[str]) -> list[str]:
+    return [group_of(node) for node in nodes]
+
+
+def shards_of(node: str, owners: list[str]) -> list[int]:
+    return [shard for shard in SHARDS if owners[shard] == group_of(node)]
+
+
 async def change(nodes: list[str], kind: str, group: str, within: int = CHANGE_MS, context: str = "") -> bool:
     """Repeats a `join` or `leave` until it succeeds, and checks that this takes at most `within` ms."""
     since = now()

@@ -7,7 +7,7 @@ from lib.elected import PROGRESS_MS, SLOW_SYNC_MS, SYNC_MS, Cluster
 from lib.habits import chance
 from lib.kv_requests import KvRequests
 from lib.outside import retry
-from lib.replicated_store import Election, read
+from lib.replicated_store import Election, cas, read
 from lib.store_retries import RetryStore
 from sim import constant, disks, gather, net, random
 
@@ -81,3 +81,5 @@ async def hunt_store(contract: Contract, has_retries: bool = False, has_large_va
             await replace_leader(store, contract)
             await audit()
         await requests.audit_retries([await store.leader()], may_change_src=True)
+        last = await store.serve(store.fresh("end"))
+        await store.serve(cas("end", last.request["value"], store.fresh("end")["value"]))

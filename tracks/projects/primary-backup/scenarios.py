@@ -137,6 +137,7 @@ async def attack(count, contract):
     if chance(0.15):
         # With these keys, the store comes close to its limit of 100 values.
         await clients.write_all(servers, range(100, 140))
+        await clients.expect_service(servers, [100], 0, "")
     contract = contract.but(groups=[servers], entries=servers, disk="erase", crashes_in_handlers=True, waiting=12, long_streams=0.1)
     contract = contract.but(down_ms=random.choice([1, 20]))
     working = await Adversary(["n1", *servers], contract, requests.write, requests.read).run()
@@ -161,6 +162,7 @@ async def hunt_store(count, contract):
     await clients.read_all(servers, sorted({*requests.keys(), *clients.latest}), context)
     await clients.write_all(servers, range(len(servers)), context)
     await requests.audit_retries(servers)
+    await clients.expect_service(servers, range(len(servers)), 0, context)
     clients.judge()
 
 
@@ -355,6 +357,8 @@ async def hunt_safety(contract):
     await clients.read_all(servers, sorted({*requests.keys(), *clients.latest}), None)
     await requests.audit_retries(servers)
     check("responses", True)
+    # After these faults, the store may refuse for good. So only the requests before them can fail this check.
+    check("available", True)
     clients.judge()
 
 
@@ -365,4 +369,4 @@ TOO_FAST = UNRELIABLE.but(
     duplicates=(1, 1), faults=4,
 )
 hunt("hunt_network", "A server crashes on an unreliable network", HUNTED, hunt_store, 3, UNRELIABLE, weight=2)
-hunt("hunt_bad_days", "Faults come too fast", ["responses", "linearizable", "once"], hunt_safety, TOO_FAST, weight=4)
+hunt("hunt_bad_days", "Faults come too fast", HUNTED, hunt_safety, TOO_FAST, weight=4)

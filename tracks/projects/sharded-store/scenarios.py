@@ -7,8 +7,8 @@ from lib.kv_clients import Clients, Retries, check_meaning, check_twins, send_du
 from lib.kv_requests import KvRequests
 from lib.outside import all_served, outcome, show_costs, show_recovery
 from lib.shard_operator import (
-    CHANGE_MS, SHARDS, Operator, audit_changes, change, check_disk_freed, group_of, query_owners, work_during,
-    write_large_values,
+    CHANGE_MS, SHARDS, Operator, audit_changes, change, check_disk_freed, group_of, groups_of, query_owners,
+    shards_of, work_during, write_large_values,
 )
 from lib.traffic import busiest
 from sim import actor, actor_send, check, client, cluster, disks, fault, gather, heal, hunt, net, now, random, scenario
@@ -26,14 +26,6 @@ async def begin(count, workers=64):
     await sleep(START_MS)
     await clients.write_all(nodes, SHARDS)
     return nodes, clients
-
-
-def groups_of(nodes):
-    return [group_of(node) for node in nodes]
-
-
-def shards_of(node, owners):
-    return [shard for shard in SHARDS if owners[shard] == group_of(node)]
 
 
 # Stage 1
@@ -128,6 +120,7 @@ async def attack(nodes, clients, contract, members, groups):
         context = f"No fault or change began after {now():,.0f} ms."
         await clients.insist(working, "read", sorted(keys), now() + RECOVER_MS + len(groups) * CHANGE_MS, context)
     await requests.audit_retries(working)
+    await clients.expect_service(working, random.sample(SHARDS, len(working)), RECOVER_MS + len(groups) * CHANGE_MS, context)
     clients.judge()
 
 
@@ -384,6 +377,19 @@ async def replicated():
     happened(operations=20, cuts=1, kills=6)
 
 
+@scenario("Clients work while shards move between groups of three", checks=MOVES)
+async def replicated_moves():
+    nodes, clients = await begin(6)
+    group = random.choice(["g1", "g2"])
+    for kind in ("leave", "join"):
+        is_done, _ = await work_during(clients, nodes * 2, SHARDS, change(nodes, kind, group))
+        if not is_done:
+            break
+        await recover(clients, nodes, f"The {kind} of {group} ended")
+    clients.judge()
+    happened(operations=20)
+
+
 GROUPS = [["n1", "n2", "n3"], ["n4", "n5", "n6"]]
 FAILOVER = Contract(groups=GROUPS, outages=["isolation", "down"], tolerated=["isolation", "down"], crashes=["all"], faults=4)
-hunt("hunt_groups", "Each group loses a node at any moment", HUNTED_MOVES, hunt_store, FAILOVER, 1, 6)
+hunt("hunt_groups", "Each group loses a node at any moment", HUNTED_MOVES, hunt_store, FAILOVER, 1, 6, weight=4)
