@@ -2,6 +2,7 @@
 
 #![cfg(test)]
 
+mod altered_replies;
 mod authoring;
 mod cases;
 mod check;
