@@ -17,6 +17,7 @@ mod transport;
 pub use gestures::ClusterPick;
 pub use scene::{ClusterScene, SceneSwitch};
 pub use still::ClusterStill;
+pub use text::ClusterText;
 
 use super::controls::dom::{has_modifier, targets};
 use crate::components::controls::keys::shortcut;
@@ -28,7 +29,6 @@ use crate::view::is_framed;
 use caption::ClusterCaption;
 use legend::ClusterLegend;
 use picture::ClusterTarget;
-use text::ClusterText;
 use trace::{EventId, ProcessId, Time};
 use transport::TransportBar;
 use yew::prelude::*;

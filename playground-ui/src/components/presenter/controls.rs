@@ -6,7 +6,7 @@ use crate::player::Player;
 use crate::view::{is_framed, may_take_focus, return_keys};
 use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
 use picture::SLOWDOWNS;
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use trace::{ProcessId, Time};
 use wasm_bindgen::prelude::*;
@@ -39,6 +39,29 @@ pub enum PresenterMove {
 pub enum ScreenCover {
     Black,
     Keys,
+}
+
+/// Lets the session's menu press the keys of presenter mode.
+#[derive(Clone, Default, PartialEq)]
+pub struct PresenterRemote(Rc<RefCell<Option<Callback<&'static str>>>>);
+
+impl PresenterRemote {
+    pub fn press(&self, key: &'static str) {
+        let receiver = self.0.borrow().clone();
+        if let Some(receiver) = receiver {
+            receiver.emit(key);
+        }
+    }
+}
+
+#[hook]
+pub fn use_remote(remote: &PresenterRemote, controls: &PresenterControls) {
+    let (remote, controls) = (remote.clone(), controls.clone());
+    use_effect(move || {
+        let receiver = Callback::from(move |key| _ = controls.press(key, false));
+        remote.0.replace(Some(receiver));
+        move || drop(remote.0.take())
+    });
 }
 
 #[derive(Clone)]

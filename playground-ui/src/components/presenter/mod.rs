@@ -1,9 +1,9 @@
-//! Presenter mode: a cluster view that fills the screen and works with a remote control. It is a modal dialog,
-//! so the page behind it keeps its state and can't get the focus.
+//! Presenter mode: a cluster view that fills the screen and works with a remote control or a finger. It is a modal
+//! dialog, so the page behind it keeps its state and can't get the focus.
 
 mod controls;
 
-pub use controls::{PresenterMove, move_by_moments, use_present_again};
+pub use controls::{PresenterMove, PresenterRemote, move_by_moments, use_present_again};
 
 use super::cluster::{ClusterView, ClusterViewProps, SceneSwitch};
 use super::controls::icon::{IconKind, icon_button};
@@ -24,6 +24,9 @@ pub struct PresenterProps {
     pub next: AttrValue,
     /// The keys that act on the session.
     pub keys: &'static [(&'static str, &'static str)],
+    /// Opens the menu, which has an item for each key without a button.
+    pub menu_button: Html,
+    pub remote: PresenterRemote,
     pub on_move: Callback<PresenterMove>,
     pub on_exit: Callback<()>,
 }
@@ -31,6 +34,7 @@ pub struct PresenterProps {
 #[component]
 pub fn Presenter(props: &PresenterProps) -> Html {
     let controls = controls::use_presenter_controls(&props.cluster.player, &props.on_move);
+    controls::use_remote(&props.remote, &controls);
     let cover = controls.cover.get().map(|cover| {
         let (class, content) = match cover {
             ScreenCover::Black => ("is-black", html! { <p class="visually-hidden">{ texts::BLACK }</p> }),
@@ -66,7 +70,8 @@ fn footer(props: &PresenterProps, controls: &PresenterControls) -> Html {
             <button type="button" class="button is-primary presenter-next" title={texts::NEXT_KEY}
                 onclick={controls.on_click("PageDown")}>{ &props.next }</button>
             <span onclick={controls.on_click("")}><SceneSwitch player={props.cluster.player.clone()} /></span>
-            { button("?", IconKind::Help, texts::HELP) }
+            { props.menu_button.clone() }
+            <span class="presenter-help">{ button("?", IconKind::Help, texts::HELP) }</span>
             if has_full_screen() { { button("F", IconKind::FullScreen, texts::FULL_SCREEN) } }
             { button("Escape", IconKind::Close, texts::EXIT) }
         </>

@@ -9,7 +9,7 @@ use crate::components::cluster::ClusterPick;
 use crate::components::controls::copy::copy;
 use crate::components::controls::dom::{find, focus, has_modifier, is_inside, targets};
 use crate::components::controls::keys::shortcut;
-use crate::components::presenter::use_present_again;
+use crate::components::presenter::{PresenterRemote, use_present_again};
 use crate::editor::TracedLine;
 use crate::hooks::{use_latest, use_session};
 use crate::route::Route;
@@ -40,6 +40,10 @@ pub enum ViewerIntent {
     ToggleDebugger,
     /// Enters or leaves presenter mode.
     Present(bool),
+    /// Does what this key does in presenter mode.
+    PresenterKey(&'static str),
+    /// Goes to the next event, or with `false` to the previous one.
+    Step(bool),
     Reload,
 }
 
@@ -60,6 +64,7 @@ pub struct SessionControls {
     pub root: NodeRef,
     pub can_edit: Cell<bool>,
     pub is_presenting: Rc<Cell<bool>>,
+    pub remote: PresenterRemote,
     /// The session is one pane of a task's page, which has its own tabs and its own list of keys.
     pub is_pane: Cell<bool>,
     pub shows_timeline: Cell<bool>,
@@ -112,6 +117,7 @@ impl SessionControls {
             root: NodeRef::default(),
             can_edit: Cell::default(),
             is_presenting: Rc::default(),
+            remote: PresenterRemote::default(),
             is_pane: Cell::default(),
             shows_timeline: Cell::default(),
             is_debugging: Cell::default(),
@@ -174,6 +180,8 @@ impl SessionControls {
                 self.session.player.pause();
                 self.is_presenting.set(is_presenting);
             }
+            ViewerIntent::PresenterKey(key) => self.remote.press(key),
+            ViewerIntent::Step(forward) => self.session.player.step(forward),
             ViewerIntent::Reload => crate::view::reload(),
         }
         self.update.force_update();

@@ -1,5 +1,8 @@
 //! The dialogs of a session: forms for the actions that need numbers or text, the keys, and the link.
 
+use crate::strings::cluster::AS_TEXT;
+use crate::components::cluster::ClusterText;
+use super::pair::SideTitle;
 use super::controls::{SessionControls, ViewerIntent};
 use super::resend::{ResendFields, read_resend};
 use crate::components::controls::copy::CopyButton;
@@ -35,6 +38,8 @@ pub enum DialogKind {
     Loss,
     Clock(ProcessId),
     Keys,
+    /// The stage in words, for which presenter mode has no other room.
+    Text,
     /// Shows a link that the page wasn't allowed to copy.
     Link(String),
 }
@@ -43,10 +48,12 @@ pub enum DialogKind {
 pub struct ActionDialogProps {
     pub controls: Rc<SessionControls>,
     pub kind: DialogKind,
+    /// The second session of a pair.
+    pub beside: Option<Rc<LiveSession>>,
 }
 
 #[component]
-pub fn ActionDialog(ActionDialogProps { controls, kind }: &ActionDialogProps) -> Html {
+pub fn ActionDialog(ActionDialogProps { controls, kind, beside }: &ActionDialogProps) -> Html {
     let (form, error) = (use_node_ref(), use_state(|| ""));
     use_effect_with(form.clone(), |form| focus(find(form, "input")));
     let on_submit = {
@@ -67,7 +74,7 @@ pub fn ActionDialog(ActionDialogProps { controls, kind }: &ActionDialogProps) ->
         <Dialog title={title.trim_end_matches('…')} open=true test_id="action-dialog"
             on_close={controls.callback(|controls, ()| controls.follow(ViewerIntent::Close))}>
             <form ref={form} class="form" novalidate=true onsubmit={on_submit}>
-                { kind.content(&controls.session) }
+                { kind.content(&controls.session, beside.as_ref()) }
                 if let Some(label) = submit {
                     <div class="dialog-buttons">
                         <p class="form-error" role="alert">{ *error }</p>
@@ -92,11 +99,12 @@ impl DialogKind {
             Self::Network => (menu::NETWORK, Some(texts::APPLY)),
             Self::Clock(_) => (menu::CLOCK, Some(texts::APPLY)),
             Self::Keys => (menu::KEYS, None),
+            Self::Text => (AS_TEXT, None),
             Self::Link(_) => (menu::COPY_LINK, None),
         }
     }
 
-    fn content(&self, session: &Rc<LiveSession>) -> Html {
+    fn content(&self, session: &Rc<LiveSession>, beside: Option<&Rc<LiveSession>>) -> Html {
         let state = session.state();
         let current = CurrentSettings::of(&state);
         let note = |text: &str| html! { <p class="quiet">{ text }</p> };
@@ -118,6 +126,7 @@ impl DialogKind {
                 Html::from_iter([field, note(texts::SKEW_NOTE), replaces])
             }
             Self::Keys => Html::from_iter([note(texts::KEYS_INTRO), shortcut_list(&texts::KEYS)]),
+            Self::Text => in_words(session, beside),
             Self::Link(address) => html! {
                 <p class="session-link">
                     <CopyButton text={address.clone()} label={menu::COPY_LINK} /><code>{ address }</code>
@@ -136,9 +145,16 @@ impl DialogKind {
             Self::Clock(process) => {
                 Some(Ok(vec![LiveAction::SetClockSkew { process, ms: values.number(texts::SKEW)? }]))
             }
-            Self::Keys | Self::Link(_) => None,
+            Self::Keys | Self::Text | Self::Link(_) => None,
         }
     }
+}
+
+fn in_words(session: &Rc<LiveSession>, beside: Option<&Rc<LiveSession>>) -> Html {
+    let side = |session: &Rc<LiveSession>| {
+        html! { <section>if beside.is_some() { <SideTitle {session} /> }<ClusterText player={session.player.clone()} /></section> }
+    };
+    std::iter::once(session).chain(beside).map(side).collect()
 }
 
 fn nodes(state: &SessionState) -> impl Iterator<Item = (ProcessId, &str)> {

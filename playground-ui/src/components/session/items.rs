@@ -4,8 +4,8 @@ use super::controls::{SessionControls, ViewerIntent};
 use super::dialogs::DialogKind;
 use crate::describe::cluster::flight_label;
 use crate::session::{LiveSession, SessionCommand};
-use crate::strings::live_run;
-use crate::strings::session::menu as texts;
+use crate::strings::session::{menu as texts, status};
+use crate::strings::{cluster, live_run, presenter};
 use crate::view::PageView;
 use picture::{ClusterState, ClusterTarget, DowntimeReason, Flight, ProcessPicture};
 use protocol::live::LiveAction;
@@ -73,6 +73,7 @@ impl MenuKind {
         };
         let (processes, flights) = (numbered(&cluster), session.player.in_flight());
         match self {
+            Self::All if controls.is_presenting.get() => presenter_items(controls),
             Self::All => main_items(controls),
             Self::Processes => {
                 processes.map(|(index, one)| choice(index, ClusterTarget::Process(one.id))).collect()
@@ -108,6 +109,7 @@ pub fn intent_of_key(controls: &SessionControls, key: &str) -> Option<ViewerInte
         (Some(_), "ESCAPE" | "TAB") => Some(ViewerIntent::Close),
         (Some(kind), _) => search(kind),
         (None, "T") => timeline_item(controls)?.intent,
+        (None, "A") if controls.is_presenting.get() => Some(ViewerIntent::Menu(MenuKind::All)),
         (None, _) if !controls.session.state().can_act() => None,
         (None, "A") => Some(ViewerIntent::Menu(MenuKind::All)),
         (None, "U") => Some(SessionCommand::Undo.into()),
@@ -135,14 +137,46 @@ fn demo_items(session: &LiveSession) -> Vec<MenuItem> {
     session.demo.buttons.iter().enumerate().map(to_item).collect()
 }
 
-fn main_items(controls: &SessionControls) -> Vec<MenuItem> {
-    let mut items = vec![
+/// A whiteboard has no keyboard, so each key of presenter mode has an item here or a button in the footer.
+fn presenter_items(controls: &SessionControls) -> Vec<MenuItem> {
+    let session = &controls.session;
+    let key = |key, label| item(key, label, ViewerIntent::PresenterKey(key));
+    let has_questions = session.demo.steps.iter().any(|step| step.question.is_some());
+    let mut items = Vec::new();
+    if session.state().can_act() {
+        items.extend(target_items());
+        items.extend(demo_items(session));
+        items.extend(cluster_items(session));
+        items.push(
+            item("U", status::UNDO, SessionCommand::Undo.into()).only_if(session.state().run.can_undo()),
+        );
+        items.push(item("Y", texts::COPY_LINK, ViewerIntent::CopyLink));
+    }
+    items.extend([
+        item("", cluster::STEP_BACK, ViewerIntent::Step(false)),
+        item("", cluster::STEP_FORWARD, ViewerIntent::Step(true)),
+        key("-", presenter::SLOWER),
+        key("+", presenter::FASTER),
+        // In a menu, Home goes to the first item.
+        item("", presenter::START, ViewerIntent::PresenterKey("Home")),
+    ]);
+    items.extend(timeline_item(controls));
+    items.push(item("", cluster::AS_TEXT, ViewerIntent::Dialog(DialogKind::Text)));
+    items.extend(session.player.has_picture_box().then(|| key("V", presenter::VIEWS)));
+    items.extend(has_questions.then(|| key("Q", presenter::QUESTIONS)));
+    items.extend([key("B", presenter::BLACK_SCREEN), key("?", texts::KEYS)]);
+    items
+}
+
+fn target_items() -> Vec<MenuItem> {
+    vec![
         item("N", texts::NODES, ViewerIntent::Menu(MenuKind::Processes)),
         item("M", texts::MESSAGES, ViewerIntent::Menu(MenuKind::Messages)),
-    ];
-    if controls.is_presenting.get() {
-        items.append(&mut demo_items(&controls.session));
-    }
+    ]
+}
+
+fn main_items(controls: &SessionControls) -> Vec<MenuItem> {
+    let mut items = target_items();
     items.append(&mut cluster_items(&controls.session));
     items.extend(timeline_item(controls));
     items.push(item("Y", texts::COPY_LINK, ViewerIntent::CopyLink));

@@ -40,13 +40,31 @@ pub fn ActionMenu(ActionMenuProps { controls, kind }: &ActionMenuProps) -> Html 
         }
     };
     html! {
-        <div ref={node} class="menu" data-test="menu">
+        <div ref={node} class={classes!("menu", (*kind == MenuKind::All).then_some("has-all"))} data-test="menu">
             <p class="menu-title">{ title.clone() }</p>
             if let Some(body) = message_body(&state.run.trace, *kind) { <code>{ body }</code> }
             <div role="menu" aria-label={title} onkeydown={move_focus}>
                 { for kind.items(controls).into_iter().map(row) }
             </div>
         </div>
+    }
+}
+
+/// Returns the button for the menu of all actions.
+pub fn button(controls: &Rc<SessionControls>, label: Html, title: Option<&'static str>) -> Html {
+    let is_open = controls.menu.get() == Some(MenuKind::All);
+    let toggle = if is_open { ViewerIntent::Close } else { ViewerIntent::Menu(MenuKind::All) };
+    let controls = Rc::clone(controls);
+    let onclick = move |event: MouseEvent| {
+        // The menu gives the focus back, and Space must then still lead through the presentation.
+        if controls.is_presenting.get() && event.detail() > 0 {
+            focus(find(&controls.root, ".stage"));
+        }
+        controls.anchor.set(None);
+        controls.follow(toggle.clone());
+    };
+    html! {
+        <button type="button" class="button is-quiet" aria-haspopup="menu" aria-expanded={is_open.to_string()} {title} {onclick}>{ label }</button>
     }
 }
 

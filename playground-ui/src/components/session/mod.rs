@@ -27,13 +27,13 @@ pub use status::status_bar;
 use super::cluster::{ClusterView, ClusterViewProps};
 use super::controls::dom::{find, is_mostly_visible, reveal};
 use super::lazy::{AppPart, Lazy};
-use super::{ClusterPick, with_menu};
+use super::{ClusterPick, Icon, IconKind, with_menu};
 use crate::editor::TracedLine;
 use crate::hooks::{ProgramSlot, use_carried_program, use_session};
 use crate::route::Route;
 use crate::session::{LiveSession, SessionCommand};
 use crate::strings::cluster::WHILE_PLAYING;
-use crate::strings::presenter::{AT_START, PRESENT};
+use crate::strings::presenter::{AT_START, MENU, PRESENT};
 use crate::strings::session::{demos, menu as texts};
 use crate::strings::{debugger, live_run};
 use crate::view::PageView;
@@ -218,10 +218,12 @@ fn presented(controls: &Rc<SessionControls>, cluster: ClusterViewProps) -> Html 
     }
     let (session, on_exit) =
         (&controls.session, controls.callback(|controls, ()| controls.follow(ViewerIntent::Present(false))));
-    with_menu(
-        None,
-        html! { <SessionPresenter key={Rc::as_ptr(session).addr()} {session} {cluster} {on_exit} /> },
-    )
+    let label = html! { <><Icon icon={IconKind::Menu} /><span class="visually-hidden">{ MENU }</span></> };
+    let presenter = html! {
+        <SessionPresenter key={Rc::as_ptr(session).addr()} {session} {cluster} {on_exit}
+            menu_button={menu::button(controls, label, Some(MENU))} remote={controls.remote.clone()} />
+    };
+    with_menu(None, presenter)
 }
 
 fn overlay(controls: &Rc<SessionControls>, beside: Option<&Rc<LiveSession>>) -> Html {
@@ -240,7 +242,7 @@ fn overlay(controls: &Rc<SessionControls>, beside: Option<&Rc<LiveSession>>) -> 
             { status::stage_notes(&controls.session.state()) }
             if let Some(kind) = controls.menu.get() { <ActionMenu {controls} {kind} /> }
             // In full screen, a dialog outside the cluster view would get no input.
-            if let Some(kind) = controls.dialog.borrow().clone() { <ActionDialog {controls} {kind} /> }
+            if let Some(kind) = controls.dialog.borrow().clone() { <ActionDialog {controls} {kind} beside={beside.cloned()} /> }
         </>
     }
 }
@@ -290,13 +292,10 @@ fn buttons(controls: &Rc<SessionControls>) -> Html {
             buttons.push(controls.button("", &item.label, item.intent));
         }
     }
-    let is_open = controls.menu.get().is_some();
-    let toggle = if is_open { ViewerIntent::Close } else { ViewerIntent::Menu(MenuKind::All) };
     html! {
         <>
             <div class="session-buttons">{ for buttons }</div>
-            <button type="button" class="button is-quiet" aria-haspopup="menu" aria-expanded={is_open.to_string()}
-                onclick={controls.on_click(Some(toggle))}>{ texts::ALL }</button>
+            { menu::button(controls, texts::ALL.into(), None) }
         </>
     }
 }

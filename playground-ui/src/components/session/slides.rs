@@ -4,7 +4,7 @@
 use super::guide::{inline, main_button};
 use super::slider::{nudge, slider};
 use crate::components::cluster::ClusterViewProps;
-use crate::components::presenter::{Presenter, PresenterMove, move_by_moments};
+use crate::components::presenter::{Presenter, PresenterMove, PresenterRemote, move_by_moments};
 use crate::hooks::use_session;
 use crate::session::{LiveSession, SessionCommand, StepCard, StepPhase};
 use crate::strings::session::guide;
@@ -21,6 +21,8 @@ use yew::prelude::*;
 pub struct SessionPresenterProps {
     pub session: Rc<LiveSession>,
     pub cluster: ClusterViewProps,
+    pub menu_button: Html,
+    pub remote: PresenterRemote,
     pub on_exit: Callback<()>,
 }
 
@@ -30,7 +32,8 @@ struct SlideDeck {
 }
 
 #[component]
-pub fn SessionPresenter(SessionPresenterProps { session, cluster, on_exit }: &SessionPresenterProps) -> Html {
+pub fn SessionPresenter(props: &SessionPresenterProps) -> Html {
+    let SessionPresenterProps { session, cluster, menu_button, remote, on_exit } = props;
     use_session(session, true);
     let deck = use_memo((), |()| SlideDeck { session: Rc::clone(session), skips_questions: Cell::default() });
     let (moving, update, card) = (Rc::clone(&deck), use_force_update(), use_mut_ref(StepCard::default));
@@ -55,7 +58,8 @@ pub fn SessionPresenter(SessionPresenterProps { session, cluster, on_exit }: &Se
     };
     html! {
         <Presenter cluster={ClusterViewProps { caption, ..cluster.clone() }} title={session.demo.card.title.clone()}
-            {progress} slider={slider(session)} next={deck.next_label(&card).to_owned()} keys={&texts::SESSION_KEYS[..]} {on_move} {on_exit} />
+            {progress} slider={slider(session)} next={deck.next_label(&card).to_owned()} keys={&texts::SESSION_KEYS[..]}
+            menu_button={menu_button.clone()} remote={remote.clone()} {on_move} {on_exit} />
     }
 }
 
