@@ -3,6 +3,7 @@
 /** `attributes` are HTML attributes. Children that are empty or false are left out. */
 export function element(tag, attributes, ...children) {
   const node = document.createElement(tag);
+  if (tag === "code" || tag === "kbd") node.translate = false;
   for (const [name, value] of Object.entries(attributes)) node.setAttribute(name, value);
   node.append(...children.flat().filter(Boolean));
   return node;

@@ -26,6 +26,7 @@ pub use controls::download::{file_stem, save_bytes, save_or_alert};
 pub use controls::file_button::FileButton;
 pub use controls::icon::{Icon, IconKind, icon_button};
 pub use controls::markdown::render_code_spans;
+pub use controls::message::{protect_code, render_message};
 pub use controls::more::{InMenu, MenuGroup, with_menu};
 pub use controls::notice::{Notice, NoticeLevel, elective_tag, load_failure, third_party_tag};
 pub use controls::pane::pane_tab;

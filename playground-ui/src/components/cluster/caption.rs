@@ -1,6 +1,7 @@
 //! The sentence under the stage. It explains a key moment, or describes the event at which the clock stands.
 
 use super::ClusterViewProps;
+use crate::components::protect_code;
 use crate::describe;
 use crate::hooks::use_player;
 use crate::player::Player;
@@ -27,13 +28,15 @@ pub fn ClusterCaption(props: &ClusterViewProps) -> Html {
                 if playback.is_live() {
                     { texts::at_time(moment.cursor.at.as_ms()) }
                 }
-                <strong>{ moment.title }</strong>{ " " }{ moment.text }
+                <strong>{ protect_code(&moment.title) }</strong>{ " " }{ protect_code(&moment.text) }
             </p>
         },
         (None, None) => html! { <p class="quiet">{ texts::WHILE_PLAYING }</p> },
         (None, Some(None)) => html! { <p class="quiet">{ texts::AT_START }</p> },
         (None, Some(_)) if playback.has_ended() => html! { <p>{ texts::AT_END }</p> },
-        (None, Some(Some(event))) => html! { <p>{ describe::sentence(playback.trace(), event) }</p> },
+        (None, Some(Some(event))) => {
+            html! { <p>{ protect_code(&describe::sentence(playback.trace(), event)) }</p> }
+        }
     };
     html! { <div {class} data-test="caption" data-clamped="true" aria-live="polite">{ sentence }</div> }
 }

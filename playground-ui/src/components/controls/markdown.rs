@@ -45,11 +45,15 @@ pub fn plain_text(text: &str) -> String {
 
 /// Renders plain text in which only `backticks` have a meaning, such as the description of a check.
 pub fn render_code_spans(text: &str) -> Html {
+    render_around_code_spans(text, |prose| prose.into())
+}
+
+pub fn render_around_code_spans(text: &str, render_prose: fn(&str) -> Html) -> Html {
     let span = |(index, part): (usize, &str)| {
         if index % 2 == 1 {
             html! { <code>{ part }</code> }
         } else {
-            Html::from(part)
+            render_prose(part)
         }
     };
     text.split('`').enumerate().map(span).collect()

@@ -11,6 +11,7 @@ pub mod form;
 pub mod icon;
 pub mod keys;
 pub mod markdown;
+pub mod message;
 pub mod more;
 pub mod notice;
 pub mod pane;

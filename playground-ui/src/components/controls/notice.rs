@@ -1,5 +1,6 @@
 //! A banner that says what happened and what the user can do.
 
+use crate::components::protect_code;
 use crate::strings::common;
 use yew::prelude::*;
 
@@ -31,7 +32,7 @@ pub fn Notice(props: &NoticeProps) -> Html {
     };
     html! {
         <div {class} {role} data-test={props.test_id.clone()}>
-            <p class="notice-title">{ props.title.clone() }</p>
+            <p class="notice-title">{ protect_code(&props.title) }</p>
             { props.children.clone() }
         </div>
     }

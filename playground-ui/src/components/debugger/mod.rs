@@ -7,6 +7,7 @@ mod why;
 
 use super::controls::icon::{Icon, IconKind};
 use crate::components::controls::dom::{self, focus, has_modifier, targets};
+use crate::components::protect_code;
 use crate::state::{DebuggerAction, DebuggerState, FileLines};
 use crate::strings::debugger as texts;
 use protocol::why::WhyQuestion;
@@ -164,7 +165,7 @@ fn title(debugger: &DebuggerState) -> Option<Html> {
     let (text, content) = delivery.unwrap_or((summary.description, String::new()));
     Some(html! {
         <>
-            <span class="numeric">{ event.at.to_string() }</span>{ " " }{ text }{ " " }
+            <span class="numeric">{ event.at.to_string() }</span>{ " " }{ protect_code(&text) }{ " " }
             <code title={content.clone()}>{ content }</code>
         </>
     })

@@ -3,6 +3,7 @@
 use super::DebuggerProps;
 use super::values::value_row;
 use crate::components::controls::markdown::render_code_spans;
+use crate::components::protect_code;
 use crate::editor::TracedLine;
 use crate::state::{DebuggerAction, DebuggerState, FileLines, RunHandlers, StepAnchor, StepTarget};
 use crate::strings::debugger as texts;
@@ -183,7 +184,7 @@ fn effects(
         all.outputs(handler.event, effect).skip(own.start).take(own.len())
     });
     let item = |event: EventId| {
-        let text = describer.summary(event).description;
+        let text = protect_code(&describer.summary(event).description);
         let Some(receiver) = describer.counterpart(event).filter(|arrival| all.process(*arrival).is_some())
         else {
             return html! { <li key={event.0}>{ text }</li> };

@@ -5,6 +5,7 @@ pub mod overview;
 pub mod scene;
 pub mod tools;
 
+use crate::components::{protect_code};
 use crate::describe::shape_sentence;
 use crate::hooks::use_size;
 use crate::state::{IndexedRun, RunViewAction, RunViewState};
@@ -61,7 +62,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                     <SceneView scene={Rc::clone(&scene)} run={run.clone()} {width} {scale} {future} />
                 }
             </div>
-            <p key="readout" class="readout" aria-live="polite">{ readout }
+            <p key="readout" class="readout" aria-live="polite">{ protect_code(&readout) }
                 if scene.hidden_count > 0 {
                     <span class="quiet">{ texts::hidden(scene.hidden_count) }</span>
                 }

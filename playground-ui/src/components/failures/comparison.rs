@@ -3,7 +3,7 @@
 use super::ToolContext;
 use super::story::step_button;
 use crate::components::controls::icon::{Icon, IconKind};
-use crate::components::controls::markdown::render_code_spans;
+use crate::components::render_message;
 use crate::state::StoryAction;
 use crate::strings::failures::{comparison as texts, story};
 use protocol::failure::{AlignedSteps, ReplayVerdict, RunComparison};
@@ -24,7 +24,7 @@ pub fn comparison_view(comparison: &RunComparison, context: &ToolContext) -> Htm
         <div class="comparison" data-test="comparison">
             <p class={classes!("tool-row", class)} role="status">
                 <span class="verdict" data-test="replay-verdict"><Icon {icon} />{ label }</span>
-                <span>{ render_code_spans(&text) }</span>
+                <span>{ render_message(&text) }</span>
             </p>
             if let Some(first) = comparison.rows.iter().position(|row| row.differs) {
                 { table(comparison, first, context) }

@@ -10,7 +10,7 @@ pub fn value_table(broken: &BrokenInvariant) -> Html {
     html! {
         if !broken.rows.is_empty() {
             <div class="value-table" role="group" tabindex="0" aria-label={texts::VALUES} data-test="value-table">
-                <table>
+                <table translate="no">
                     <thead><tr><td />{ for broken.columns.iter().map(head) }</tr></thead>
                     <tbody>{ for broken.rows.iter().map(|row| value_row(row, broken)) }</tbody>
                 </table>

@@ -1,7 +1,7 @@
 //! Lets the learner choose the next event by hand. Each message or node is a row with its possible moves.
 
 use super::ToolContext;
-use crate::components::controls::markdown::render_code_spans;
+use crate::components::render_message;
 use crate::state::{FailureAction, PlayAction, PlayState};
 use crate::strings::failures::{self, play as texts};
 use protocol::failure::{BreakingMove, Move, MoveOption};
@@ -30,7 +30,7 @@ pub fn PlayView(props: &PlayViewProps) -> Html {
                 <span class="quiet" data-test="moves-made">{ texts::made(state.moves.len()) }</span>
             </p>
             <p class="tool-row">
-                <span role="status" data-test="play-status">{ render_code_spans(&status(state)) }</span>
+                <span role="status" data-test="play-status">{ render_message(&status(state)) }</span>
                 if explain.is_some() { { context.button(failures::EXPLAIN, "is-primary", explain) } }
             </p>
             { context.problem(state.problem.as_ref(), state.config.seed) }

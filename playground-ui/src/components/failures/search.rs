@@ -3,6 +3,7 @@
 use super::ToolContext;
 use crate::components::controls::icon::Icon;
 use crate::components::dom;
+use crate::components::protect_code;
 use crate::components::results::check::outcome_look;
 use crate::components::results::diagnostics::Diagnostics;
 use crate::state::{FailureAction, SearchPanel};
@@ -103,7 +104,7 @@ fn property_row(property: &PropertyReport, search: &SearchPanel, context: &ToolC
                 <p class="check-description tool-row">
                     <code>{ &property.name }</code>{ button.map(|(label, action)| context.button(label, "is-quiet", Some(action))) }
                 </p>
-                if let Some(reason) = reason { <p class="check-reason">{ reason }</p> }
+                if let Some(reason) = reason { <p class="check-reason">{ protect_code(reason) }</p> }
             </div>
         </li>
     }

@@ -6,7 +6,7 @@ use super::{OperationBars, ToolContext, value_table};
 use crate::components::controls::copy::CopyButton;
 use crate::components::controls::dom;
 use crate::components::controls::icon::{Icon, IconKind};
-use crate::components::controls::markdown::render_code_spans;
+use crate::components::{protect_code, render_message};
 use crate::state::{FailureAction, FileLines, StoryAction, StoryPhase, StoryState};
 use crate::strings::failures::{comparison as comparison_texts, story as texts};
 use protocol::failure::{ExcerptLine, Story, StoryStep};
@@ -97,9 +97,9 @@ pub fn story_reason(state: &StoryState) -> Option<Html> {
     let reason = state.story.as_ref()?.0.reason.as_ref()?;
     // The message of an invariant names it already.
     let is_check = !BrokenInvariant::is_check_name(&state.run.check);
-    let check = is_check.then(|| render_code_spans(&texts::fails(&state.run.check)));
+    let check = is_check.then(|| render_message(&texts::fails(&state.run.check)));
     Some(
-        html! { <p class="check-reason story-reason" data-test="story-reason">{ check }{ " " }{ reason }</p> },
+        html! { <p class="check-reason story-reason" data-test="story-reason">{ check }{ " " }{ protect_code(reason) }</p> },
     )
 }
 
@@ -122,8 +122,7 @@ pub struct StoryStepsProps {
 pub fn StorySteps(StoryStepsProps { story, code, broken, selected, on_select }: &StoryStepsProps) -> Html {
     let (list, marked) = (use_node_ref(), use_node_ref());
     use_opening_step(story, &list);
-    let cause =
-        html! { <p class="story-note" data-test="story-cause">{ render_code_spans(&story.cause) }</p> };
+    let cause = html! { <p class="story-note" data-test="story-cause">{ render_message(&story.cause) }</p> };
     let item = |(index, step): (usize, &StoryStep)| {
         let values = broken.as_ref().filter(|broken| broken.event == step.event).map(value_table);
         let breaks = values.is_some().then_some("");
@@ -196,8 +195,8 @@ pub fn step_button(step: &StoryStep, selected: Option<EventId>, on_select: &Call
             tabindex={selected.is_some_and(|other| other != event).then_some("-1")} onclick={on_select.reform(move |_| event)}>
             <span class="story-time">{ step.at.to_string() }</span>
             <span>
-                { render_code_spans(&step.text) }
-                if let Some(note) = &step.note { { " " }<strong class="story-value">{ render_code_spans(note) }</strong> }
+                { render_message(&step.text) }
+                if let Some(note) = &step.note { { " " }<strong class="story-value">{ render_message(note) }</strong> }
             </span>
         </button>
     }

@@ -4,6 +4,7 @@
 use crate::components::controls::icon::{Icon, IconKind};
 use crate::components::controls::markdown::render_code_spans;
 use crate::components::failures::OperationBars;
+use crate::components::protect_code;
 use crate::state::SharedReport;
 use crate::strings::failures::{EXPLAIN, EXPLAIN_TITLE, invariant};
 use crate::strings::task::results as texts;
@@ -87,7 +88,7 @@ fn reason(props: &CheckRowProps) -> Html {
             html! { <p class="check-reason" data-test="blind-spots">{ render_code_spans(&sentences) }</p> }
         }
         Outcome::Unknown { reason } => {
-            html! { <p class="check-reason" data-test="reason">{ reason.clone() }</p> }
+            html! { <p class="check-reason" data-test="reason">{ protect_code(reason) }</p> }
         }
         Outcome::Fail { witness, reason, .. } => {
             // `activity` and a fault schedule fail because too little happens, so there is nothing to shrink.
@@ -105,7 +106,7 @@ fn reason(props: &CheckRowProps) -> Html {
             // The reason is outside the buttons, because browsers don't let you select a button's text.
             html! {
                 <p class="check-reason">
-                    <span data-test="reason">{ reason.clone() }</span>{ " " }
+                    <span data-test="reason">{ protect_code(reason) }</span>{ " " }
                     <span class="check-buttons">
                         if !witness.is_empty() { { button(texts::SHOW, None, &props.on_show_witness) } }
                         { props.on_explain.as_ref().filter(|_| has_story).map(|explain| button(EXPLAIN, Some(EXPLAIN_TITLE), explain)) }

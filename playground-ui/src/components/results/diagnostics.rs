@@ -1,6 +1,7 @@
 //! Lists a program's diagnostics, each with a link to its line.
 
-use crate::components::controls::markdown::render_code_spans;
+use crate::components::controls::message::is_exception;
+use crate::components::{protect_code, render_message};
 use crate::editor::EditorHandle;
 use crate::state::FileLines;
 use crate::strings::task::results as texts;
@@ -32,7 +33,8 @@ fn row(props: &DiagnosticsProps, lines: &FileLines, diagnostic: &Diagnostic) -> 
     let line = diagnostic.line().filter(|_| diagnostic.origin == Origin::Program);
     html! {
         <li {class} data-test="diagnostic" data-severity={slug} data-line={line.map(|line| line.to_string())}>
-            <p class="diagnostic-message">{ heading(&diagnostic.message) }
+            <p class="diagnostic-message" translate={is_exception(&diagnostic.message).then_some("no")}>
+                { heading(&diagnostic.message) }
                 if diagnostic.count > 1 {
                     { " " }<span class="quiet">{ format!("({})", texts::times(diagnostic.count)) }</span>
                 }
@@ -40,7 +42,7 @@ fn row(props: &DiagnosticsProps, lines: &FileLines, diagnostic: &Diagnostic) -> 
             { for diagnostic.own_frame().filter(|_| line.is_some()).map(|frame| location(props, lines, frame)) }
             { for diagnostic.frames.last().filter(|frame| frame.file.is_some()).map(|frame| location(props, lines, frame)) }
             if let Some(advice) = &diagnostic.advice {
-                <p class="diagnostic-advice">{ render_code_spans(advice) }</p>
+                <p class="diagnostic-advice">{ render_message(advice) }</p>
             }
         </li>
     }
@@ -55,7 +57,7 @@ fn heading(message: &str) -> Html {
         text[..1].make_ascii_uppercase();
     }
     // The text of a program's own exception can have a single backtick.
-    if text.matches('`').count().is_multiple_of(2) { render_code_spans(&text) } else { text.into() }
+    if text.matches('`').count().is_multiple_of(2) { render_message(&text) } else { protect_code(&text) }
 }
 
 fn location(props: &DiagnosticsProps, lines: &FileLines, frame: &TracebackFrame) -> Html {
@@ -71,9 +73,9 @@ fn location(props: &DiagnosticsProps, lines: &FileLines, frame: &TracebackFrame)
     };
     html! {
         <button type="button" class="diagnostic-location" data-test={test_id} disabled={on_click.is_none()} onclick={on_click}>
-            <span class="diagnostic-line">{ line }</span>
+            <span class="diagnostic-line">{ protect_code(&line) }</span>
             if let Some(function) = &frame.function {
-                <span>{ texts::in_function(function) }</span>
+                <span translate="no">{ texts::in_function(function) }</span>
             }
             <code>{ frame.code.clone() }</code>
         </button>

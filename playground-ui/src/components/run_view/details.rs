@@ -1,6 +1,7 @@
 //! Shows the selected event: its payload, its cause and consequences, and the variables of the nodes.
 
 use crate::components::controls::code::CodeBlock;
+use crate::components::protect_code;
 use crate::describe::{format_bytes, pretty};
 use crate::state::{IndexedRun, Inspection};
 use crate::strings::external;
@@ -40,7 +41,7 @@ pub fn EventDetails(props: &EventDetailsProps) -> Html {
     html! {
         <section class="details" aria-label={texts::DETAILS} data-test="details">
             <div key="summary" class="details-summary">
-                <h3>{ summary.description }</h3>
+                <h3>{ protect_code(&summary.description) }</h3>
                 <p class="quiet numeric">{ event.at.to_string() }{ ", " }{ texts::event_number(id.0) }</p>
                 { properties(props, id) }
                 <ul class="details-links">
@@ -66,7 +67,7 @@ fn event_link(props: &EventDetailsProps, name: &'static str, to: EventId) -> Htm
         <li key={format!("{name}{}", to.0)}>
             <span class="quiet">{ name }</span>
             <button type="button" class="link" data-event-link={to.0.to_string()} onclick={on_click}>
-                <span class="numeric">{ at }</span>{ " " }{ summary.description }
+                <span class="numeric">{ at }</span>{ " " }{ protect_code(&summary.description) }
             </button>
         </li>
     }

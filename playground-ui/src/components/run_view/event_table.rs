@@ -2,6 +2,7 @@
 //! rows are rendered, so long runs scroll quickly.
 
 use super::event_filter::FilterBar;
+use crate::components::protect_code;
 use crate::state::{EventFilter, IndexedRun, RunViewAction};
 use crate::strings::task::view as texts;
 use gloo::timers::callback::Timeout;
@@ -92,8 +93,8 @@ fn row(props: &EventTableProps, rows: &[EventId], index: usize) -> Html {
             aria-selected={selected.to_string()} data-event={id.0.to_string()} data-witness={witness.to_string()}
             onclick={select}>
             <span role="gridcell" class="event-time">{ format_ms(event.at) }</span>
-            <span role="gridcell" class="event-process">{ summary.process }</span>
-            <span role="gridcell" class="event-description">{ summary.description }</span>
+            <span role="gridcell" class="event-process" translate="no">{ summary.process }</span>
+            <span role="gridcell" class="event-description">{ protect_code(&summary.description) }</span>
         </div>
     }
 }

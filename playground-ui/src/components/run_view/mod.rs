@@ -17,6 +17,7 @@ use super::session::{
     SessionControls, ViewerIntent, prevent_ghost_click, run_cluster, status_bar, use_session_controls,
 };
 use super::{ClusterPick, InMenu, MenuGroup};
+use crate::components::protect_code;
 use crate::hooks::use_trace_copies;
 use crate::player::Player;
 use crate::route::Route;
@@ -261,7 +262,7 @@ fn witness_bar(cursor: &WitnessCursor, props: &OpenRunProps, player: &Player) ->
     let WitnessCursor { check, events, position } = cursor;
     let is_cluster = has_cluster(props.view.run_view.tab);
     let reason = props.run.report.checks.iter().find_map(|candidate| match &candidate.outcome {
-        Outcome::Fail { reason, .. } if candidate.name == *check && !is_cluster => Some(reason.clone()),
+        Outcome::Fail { reason, .. } if candidate.name == *check && !is_cluster => Some(protect_code(reason)),
         _ => None,
     });
     let button = |icon: IconKind, label: &'static str, disabled: bool, action: RunViewAction| {

@@ -1,6 +1,6 @@
 //! Shows a gradebook: the table, the checks that most students fail, and the runs of one cell.
 
-use crate::components::{CodeBlock, Dialog, Icon, IconKind, render_code_spans};
+use crate::components::{CodeBlock, Dialog, Icon, IconKind, protect_code, render_code_spans};
 use crate::strings::classroom::grade as texts;
 use grading::{CommonFailure, Grade, GradeFailure, Gradebook, GradedTask, StudentRow};
 use links::FailureLink;
@@ -111,5 +111,5 @@ fn failure(failure: &GradeFailure, task: &str, program: &str) -> Html {
             None => html! { <p>{ texts::TOO_LONG }</p> },
         }
     });
-    html! { <div class="notice is-error"><p class="notice-title">{ failure.heading() }</p><p>{ &failure.reason }</p>{ open }</div> }
+    html! { <div class="notice is-error"><p class="notice-title">{ failure.heading() }</p><p>{ protect_code(&failure.reason) }</p>{ open }</div> }
 }

@@ -2,7 +2,7 @@
 //! viewer's last action. Ending it is an action too, so links and undo keep that verdict. Only the largest worker has
 //! the checks.
 
-use crate::components::{Icon, IconKind, outcome_look, render_code_spans};
+use crate::components::{Icon, IconKind, outcome_look, render_message};
 use crate::hooks::{use_job, use_session};
 use crate::session::{LiveSession, SessionCommand};
 use crate::strings::session::verdict as texts;
@@ -164,7 +164,7 @@ fn check_row(session: &Rc<LiveSession>, check: &LoadCheck, is_current: bool) -> 
                 <p class="check-description"><code>{ name }</code>{ " " }{ &check.description }</p>
                 if let Some(reason) = reason {
                     <p class="check-reason">
-                        { render_code_spans(reason) }{ " " }
+                        { render_message(reason) }{ " " }
                         if let Some(onclick) = show {
                             <button type="button" class="check-show" {onclick}>
                                 { SHOW }<Icon icon={IconKind::Right} />
