@@ -146,6 +146,14 @@ pub mod forms {
     pub const TO: &str = "To";
     pub const BODY: &str = "Request, as JSON";
     pub const BAD_BODY: &str = r#"The request must be a JSON object, such as {"type": "read", "key": "x"}."#;
+    pub const CURLY_QUOTE: &str = "The request has a curly quote, but JSON needs straight ones (\"). On a tablet, hold the quote key to choose it.";
+    pub const SINGLE_QUOTE: &str =
+        "The request has a single quote, but JSON needs straight double quotes (\").";
+    pub const DASH: &str = "The request has a dash. Type a plain minus (-) instead.";
+    pub const FULL_WIDTH: &str =
+        "The request has a full-width character outside its strings. Type the half-width one instead.";
+    pub const SPECIAL_SPACE: &str =
+        "The request has a special or invisible space. Type it again with normal spaces.";
     pub const LOSS: &str = "Loss between nodes (%)";
     pub const LATENCY_MIN: &str = "Lowest latency (ms)";
     pub const LATENCY_MAX: &str = "Highest latency (ms)";

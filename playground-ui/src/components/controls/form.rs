@@ -4,6 +4,9 @@ use std::ops::RangeInclusive;
 use web_sys::{FormData, HtmlFormElement};
 use yew::prelude::*;
 
+/// A tablet's keyboard types one of these for `"`, depending on its language.
+pub const CURLY_QUOTES: [char; 5] = ['“', '”', '„', '«', '»'];
+
 pub struct FormValues(FormData);
 
 impl FormValues {

@@ -1,10 +1,10 @@
 //! The dialogs of a session: forms for the actions that need numbers or text, the keys, and the link.
 
-use crate::strings::cluster::AS_TEXT;
-use crate::components::cluster::ClusterText;
-use super::pair::SideTitle;
 use super::controls::{SessionControls, ViewerIntent};
+use super::pair::SideTitle;
+use super::request_body::check_body;
 use super::resend::{ResendFields, read_resend};
+use crate::components::cluster::ClusterText;
 use crate::components::controls::copy::CopyButton;
 use crate::components::controls::dialog::Dialog;
 use crate::components::controls::dom::{find, focus};
@@ -12,14 +12,15 @@ use crate::components::controls::form::{
     FormValues, checkbox, labelled, number_field, select_field, select_option,
 };
 use crate::components::header::help::shortcut_list;
+use crate::components::protect_code;
 use crate::session::{LiveSession, SessionCommand, SessionState};
+use crate::strings::cluster::AS_TEXT;
 use crate::strings::live_run;
 use crate::strings::session::{forms as texts, menu};
 use protocol::live::LiveAction;
 use std::ops::Range;
 use std::rc::Rc;
-use trace::ProcessKind;
-use trace::{ProcessId, Value};
+use trace::{ProcessId, ProcessKind};
 use tracks::demo::DemoAction;
 use yew::prelude::*;
 
@@ -77,7 +78,7 @@ pub fn ActionDialog(ActionDialogProps { controls, kind, beside }: &ActionDialogP
                 { kind.content(&controls.session, beside.as_ref()) }
                 if let Some(label) = submit {
                     <div class="dialog-buttons">
-                        <p class="form-error" role="alert">{ *error }</p>
+                        <p class="form-error" role="alert">{ protect_code(*error) }</p>
                         <button class="button is-primary">{ label }</button>
                     </div>
                 }
@@ -172,8 +173,8 @@ fn read_split(state: &SessionState, values: &FormValues) -> FormResult {
 
 fn read_request(values: &FormValues) -> Option<FormResult> {
     let (client, node) = (ProcessId(values.number(texts::FROM)?), ProcessId(values.number(texts::TO)?));
-    let body = values.text(texts::BODY).filter(|body| matches!(Value::from_json(body), Ok(Value::Map(_))));
-    Some(body.map(|body| vec![LiveAction::Request { client, node, body }]).ok_or(texts::BAD_BODY))
+    let body = values.text(texts::BODY).unwrap_or_default();
+    Some(check_body(&body).map(|()| vec![LiveAction::Request { client, node, body }]))
 }
 
 fn read_network(current: &CurrentSettings, values: &FormValues) -> Option<FormResult> {

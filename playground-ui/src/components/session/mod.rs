@@ -11,6 +11,7 @@ mod invariant;
 mod items;
 mod menu;
 mod pair;
+mod request_body;
 mod resend;
 mod slider;
 mod slides;

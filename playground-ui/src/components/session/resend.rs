@@ -1,6 +1,7 @@
 //! The form that sends one of a scenario's requests again, with other values.
 
 use super::dialogs::FormResult;
+use super::request_body::check_body;
 use crate::components::controls::form::{FormValues, labelled, select_field, select_option};
 use crate::describe::cluster::shorten;
 use crate::session::{LiveSession, SessionState};
@@ -8,7 +9,7 @@ use crate::strings::live_run as texts;
 use crate::strings::session::forms;
 use protocol::live::{LiveAction, SentContent, scenario_requests};
 use std::rc::Rc;
-use trace::{ProcessId, ProcessKind, Time, Value};
+use trace::{ProcessId, ProcessKind, Time};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -92,9 +93,14 @@ fn changed(original: &LiveAction, to: ProcessId, text: String) -> Result<LiveAct
         LiveAction::Send { content: SentContent::Bytes(_), .. } => {
             SentContent::Bytes(unescape(&text).ok_or(texts::BAD_BYTES)?)
         }
-        _ if !matches!(Value::from_json(&text), Ok(Value::Map(_))) => return Err(forms::BAD_BODY),
-        LiveAction::Request { .. } => return Ok(LiveAction::Request { client: from, node: to, body: text }),
-        _ => SentContent::Body(text),
+        LiveAction::Request { .. } => {
+            check_body(&text)?;
+            return Ok(LiveAction::Request { client: from, node: to, body: text });
+        }
+        _ => {
+            check_body(&text)?;
+            SentContent::Body(text)
+        }
     };
     Ok(LiveAction::Send { from, to, content })
 }

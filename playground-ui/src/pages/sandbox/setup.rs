@@ -1,6 +1,6 @@
 //! Reads a setup from the sandbox's form. The worker checks it, and explains what is wrong.
 
-use crate::components::form::FormValues;
+use crate::components::form::{CURLY_QUOTES, FormValues};
 use crate::strings::session::{forms, sandbox as texts};
 use protocol::live::{Catalog, CatalogEntry, CatalogOption, LiveSetup, LoadSetup, ProcessSetup};
 use trace::Value;
@@ -117,7 +117,8 @@ fn chosen(values: &FormValues, field: &str, entries: &[CatalogEntry]) -> Option<
 fn process(values: &FormValues, group: &str, entry: &CatalogEntry) -> ProcessSetup {
     let options = entry.options.iter().filter_map(|option| {
         let text = values.text(&option_name(group, entry, option))?;
-        Some((option.name.clone(), Value::from_json(&text).unwrap_or_else(|_| Value::text(text))))
+        let json = Value::from_json(&text).or_else(|_| Value::from_json(&text.replace(CURLY_QUOTES, "\"")));
+        Some((option.name.clone(), json.unwrap_or_else(|_| Value::text(text))))
     });
     ProcessSetup {
         options: Value::Map(options.collect()).to_json(),
