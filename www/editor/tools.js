@@ -73,7 +73,8 @@ const message = StateField.define({
 
 // Each button has a key, so Tab skips them.
 function cornerButton(view, { label, keys, click }) {
-  const button = element("button", { type: "button", tabindex: -1, "aria-keyshortcuts": keys }, label, element("kbd", { "aria-hidden": true }, keys));
+  const shown = /^(Mac|iP)/.test(navigator.platform) ? keys.replace("Alt+", "Option+") : keys;
+  const button = element("button", { type: "button", tabindex: -1, "aria-keyshortcuts": keys }, label, element("kbd", { "aria-hidden": true }, shown));
   button.addEventListener("mousedown", (event) => event.preventDefault());
   button.addEventListener("click", () => click(view));
   return button;

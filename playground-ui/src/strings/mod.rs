@@ -245,7 +245,7 @@ pub mod help {
     pub const SHORTCUTS: &str = "Keyboard shortcuts";
     /// Each entry is (keys, description). A plus joins keys that are pressed together.
     pub const KEYS: [(&str, &str); 23] = [
-        ("Ctrl+Enter", "Run your program (on a Mac also Cmd+Enter)"),
+        ("Ctrl+Enter", "Run your program"),
         ("Esc", "Stop the run"),
         ("F2", "Show the hidden column"),
         ("F6", "Go to the next column that is in view"),
@@ -253,7 +253,7 @@ pub mod help {
         ("Ctrl+F", "Search in the editor"),
         ("Ctrl+Space", "In the editor: complete a name"),
         ("F1", "In the editor: describe the name at the cursor, or open the reference of sim"),
-        ("F12", "In the editor: go to the definition of a name (also Ctrl+click, on a Mac Cmd+click)"),
+        ("F12", "In the editor: go to the definition of a name (also Ctrl+click)"),
         ("Shift+F12", "In the editor: go back from a definition"),
         ("F8", "In the editor: go to the next error"),
         ("F9", "In the editor: list every time that this line ran (also a click on its number)"),

@@ -4,6 +4,7 @@
 //! `<code>` element, which must show the same text, and tries the older copy command.
 
 use super::icon::{Icon, IconKind};
+use super::keys::for_this_keyboard;
 use crate::strings::task::lesson;
 use gloo::timers::callback::Timeout;
 use wasm_bindgen::prelude::*;
@@ -47,7 +48,7 @@ pub fn CopyButton(props: &CopyButtonProps) -> Html {
     let icon = if *caption == lesson::COPIED { IconKind::Pass } else { IconKind::Copy };
     html! {
         <button type="button" class="button is-quiet is-small" aria-label={props.label.clone()} onclick={on_click}>
-            <Icon {icon} /><span>{ *caption }</span>
+            <Icon {icon} /><span>{ for_this_keyboard(*caption) }</span>
         </button>
     }
 }

@@ -5,9 +5,21 @@ use yew::KeyboardEvent;
 /// The signs that are shortcuts, and their places on a US keyboard.
 const SIGNS: [(&str, &str); 4] = [(".", "Period"), (",", "Comma"), ("-", "Minus"), ("=", "Equal")];
 
+/// Completion keeps the Control key, because Cmd+Space belongs to the system.
+const APPLE_NAMES: [(&str, &str); 4] =
+    [("Ctrl+Space", "Control+Space"), ("Ctrl+", "Cmd+"), ("Alt+", "Option+"), ("Backspace", "Delete")];
+
 /// Returns the key's own meaning if it could be a shortcut, and otherwise that of its place on a US keyboard.
 pub fn shortcut(event: &KeyboardEvent) -> String {
     resolve(&event.key(), &event.code(), event.shift_key())
+}
+
+/// Gives the shortcuts in a text the names that they have on the viewer's keyboard.
+pub fn for_this_keyboard(text: &str) -> String {
+    let platform = crate::view::window().and_then(|window| window.navigator().platform().ok());
+    let is_apple = platform.is_some_and(|name| name.starts_with("Mac") || name.starts_with("iP"));
+    let names = if is_apple { &APPLE_NAMES[..] } else { &[] };
+    names.iter().fold(text.to_owned(), |text, (usual, apple)| text.replace(usual, apple))
 }
 
 fn resolve(key: &str, code: &str, has_shift: bool) -> String {

@@ -1,6 +1,7 @@
 //! The help dialog, with a short introduction and the keyboard shortcuts.
 
 use crate::components::controls::dialog::Dialog;
+use crate::components::controls::keys::for_this_keyboard;
 use crate::strings::help;
 use yew::prelude::*;
 
@@ -25,7 +26,7 @@ pub fn Help(props: &HelpProps) -> Html {
 
 pub fn shortcut_list(shortcuts: &[(&str, &str)]) -> Html {
     let shortcut = |(keys, description): &(&str, &str)| {
-        html! { <div><dt><kbd>{ *keys }</kbd></dt><dd>{ *description }</dd></div> }
+        html! { <div><dt><kbd>{ for_this_keyboard(keys) }</kbd></dt><dd>{ for_this_keyboard(description) }</dd></div> }
     };
     html! { <dl class="shortcuts">{ for shortcuts.iter().map(shortcut) }</dl> }
 }

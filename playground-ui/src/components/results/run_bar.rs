@@ -1,6 +1,7 @@
 //! The buttons Run and Stop, the field for the seed, and the progress of a run.
 
 use crate::components::controls::icon::{Icon, IconKind};
+use crate::components::controls::keys::for_this_keyboard;
 use crate::state::{RunResults, RunStatus, ScenarioStatus};
 use crate::strings::failures::hunt;
 use crate::strings::failures::invariant;
@@ -30,7 +31,7 @@ pub fn RunBar(props: &RunBarProps) -> Html {
                 <Icon icon={IconKind::Stop} /><span>{ texts::STOP }</span>
             </button>
             { children.clone() }
-            <button type="button" class="button is-primary" data-test="run-button" title={texts::RUN_TITLE}
+            <button type="button" class="button is-primary" data-test="run-button" title={for_this_keyboard(texts::RUN_TITLE)}
                 aria-disabled={(*busy || !can_run).to_string()} onclick={on_run.reform(|_: MouseEvent| ())}>
                 <Icon icon={IconKind::Play} /><span>{ texts::RUN }</span>
             </button>
