@@ -79,6 +79,11 @@ pub fn media_query(query: &str) -> Option<web_sys::MediaQueryList> {
     window()?.match_media(query).ok()?
 }
 
+pub fn computed_style(element: &web_sys::Element, property: &str) -> Option<String> {
+    let style = window()?.get_computed_style(element).ok()??;
+    style.get_property_value(property).ok()
+}
+
 pub fn start_page() -> String {
     if prerender::IS_ACTIVE { String::new() } else { current_start_page() }
 }

@@ -17,6 +17,8 @@ pub mod columns {
     pub const SKIP: &str = "Skip to your program";
     pub const LESSON_WIDTH: &str = "Width of the lesson";
     pub const RUN_WIDTH: &str = "Width of the run";
+    pub const NARROWER: &str = "Narrower";
+    pub const WIDER: &str = "Wider";
     pub const RESIZE_TITLE: &str = "Drag to resize. Double-click to reset.";
 
     pub fn pixels(size: f64) -> String {

@@ -68,8 +68,7 @@ pub fn go_to(selector: &str) {
 /// Brings an element to the top, below the header. Unlike `scrollIntoView`, this leaves the page around a frame alone.
 pub fn scroll_window_to(element: &Element) {
     let Some(window) = crate::view::window() else { return };
-    let style = window.get_computed_style(element).ok().flatten();
-    let margin = style.and_then(|style| style.get_property_value("scroll-margin-top").ok());
+    let margin = crate::view::computed_style(element, "scroll-margin-top");
     let margin = margin.map_or(0.0, |text| js_sys::parse_float(&text));
     window.scroll_by_with_x_and_y(0.0, element.get_bounding_client_rect().top() - margin);
 }

@@ -26,6 +26,11 @@ pub fn with_menu(menu: Option<&NodeRef>, content: Html) -> Html {
     html! { <ContextProvider<OfferedMenu> context={OfferedMenu(menu.cloned())}>{ content }</ContextProvider<OfferedMenu>> }
 }
 
+#[hook]
+pub fn use_has_menu() -> bool {
+    use_context::<OfferedMenu>().is_some_and(|offer| offer.0.is_some())
+}
+
 #[derive(Properties, PartialEq)]
 pub struct InMenuProps {
     pub group: MenuGroup,

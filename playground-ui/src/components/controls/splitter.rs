@@ -1,10 +1,13 @@
-//! A divider that resizes the pane beside it, by dragging or with the arrow keys.
+//! A divider that resizes the pane beside it, by dragging, with the arrow keys or from the menu.
 //!
 //! The size is a custom property of the splitter's parent. The style sheet has its default and its limits.
 
+use super::icon::{Icon, IconKind};
+use super::more::{InMenu, MenuGroup, use_has_menu};
 use crate::hooks::use_width;
 use crate::store;
 use crate::strings::task::columns as texts;
+use crate::view::computed_style;
 use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -32,6 +35,8 @@ pub struct SplitterProps {
 #[component]
 pub fn Splitter(props: &SplitterProps) -> Html {
     let size = use_width(&props.pane, 0.0);
+    let (node, has_menu) = (use_node_ref(), use_has_menu());
+    let is_shown = use_is_shown(&node, size);
     use_effect_with(props.clone(), |props| {
         props.apply(store::read_text(props.name).and_then(|text| text.parse().ok()));
     });
@@ -53,11 +58,45 @@ pub fn Splitter(props: &SplitterProps) -> Html {
     });
     let on_reset = use_callback(props.clone(), |_: MouseEvent, props| props.resize(None));
     html! {
-        <div class="splitter" data-size={props.name} role="separator" tabindex="0" aria-orientation="vertical"
-            aria-label={props.label} title={texts::RESIZE_TITLE} aria-valuenow={size.to_string()}
-            aria-valuemax={SIZE_PX_MAX.to_string()} aria-valuetext={texts::pixels(size)} onkeydown={on_key_down}
-            onpointerdown={on_down} onpointermove={on_move} ondblclick={on_reset} />
+        <>
+            <div ref={node} class="splitter" data-size={props.name} role="separator" tabindex="0" aria-orientation="vertical"
+                aria-label={props.label} title={texts::RESIZE_TITLE} aria-valuenow={size.to_string()}
+                aria-valuemax={SIZE_PX_MAX.to_string()} aria-valuetext={texts::pixels(size)} onkeydown={on_key_down}
+                onpointerdown={on_down} onpointermove={on_move} ondblclick={on_reset} />
+            if has_menu && is_shown { <InMenu group={MenuGroup::Columns}>{ step_buttons(props, size) }</InMenu> }
+        </>
     }
+}
+
+/// These serve a pointer that can't drag, or can't hit the narrow splitter.
+fn step_buttons(props: &SplitterProps, size: f64) -> Html {
+    let button = |label: &'static str, icon: IconKind, change: f64| {
+        let props = props.clone();
+        let onclick = move |_| props.resize(Some(size + change));
+        html! { <button type="button" aria-label={label} title={label} {onclick}><Icon {icon} /></button> }
+    };
+    html! {
+        <div class="splitter-steps">
+            { props.label }
+            <div class="switch" role="group" aria-label={props.label}>
+                { button(texts::NARROWER, IconKind::Minus, -2.0 * STEP_PX) }
+                { button(texts::WIDER, IconKind::Plus, 2.0 * STEP_PX) }
+            </div>
+        </div>
+    }
+}
+
+/// The style sheet hides a splitter that has nothing to resize, and the pane's size then changes too.
+#[hook]
+fn use_is_shown(splitter: &NodeRef, size: f64) -> bool {
+    let is_shown = use_state_eq(|| false);
+    let (splitter, setter) = (splitter.clone(), is_shown.setter());
+    use_effect_with(size, move |_| {
+        let element = splitter.cast::<Element>().filter(|element| element.client_width() > 0);
+        let visibility = element.and_then(|element| computed_style(&element, "visibility"));
+        setter.set(visibility.as_deref() == Some("visible"));
+    });
+    *is_shown
 }
 
 impl SplitterProps {
