@@ -84,6 +84,14 @@ pub fn computed_style(element: &web_sys::Element, property: &str) -> Option<Stri
     style.get_property_value(property).ok()
 }
 
+/// Returns how many times as large as usual the reader has set the browser's font. A smaller font counts as 1.
+pub fn text_scale() -> f64 {
+    const USUAL_FONT_PX: f64 = 16.0;
+    let root = document().and_then(|document| document.document_element());
+    let size = root.and_then(|root| computed_style(&root, "font-size"));
+    size.map_or(1.0, |size| js_sys::parse_float(&size) / USUAL_FONT_PX).max(1.0)
+}
+
 pub fn start_page() -> String {
     if prerender::IS_ACTIVE { String::new() } else { current_start_page() }
 }

@@ -1,5 +1,6 @@
 //! Tracks the size of an element with a `ResizeObserver`, and that of the screen with a media query.
 
+use crate::view::text_scale;
 use gloo::events::EventListener;
 use wasm_bindgen::prelude::*;
 use web_sys::{Element, ResizeObserver};
@@ -49,6 +50,12 @@ pub fn use_size(node: &NodeRef, fallback: (f64, f64)) -> (f64, f64) {
 #[hook]
 pub fn use_width(node: &NodeRef, fallback: f64) -> f64 {
     use_size(node, (fallback, 0.0)).0
+}
+
+/// Returns [`text_scale`] for a picture of this width. Reading a style is slow, so only a new width reads it again.
+#[hook]
+pub fn use_text_scale(width: f64) -> f64 {
+    *use_memo(width, |_| text_scale())
 }
 
 #[hook]

@@ -6,6 +6,8 @@ use super::StagePoint;
 const STRETCH_MAX: f64 = 1.9;
 /// The stage's top edge has room for the names of active faults.
 const TOP_MARGIN: f64 = 18.0;
+/// A large font leaves the stage at least this width and height, in its own units.
+const MAGNIFIED_SIZE_MIN: (f64, f64) = (160.0, 110.0);
 
 /// The size of the stage in its own units. A large stage magnifies them, so that text grows with it. A small stage
 /// never shrinks them: it leaves out text instead.
@@ -31,6 +33,14 @@ impl StageSize {
         let scale = (width / needed.0).min(height / needed.1).max(1.0);
         // A projector's letters have size 13, but stand closer together.
         Self { width: width / scale, height: height / scale, scale, row_font: 12.5 }
+    }
+
+    /// Magnifies the stage to at least `scale`, as far as that leaves room for the nodes.
+    #[must_use]
+    pub fn magnified_to(self, scale: f64) -> Self {
+        let room = (self.width / MAGNIFIED_SIZE_MIN.0).min(self.height / MAGNIFIED_SIZE_MIN.1);
+        let factor = (scale / self.scale).min(room).max(1.0);
+        Self { width: self.width / factor, height: self.height / factor, scale: self.scale * factor, ..self }
     }
 
     /// A low stage has no room for a circle of five nodes with their text.

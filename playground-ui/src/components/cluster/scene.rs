@@ -3,7 +3,7 @@
 use super::stage::ClusterStage;
 use super::{ClusterViewProps, PlayerProps};
 use crate::components::DataDrawing;
-use crate::hooks::{AssumedSize, use_player, use_size, with_assumed_size};
+use crate::hooks::{AssumedSize, use_player, use_size, use_text_scale, with_assumed_size};
 use crate::player::Player;
 use crate::prerender;
 use crate::route::Route;
@@ -21,6 +21,8 @@ const UPRIGHT_SIZE: (f64, f64) = (342.0, 260.0);
 /// A smaller box shrinks the picture a little, because folding would leave too little of it. An embed never shrinks it.
 const PICTURE_SIZE_MIN: (f64, f64) = (340.0, 220.0);
 const SCALE_MIN: f64 = 0.75;
+/// A large font leaves a picture at least this size.
+const LARGE_TEXT_SIZE_MIN: (f64, f64) = (240.0, 150.0);
 /// A narrower scene always has the picture below the stage, as in `scene.css`.
 const BESIDE_WIDTH_MIN: f64 = 500.0;
 /// Five rows with their title and their note need this height.
@@ -134,8 +136,11 @@ fn RunPicture(RunPictureProps { player, is_projected, snug_in }: &RunPictureProp
     let (data, failure) = use_player(player, |player| (player.picture(), player.failure()));
     // The switch can give the whole scene to the picture.
     let snug_in = snug_in.filter(|scene| height < scene - 2.0);
-    let scale = picture_scale(width, height, *is_projected);
-    let (height_max, reserve) = snug_in.map_or((height / scale, 0.0), snug_height);
+    let text_scale = use_text_scale(width);
+    // The height of a snug picture follows its scale, so it must not decide that scale.
+    let room = (width, snug_in.unwrap_or(height));
+    let scale = for_large_text(picture_scale(width, height, *is_projected), text_scale, room);
+    let (height_max, reserve) = snug_in.map_or((height / scale, 0.0), |scene| snug_height(scene / scale));
     let is_crowded = count(player, ProcessKind::Node) > GLIDING_NODES_MAX;
     html! {
         <div ref={node} class={classes!("cluster-picture", is_crowded.then_some("is-crowded"))} data-test="run-picture">
@@ -166,6 +171,12 @@ fn picture_scale(width: f64, height: f64, is_projected: bool) -> f64 {
     };
     let scale_min = if PageView::current().is_embed() { 1.0 } else { SCALE_MIN };
     scale.max(fit(PICTURE_SIZE_MIN).clamp(scale_min, 1.0))
+}
+
+/// A reader who has chosen a large font gets it, even if more of the picture folds away.
+fn for_large_text(scale: f64, text_scale: f64, (width, height): (f64, f64)) -> f64 {
+    let room = (width / LARGE_TEXT_SIZE_MIN.0).min(height / LARGE_TEXT_SIZE_MIN.1);
+    if text_scale > 1.0 { scale.max(text_scale.min(room)) } else { scale }
 }
 
 #[component]

@@ -4,7 +4,7 @@ use super::scene::GUTTER_WIDTH;
 use crate::components::controls::dom::has_modifier;
 use crate::components::controls::keys::shortcut;
 use crate::state::{RunViewAction, RunViewState, ViewportChange};
-use crate::view::is_framed;
+use crate::view::{is_framed, text_scale};
 use gloo::events::{EventListener, EventListenerOptions};
 use picture::Scene;
 use std::cell::RefCell;
@@ -90,13 +90,15 @@ pub struct PointerCallbacks {
     pub on_leave: Callback<PointerEvent>,
 }
 
-/// Returns the position relative to the lanes inside `frame`, in pixels. The event's `current_target` can't
+/// Returns the position relative to the lanes inside `frame`, in their units. The event's `current_target` can't
 /// replace `frame`, because Yew attaches all listeners to the root of the app.
 pub fn pointer_position(frame: &NodeRef, event: &MouseEvent) -> (f64, f64) {
     let Some(frame) = frame.cast::<Element>() else { return (0.0, 0.0) };
     let area = frame.get_bounding_client_rect();
-    let x = f64::from(event.client_x()) - area.left() - GUTTER_WIDTH;
-    (x, f64::from(event.client_y()) - area.top() + f64::from(frame.scroll_top()))
+    let x = f64::from(event.client_x()) - area.left();
+    let y = f64::from(event.client_y()) - area.top() + f64::from(frame.scroll_top());
+    let scale = text_scale();
+    (x / scale - GUTTER_WIDTH, y / scale)
 }
 
 #[hook]

@@ -2,7 +2,7 @@
 
 use super::input::pointer_position;
 use super::scene::GUTTER_WIDTH;
-use crate::hooks::use_width;
+use crate::hooks::{use_text_scale, use_width};
 use crate::state::{IndexedRun, RunViewAction, ViewportChange};
 use crate::strings::task::view as texts;
 use picture::{Overview, Viewport, overview};
@@ -26,7 +26,9 @@ pub struct OverviewProps {
 #[component]
 pub fn OverviewStrip(props: &OverviewProps) -> Html {
     let node = use_node_ref();
-    let width = (use_width(&node, 640.0) - GUTTER_WIDTH).max(120.0);
+    let room = use_width(&node, 640.0);
+    let scale = use_text_scale(room);
+    let width = (room / scale - GUTTER_WIDTH).max(120.0);
     let dependencies = (props.run.clone(), props.viewport, props.witness.clone(), width);
     let strip = use_memo(dependencies, |(run, viewport, witness, width)| {
         let Some(viewport) = viewport else { return Overview::default() };
@@ -46,8 +48,8 @@ pub fn OverviewStrip(props: &OverviewProps) -> Html {
     html! {
         <div ref={node} class="overview" title={texts::OVERVIEW} onpointerdown={on_pointer.clone()}
             onpointermove={on_pointer}>
-            <svg width={(GUTTER_WIDTH + width).to_string()} height={HEIGHT.to_string()} aria-hidden="true"
-                focusable="false">
+            <svg width={((GUTTER_WIDTH + width) * scale).to_string()} height={(HEIGHT * scale).to_string()}
+                viewBox={format!("0 0 {} {HEIGHT}", GUTTER_WIDTH + width)} aria-hidden="true" focusable="false">
                 <svg x={GUTTER_WIDTH.to_string()} width={width.to_string()} height={HEIGHT.to_string()}>
                     { shapes(&strip) }
                 </svg>

@@ -1,6 +1,6 @@
 //! Draws the operations that can't all be true: one row per client, and one bar from each request to its response.
 
-use crate::hooks::use_width;
+use crate::hooks::{use_text_scale, use_width};
 use crate::state::SharedReport;
 use crate::strings::failures::operations as texts;
 use picture::{ChartBar, ChartRow, OperationChart, OrderTick};
@@ -28,7 +28,9 @@ pub struct OperationBarsProps {
 #[component]
 pub fn OperationBars(props: &OperationBarsProps) -> Html {
     let host = use_node_ref();
-    let cells = (use_width(&host, WIDTH_MAX / 2.0).min(WIDTH_MAX) / CELL) as usize;
+    let room = use_width(&host, WIDTH_MAX / 2.0);
+    let scale = use_text_scale(room);
+    let cells = ((room / scale).min(WIDTH_MAX) / CELL) as usize;
     let chart = use_memo((props.report.clone(), props.check.clone(), cells), |(report, check, cells)| {
         let Outcome::Fail { witness, .. } = &report.checks.iter().find(|found| found.name == *check)?.outcome
         else {
@@ -39,7 +41,7 @@ pub fn OperationBars(props: &OperationBarsProps) -> Html {
     html! {
         <figure ref={host} class="operations" hidden={chart.is_none()}>
             if let Some(chart) = &*chart {
-                { ChartPainter::new(chart, props).render() }
+                { ChartPainter::new(chart, props).render(scale) }
                 <figcaption>{ texts::caption(chart.rows.iter().flat_map(|row| &row.bars).any(|bar| bar.is_open), chart.omitted) }</figcaption>
             }
         </figure>
@@ -68,7 +70,7 @@ impl<'a> ChartPainter<'a> {
         line as f64 * LINE + rows_above as f64 * ROW_GAP
     }
 
-    fn render(&self) -> Html {
+    fn render(&self, scale: f64) -> Html {
         let (width, bottom) = (self.x(self.chart.columns) + 2.0, self.y(self.chart.lines));
         let faults = self.chart.rows.iter().filter(|row| row.client.is_none()).flat_map(|row| &row.bars);
         let shade = |bar: &ChartBar| {
@@ -80,7 +82,7 @@ impl<'a> ChartPainter<'a> {
             )
         };
         html! {
-            <svg viewBox={format!("0 0 {width} {}", bottom + LINE)} width={width.to_string()} role="group"
+            <svg viewBox={format!("0 0 {width} {}", bottom + LINE)} width={(width * scale).to_string()} role="group"
                 aria-label={texts::CHART} data-test="operations">
                 <g aria-hidden="true">
                     { for faults.filter(|bar| bar.columns.len() < self.chart.columns).map(shade) }
