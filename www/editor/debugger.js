@@ -45,7 +45,7 @@ export function showTrace(state, lines) {
 // Only the current line's note may wrap. The others take no room, so that lines rarely move while the learner steps.
 const theme = EditorView.theme({
   ".cm-traced": { boxShadow: "inset 3px 0 var(--accent)", overflowX: "clip" },
-  ".cm-line.cm-traced-current": { backgroundColor: "var(--unknown-soft)", boxShadow: "inset 3px 0 var(--unknown)" },
+  ".cm-line.cm-traced-current": { backgroundColor: "var(--unknown-soft)", boxShadow: "inset 6px 0 var(--unknown)" },
   ".cm-trace-note": {
     display: "inline-block",
     width: "0",
@@ -62,6 +62,11 @@ const theme = EditorView.theme({
     color: "var(--unknown)",
   },
   ".cm-lineNumbers .cm-gutterElement:hover": { color: "var(--accent)", cursor: "pointer", textDecoration: "underline" },
+  "@media (forced-colors: active)": {
+    ".cm-line.cm-traced": { borderLeft: "3px solid", paddingLeft: "calc(5px + var(--indent, 0px))" },
+    ".cm-traced-current": { outline: "2px solid Highlight", outlineOffset: "-2px" },
+    ".cm-line .cm-trace-note": { color: "LinkText", fontStyle: "italic" },
+  },
 });
 
 export function debugging(onEvent) {

@@ -158,6 +158,16 @@ const tools = {
   ".cm-reference-panel": { flex: "1", minHeight: "0" },
 };
 
+// A contrast theme removes backgrounds, so lines take their place.
+const forcedColours = {
+  "@media (forced-colors: active)": {
+    "li[aria-selected], .cm-searchMatch.cm-searchMatch-selected": { outline: "3px solid Highlight", outlineOffset: "-2px" },
+    ".cm-searchMatch, .cm-selectionMatch": { outline: "1px dashed" },
+    ".cm-lint-marker": { backgroundColor: "CanvasText" },
+    ".cm-lintRange-warning": { textDecorationStyle: "dotted" },
+  },
+};
+
 const colours = HighlightStyle.define([
   { tag: [tags.keyword, tags.controlKeyword, tags.operatorKeyword, tags.definitionKeyword], color: "var(--code-keyword)" },
   { tag: [tags.string, tags.special(tags.string)], color: "var(--code-string)" },
@@ -177,6 +187,6 @@ function tooltipSpace() {
 
 export const appearance = [
   placeTooltips({ tooltipSpace }),
-  EditorView.theme({ ...base, ...gutters, ...tooltips, ...panels, ...tools }),
+  EditorView.theme({ ...base, ...gutters, ...tooltips, ...panels, ...tools, ...forcedColours }),
   syntaxHighlighting(colours),
 ];
