@@ -212,14 +212,15 @@ impl PictureCanvas<'_> {
         self.item_group(key, item, "d-point", x, y);
         let area = LabelArea::around(x, y, 10.0, 10.0);
         self.halo(item, area.grown(if item.tone == ItemTone::Marked { 2.5 } else { 0.0 }), 8.0);
+        let symbol = item.color.filter(|_| item.has_symbol);
         match item.tone {
             ItemTone::Bad => self.badge(x, y),
             ItemTone::Solid => self.rectangle("d-dot", area, 1.5),
             ItemTone::Marked => {
                 self.circle("d-box", x, y, 7.5);
-                self.circle("d-dot", x, y, 3.5);
+                self.symbol(symbol, x, y, 3.5);
             }
-            _ => self.circle("d-dot", x, y, 4.5),
+            _ => self.symbol(symbol, x, y, 4.5),
         }
     }
 

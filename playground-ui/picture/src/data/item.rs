@@ -77,6 +77,8 @@ pub struct PictureItem<'a> {
     pub label: String,
     pub note: String,
     pub color: Option<usize>,
+    /// Whether a shape repeats the colour, because no text says what the colour does.
+    pub has_symbol: bool,
     pub tone: ItemTone,
     /// The item's column, in the kinds that have columns.
     pub place: usize,
@@ -100,6 +102,7 @@ impl PictureItem<'_> {
             note,
             color: None,
             tone,
+            has_symbol: false,
             place: 0,
             is_changed: false,
             is_down: false,
@@ -221,6 +224,7 @@ impl PictureReader {
                 .into_iter()
                 .find(|known| Some(known.name()) == tone)
                 .unwrap_or(ItemTone::Plain),
+            has_symbol: false,
             place: 0,
             is_changed: is_set(value, "changed"),
             is_down: is_set(value, "down"),

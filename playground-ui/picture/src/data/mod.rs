@@ -26,6 +26,7 @@ mod moments;
 mod ring;
 mod scale;
 mod spans;
+mod symbol;
 mod text;
 mod timeline;
 mod tree;

@@ -1,5 +1,5 @@
-//! The kind `ring`. Nodes are pinned to the outside and keys are labelled on the inside, so that a node never hides
-//! the keys next to it.
+//! The kind `ring`. Nodes are pinned to the outside and keys are labelled on the inside first, so that a node never
+//! hides the keys next to it.
 
 use super::canvas::{MARGIN, PaintLayer, PictureCanvas, STACKED};
 use super::drawing::LabelArea;
@@ -9,11 +9,36 @@ use super::item::{COLORS, PictureItem, PictureReader, field, list, number};
 use super::scale::range_text;
 use super::text::{Font, spaced};
 use crate::StagePoint;
+use std::f64::consts::TAU;
 use trace::Value;
 
 /// Each node needs this much of the ring's diameter for a badge. With less, the names are plain labels.
 const BADGE_ROOM: f64 = 22.0;
 const POINTS_MAX: usize = 200;
+/// Even the smallest ring tries to name this many keys, because a question may be about one of them.
+const NAMED_KEYS_MIN: f64 = 20.0;
+const LABEL_WIDTH_MAX: f64 = 70.0;
+const KEY_GAP: f64 = 9.0;
+/// The places for a key's name, best first: the distance outwards from the ring, and clockwise along it.
+const KEY_PLACES: [(f64, f64); 15] = [
+    (-KEY_GAP, 0.0),
+    (KEY_GAP, 0.0),
+    (-KEY_GAP, 7.0),
+    (KEY_GAP, 9.0),
+    (KEY_GAP, -9.0),
+    (-KEY_GAP, -7.0),
+    (-26.0, 0.0),
+    (26.0, 0.0),
+    (26.0, 12.0),
+    (26.0, -12.0),
+    (-26.0, 10.0),
+    (KEY_GAP, 22.0),
+    (KEY_GAP, -22.0),
+    (26.0, 30.0),
+    (26.0, -30.0),
+];
+/// The room for a node's symbol before its plain label.
+const SYMBOL_WIDTH: f64 = 11.0;
 
 /// The items of a ring in clockwise order, each with its position as a fraction of a turn.
 pub struct RingItems<'a> {
@@ -84,6 +109,9 @@ pub fn ring(canvas: &mut PictureCanvas<'_>, data: &Value) -> Result<(), String> 
     let mut nodes = RingItems::read(canvas.reader, data, "nodes")?;
     let mut keys = RingItems::read(canvas.reader, data, "keys")?;
     nodes.choose_colors(canvas.reader);
+    // The place of a key with its own colour doesn't tell which node has it.
+    let has_symbols = keys.items.iter().any(|key| key.color.is_some());
+    nodes.items.iter_mut().chain(&mut keys.items).for_each(|item| item.has_symbol = has_symbols);
     for (key, turn) in keys.items.iter_mut().zip(&keys.turns) {
         key.color = key.color.or_else(|| nodes.successor(*turn)?.color);
     }
@@ -124,8 +152,28 @@ fn describe(canvas: &mut PictureCanvas<'_>, nodes: &RingItems<'_>, keys: &RingIt
         let owner = nodes
             .successor(keys.turns[index])
             .map_or(String::new(), |node| format!(" before {}", node.label));
-        spaced(&keys.items[index].describe(), &range_text(&keys.items[index])) + &owner
+        let key = &keys.items[index];
+        let holder = other_holder(nodes, key, keys.turns[index])
+            .map_or(String::new(), |node| format!(" in the colour of {}", node.label));
+        spaced(&key.describe(), &range_text(key)) + &owner + &holder
     });
+}
+
+/// Returns the node that a key's `color` stands for, unless that is the next node.
+fn other_holder<'a>(
+    nodes: &'a RingItems<'a>,
+    key: &PictureItem<'_>,
+    turn: f64,
+) -> Option<&'a PictureItem<'a>> {
+    let color = key.value.get("color").filter(|color| **color != Value::Null)?;
+    let has_it =
+        |node: &&PictureItem<'_>| field(node.value, "color") == color || color.as_text() == Some(&node.label);
+    let next = nodes.successor(turn)?;
+    nodes.items.iter().find(has_it).filter(|_| !has_it(&next))
+}
+
+fn symbol_width(node: &PictureItem<'_>) -> f64 {
+    if node.has_symbol { SYMBOL_WIDTH } else { 0.0 }
 }
 
 fn label_size(node: &PictureItem<'_>, is_badge: bool) -> (f64, f64) {
@@ -133,7 +181,22 @@ fn label_size(node: &PictureItem<'_>, is_badge: bool) -> (f64, f64) {
     if is_badge {
         ((node.width(true) + 12.0).clamp(height, 92.0), height)
     } else {
-        (Font::TAG.width(&node.label).min(70.0), 12.0)
+        (Font::TAG.width(&node.label).min(LABEL_WIDTH_MAX) + symbol_width(node), 12.0)
+    }
+}
+
+fn draw_plain_label(canvas: &mut PictureCanvas<'_>, node: &PictureItem<'_>, area: LabelArea) {
+    let (middle, indent) = (area.middle(), symbol_width(node));
+    canvas.halo(node, area, 3.0);
+    canvas.text(
+        Font::TAG,
+        middle.x + indent / 2.0,
+        middle.y,
+        &Font::TAG.shorten(&node.label, LABEL_WIDTH_MAX),
+    );
+    if node.has_symbol {
+        canvas.symbol(node.color, area.x + 5.0, middle.y, 3.5);
+        canvas.taken.push(area);
     }
 }
 
@@ -184,37 +247,41 @@ impl RingCircle {
                 canvas.item_box(node, area, 14.0);
                 canvas.item_text(node, area);
                 canvas.taken.push(area);
+                if node.has_symbol {
+                    canvas.circle("d-paper", area.x + 3.0, area.y + 5.0, 7.0);
+                    canvas.symbol(node.color, area.x + 3.0, area.y + 5.0, 4.5);
+                }
             }
-            Some(area) => {
-                canvas.halo(node, area, 3.0);
-                canvas.text(
-                    Font::TAG,
-                    area.middle().x,
-                    area.middle().y,
-                    &Font::TAG.shorten(&node.label, size.0),
-                );
-            }
+            Some(area) => draw_plain_label(canvas, node, area),
             None => canvas.halo(node, LabelArea::around(foot.x, foot.y, 10.0, 10.0), 5.0),
         }
     }
 
     fn draw_keys(self, canvas: &mut PictureCanvas<'_>, keys: &RingItems<'_>) {
-        let is_crowded = keys.items.len() as f64 > self.radius / 3.0;
+        let is_crowded = keys.items.len() as f64 > (self.radius / 3.0).max(NAMED_KEYS_MIN);
         for index in keys.sample() {
             let (key, turn) = (&keys.items[index], keys.turns[index]);
             let at = self.at(turn, 0.0);
             let text = Font::TAG.shorten(&spaced(&key.label, &key.note), self.radius * 0.8);
             canvas.dot(&format!("key {}", key.id()), key, at.x, at.y);
-            let size = (Font::TAG.width(&text), 12.0);
-            let places = [-12.0, -29.0].map(|distance| (distance, self.beside(turn, distance, size)));
-            let is_wanted = !text.is_empty() && (!is_crowded || key.urgency() > 0);
-            if let Some((distance, area)) =
-                places.into_iter().find(|(_, area)| is_wanted && canvas.is_free(*area))
-            {
-                canvas.text(Font::TAG, area.middle().x, area.middle().y, &text);
-                if distance < -12.0 {
-                    canvas.line("d-leader", &[at.pair(), self.at(turn, distance).pair()]);
+            if !text.is_empty() && (!is_crowded || key.urgency() > 0) {
+                self.name_key(canvas, turn, &text);
+            }
+        }
+    }
+
+    /// Takes the nearest free place. A dotted line leads there, unless it is right beside the key.
+    fn name_key(self, canvas: &mut PictureCanvas<'_>, turn: f64, text: &str) {
+        let size = (Font::TAG.width(text), 12.0);
+        for (distance, sideways) in KEY_PLACES {
+            let shifted = turn + sideways / (TAU * (self.radius + distance).max(10.0));
+            let area = self.beside(shifted, distance, size);
+            if area.y >= canvas.top && distance > -self.radius && canvas.is_free(area) {
+                canvas.text(Font::TAG, area.middle().x, area.middle().y, text);
+                if distance.abs() > KEY_GAP || sideways != 0.0 {
+                    canvas.line("d-leader", &[self.at(turn, 0.0).pair(), self.at(shifted, distance).pair()]);
                 }
+                return;
             }
         }
     }

@@ -103,6 +103,23 @@ fn a_key_on_a_ring_has_the_colour_of_the_next_node() {
 }
 
 #[test]
+fn a_key_away_from_its_place_shows_its_node_by_a_shape_and_in_words() {
+    let drawing = draw(
+        r#"{"kind": "ring", "size": 100, "nodes": [{"label": "n1", "at": 60}, {"label": "n2", "at": 90}],
+        "keys": [{"label": "A", "at": 10, "color": "n1"}, {"label": "B", "at": 30, "color": "n2"}]}"#,
+    );
+    let corners = |label| {
+        group(&drawing, label).shapes.iter().find_map(|shape| match shape {
+            picture::DrawnShape::Path { class: "d-dot", outline } => Some(outline.matches('L').count()),
+            _ => None,
+        })
+    };
+    assert_eq!(["A", "B"].map(corners), ["n1", "n2"].map(corners));
+    assert_ne!(corners("A"), corners("B"));
+    assert!(drawing.to_text().ends_with("before n1, B at 30 before n1 in the colour of n2"));
+}
+
+#[test]
 fn a_wide_tree_keeps_the_path_to_a_marked_leaf() {
     fn subtree(path: &str) -> String {
         let children =
