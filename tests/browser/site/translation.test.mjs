@@ -60,3 +60,17 @@ test("a translated page shows the same as the original, and code is left alone",
     await waitForSolved(page, 1);
   }
 });
+
+test("a translator gets the words of a failure, but not its values or its exception", async ({ context, site }) => {
+  const page = await openTab(context, site);
+  const translated = (name, hasText) => page.locator(`[data-test=${name}] font`, { hasText });
+  await run(page);
+  await page.evaluate(translate);
+  await expect(page.locator("[data-test=reason]").first()).toContainText(/«.*the value »"hello"«.*»echo_ok«/);
+  await expect(translated("results", /"hello"|echo_ok/)).toHaveCount(0);
+  await setProgram(page, '@node.raw\ndef receive(text):\n    return {}["word"]\n');
+  await run(page);
+  await page.evaluate(translate);
+  await expect(page.locator("[data-test=exception]")).toContainText("KeyError");
+  await expect(page.locator("font", { hasText: "KeyError" })).toHaveCount(0);
+});
