@@ -27,7 +27,11 @@ export const SOURCES = {
   "session/sandbox": "pages/sandbox/ styles/sandbox",
   "session/scenes": "session/steps session/slider session/guide tracks/src/demo/",
   "session/verdict": "sandbox/verdict styles/verdict",
+  "session/whiteboard": "presenter/controls cluster/gestures session/request_body",
   "site/boot": "www/boot/ www/index.html styles/boot",
+  "site/colours": "data/symbol styles/forced-colours styles/tokens editor/theme",
+  "site/crash": "boot/crash boot/notice",
+  "site/devices": "controls/keys controls/splitter",
   "site/everyday": "src/route boot/address browser/print browser/forms controls/copy styles/print",
   "site/hosting": "www/404 www/precompress www/stamp",
   "site/loading": "src/supervisor/ www/worker/ src/fetch src/content hooks/load",
@@ -44,6 +48,8 @@ export const SOURCES = {
   "site/theory": "pages/linearizable/ strings/linearizable styles/history",
   "site/tracks": "pages/track styles/track",
   "site/translation": "browser/translation",
+  "site/zoom": "styles/base",
+  "task/attention": "/attention browser/focus header/hunts",
   "task/cases": "lesson/case course/cases",
   "task/cluster": "components/cluster/ picture/src/cluster/ src/player/ hooks/player strings/cluster styles/cluster",
   "task/debugger": "/debugger strings/why judge/src/debug judge/src/why",
@@ -64,24 +70,27 @@ export const SOURCES = {
   "task/run-view": "/run_view components/diagram/ src/describe/ picture/src/renderer styles/run-view styles/diagram styles/events",
   "task/tasks": "similar_mistakes",
   "task/trade-off": "/tradeoff store/best",
+  "task/visits": "visits.rs resumed_hunts",
   "teach/class": "/classroom store/assignment styles/grades common/grading/src/",
   "teach/own-course": "netsplit/src/site/",
   "teach/own-demo": "pages/make_demo/ store/demos strings/authoring styles/maker",
   "work/backup": "store/backup store/record header/backup",
+  "work/hand-in": "classroom/hand_in classroom/assignment store/passes",
   "work/standing": "/standing store/hunts background_hunts",
   "work/storage": "src/store/ hooks/autosave hooks/storage editor/versions strings/saving styles/saving",
+  "work/versions": "/versions.rs version_list editor/replacement",
 };
 
 // The other files of the page and of the tests are shared by many topics. This one opens every page.
 const SHARED_TOPIC = "site/smoke";
 const SHARED_FILE = /^(playground-ui|www|tests\/browser)\//;
-const SOURCE_FILE = /^(playground-ui|www)\/|\/src\//;
 const TEST_FILE = /^tests\/browser\/(.*)\.test\.mjs$/;
 
 export function topicsOf(path) {
   const testFile = path.match(TEST_FILE);
   if (testFile) return [testFile[1]];
   const listsPath = (topic) => SOURCES[topic].split(" ").some((part) => path.includes(part));
-  const topics = SOURCE_FILE.test(path) ? Object.keys(SOURCES).filter(listsPath) : [];
+  const isSource = SHARED_FILE.test(path) || path.includes("/src/");
+  const topics = isSource ? Object.keys(SOURCES).filter(listsPath) : [];
   return topics.length === 0 && SHARED_FILE.test(path) ? [SHARED_TOPIC] : topics;
 }
