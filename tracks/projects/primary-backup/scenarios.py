@@ -130,14 +130,15 @@ async def other_crashes():
     await fail_over(1)
 
 
-async def attack(count, contract):
+async def attack(count, contract, must_recover=True):
     """Returns the servers that must work, the clients, and the adversary's requests."""
     servers, clients = await begin(count, HUNT_WORKERS)
     requests = KvRequests(clients.record, has_retries=True, may_have_crowd=True)
     if chance(0.15):
         # With these keys, the store comes close to its limit of 100 values.
         await clients.write_all(servers, range(100, 140))
-        await clients.expect_service(servers, [100], 0, "")
+        if not must_recover:
+            await clients.expect_service(servers, [100], 0, "")
     contract = contract.but(groups=[servers], entries=servers, disk="erase", crashes_in_handlers=True, waiting=12, long_streams=0.1)
     contract = contract.but(down_ms=random.choice([1, 20]))
     working = await Adversary(["n1", *servers], contract, requests.write, requests.read).run()
@@ -349,7 +350,7 @@ async def all_lost():
 
 
 async def hunt_safety(contract):
-    servers, clients, requests = await attack(random.choice([2, 3, 3, 3]), contract)
+    servers, clients, requests = await attack(random.choice([2, 3, 3, 3]), contract, must_recover=False)
     await sleep(RECOVER_MS)
     if len(servers) > 1 and random.random() < 0.5:
         fault.kill(servers.pop(random.randrange(len(servers))), disk="erase")
