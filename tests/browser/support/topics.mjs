@@ -74,6 +74,8 @@ export const SOURCES = {
   "teach/class": "/classroom store/assignment styles/grades common/grading/src/",
   "teach/own-course": "netsplit/src/site/",
   "teach/own-demo": "pages/make_demo/ store/demos strings/authoring styles/maker",
+  "walk/oracles": "tests/browser/walk/",
+  "walk/walk": "tests/browser/walk/ task/controller",
   "work/backup": "store/backup store/record header/backup",
   "work/hand-in": "classroom/hand_in classroom/assignment store/passes",
   "work/standing": "/standing store/hunts background_hunts",

@@ -1,0 +1,185 @@
+// Runs in the page before its scripts. It tells the walker in one call what a user can see and reach, and judges nothing.
+
+const CONTROLS = "a[href], button, input, select, summary";
+const SURFACES = "[role=option], [role=row], .stage [data-process], .diagram svg:not(svg *)";
+const UNUSABLE = ":disabled, [type=file], [inert], .visually-hidden, [class*=skip-]";
+const MENUS = ".menu, .more-panel";
+// The user has opened these, so they may cover other controls.
+const POPUPS = `${MENUS}, [class*=options], [class*=term], [class*=reference], [popover], .presenter-cover, .session-timelines`;
+const REPEATED = ".story-step, .story-line, [role=option], [role=row], [class*=term], .debugger td *";
+const NEARBY_LINKS = ":is([data-test=solved], [data-test=stages], .background-hunts, .run-choices) a";
+const BUSY = `[data-busy=true], [data-settled=false], [aria-busy=true], [data-state=loading], progress:not([value]),
+  .session-busy, [data-test=earlier-search]`;
+const NOTICES = "#boot-stopped, .boot-failed, .notice, [data-test=debugger-line], [role=alert]";
+const EDITOR = "[data-test=editor][data-state=ready] .editor-host";
+const SIZE_PX_MIN = 3;
+
+// The walker takes over the page's frames after this script has run.
+const requestBrowserFrame = requestAnimationFrame.bind(globalThis);
+
+// No oracle reads pixels, and drawing them without a GPU is slow. A transparent page has the same layout and takes the same input.
+const transparency = new CSSStyleSheet();
+transparency.replaceSync("html { opacity: 0 }");
+document.adoptedStyleSheets.push(transparency);
+
+let listed = [];
+let lastFocused;
+
+const all = (selector, root = document) => [...root.querySelectorAll(selector)];
+const isShown = (element) => element.checkVisibility({ visibilityProperty: true });
+const ancestorsOf = (element) => (element ? [element, ...ancestorsOf(element.parentElement)] : []);
+const classOf = (element) => `.${element.closest("[class]")?.classList[0]}`;
+
+function nameOf(element) {
+  const name = element.ariaLabel || element.dataset.process || element.name || element.textContent || element.title;
+  return (name || classOf(element)).replace(/\s+/g, " ").trim().slice(0, 50);
+}
+
+// Controls of one kind share their chance, so that a long table doesn't get all clicks.
+function kindOf(element) {
+  if (element.matches(REPEATED)) return classOf(element);
+  if (element.matches("a") && !element.matches(NEARBY_LINKS)) return "link";
+  return nameOf(element).replace(/\d+/g, "N");
+}
+
+function boxOf(element) {
+  const box = element.getClientRects()[0];
+  if (!box || Math.min(box.width, box.height) < SIZE_PX_MIN) return undefined;
+  return { x: box.x + box.width / 2, y: box.y + box.height / 2, width: box.width };
+}
+
+function isScrolledOutOf(frame, { x, y }) {
+  const isRoot = frame === document.documentElement;
+  const { left, top } = isRoot ? { left: 0, top: 0 } : frame.getBoundingClientRect();
+  const { overflowX, overflowY } = getComputedStyle(frame);
+  const scrolling = isRoot ? /visible|auto|scroll/ : /auto|scroll/;
+  const scrollsAcross = scrolling.test(overflowX) && frame.scrollWidth > frame.clientWidth;
+  const scrollsDown = scrolling.test(overflowY) && frame.scrollHeight > frame.clientHeight;
+  const isOutside = (offset, length) => offset < 2 || offset > length - 2;
+  return (scrollsAcross && isOutside(x - left, frame.clientWidth)) || (scrollsDown && isOutside(y - top, frame.clientHeight));
+}
+
+function reachOf(element, box) {
+  const top = document.elementFromPoint(box.x, box.y);
+  if (element.contains(top) || top?.closest("label")?.contains(element)) return { reach: "direct" };
+  if (ancestorsOf(element.parentElement).some((frame) => isScrolledOutOf(frame, box))) return { reach: "scroll" };
+  // The shapes of a drawing may overlap, and may be larger than the window.
+  const isControl = element.matches(CONTROLS);
+  if (!top) return isControl ? { reach: "none", obstacle: "the edge of the window" } : { reach: "none" };
+  const covers = ancestorsOf(top).filter((cover) => !cover.contains(element));
+  if (covers.some((cover) => cover.matches(POPUPS))) return { reach: "none" };
+  if (covers.some((cover) => getComputedStyle(cover).position === "sticky")) return { reach: "scroll" };
+  return isControl ? { reach: "none", obstacle: classOf(top) } : { reach: "direct" };
+}
+
+function isUsable(element) {
+  const leavesSite = element.matches("a") && (element.origin !== location.origin || element.target);
+  return !leavesSite && isShown(element) && !element.closest(UNUSABLE) && boxOf(element);
+}
+
+const versionAt = (element) => element.closest("[data-test=version]")?.querySelector("pre").textContent;
+
+function describe(element, index) {
+  const box = boxOf(element);
+  return {
+    index,
+    box,
+    name: nameOf(element),
+    kind: kindOf(element),
+    type: element.type || element.localName,
+    options: element.options && [...element.options].filter((option) => !option.disabled).map((option) => option.value),
+    version: versionAt(element),
+    isInMenu: Boolean(element.closest(MENUS)),
+    ...reachOf(element, box),
+  };
+}
+
+const hasStarted = () => Boolean(document.querySelector("#app main h1, #app [data-test=session], #boot-stopped"));
+const isBusy = () => !hasStarted() || all(BUSY).some(isShown);
+
+function view() {
+  const modal = all(":modal").at(-1);
+  const shows = (selector) => all(selector, modal).some(isShown);
+  listed = all(`${CONTROLS}, ${SURFACES}`, modal).filter(isUsable);
+  return {
+    controls: listed.map(describe),
+    address: location.href,
+    size: `${innerWidth}x${innerHeight}`,
+    stored: { ...localStorage },
+    program: document.querySelector(".printed-program")?.dataset.text,
+    notices: all(NOTICES).map((notice) => notice.textContent),
+    lostFocus: document.activeElement === document.body && lastFocused ? kindOf(lastFocused) : undefined,
+    canGoBack: navigation.canGoBack,
+    isBusy: isBusy(),
+    isInField: document.activeElement.matches("input"),
+    isUnrun: shows("[data-test=run-button]") && all(".run-view.is-empty").length > 0,
+    hasModal: Boolean(modal),
+    hasEditor: shows(EDITOR),
+    hasStage: shows(".stage"),
+  };
+}
+
+// See `rendered` in support/frames.mjs. Calling that from the test would cost each step another round trip.
+async function rendered() {
+  const nextTimer = () => new Promise((resolve) => {
+    const id = setTimeout(() => resolve(id), 4);
+  });
+  for (let previous = await nextTimer(), id; (id = await nextTimer()) !== previous + 1; ) previous = id;
+}
+
+globalThis.walkProbe = {
+  // Playwright transfers one string much faster than many small objects.
+  async look(frameMs) {
+    await rendered();
+    globalThis.nextFrame(frameMs);
+    await rendered();
+    return JSON.stringify(view());
+  },
+
+  async isIdle() {
+    globalThis.nextFrame(0);
+    if (isBusy()) return false;
+    await new Promise(requestBrowserFrame);
+    await rendered();
+    return !isBusy();
+  },
+
+  showPixels: () => transparency.replaceSync(""),
+
+  scrollTo(index) {
+    listed[index]?.scrollIntoView({ block: "center", inline: "nearest", behavior: "instant" });
+    return listed[index] && boxOf(listed[index]);
+  },
+
+  // The open list of a <select> is no part of the page, so the mouse can't reach it.
+  choose({ index, value }) {
+    const list = listed[index];
+    if (!list?.isConnected) return;
+    list.focus();
+    list.value = value;
+    list.dispatchEvent(new Event("change", { bubbles: true }));
+  },
+
+  focus(part) {
+    const editor = all(EDITOR).find(isShown)?.shadowRoot?.querySelector(".cm-content");
+    const element = part === "editor" ? editor : all(".stage").findLast(isShown);
+    element?.focus();
+    return Boolean(element?.matches(":focus"));
+  },
+};
+
+// A late result can move the controls just before a click, so the walker is told what it has really hit.
+function reportClick({ target }) {
+  const button = target.closest("dialog button");
+  if (!button) return;
+  const unpassed = all("[data-test=version]").filter((version) => !version.textContent.includes("It has passed"));
+  globalThis.reportDialogClick({ name: nameOf(button), version: versionAt(button), unpassed: unpassed.map(versionAt) });
+}
+
+addEventListener("click", reportClick, true);
+addEventListener("focusin", ({ target }) => (lastFocused = target), true);
+// A click beside all controls gives the focus away on purpose.
+addEventListener("pointerdown", ({ target }) => (lastFocused = target.closest(`:is(${CONTROLS}):not(:disabled)`)), true);
+globalThis.print = () => {};
+// The page starts a worker per core for a hunt.
+Object.defineProperty(navigator, "hardwareConcurrency", { value: 1 });
