@@ -25,7 +25,7 @@ pub fn start_player(loader: lazy::PartLoader) {
 }
 
 fn start(page: Callback<Route, Html>) {
-    std::panic::set_hook(Box::new(|panic| view::show_crash(&panic.to_string())));
+    yew::set_custom_panic_hook(Box::new(|panic| view::show_crash(&panic.to_string())));
     store::carried::receive();
     let root = view::document().and_then(|document| document.get_element_by_id("app"));
     yew::Renderer::<App>::with_root_and_props(root.expect("every page has this element"), AppProps { page })
