@@ -116,14 +116,6 @@ const MISBEHAVIOURS: &[(&str, &str)] = &[
         "the program writes without end",
     ),
     (
-        "(call $init) (loop (call $print (i32.const 1) (i32.const 200) (i32.const 51)) (br 0))",
-        "50000 messages and timers under way",
-    ),
-    (
-        "(loop (call $print (i32.const 1) (i32.const 1000) (i32.const 60000)) (br 0))",
-        "it is longer than 2048 kB",
-    ),
-    (
         "(memory.fill (i32.const 0) (i32.const 10) (i32.const 65536)) (loop (call $print (i32.const 1) (i32.const 300) (i32.const 60000)) (br 0))",
         "the program writes without end",
     ),
@@ -156,10 +148,22 @@ fn a_module_that_misbehaves_fails_with_its_cause() {
 }
 
 #[test]
-fn a_module_that_needs_too_much_memory_has_no_verdict() {
+fn a_module_that_reaches_a_limit_has_no_verdict() {
     let folder = UserFolder::empty("greedy-module");
-    folder.write("node.wasm", module("(drop (memory.grow (i32.const 5000)))"));
-    folder.expect(ECHO, 2, "needs more than 256 MB of memory");
+    for (body, limit) in [
+        ("(drop (memory.grow (i32.const 5000)))", "needs more than 256 MB of memory"),
+        (
+            "(loop (call $print (i32.const 1) (i32.const 1000) (i32.const 60000)) (br 0))",
+            "it is longer than 2048 kB",
+        ),
+        (
+            "(call $init) (loop (call $print (i32.const 1) (i32.const 200) (i32.const 51)) (br 0))",
+            "50000 messages and timers under way",
+        ),
+    ] {
+        folder.write("node.wasm", module(body));
+        folder.expect(ECHO, 2, limit);
+    }
 }
 
 #[test]

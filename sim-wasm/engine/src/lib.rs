@@ -48,6 +48,7 @@ pub use network::latency::Latency;
 pub use network::partition::{Links, PartitionShape, links_between, links_except};
 pub use network::segments::DataArrival;
 pub use network::{Bandwidth, LinkRules, LinkScope, Probability};
+pub use process::envelope::LineError;
 pub use process::lines::{INIT_TIME_MAX, LineProtocol, UNSENT_TIME_MAX, quote_line};
 pub use process::observers::StepObserver;
 pub use process::signer::Signer;

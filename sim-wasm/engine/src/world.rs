@@ -357,11 +357,16 @@ impl World {
         self.recorder.diagnostics.retain(|diagnostic| diagnostic.severity != Severity::Fatal);
     }
 
-    /// Returns the earliest [`Process::refusal`].
+    /// Returns the earliest [`Process::refusal`], or the earliest limit after which the run went on.
     #[must_use]
     pub fn first_refusal(&self) -> Option<Diagnostic> {
         let refusals = self.processes.iter().filter_map(|entry| entry.program.as_ref()?.refusal());
-        refusals.min_by_key(|refusal| refusal.event)
+        let limits = self
+            .recorder
+            .diagnostics
+            .iter()
+            .filter(|found| found.is_limit() && found.severity != Severity::Fatal);
+        refusals.chain(limits.cloned()).min_by_key(|refusal| refusal.event)
     }
 
     pub fn diagnose(&mut self, diagnostic: Diagnostic) {

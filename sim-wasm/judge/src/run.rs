@@ -143,8 +143,11 @@ fn settle_verdict(report: &mut ScenarioReport, refusal: Option<Diagnostic>) {
         report.checks.extend(crate::uncaught::failed_check(&report.diagnostics, &report.trace));
     }
     if report.passed() {
-        // A burst of requests also makes a right program queue them.
-        report.diagnostics.retain(|note| note.topic != Some(DiagnosticTopic::Backlog));
+        // These notes could only explain a failure. A burst of requests also makes a right program queue them.
+        let explains_failure = |found: &Diagnostic| {
+            matches!(found.topic, Some(DiagnosticTopic::Backlog | DiagnosticTopic::Limit))
+        };
+        report.diagnostics.retain(|found| found.severity != Severity::Note || !explains_failure(found));
     } else if let Some(refusal) = refusal {
         crate::refusal::excuse(report, refusal);
     }

@@ -9,7 +9,7 @@ const SCENARIOS: &str = include_str!("invariants/scenarios.py");
 const HUNT: &str = "hunt_few";
 
 /// CPython can do all of these.
-const REFUSED: [&str; 14] = [
+const REFUSED: [&str; 17] = [
     "import threading, time; threading.Thread(target=time.sleep, args=[1]).start()",
     "import time; time.sleep(1)",
     "import queue; queue.Queue().get(timeout=1)",
@@ -23,6 +23,9 @@ const REFUSED: [&str; 14] = [
     "open('data', 'w')",
     "down = lambda n: n and down(n - 1); down(500)",
     "send('n2', {'type': 'big', 'value': 2**70})",
+    "send('n2', {'type': 'big', 'value': [0] * 30_000})",
+    "send('n2', {'type': 'big', 'value': 'x' * 300_000})",
+    "import functools; send('n2', functools.reduce(lambda inner, _: {'type': 'deep', 'in': inner}, range(99), {}))",
     "import collections; collections.defaultdict(lambda: now())[1]",
 ];
 
@@ -101,6 +104,23 @@ fn a_run_that_reaches_a_limit_has_no_verdict_with_or_without_invariants() {
     assert!(protocol::is_flood(&assert_verdict(SCENARIOS, &storm, RunVerdict::Undecided)));
     assert_verdict(SCENARIOS, &(storm + broken), RunVerdict::Undecided);
     assert_verdict(SCENARIOS, &program("'x' * 300_000_000", "pass"), RunVerdict::Undecided);
+}
+
+#[test]
+fn the_size_of_a_disk_or_a_line_gives_no_verdict_but_a_disk_that_the_scenario_limits_does() {
+    let write = program("from sim import disk; disk.write('a', b'x' * 17_000_000)", "pass");
+    assert!(
+        assert_verdict(SCENARIOS, &write, RunVerdict::Undecided).refusal().unwrap().message.contains("16 MB")
+    );
+    assert_clean(&assert_verdict(
+        SCENARIOS,
+        &write.replace("        pass", &format!("        {RESPOND}")),
+        RunVerdict::Passed,
+    ));
+    let small_disks = SCENARIOS.replace("    for number", "    disks.rules(capacity=1000)\n    for number");
+    assert_verdict(&format!("from sim import disks\n{small_disks}"), &write, RunVerdict::Failed);
+    let long_line = program("from sim import emit; emit('x' * 300_000); return", "pass");
+    assert_verdict(SCENARIOS, &long_line, RunVerdict::Undecided);
 }
 
 #[test]

@@ -1,11 +1,11 @@
 //! The interface between a process and its disk. Each operation is reported as an effect, in order with the
 //! process's messages. A crash can be injected before or after any operation.
 
-use super::{Disk, DiskError, UndoRecord, UndoScope};
+use super::{Disk, DiskError, DiskRules, UndoRecord, UndoScope};
 use crate::faults::triggers::CrashMode;
 use crate::process::Effect;
 use std::collections::VecDeque;
-use trace::{DiskOp, Time};
+use trace::{Diagnostic, DiagnosticTopic, DiskOp, Origin, Severity, Time};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct DiskCrashPoint {
@@ -211,7 +211,13 @@ impl Drive {
         // A slow disk defers the effects, so a trigger that is added later can still interrupt them.
         let is_slow = self.disk.rules().read_time.max(self.disk.rules().write_time) > Time::ZERO;
         let record = (self.keeps_undo_log || is_slow).then(|| self.disk.prepare_undo(name, scope));
-        let (result, bytes) = operation(&mut self.disk)?;
+        let outcome = operation(&mut self.disk);
+        if matches!(outcome, Err(DiskError::Full))
+            && self.disk.rules().capacity == DiskRules::DEFAULT_CAPACITY
+        {
+            effects.push(capacity_note());
+        }
+        let (result, bytes) = outcome?;
         if !self.halted {
             self.undo_log.extend(record);
             effects.push(Effect::Disk { op, file: name.to_owned(), bytes });
@@ -251,4 +257,12 @@ impl Drive {
     pub(crate) fn take_cost(&mut self) -> Time {
         self.disk.take_cost()
     }
+}
+
+fn capacity_note() -> Effect {
+    let message =
+        format!("a write failed, because a node's disk holds {} MB", DiskRules::DEFAULT_CAPACITY >> 20);
+    let advice = "Delete the data that the node no longer needs.".to_owned();
+    let note = Diagnostic::new(Severity::Note, Origin::Program, message, Some(advice));
+    Effect::Note(Box::new(note.with_topic(DiagnosticTopic::Limit)))
 }

@@ -22,12 +22,14 @@ pub struct DiskRules {
 impl DiskRules {
     /// The upper bound for any disk: 256 MiB.
     pub const CAPACITY_MAX: usize = 256 * 1024 * 1024;
+    /// Any other capacity is a rule or a fault that the scenario has chosen.
+    pub const DEFAULT_CAPACITY: usize = 16 * 1024 * 1024;
 }
 
 impl Default for DiskRules {
     fn default() -> Self {
         Self {
-            capacity: 16 * 1024 * 1024,
+            capacity: Self::DEFAULT_CAPACITY,
             sector: 512,
             page: 4096,
             read_time: Time::ZERO,

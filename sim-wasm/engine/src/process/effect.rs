@@ -114,7 +114,8 @@ impl World {
     ) {
         if let Some(message) = self.size_error(&payload) {
             let advice = "Send less at once: only the data that the receiver doesn't have yet.";
-            return self.report_error(process, event, program_error(message, advice));
+            let error = program_error(message, advice).with_topic(DiagnosticTopic::Limit);
+            return self.report_error(process, event, error);
         }
         self.count_retained_bytes(payload.footprint());
         if from != process && !self.may_send_as(process, from, to) {

@@ -3,23 +3,33 @@
 use super::{Directory, Effect};
 use crate::run::limits::Limits;
 use std::sync::Arc;
-use trace::{Payload, ProcessId, Severity, Value};
+use trace::{DiagnosticTopic, Payload, ProcessId, Severity, Value};
 
 /// Error messages truncate names to this length.
 const NAME_CHARS_MAX: usize = 80;
 
+/// Why a line can't be sent.
+#[derive(Debug)]
+pub struct LineError {
+    pub severity: Severity,
+    pub topic: Option<DiagnosticTopic>,
+    pub reason: String,
+}
+
+impl LineError {
+    pub(super) const fn new(reason: String) -> Self {
+        Self { severity: Severity::Error, topic: None, reason }
+    }
+}
+
 impl Directory {
     /// Returns the effect that sends the line, or why the line can't be sent. An unknown receiver is only a note, because its
     /// name may come from a corrupted message.
-    pub fn parse_line(
-        &self,
-        sender: ProcessId,
-        line: &str,
-        limits: &Limits,
-    ) -> Result<Effect, (Severity, String)> {
-        let error = |reason: String| (Severity::Error, reason);
+    pub fn parse_line(&self, sender: ProcessId, line: &str, limits: &Limits) -> Result<Effect, LineError> {
+        let error = LineError::new;
         if line.len() > limits.message_bytes_max {
-            return Err(error(format!("it is longer than {} kB", limits.message_bytes_max / 1024)));
+            let reason = format!("it is longer than {} kB", limits.message_bytes_max / 1024);
+            return Err(LineError { topic: Some(DiagnosticTopic::Limit), ..error(reason) });
         }
         let envelope =
             Value::from_json(line).map_err(|reason| error(format!("it is not JSON ({reason})")))?;
@@ -30,7 +40,8 @@ impl Directory {
         if !matches!(body, Value::Map(_)) {
             return Err(error("its \"body\" is no object".to_owned()));
         }
-        let to = self.address(dest).ok_or_else(|| (Severity::Note, self.unknown_process(dest)))?;
+        let unknown = || LineError { severity: Severity::Note, ..error(self.unknown_process(dest)) };
+        let to = self.address(dest).ok_or_else(unknown)?;
         let payload = Arc::new(Payload::Body(body.clone()));
         Ok(if from == sender { Effect::Send { to, payload } } else { Effect::SendAs { from, to, payload } })
     }

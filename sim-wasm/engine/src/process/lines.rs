@@ -1,6 +1,7 @@
 //! Maelstrom's protocol on lines of JSON: `init` comes first, and every further line is a message. Python files, WASI
 //! modules and executables share it, so a mistake gets the same explanation in each.
 
+use super::envelope::LineError;
 use super::{Context, Delivery, Directory, Effect};
 use crate::run::limits::Limits;
 use std::sync::Arc;
@@ -76,12 +77,12 @@ impl LineProtocol {
             return self.accept_init(body, limits).or_else(|| {
                 let reason =
                     directory.source(me, &envelope, limits).err().filter(|_| limits.follows_maelstrom)?;
-                self.refuse(line, Severity::Error, &reason)
+                self.refuse(line, LineError::new(reason))
             });
         }
         let mut effect = match directory.parse_line(me, readable, limits) {
             Ok(effect) => effect,
-            Err((severity, reason)) => return self.refuse(line, severity, &reason),
+            Err(error) => return self.refuse(line, error),
         };
         self.has_quoted |= quoted.is_some();
         if let Effect::Send { to, payload } | Effect::SendAs { to, payload, .. } = &mut effect
@@ -105,7 +106,7 @@ impl LineProtocol {
         self.abort(format!("the program responded to `init` with {}", quote_line(&body.to_json())), advice)
     }
 
-    fn refuse(&mut self, line: &str, severity: Severity, reason: &str) -> Option<Effect> {
+    fn refuse(&mut self, line: &str, LineError { severity, topic, reason }: LineError) -> Option<Effect> {
         let message = format!("a line on stdout was not sent: {reason}");
         let advice = match Value::from_json(line) {
             Ok(envelope) if envelope.get("body").is_some() => "",
@@ -115,7 +116,11 @@ impl LineProtocol {
             _ => "Stdout is only for messages, so log to stderr. ",
         };
         let advice = format!("{advice}The line was: {}", quote_line(line));
-        if severity == Severity::Note { Some(note(message, advice)) } else { self.abort(message, &advice) }
+        if severity == Severity::Note {
+            return Some(note(message, advice));
+        }
+        let error = Diagnostic::new(Severity::Fatal, Origin::Program, message, Some(advice));
+        self.abort_with(Diagnostic { topic, ..error })
     }
 
     /// Call this after [`INIT_TIME_MAX`] without `init_ok`, or after [`UNSENT_TIME_MAX`] with text in stdout. That text has a
@@ -137,7 +142,10 @@ impl LineProtocol {
 
     /// Ends the whole run, unless the program has ended it already.
     pub fn abort(&mut self, message: String, advice: &str) -> Option<Effect> {
-        let error = Diagnostic::new(Severity::Fatal, Origin::Program, message, Some(advice.to_owned()));
+        self.abort_with(Diagnostic::new(Severity::Fatal, Origin::Program, message, Some(advice.to_owned())))
+    }
+
+    fn abort_with(&mut self, error: Diagnostic) -> Option<Effect> {
         (!std::mem::replace(&mut self.has_failed, true)).then(|| Effect::Abort(Box::new(error)))
     }
 }

@@ -8,7 +8,7 @@
 pub mod clock;
 pub mod cores;
 pub mod effect;
-mod envelope;
+pub mod envelope;
 pub mod inbox;
 pub mod lines;
 pub mod observers;

@@ -1,6 +1,7 @@
 //! The resource limits of a run. They count events, messages and bytes but never real time, so verdicts are
 //! the same on every machine.
 
+use crate::disk::DiskRules;
 use trace::Time;
 
 /// The code that enforces a limit also provides its message for the learner.
@@ -47,7 +48,7 @@ impl Default for Limits {
             line_bytes_max: 2_000,
             diagnostics_max: 50,
             processes_max: 200,
-            disk_bytes_max: 16 * 1024 * 1024,
+            disk_bytes_max: DiskRules::DEFAULT_CAPACITY,
             follows_maelstrom: false,
         }
     }

@@ -22,7 +22,15 @@ const PHRASES: &[(ExcType, &[&str])] = &[
     ),
     (
         ExcType::TypeError,
-        &["not yet support", "an integer outside", "bases are not supported", "'PosixPath' and 'PosixPath'"],
+        &[
+            "not yet support",
+            "an integer outside",
+            "bases are not supported",
+            "'PosixPath' and 'PosixPath'",
+            "cannot hold more than",
+            "cannot hold that much text",
+            "cannot hold values nested deeper",
+        ],
     ),
     (ExcType::ValueError, &["an integer outside"]),
     (ExcType::SyntaxError, &["not yet support"]),

@@ -5,10 +5,10 @@ use crate::arguments::Arguments;
 use crate::interpreter::{HostResponse, HostResult, PyError};
 use crate::node::state::TimerPurpose;
 use crate::values::{describe_value, from_python, unwrapped, view_from_python};
-use engine::Effect;
+use engine::{Effect, LineError};
 use monty_types::{CallArgs, ExcType};
 use std::sync::Arc;
-use trace::{Payload, ProcessId, Time, Value};
+use trace::{Diagnostic, Origin, Payload, ProcessId, Time, Value};
 
 /// Converting one byte of a message takes as much real time as processing this many bytes of a file.
 const MESSAGE_COST_FACTOR: usize = 4;
@@ -73,10 +73,11 @@ impl NodeHost<'_> {
         self.check_effect_limit(1)?;
         match self.directory.parse_line(self.me, line, self.limits) {
             Ok(effect) => self.effects.push(effect),
-            Err((severity, reason)) => {
+            Err(LineError { severity, topic, reason }) => {
                 let message = format!("a line was not sent: {reason}");
                 let advice = Some(format!("The line was: {}", line.chars().take(200).collect::<String>()));
-                self.report(severity, message, advice);
+                let error = Diagnostic::new(severity, Origin::Program, message, advice);
+                self.effects.push(Effect::ProgramError(Box::new(Diagnostic { topic, ..error })));
             }
         }
         Ok(HostResponse::none())
