@@ -101,9 +101,11 @@ fn without_picture(setup: &LiveSetup) -> LiveSetup {
 fn a_run_of_every_task_survives_random_actions() {
     let course = netsplit::course::built_in_course().scan();
     let tasks: Vec<_> = netsplit::course::tasks(&course).collect();
-    let play =
-        |(seed, task): (u64, &&Task)| take_over(task, &mut Xoshiro256PlusPlus::seed_from_u64(seed)).err();
-    let problems: Vec<_> = (0..).zip(&tasks).filter_map(play).collect();
+    let seeded: Vec<_> = (0..).zip(&tasks).collect();
+    let results = netsplit::judging::in_parallel(&seeded, |(seed, task)| {
+        take_over(task, &mut Xoshiro256PlusPlus::seed_from_u64(*seed))
+    });
+    let problems: Vec<_> = results.into_iter().filter_map(Result::err).collect();
     assert!(tasks.len() > 363 && problems.is_empty(), "{problems:#?}");
 }
 
