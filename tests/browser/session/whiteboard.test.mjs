@@ -65,7 +65,9 @@ test("a finger steps, changes the speed, skips the questions and starts again", 
 test("a finger splits the network from top to bottom, and heals it", async ({ page, open, context }) => {
   await openSession({ page, open }, DEMO);
   const device = await context.newCDPSession(page);
-  const touch = (type, ...touchPoints) => device.send("Input.dispatchTouchEvent", { type, touchPoints });
+  // The finger takes half a second per move. After a flick, Chromium would take the next tap as the end of that flick.
+  let timestamp = Date.now() / 1000 - 3;
+  const touch = (type, ...touchPoints) => device.send("Input.dispatchTouchEvent", { type, touchPoints, timestamp: (timestamp += 0.5) });
   const x = ((await centre(page, "n1")).x + (await centre(page, "n2")).x) / 2;
   const { height } = await part(page, "stage").boundingBox();
   await touch("touchStart", { x, y: 5 });

@@ -110,7 +110,7 @@ fn a_key_away_from_its_place_shows_its_node_by_a_shape_and_in_words() {
     );
     let corners = |label| {
         group(&drawing, label).shapes.iter().find_map(|shape| match shape {
-            picture::DrawnShape::Path { class: "d-dot", outline } => Some(outline.matches('L').count()),
+            DrawnShape::Path { class: "d-dot", outline } => Some(outline.matches('L').count()),
             _ => None,
         })
     };

@@ -96,9 +96,9 @@ works(trace.cause(0) == [0], "the first event has no cause")
 
 /// Provides the submission and a second version, `v2`, which echoes each value twice.
 #[derive(Clone)]
-struct ProgramVersions(std::sync::Arc<[ScriptNodes; 2]>);
+struct TwoPrograms(std::sync::Arc<[ScriptNodes; 2]>);
 
-impl ProgramProvider for ProgramVersions {
+impl ProgramProvider for TwoPrograms {
     fn node(&mut self, _: &str, rules: &NodeRules, program: Option<&str>) -> ProvidedProgram {
         let version = match program {
             None => &self.0[0],
@@ -154,7 +154,7 @@ except ValueError as error:
     let nodes = [NODE, &version_2].map(|text| ScriptNodes::new(NodeProgram::single(text).unwrap()));
     let spec = spec(body);
     let scenarios = Scenarios::parse(&spec.scenarios, &[]).unwrap();
-    let director = ScriptDirector::new(scenarios, "play", Box::new(ProgramVersions(nodes.into())));
+    let director = ScriptDirector::new(scenarios, "play", Box::new(TwoPrograms(nodes.into())));
     let world = engine::World::new(Box::new(engine::Random { seed: 1 }), engine::Limits::default());
     let mut engine = engine::Engine::new(world, director);
     engine.run();
