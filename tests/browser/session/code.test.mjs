@@ -16,6 +16,17 @@ test("a program without a view shows its variables", async ({ page, open }) => {
   await expect(node(page, "n2")).toContainText("term {99}");
 });
 
+test("the notice of a problem stands above the timeline and its controls", async ({ page, open }) => {
+  await openSession({ page, open }, `${RAFT}?step=2`);
+  await keys(page, "t");
+  await keys(page, "2", "e");
+  await replayWith(page, "def broken(:\n");
+  const notice = await part(page, "session-problem").boundingBox();
+  const timeline = await page.locator(".session-timelines").boundingBox();
+  expect(timeline.y).toBeGreaterThanOrEqual(notice.y + notice.height);
+  await button(page, "Zoom in").click({ trial: true });
+}, LAPTOP);
+
 test("edited code replays the session, with error marks and skipped actions", async ({ page, open }) => {
   await openSession({ page, open }, `${RAFT}?step=2`);
   await keys(page, ..."m1d");
