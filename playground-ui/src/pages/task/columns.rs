@@ -91,7 +91,9 @@ pub fn use_visible_focus(panes: &Panes<'_>) {
         let is_gone = |element: web_sys::Element| element.get_bounding_client_rect().height() == 0.0;
         let is_lost = focused.is_some_and(is_gone) && find_in_page(":focus").is_none_or(is_gone);
         let is_asked = entries.replace(bench.entries) != bench.entries;
-        if is_asked || is_lost {
+        // `www/browser/focus.js` can come first, and knows no better place than the whole page.
+        let is_on_page = find_in_page(".task-layout:focus").is_some();
+        if is_asked || is_lost || is_on_page {
             focus_column(bench.current, &editor);
         }
     });
