@@ -7,7 +7,7 @@ import { temporaryFolder } from "../support/folders.mjs";
 import { BROADCAST, dropFiles, guest, guestPath, nativeRuns, tinyModule } from "../support/guests.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { CLIPBOARD, button, configure, copyLink, digest, keys, node, part, settled } from "../support/session.mjs";
-import { addWorkerScript } from "../support/workers.mjs";
+import { addWorkerScript, slowClocks } from "../support/workers.mjs";
 
 async function drop(page, file) {
   await page.evaluate(dropFiles, [file]);
@@ -75,6 +75,7 @@ const BROWSERS = {
 for (const [kind, script] of Object.entries(BROWSERS)) {
   test(`a browser ${kind} gives the runs of the command line`, async ({ page, open, context }) => {
     await addWorkerScript(context, script);
+    await slowClocks(context);
     await openTask(page, open, `${BROADCAST}?stage=2`);
     await drop(page, guest("go.wasm"));
     await run(page);

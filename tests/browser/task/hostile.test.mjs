@@ -4,6 +4,7 @@
 import { openTask, program, run, setProgram, showColumn, tasks, waitUntilAllPass } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { part } from "../support/session.mjs";
+import { slowClocks } from "../support/workers.mjs";
 
 const task = tasks[0];
 
@@ -23,7 +24,8 @@ async function solve(page) {
 }
 
 for (const [behaviour, text, message, line] of HOSTILE_PROGRAMS) {
-  test(`a program that ${behaviour} gets a diagnostic, and the next run works`, async ({ page, open }) => {
+  test(`a program that ${behaviour} gets a diagnostic, and the next run works`, async ({ page, open, context }) => {
+    await slowClocks(context);
     await openTask(page, open, task);
     await setProgram(page, text);
     await run(page);
