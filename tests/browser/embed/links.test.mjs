@@ -40,7 +40,7 @@ test("a program from a post never replaces the one on the site", async ({ page, 
   await setProgram(frame, MINE);
   const tab = await leave(context, frame, { button: "middle" });
   await waitForProgram(tab, "# from the site");
-  await expect(tab.getByText("Both are kept")).toBeVisible();
+  await expect(tab.getByText("Another version is kept")).toBeVisible();
 });
 
 test("the edited code of a demo goes along too", async ({ page, context, site, openArticle }) => {

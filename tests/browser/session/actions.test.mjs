@@ -44,10 +44,16 @@ function byKeys(page) {
 
 function byPointer(page, { press, point, drag }) {
   const buttons = byButtons(page, press);
+  // On a phone, the way to the buttons below the picture scrolls the cluster out of view.
+  const showCluster = () => page.evaluate(() => scrollTo(0, 0));
   return {
     ...buttons,
-    node: async (name) => point(await centre(page, name)),
+    async node(name) {
+      await showCluster();
+      await point(await centre(page, name));
+    },
     async message() {
+      await showCluster();
       await painted(page);
       const { x, y, width, height } = await page.locator(".stage .dot-request").boundingBox();
       await point({ x: x + width / 2, y: y + height / 2 });
@@ -57,6 +63,7 @@ function byPointer(page, { press, point, drag }) {
       await buttons.choose(label);
     },
     async split() {
+      await showCluster();
       const { x, y } = between(await centre(page, "n2"), await centre(page, "n3"));
       await drag({ x, y }, { x: x - 150, y });
     },

@@ -58,6 +58,8 @@ async function pressStageKeys(walker) {
 }
 
 async function resize(walker) {
+  // A window that fills the screen can't be resized.
+  if (walker.view.isFullScreen) return walker.step("leave full screen", () => walker.probe("leaveFullScreen"));
   const [width, height] = walker.random.pick(SIZES);
   await walker.step(`resize to ${width}x${height}`, () => walker.page.setViewportSize({ width, height }));
 }

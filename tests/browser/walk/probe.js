@@ -111,6 +111,7 @@ function view() {
     lostFocus: document.activeElement === document.body && lastFocused ? kindOf(lastFocused) : undefined,
     canGoBack: navigation.canGoBack,
     isBusy: isBusy(),
+    isFullScreen: Boolean(document.fullscreenElement),
     isInField: document.activeElement.matches("input"),
     isUnrun: shows("[data-test=run-button]") && all(".run-view.is-empty").length > 0,
     hasModal: Boolean(modal),
@@ -145,6 +146,8 @@ globalThis.walkProbe = {
   },
 
   showPixels: () => transparency.replaceSync(""),
+
+  leaveFullScreen: () => document.fullscreenElement && document.exitFullscreen(),
 
   scrollTo(index) {
     listed[index]?.scrollIntoView({ block: "center", inline: "nearest", behavior: "instant" });

@@ -9,7 +9,7 @@ import { LAPTOP, part, says } from "../support/session.mjs";
 import { ECHO, loadBackup, press, saveBackup } from "../support/work.mjs";
 
 const rightProgram = (owner) => `# ${owner}\n${program(ECHO, "solution")}`;
-const expectPassed = (page, count) => expect(page.locator("main .progress-line")).toContainText(`${count} of 1 passed`);
+const expectPassed = (page, count) => expect(page.locator("main .progress-line")).toHaveAttribute("data-solved-count", String(count));
 
 async function openAssignment(page, open) {
   await open("#/assign");

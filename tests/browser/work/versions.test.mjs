@@ -3,16 +3,18 @@
 import { assertAccessible } from "../support/accessibility.mjs";
 import { fromMenu, openTask, program, run, setProgram, showColumn } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
-import { LAPTOP, PHONE, SANDBOX, WHOLE, button, openSession, part } from "../support/session.mjs";
+import { CLIPBOARD, LAPTOP, PHONE, SANDBOX, WHOLE, button, openSession, part } from "../support/session.mjs";
 import { ECHO, openTab, press, saveBackup, storeRecords } from "../support/work.mjs";
 
+const WITH_CLIPBOARD = { ...LAPTOP, ...CLIPBOARD };
 const MINE = `# mine\n${program(ECHO, "solution")}`;
 const code = (page) => part(page, "editor").locator(".cm-content");
 const expectProgram = (page, text) => expect(page.locator(".printed-program")).toHaveAttribute("data-text", text);
 
-async function typeOver(field, text) {
+async function pasteOver(field, text) {
+  await field.page().evaluate((text) => navigator.clipboard.writeText(text), text);
   await field.press("ControlOrMeta+a");
-  await field.page().keyboard.insertText(text);
+  await field.press("ControlOrMeta+v");
 }
 
 async function takeSolution(page) {
@@ -24,7 +26,7 @@ async function takeSolution(page) {
 test.always("a program comes back after a reset, a paste or a solution, and a visit to another task", async ({ page, open }) => {
   await openTask(page, open, ECHO);
   await setProgram(page, MINE);
-  for (const replace of [() => fromMenu(page, "Reset code"), () => typeOver(code(page), "# pasted"), takeSolution]) {
+  for (const replace of [() => fromMenu(page, "Reset code"), () => pasteOver(code(page), "# pasted"), takeSolution]) {
     await replace(page);
     await button(page, "Restore it").waitFor();
     await open("#/01-messages/init");
@@ -35,13 +37,16 @@ test.always("a program comes back after a reset, a paste or a solution, and a vi
     await expectProgram(page, MINE);
   }
   expect((await saveBackup(page)).tasks[ECHO].program.others).toEqual(["# pasted", program(ECHO, "solution")]);
-}, LAPTOP);
+}, WITH_CLIPBOARD);
 
-test("a finger undoes a reset, and typing makes no versions", async ({ page, open }) => {
+test("a finger undoes a reset, and typing makes no versions", async ({ page, open, allowProblem }) => {
   await open(`#/${ECHO}`);
   await part(page, "lesson").waitFor();
   await showColumn(page, "code");
-  await typeOver(code(page), "x");
+  // When a key replaces a selection, Chromium tries to keep that text's colour. The page's policy refuses this, which does no harm.
+  allowProblem(/inline style|style-src-attr/);
+  await code(page).press("ControlOrMeta+a");
+  await page.keyboard.insertText("x");
   await page.keyboard.press("Backspace");
   await page.keyboard.type("# mine");
   await fromMenu(page, "Reset code");
@@ -55,7 +60,7 @@ test("a finger undoes a reset, and typing makes no versions", async ({ page, ope
 test("a paste of several files keeps the program, and an unfinished string keeps the tabs", async ({ page, open }) => {
   await openTask(page, open, "projects/unique-ids");
   await setProgram(page, "# mine\n");
-  await typeOver(code(page), 'import log\n# file: log.py\n"""The log."""\n# file: ring.py\ny = 2\n');
+  await pasteOver(code(page), 'import log\n# file: log.py\n"""The log."""\n# file: ring.py\ny = 2\n');
   await button(page, "Restore it").waitFor();
   await code(page).press("ControlOrMeta+End");
   await page.keyboard.insertText('"""To do');
@@ -65,12 +70,12 @@ test("a paste of several files keeps the program, and an unfinished string keeps
   await press(part(page, "other-versions"), "Show");
   await press(page, "Use this version");
   await expectProgram(page, "# mine\n");
-}, LAPTOP);
+}, WITH_CLIPBOARD);
 
 test("the sandbox and the demo editor keep a replaced text too", async ({ page, open }) => {
   const replaceAndRestore = async () => {
     await setProgram(page, "# mine");
-    await typeOver(code(page), "# pasted");
+    await pasteOver(code(page), "# pasted");
     await press(page, "Restore it");
     await expect(code(page)).toHaveText("# mine");
   };
@@ -80,7 +85,7 @@ test("the sandbox and the demo editor keep a replaced text too", async ({ page, 
   await open("#/make");
   await page.locator(".maker-editors").waitFor();
   await replaceAndRestore();
-}, LAPTOP);
+}, WITH_CLIPBOARD);
 
 test("deleting all versions spares the one that has passed", async ({ page, open }) => {
   await openTask(page, open, ECHO);
@@ -92,7 +97,7 @@ test("deleting all versions spares the one that has passed", async ({ page, open
   await assertAccessible(page);
   await press(page, "Delete them");
   await expect(part(page, "version")).toHaveText([/It has passed.*# mine/s]);
-}, LAPTOP);
+}, WITH_CLIPBOARD);
 
 test("removing the work leaves nothing of it, although another tab has it open", async ({ page, open, context, site }) => {
   await openTask(page, open, "01-messages/init");
@@ -109,4 +114,4 @@ test("removing the work leaves nothing of it, although another tab has it open",
   await setProgram(page, "# next student");
   const stored = await page.evaluate(() => JSON.stringify({ ...localStorage }));
   expect(["private", "another site", "next student"].map((text) => stored.includes(text))).toEqual([false, true, true]);
-}, LAPTOP);
+}, WITH_CLIPBOARD);
