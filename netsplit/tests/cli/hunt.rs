@@ -13,6 +13,34 @@ def generate(msg):
     reply(msg, {"type": "generate_ok", "id": f"{node.id}-{len(sent) % 90}"})
 "#;
 
+/// A timer can tell the peers about an add that a crash then erases.
+const GOSSIP_BEFORE_SYNC: &str = r#"
+import json
+from sim import disk, every, node, reply, send
+saved = disk.read("adds").splitlines() if disk.exists("adds") else []
+counts = {node.id: json.loads(saved[-1]) if saved else [0, 0]}
+
+@node.on("add")
+async def add(msg):
+    version, total = counts[node.id]
+    counts[node.id] = [version + 1, total + msg["body"]["delta"]]
+    disk.append("adds", json.dumps(counts[node.id]) + "\n")
+    await disk.sync("adds")
+    reply(msg, {"type": "add_ok"})
+
+@node.on("read")
+def read(msg):
+    reply(msg, {"type": "read_ok", "value": sum(total for _, total in counts.values())})
+
+@node.on("gossip")
+def merge(msg):
+    for name, count in msg["body"]["counts"].items():
+        if count[0] > counts.get(name, [0])[0]:
+            counts[name] = count
+
+every(PERIOD_MS, lambda: [send(peer, {"type": "gossip", "counts": counts}) for peer in node.peers])
+"#;
+
 const RUN: &str = "run projects/unique-ids --stage 2";
 
 fn with_programs(test: &str) -> UserFolder {
@@ -56,6 +84,19 @@ fn only_further_runs_of_the_finds_kind_close_its_bug() {
     folder.expect(run, 0, "The bug is closed after");
     let finds = std::fs::read_to_string(folder.0.join("mine.finds")).unwrap();
     assert_eq!(finds, format!("{find} # mine\n01-messages/echo gone 1 9\n"));
+}
+
+#[test]
+fn a_slower_timer_does_not_hide_a_lost_add() {
+    let folder = UserFolder::empty("hunt-timer");
+    for period in ["500", "1700"] {
+        folder.write(&format!("{period}.py"), GOSSIP_BEFORE_SYNC.replace("PERIOD_MS", period));
+        folder.expect(
+            &format!("run projects/counter {period}.py --stage 5 --hunt --budget 100k"),
+            1,
+            "FAIL  total",
+        );
+    }
 }
 
 #[test]

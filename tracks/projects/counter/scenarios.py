@@ -9,6 +9,9 @@ from lib.outside import show_costs, show_recovery
 from sim import check, cluster, constant, disks, fault, figure, gather, heal, hunt, measure, net, random, scenario
 from sim import service, sleep, start, uniform, wait_for, workload
 
+SLOW_SYNC_MS = 10
+# With slow syncs, so many adds outlast a timer of 5 s.
+TELLING_ADDS_MAX = 500
 CHECKS = ["answered", "total", "traffic"]
 
 
@@ -68,8 +71,32 @@ async def three_nodes():
     await play(clients, work(), operations=20, cuts=1)
 
 
+async def crash_after_telling(clients: Clients) -> None:
+    """Keeps a node busy with adds until it sends to a peer, and then crashes it. A slow timer can't avoid this moment."""
+    victim, peer = random.sample(clients.nodes, 2)
+    adding = [True]
+
+    async def keep_adding() -> None:
+        for _ in range(TELLING_ADDS_MAX):
+            if not adding or not await clients.add(victim, random.randint(5, 9)):
+                return
+
+    fault.crash(victim, after="send", to=peer)
+    load = start(keep_adding())
+    await wait_for(crashed=victim, timeout=TELLING_ADDS_MAX * SLOW_SYNC_MS)
+    adding.clear()
+    fault.cancel(victim)
+    await restart(clients, [victim])
+    # No peer has yet reminded the node of what it told them, so this add may take the place of a lost one.
+    await clients.add(victim, 1)
+    await load
+    await recover(clients)
+
+
 async def hunt_total(contract, lowest=0, has_store=False):
-    clients = begin(3 if has_store else random.choice([2, 2, 3, 3, 3, 4, 5]), sync_ms=random.choice([1, 10, 10]) if contract.terms["crashes"] else 1)
+    count = 3 if has_store else random.choice([2, 2, 3, 3, 3, 4, 5])
+    sync_ms = random.choice([1, SLOW_SYNC_MS, SLOW_SYNC_MS]) if contract.terms["crashes"] else 1
+    clients = begin(count, sync_ms=sync_ms)
     if has_store:
         service("seq-kv")
     # With small deltas, a sum often returns to an earlier value.
@@ -94,6 +121,8 @@ async def hunt_total(contract, lowest=0, has_store=False):
         await sleep(random.choice([0, 0, 0, 0, 60_000]))
         fault.power_cut(some_of(clients.nodes))
         await recover(clients)
+    if sync_ms == SLOW_SYNC_MS and chance(0.1):
+        await crash_after_telling(clients)
     clients.judge(bounded=lowest == 0 and not has_store)
 
 
