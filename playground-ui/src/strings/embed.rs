@@ -30,7 +30,8 @@ pub const PREVIEW: &str = "Preview in a new tab";
 pub const IS_LOCAL: &str = "This address works only on your computer. Publish the site before you share it.";
 pub const PICTURE: &str = "If a site refuses frames, use a picture of this moment and a link.";
 pub const PICTURE_FORMATS: [(&str, &str); 2] = [("svg", "Save as SVG"), ("png", "Save as PNG")];
-pub const NO_CLUSTER: &str = "There is no cluster to draw yet. Press Run, and open the Cluster tab.";
+pub const NO_CLUSTER: &str =
+    "There is no cluster to draw on the screen. Press Run, and open the Cluster tab.";
 pub const PICTURE_FAILED: &str = "This browser couldn't draw the picture. Try the other format.";
 
 pub fn live_run(program: &str) -> String {

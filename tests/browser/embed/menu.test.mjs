@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { assertAccessible } from "../support/accessibility.mjs";
-import { fromMenu, openTask, run, showOptions } from "../support/course.mjs";
+import { fromMenu, openTask, run, showColumn, showOptions } from "../support/course.mjs";
 import { painted, rendered } from "../support/frames.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { ARTICLE, demoFrame, withStyles } from "../support/host.mjs";
@@ -89,6 +89,15 @@ test("a task has a snippet with its seed, and a picture after a run", async ({ p
   await fromMenu(page, "Embed");
   assert.ok((await savePicture(page, "SVG")).includes(">n1<"));
 });
+
+test("a cluster in a hidden column gives advice instead of an empty picture", async ({ page, open }) => {
+  await openTask(page, open, ECHO);
+  await run(page);
+  await showColumn(page, "code");
+  await fromMenu(page, "Embed");
+  await button(page, "Save as PNG").click();
+  await says(page, "embed", "no cluster to draw on the screen");
+}, { viewport: { width: 390, height: 664 } });
 
 test("a narrow task opens with its lesson, and Run in view", async ({ page, open }) => {
   await open(`#/${ECHO}?view=embed`);

@@ -1,5 +1,6 @@
 //! The buttons that save the stage as a picture. `www/browser/picture.js` draws it.
 
+use crate::components::controls::dom::find_in_page;
 use crate::components::controls::download::save_file;
 use crate::strings::embed as texts;
 use wasm_bindgen::prelude::*;
@@ -33,8 +34,8 @@ pub fn picture_buttons(slug: &str, title: &AttrValue, error: &UseStateHandle<&'s
 }
 
 async fn save(name: String, title: AttrValue, extension: &str) -> Result<(), &'static str> {
-    let stage =
-        crate::view::document().and_then(|document| document.query_selector(".cluster .stage").ok()?);
+    // A stage in a hidden column has no size.
+    let stage = find_in_page(".cluster .stage").filter(|stage| stage.client_width() > 0);
     let drawing = draw(&stage.ok_or(texts::NO_CLUSTER)?, &title, extension).or(Err(texts::PICTURE_FAILED))?;
     let picture = JsFuture::from(drawing).await.ok();
     picture.and_then(|picture| save_file(&name, picture.unchecked_ref()).ok()).ok_or(texts::PICTURE_FAILED)
