@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { assertAccessible } from "../support/accessibility.mjs";
-import { mistakes, openTask, program, run, setProgram } from "../support/course.mjs";
+import { mistakes, openTask, program, run, setProgram, showTab } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { LAPTOP, PHONE, button, part, says } from "../support/session.mjs";
 
@@ -126,3 +126,13 @@ test("Why? explains a line that didn't run, one that did, and any top-level vari
   await says(page, "debugger-line", "history.append(");
   await assertAccessible(page);
 }, { ...LAPTOP, colorScheme: "dark" });
+
+test("below all results, the cluster and the debugger each have their room", async ({ page, open }) => {
+  await runProgram(page, open, WRONG);
+  await button(page, "Debug").click();
+  await showTab(page, "Cluster");
+  await page.getByRole("button", { name: /^All results/ }).click();
+  await expect(page.locator(".results")).not.toHaveClass(/is-brief/);
+  const [stage, panel] = [await part(page, "stage").boundingBox(), await page.locator(".debugger").boundingBox()];
+  expect(stage.y + stage.height).toBeLessThanOrEqual(panel.y);
+}, { viewport: { width: 1920, height: 1080 } });
