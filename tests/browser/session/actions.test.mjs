@@ -217,3 +217,10 @@ test("a menu holds the clock, and forms explain bad input", async ({ page, open 
   await keys(page, "?");
   await says(page, "action-dialog", "Play or pause");
 });
+
+test("an open menu stays in view when the window shrinks", async ({ page, open }) => {
+  await openSession({ page, open }, SANDBOX);
+  await button(page, "All actions").click();
+  await page.setViewportSize({ width: 1024, height: 650 });
+  await expect(part(page, "menu")).toBeInViewport({ ratio: 0.99 });
+}, { viewport: { width: 1920, height: 1080 } });

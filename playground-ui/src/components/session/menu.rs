@@ -86,9 +86,12 @@ fn place(node: &NodeRef, anchor: Option<(f64, f64)>) -> Option<()> {
         let has_room = x + POINTER_GAP <= left_max || x < stage.width() / 2.0;
         (if has_room { x + POINTER_GAP } else { x - POINTER_GAP - own.width() }, y - POINTER_GAP)
     });
-    let pixels = |value: f64, max: f64| format!("{}px", value.min(max).max(EDGE_GAP) as i32);
-    menu.style().set_property("left", &pixels(left, left_max)).ok()?;
-    menu.style().set_property("top", &pixels(top, top_max)).ok()
+    // The style keeps the menu on the stage, even if the window shrinks later.
+    let offset = |wanted: f64, size: f64| {
+        format!("clamp({EDGE_GAP}px, {}px, 100% - {}px)", wanted as i32, (size + EDGE_GAP).ceil() as i32)
+    };
+    menu.style().set_property("left", &offset(left, own.width())).ok()?;
+    menu.style().set_property("top", &offset(top, own.height())).ok()
 }
 
 fn close_on_outside_press(controls: Rc<SessionControls>) -> Option<EventListener> {
