@@ -45,8 +45,16 @@ function successors([control, ...ancestors]) {
   return [control, replacement, ...regions, ...wholePage];
 }
 
+// A modal dialog in a hidden column would block the whole page, unseen.
+function closeHiddenDialogs() {
+  for (const dialog of app.querySelectorAll("dialog[open]")) {
+    if (dialog.getClientRects().length === 0) dialog.close();
+  }
+}
+
 function check() {
   isCheckPending = false;
+  closeHiddenDialogs();
   const active = document.activeElement;
   if (active !== document.body && isUsable(active)) return;
   const lost = trail;

@@ -64,3 +64,16 @@ test("two quick choices beside a live run both count", async ({ page, open }) =>
   await workers.release();
   await expect(page.locator(".side-title b")).toHaveText([/starter/i, /solution/i]);
 }, LAPTOP);
+
+test("Back closes a dialog whose column it hides", async ({ page, open }) => {
+  await open("#/projects/unique-ids?stage=1");
+  await page.locator("[data-test=editor] .cm-content").waitFor({ state: "attached" });
+  await open("#/projects/unique-ids?stage=2");
+  await expect(page).toHaveTitle(/Many nodes/);
+  await page.locator("[data-tab=code]").click();
+  await page.getByRole("button", { name: "Add a file" }).click();
+  await expect(page.getByLabel("File name")).toBeFocused();
+  await page.goBack();
+  await expect(page).toHaveTitle(/One node/);
+  await expect(page.locator("dialog[open]")).toHaveCount(0);
+}, { viewport: { width: 390, height: 664 } });
