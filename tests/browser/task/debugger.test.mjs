@@ -136,3 +136,11 @@ test("below all results, the cluster and the debugger each have their room", asy
   const [stage, panel] = [await part(page, "stage").boundingBox(), await page.locator(".debugger").boundingBox()];
   expect(stage.y + stage.height).toBeLessThanOrEqual(panel.y);
 }, { viewport: { width: 1920, height: 1080 } });
+
+test("on a phone, Play stays clear of the debugger below the output", async ({ page, open }) => {
+  await runProgram(page, open, WRONG);
+  await button(page, "Debug").click();
+  await showTab(page, "Output");
+  const [transport, panel] = [await page.locator(".transport").boundingBox(), await page.locator(".debugger").boundingBox()];
+  expect(transport.y + transport.height).toBeLessThanOrEqual(panel.y);
+}, { viewport: { width: 390, height: 664 } });
