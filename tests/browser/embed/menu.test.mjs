@@ -93,11 +93,12 @@ test("a task has a snippet with its seed, and a picture after a run", async ({ p
 test("a cluster in a hidden column gives advice instead of an empty picture", async ({ page, open }) => {
   await openTask(page, open, ECHO);
   await run(page);
+  await page.setViewportSize({ width: 390, height: 664 });
   await showColumn(page, "code");
   await fromMenu(page, "Embed");
   await button(page, "Save as PNG").click();
   await says(page, "embed", "no cluster to draw on the screen");
-}, { viewport: { width: 390, height: 664 } });
+});
 
 test("a narrow task opens with its lesson, and Run in view", async ({ page, open }) => {
   await open(`#/${ECHO}?view=embed`);

@@ -140,7 +140,8 @@ test("below all results, the cluster and the debugger each have their room", asy
 test("on a phone, Play stays clear of the debugger below the output", async ({ page, open }) => {
   await runProgram(page, open, WRONG);
   await button(page, "Debug").click();
+  await page.setViewportSize({ width: 390, height: 664 });
   await showTab(page, "Output");
   const [transport, panel] = [await page.locator(".transport").boundingBox(), await page.locator(".debugger").boundingBox()];
   expect(transport.y + transport.height).toBeLessThanOrEqual(panel.y);
-}, { viewport: { width: 390, height: 664 } });
+}, LAPTOP);

@@ -110,9 +110,13 @@ export async function restore(walker) {
   const need = (find) => walker.require(() => (find() ? [] : [`The page doesn't give "${marksOf(program)}" back.`]));
   const showButton = () => walker.find(/^Show$/);
   const useButton = () => walker.reachable.find(({ name, version }) => name === "Use this version" && holds(version, program));
+  const pathOf = ({ address }) => address.split("?")[0];
+  const path = pathOf(walker.view);
   for (const button of [showButton, useButton]) {
     await need(button);
     await walker.click(button());
+    // If the page scrolls just before the click, that can hit a link.
+    if (pathOf(walker.view) !== path) return;
   }
   await need(() => holds(walker.view.program, program));
 }
