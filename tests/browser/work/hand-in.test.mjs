@@ -33,6 +33,7 @@ async function handedIn(page) {
 test.always("after an edit, the assignment has no tick until the student takes the program that passed", async ({ page, open }) => {
   await solve(page, open, "mine");
   await part(page, "editor").locator(".cm-content").pressSequentially("broken ");
+  await expect(page.locator(".printed-program")).toHaveAttribute("data-text", /^broken /);
   await openAssignment(page, open);
   await says(page, "hand-in-task", "changed since it passed");
   await expectPassed(page, 0);
