@@ -44,7 +44,7 @@ impl SharedReport {
         Self { config: Some(Rc::new(config.clone())), ..self }
     }
 
-    /// Every report of the task page has this. Whatever repeats the run must use it, and not the latest configuration.
+    /// Every report of the task page has this. Code that repeats the run must use it, and not the latest configuration.
     pub fn config(&self) -> Option<&RunConfig> {
         self.config.as_deref()
     }

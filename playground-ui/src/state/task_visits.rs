@@ -1,4 +1,4 @@
-//! What the task page shows when the learner comes back: the results that they left, or the failure of an open bug.
+//! When the learner comes back, the task page shows the results that they left, or the failure of an open bug.
 
 use super::attention::{Attention, Awaited, LateResult};
 use super::failures::FailureTools;

@@ -25,7 +25,7 @@ pub struct ScenarioReport {
     pub digest: Digest,
 }
 
-/// What a run counts as, in the page, on the command line, in a grade and in a hunt.
+/// A run has the same verdict in the page, on the command line, in a grade and in a hunt.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RunVerdict {
     Passed,

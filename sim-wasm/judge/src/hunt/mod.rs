@@ -2,7 +2,7 @@
 //!
 //! A run counts as its [`trace::ScenarioReport::verdict`] says, as it does outside a hunt. In a task, a failure is discarded
 //! unless the solution passes the same run. The runs come from the hunts that `scenarios.py` declares, from `variations` of a
-//! task's scenarios (some with a `comparison` of their `traffic`), or from the `fault_subsets` of `--seeds`.
+//! task's scenarios, or from the `fault_subsets` of `--seeds`. Some variations also get a `comparison` of their `traffic`.
 
 mod comparison;
 mod fault_subsets;

@@ -31,7 +31,7 @@ pub struct StepVerdict {
 #[derive(Debug, Clone)]
 pub struct SkippedStep {
     pub name: String,
-    /// What the invariant did instead, such as `returned []`.
+    /// This completes a sentence about the invariant, such as `returned []`.
     pub reason: String,
     pub advice: &'static str,
 }
