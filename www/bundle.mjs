@@ -8,7 +8,7 @@ const COMPILE_HINT = { js: "//# allFunctionsCalledOnLoad" };
 
 const BUNDLES = [
   { entryPoints: { boot: "www/boot/main.js" }, target: "es5", banner: COMPILE_HINT },
-  { entryPoints: { browser: "www/browser/main.js", start: "www/start/main.js" }, format: "esm", banner: COMPILE_HINT },
+  { entryPoints: { browser: "www/browser/main.js", start: "www/start/main.js", export: "www/export/main.js" }, format: "esm", banner: COMPILE_HINT },
   // CodeMirror would load the browser's dictionaries of words, for commands that have no key here.
   { entryPoints: { editor: "www/editor/main.js" }, format: "esm", banner: COMPILE_HINT, define: { "Intl.Segmenter": "undefined" } },
   { entryPoints: { ruff: "www/editor/ruff-worker.js" }, logOverride: { "empty-import-meta": "silent" } },

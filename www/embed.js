@@ -11,9 +11,10 @@ if (!customElements.get("netsplit-demo")) {
     throw new Error('Netsplit: load embed.js from its site, and don\'t copy it into the page. For pandoc and Quarto, add data-external="1" to its <script>.');
   }
   const SITE = new URL("./", ownUrl).href;
-  const PARAMETERS = ["file", "project", "program", "scenario", "beside", "stage", "step", "seed", "speed", "accent", "controls", "session", "failure"];
+  const PARAMETERS = ["file", "project", "program", "scenario", "beside", "stage", "step", "steps", "show", "seed", "speed", "accent", "controls", "session", "failure"];
   const SANDBOX = "allow-scripts allow-same-origin allow-downloads allow-popups allow-popups-to-escape-sandbox";
-  const [HEIGHT_MIN, HEIGHT_DEFAULT, HEIGHT_MAX] = [320, 600, 1200];
+  const [HEIGHT_MIN, HEIGHT_FIGURE, HEIGHT_DEFAULT, HEIGHT_MAX] = [240, 420, 600, 1200];
+  const FIGURE_CONTROLS = ["play", "slider", "host"];
   const FILE_BYTES_MAX = 65536;
   // The first message of a frame can arrive this long after its `load` event.
   const GREETING_MS_MAX = 1000;
@@ -67,7 +68,7 @@ if (!customElements.get("netsplit-demo")) {
     #frame;
     #postedTheme;
     #hasResponded = false;
-    #preferredHeight = HEIGHT_DEFAULT;
+    #preferredHeight;
 
     constructor() {
       super();
@@ -81,7 +82,8 @@ if (!customElements.get("netsplit-demo")) {
       const all = [...NetsplitDemo.#connected];
       const sender = all.find((demo) => demo.#frame.contentWindow === source);
       if (sender) sender.#hasResponded = true;
-      if (data?.type === "netsplit:listening") sender?.#update();
+      if (data?.type === "netsplit:listening") sender?.#greet();
+      if (data?.type === "netsplit:step") sender?.#reportStep(data);
       if (data?.subject === "lti.frameResize" && Number.isFinite(data.height)) sender?.#show(data.height);
       if (data?.type === "netsplit:playing" && (sender || isPlainEmbed(source))) {
         for (const demo of all) if (demo !== sender) demo.#post({ type: "netsplit:pause" });
@@ -103,9 +105,29 @@ if (!customElements.get("netsplit-demo")) {
     }
 
     attributeChangedCallback(name, before, after) {
-      if (!this.#frame || before === after) return;
-      if (["theme", "title", "height"].includes(name)) this.#update();
+      if (!this.#frame) return;
+      // The reader may have moved on, so the same step counts again.
+      if (name === "step") this.#postStep();
+      else if (before === after) return;
+      else if (["theme", "title", "height"].includes(name)) this.#update();
       else this.#load();
+    }
+
+    #greet() {
+      this.#update();
+      if (this.hasAttribute("step")) this.#postStep();
+    }
+
+    #postStep() {
+      this.#post({ type: "netsplit:step", step: Number.parseInt(this.getAttribute("step"), 10) || 1 });
+    }
+
+    #reportStep({ step, steps }) {
+      this.dispatchEvent(new CustomEvent("netsplit-step", { bubbles: true, detail: { step: Number(step), steps: Number(steps) } }));
+    }
+
+    #usualHeight() {
+      return FIGURE_CONTROLS.includes(this.getAttribute("controls")) ? HEIGHT_FIGURE : HEIGHT_DEFAULT;
     }
 
     #theme() {
@@ -162,7 +184,7 @@ if (!customElements.get("netsplit-demo")) {
     }
 
     #update() {
-      const height = Number.parseInt(this.getAttribute("height"), 10) || this.#preferredHeight;
+      const height = Number.parseInt(this.getAttribute("height"), 10) || (this.#preferredHeight ?? this.#usualHeight());
       this.#frame.height = Math.round(Math.min(Math.max(height, HEIGHT_MIN), HEIGHT_MAX));
       this.#frame.title = this.title || `Netsplit: ${this.getAttribute("task") ?? this.getAttribute("demo") ?? this.getAttribute("src") ?? "a demo"}`;
       this.#postedTheme = this.#theme();

@@ -21,6 +21,7 @@ mod init;
 mod invariant;
 pub mod judging;
 mod list;
+pub mod live_run;
 pub mod maelstrom;
 pub mod mutate;
 pub mod new;

@@ -5,7 +5,7 @@
 
 use crate::content::CourseLoader;
 use crate::supervisor::Supervisor;
-use protocol::live::LiveSetup;
+use protocol::live::RunStart;
 use tracks::demo::HOME_DEMO;
 use yew::prelude::*;
 
@@ -27,11 +27,11 @@ pub fn use_services() -> AppServices {
 impl AppServices {
     /// Returns the supervisor of the smallest worker that can run a setup. Only the home page's demo uses the
     /// smallest, because a published demo comes with the other one.
-    pub fn supervisor_for(&self, demo: &str, setup: &LiveSetup) -> &Supervisor {
-        match setup.program {
-            Some(_) => &self.supervisor,
-            None if demo == HOME_DEMO && setup.is_like_home_page() => &self.home_supervisor,
-            None => &self.live_supervisor,
+    pub fn supervisor_for(&self, demo: &str, start: &RunStart) -> &Supervisor {
+        match start.cluster().filter(|setup| setup.program.is_none()) {
+            None => &self.supervisor,
+            Some(setup) if demo == HOME_DEMO && setup.is_like_home_page() => &self.home_supervisor,
+            Some(_) => &self.live_supervisor,
         }
     }
 }

@@ -3,6 +3,8 @@
 //! An embed is the same page with `view=embed` in its address. `www/embed.js` runs in the host page, and
 //! `www/browser/embedded.js` exchanges messages with it (`docs/embedding.md`).
 
+pub use tracks::parameter;
+
 use crate::prerender;
 use wasm_bindgen::prelude::*;
 
@@ -51,6 +53,10 @@ extern "C" {
     /// Gives the keys back to the page around this frame.
     #[wasm_bindgen(js_name = returnKeys)]
     pub fn return_keys();
+
+    /// Tells the page around this frame which step is open, counted from 1.
+    #[wasm_bindgen(js_name = tellStep)]
+    pub fn tell_step(step: usize, steps: usize);
 }
 
 /// Unlike `web_sys::window`, this doesn't panic while a page is prerendered.
@@ -111,6 +117,16 @@ pub enum EmbedControls {
     Steps,
     /// Leaves all explaining to the article.
     None,
+    /// Shows only the scene, the sentence of a step, and this control.
+    Figure(FigureControl),
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum FigureControl {
+    Play,
+    Slider,
+    /// The figure has no control, because the page around it sets the step.
+    Host,
 }
 
 impl PageView {
@@ -118,6 +134,9 @@ impl PageView {
         match (parameter(query, "view"), parameter(query, "controls")) {
             (Some("embed"), Some("full")) => Self::Embed(EmbedControls::Full),
             (Some("embed"), Some("none")) => Self::Embed(EmbedControls::None),
+            (Some("embed"), Some("play")) => Self::Embed(EmbedControls::Figure(FigureControl::Play)),
+            (Some("embed"), Some("slider")) => Self::Embed(EmbedControls::Figure(FigureControl::Slider)),
+            (Some("embed"), Some("host")) => Self::Embed(EmbedControls::Figure(FigureControl::Host)),
             (Some("embed"), _) => Self::Embed(EmbedControls::Steps),
             (Some("present"), _) => Self::Presenter,
             _ => Self::Site,
@@ -136,8 +155,12 @@ impl PageView {
         matches!(self, Self::Embed(EmbedControls::None))
     }
 
+    pub const fn figure_control(self) -> Option<FigureControl> {
+        if let Self::Embed(EmbedControls::Figure(control)) = self { Some(control) } else { None }
+    }
+
     pub const fn has_tools(self) -> bool {
-        !matches!(self, Self::Embed(EmbedControls::Steps | EmbedControls::None))
+        matches!(self, Self::Site | Self::Presenter | Self::Embed(EmbedControls::Full))
     }
 }
 
@@ -153,10 +176,6 @@ pub fn has_tab_storage() -> bool {
         static AT_START: bool = parameter(&fragment(), "storage") == Some("tab");
     }
     AT_START.with(|has| *has)
-}
-
-pub fn parameter<'a>(query: &'a str, name: &str) -> Option<&'a str> {
-    query.split(['?', '&']).find_map(|pair| pair.strip_prefix(name)?.strip_prefix('='))
 }
 
 /// Returns the parameters of the current address that say whose session it is, each as `&name=value`.

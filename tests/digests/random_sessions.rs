@@ -134,9 +134,8 @@ fn random_setup(rng: &mut impl Rng, has_python: bool) -> LiveSetup {
 
 /// Some actions are impossible on purpose, and some name a process that doesn't exist.
 pub fn random_action(rng: &mut impl Rng, run: &LiveRun, place: Place) -> LiveAction {
-    let setup = &run.record().setup;
-    let servers =
-        if setup.scenario.is_some() { run.trace.processes.len() } else { setup.nodes.len() + 1 } as u32;
+    let cluster = run.record().start.cluster();
+    let servers = cluster.map_or(run.trace.processes.len(), |setup| setup.nodes.len() + 1) as u32;
     let [one, other, third] = [0, 1, 5].map(|extra| ProcessId(rng.gen_range(0..servers + extra)));
     let last_sent = run.trace.events[..place.event_count(&run.trace)].iter().rev().find_map(|event| {
         let EventKind::Send { message, from, to, .. } = event.kind else { return None };

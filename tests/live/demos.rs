@@ -166,11 +166,13 @@ fn a_starter_shows_the_captions_of_its_module_and_fits_into_a_link() {
     let (demos, errors) = tracks::scan_demos(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../tracks"));
     assert_eq!(errors, []);
     let (mut missing, mut too_long) = (Vec::new(), Vec::new());
-    for demo in demos.into_iter().map(Rc::new) {
-        let edited =
-            demo.setup.with_program(&demo.starter, |name| demo.editable.iter().any(|node| node == name));
+    for demo in demos.into_iter().filter(|demo| !demo.card.is_run).map(Rc::new) {
+        let edited = demo
+            .cluster()
+            .unwrap()
+            .with_program(&demo.starter, |name| demo.editable.iter().any(|node| node == name));
         let (viewer, place, shown) = follow_steps(&demo, edited);
-        let (_, _, expected) = follow_steps(&demo, demo.setup.clone());
+        let (_, _, expected) = follow_steps(&demo, demo.cluster().unwrap().clone());
         missing.extend(expected.difference(&shown).map(|title| format!("{}: {title}", demo.card.slug)));
         let (_, omits_program) = SessionLink::new(&viewer.run, place).encode().unwrap();
         too_long.extend(omits_program.then(|| demo.card.slug.clone()));
@@ -183,13 +185,23 @@ fn a_starter_shows_the_captions_of_its_module_and_fits_into_a_link() {
 fn a_copy_of_each_demo_stands_alone_and_fits_into_a_link() {
     for demo in tracks::scan_demos(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../tracks")).0 {
         let (copy, slug) = (Demo::from_text(&demo.to_text()).unwrap(), &demo.card.slug);
-        let mut expected =
-            demo.setup.with_program(&demo.starter, |name| demo.editable.iter().any(|node| node == name));
+        if demo.card.is_run {
+            assert_eq!((copy.start, copy.steps), (demo.start, demo.steps), "{slug}");
+            continue;
+        }
+        let mut expected = demo
+            .cluster()
+            .unwrap()
+            .with_program(&demo.starter, |name| demo.editable.iter().any(|node| node == name));
         for node in expected.nodes.iter_mut().filter(|node| node.is_edited) {
             (node.module, node.options) = Default::default();
         }
         assert!(links::encode_bytes(demo.to_text().as_bytes()).len() <= links::LINK_BYTES_MAX, "{slug}");
-        assert_eq!((copy.setup, copy.steps, copy.buttons), (expected, demo.steps, demo.buttons), "{slug}");
+        assert_eq!(
+            (copy.start, copy.steps, copy.buttons),
+            (tracks::demo::DemoStart::Cluster(expected), demo.steps, demo.buttons),
+            "{slug}"
+        );
     }
 }
 
@@ -197,7 +209,7 @@ fn a_copy_of_each_demo_stands_alone_and_fits_into_a_link() {
 fn recorded_steps_repeat_every_kind_of_action() {
     let play = |steps: &str| {
         let demo = Rc::new(Demo::from_text(&format!("{HEADER}{steps}")).unwrap());
-        let (viewer, end, _) = follow_steps(&demo, demo.setup.clone());
+        let (viewer, end, _) = follow_steps(&demo, demo.cluster().unwrap().clone());
         (viewer.run, end.at)
     };
     let requests = "do = [{ request = { to = 'all', body = { type = 'x', 'a b' = [1.5, true, { c = 'é\"' }] } } }]\nfor_ms = 5";
@@ -206,7 +218,14 @@ fn recorded_steps_repeat_every_kind_of_action() {
         { heal_link = ['n1', 'n2'] }, 'heal', { loss_percent = 9 }, { latency_ms = [1, 2] }, { clock_skew_ms = ['n3', -4] }]\nfor_ms = 30";
     let (original, end) = play(&(step(requests) + &step(faults)));
     let actions = &original.record().actions;
-    let (repeated, repeated_end) =
-        play(&tracks::demo::record_steps(&original.trace, actions, Time::ZERO, end).unwrap());
+    let (repeated, repeated_end) = play(
+        &tracks::demo::record_steps(
+            &original.trace,
+            actions,
+            (Time::ZERO, Place { at: end, offset: 0 }),
+            None,
+        )
+        .unwrap(),
+    );
     assert_eq!((actions.len(), &repeated.record().actions, repeated_end), (15, actions, end));
 }

@@ -15,6 +15,13 @@ fn incompressible() -> String {
     (0..LINK_BYTES_MAX / 16).map(|number| Digest::of_text(&number.to_string()).to_string()).collect()
 }
 
+fn setup_of(link: &mut SessionLink) -> &mut protocol::live::LiveSetup {
+    let protocol::live::RunStart::Cluster(setup) = &mut link.record.start else {
+        panic!("expected a cluster")
+    };
+    setup
+}
+
 #[test]
 fn a_link_reproduces_a_session_and_detects_another_run() {
     let mut link = SessionLink::decode(&link().encode().unwrap().0).unwrap();
@@ -24,7 +31,7 @@ fn a_link_reproduces_a_session_and_detects_another_run() {
         Some(viewer.run.digest(link.position))
     };
     assert_eq!(digest(&link), link.digest);
-    link.record.setup.seed += 1;
+    setup_of(&mut link).seed += 1;
     assert_ne!(digest(&link), link.digest);
 }
 
@@ -38,14 +45,14 @@ fn published_links_keep_their_meaning() {
 #[test]
 fn a_program_is_included_if_it_fits() {
     let mut link = link();
-    link.record.setup.program = Some(STARTER.repeat(10));
+    setup_of(&mut link).program = Some(STARTER.repeat(10));
     let (text, omits_program) = link.clone().encode().unwrap();
     assert!(!omits_program && text.len() <= LINK_BYTES_MAX);
     assert_eq!(SessionLink::decode(&text).as_ref(), Ok(&link));
-    link.record.setup.program = Some(incompressible());
+    setup_of(&mut link).program = Some(incompressible());
     let (text, omits_program) = link.clone().encode().unwrap();
     let decoded = SessionLink::decode(&text).unwrap();
-    assert_eq!((omits_program, decoded.record.setup.program, decoded.digest), (true, None, None));
+    assert_eq!((omits_program, decoded.record.start.program(), decoded.digest), (true, None, None));
     link.record.actions[0].action = request(&incompressible());
     assert_eq!(link.encode(), Err(LinkError::TooLong));
 }
@@ -68,7 +75,7 @@ fn a_damaged_link_never_gives_another_session() {
 fn a_link_with_an_inconsistent_session_is_rejected() {
     let changes: [fn(&mut SessionLink); 4] = [
         |link| link.record.actions.reverse(),
-        |link| link.record.setup.nodes.clear(),
+        |link| setup_of(link).nodes.clear(),
         |link| link.record.steps.push(StepStart { place: Place::default(), actions: 0..3 }),
         |link| link.position.at.0 = u64::MAX,
     ];

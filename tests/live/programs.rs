@@ -8,7 +8,7 @@ use trace::{MessageId, MessageRef, Time};
 
 fn edit(viewer: &mut TestViewer, source: &str) {
     let setup = gossip().with_program(source, |name| name == "n1");
-    viewer.run.edit(Place::default(), |record| record.setup = setup).unwrap();
+    viewer.run.edit(Place::default(), |record| record.start = setup.into()).unwrap();
     viewer.watch(500);
 }
 

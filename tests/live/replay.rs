@@ -54,7 +54,7 @@ fn a_long_session_can_go_back_to_any_time() {
 fn a_slice_for_a_replaced_setup_is_ignored() {
     let mut viewer = TestViewer::new(LiveSetup::new("push-gossip", 9));
     let slice = viewer.simulator.slice(viewer.run.request(Time::ZERO).unwrap());
-    viewer.run.edit(Place::default(), |record| record.setup = gossip()).unwrap();
+    viewer.run.edit(Place::default(), |record| record.start = gossip().into()).unwrap();
     viewer.run.apply(slice);
     assert_eq!(viewer.run.trace.events, []);
     viewer.watch(500);

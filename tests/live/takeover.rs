@@ -6,9 +6,7 @@ use links::SessionLink;
 use protocol::TaskSpec;
 use protocol::debug::{DebugAnswer, DebugQuery, DebugRequest, RepeatedRun};
 use protocol::failure::{RunPlan, TaskProgram};
-use protocol::live::{
-    LiveAction, LiveRun, LiveSetup, Place, ScenarioSetup, SessionRecord, scenario_requests,
-};
+use protocol::live::{LiveAction, LiveRun, Place, RunStart, ScenarioStart, SessionRecord, scenario_requests};
 use rand::seq::SliceRandom;
 use rand::{Rng, SeedableRng};
 use rand_xoshiro::Xoshiro256PlusPlus;
@@ -19,20 +17,17 @@ const ACTIONS: usize = 4;
 /// Each action repeats the run up to its place, so the quick tier acts only among this many events.
 const QUICK_EVENTS_MAX: usize = 1_500;
 
-fn open(program: &TaskProgram, name: &str, task: Option<&Task>) -> TestViewer {
+pub fn open(program: &TaskProgram, name: &str, task: Option<&Task>) -> TestViewer {
     let report = judge::run_plan(program, &RunPlan::whole(name, 1)).unwrap();
     let (picture, events) = (task.and_then(|task| task.picture_spec(None)), report.statistics.events);
-    let scenario = ScenarioSetup {
-        spec: program.spec.clone(),
-        name: name.to_owned(),
-        parts: PartSelection::All,
-        picture,
-        events,
-    };
-    branching(report.trace, SessionRecord::new(LiveSetup::of_scenario(scenario, &program.source, 1)))
+    let (program, name, parts) = (program.clone(), name.to_owned(), PartSelection::All);
+    branching(
+        report.trace,
+        SessionRecord::new(ScenarioStart { program, name, seed: 1, parts, picture, events }),
+    )
 }
 
-fn branching(judged: Trace, record: SessionRecord) -> TestViewer {
+pub fn branching(judged: Trace, record: SessionRecord) -> TestViewer {
     TestViewer { run: LiveRun::branching_from(judged, record), simulator: judge::live_simulator() }
 }
 
@@ -78,7 +73,7 @@ fn take_over(task: &Task, rng: &mut impl Rng) -> Result<(), String> {
     let may_stop = !matches!(name, tracks::ProgramName::Solution | tracks::ProgramName::Module(_));
     ensure(run.end.is_none() || may_stop, &format!("the run stops: {:?}", run.end))?;
     let (text, _) = SessionLink::new(run, end).encode().unwrap();
-    let link = SessionLink::decode_for(without_picture(&run.record().setup), &text).unwrap();
+    let link = SessionLink::decode_for(&without_picture(run), &text).unwrap();
     // This viewer has no judged trace, so its worker sends every event.
     let mut reader = TestViewer::open(link.record);
     reader.watch(end_ms);
@@ -91,10 +86,13 @@ fn take_over(task: &Task, rng: &mut impl Rng) -> Result<(), String> {
     ensure(viewer.run.digest(place) == original.digest(place), "undo gives another run")
 }
 
-fn without_picture(setup: &LiveSetup) -> LiveSetup {
-    let scenario =
-        setup.scenario.as_deref().cloned().map(|scenario| ScenarioSetup { picture: None, ..scenario }.into());
-    LiveSetup { scenario, ..setup.clone() }
+pub fn scenario_of(run: &LiveRun) -> ScenarioStart {
+    let RunStart::Scenario(scenario) = &run.record().start else { panic!("expected the run of a task") };
+    ScenarioStart::clone(scenario)
+}
+
+fn without_picture(run: &LiveRun) -> RunStart {
+    ScenarioStart { picture: None, ..scenario_of(run) }.into()
 }
 
 #[test]
@@ -257,9 +255,9 @@ fn a_picture_names_crashed_nodes_and_knows_their_last_variables() {
     )];
     let judged = proxy().run;
     let picture = Some(protocol::PictureSpec { name: "last.draw".to_owned(), library });
-    let scenario = ScenarioSetup { picture, ..judged.record().setup.scenario.as_deref().unwrap().clone() };
-    let setup = LiveSetup::of_scenario(scenario, &format!("{PROXY}words = 'Bye.'\n"), 1);
-    let mut viewer = branching(judged.trace, SessionRecord::new(setup));
+    let mut scenario = ScenarioStart { picture, ..scenario_of(&judged) };
+    scenario.program.source += "words = 'Bye.'\n";
+    let mut viewer = branching(judged.trace, SessionRecord::new(scenario));
     let noted = |text| Some(Value::map([("note", Value::text(text))]));
     assert_eq!(picture_after(&mut viewer, 100, LiveAction::Crash(N1)), noted("n1 is down. Bye."));
     assert_eq!(

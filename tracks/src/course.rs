@@ -162,6 +162,8 @@ pub struct Task {
     pub badges: Vec<String>,
     /// The scenario that the lesson tells the reader to look for, unless it is the first one.
     pub opens: Option<String>,
+    /// No scenario has these faults.
+    pub untested: Vec<crate::FaultClass>,
     /// The function that draws the state of a run, as `module.function`.
     pub picture: Option<String>,
     /// The modules of `lib` that `picture` and `figures` need, as (name, source).

@@ -1,6 +1,6 @@
 //! The pictures of a task, and the figures of its lesson. `docs/drawing.md` describes the fields.
 
-use crate::Task;
+use crate::{ProgramName, Task};
 use protocol::PictureSpec;
 use serde::{Deserialize, Serialize};
 use trace::{EventId, Value};
@@ -28,7 +28,21 @@ pub struct LessonFigure {
     pub data: Value,
 }
 
+impl LessonFigure {
+    #[must_use]
+    pub const fn program(&self) -> ProgramName {
+        if self.is_starter { ProgramName::Starter } else { ProgramName::Solution }
+    }
+}
+
 impl Task {
+    /// Returns the sentence under a figure in the lesson. Only backticks have a meaning in it.
+    #[must_use]
+    pub fn caption_of(&self, figure: &LessonFigure) -> Option<&str> {
+        let (before, _) = self.lesson.split_once(&format!("]({FIGURE_SCHEME}{})", figure.name))?;
+        before.rsplit_once("![").map(|(_, caption)| caption)
+    }
+
     /// Returns the picture function of this name, or else the task's own.
     #[must_use]
     pub fn picture_spec(&self, name: Option<&str>) -> Option<PictureSpec> {

@@ -56,6 +56,8 @@ pub struct TaskFile {
     #[serde(default)]
     pub badges: Vec<String>,
     pub opens: Option<String>,
+    #[serde(default)]
+    pub untested: Vec<crate::FaultClass>,
     pub picture: Option<String>,
     #[serde(default)]
     pub figures: IndexMap<String, FigureFile>,

@@ -18,12 +18,15 @@ mod pack;
 mod poster;
 mod program_name;
 mod project;
+mod run_address;
+mod run_names;
 pub mod search;
 mod signature;
 pub mod source;
 pub mod syllabus;
 mod text_file;
 mod track_pack;
+mod untested;
 
 #[cfg(not(target_arch = "wasm32"))]
 mod error;
@@ -37,8 +40,6 @@ mod hunt_table;
 mod lint;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod prose;
-#[cfg(not(target_arch = "wasm32"))]
-mod run_parameters;
 #[cfg(not(target_arch = "wasm32"))]
 mod site;
 
@@ -65,8 +66,10 @@ pub use pack::{INDEX_NAME, PACKS_FOLDER, PackError, decode, encode, pack_name};
 pub use poster::{POSTER_FILE, Poster};
 pub use program_name::{MistakePrograms, ProgramName, mistakes_pack_name};
 pub use project::{PROJECTS, Project, ProjectCard, ProjectSession, Stage, split_stage, stage_id};
+pub use run_address::{RunAddress, parameter, split_address};
 pub use signature::{FailureSignature, MUTANTS_FILE, SIGNATURES_FILE, likely_mistakes};
 #[cfg(not(target_arch = "wasm32"))]
 pub use site::{CourseContent, write_packs};
 pub use text_file::{TextFileError, is_clutter, read_text_file};
 pub use track_pack::TrackPack;
+pub use untested::FaultClass;

@@ -11,7 +11,7 @@ pub const PACKS_FOLDER: &str = "generated/packs";
 pub const INDEX_NAME: &str = "course.pack";
 
 /// Increase this number whenever the layout of a packed type changes.
-const FORMAT_VERSION: u8 = 8;
+const FORMAT_VERSION: u8 = 9;
 
 #[must_use]
 pub fn pack_name(track: &str) -> String {
@@ -64,7 +64,7 @@ mod tests {
 
     #[test]
     fn a_wrong_version_and_corrupt_data_give_different_errors() {
-        assert_eq!(decode::<Course>(&[9, 0]), Err(PackError::WrongVersion));
+        assert_eq!(decode::<Course>(&[FORMAT_VERSION + 1, 0]), Err(PackError::WrongVersion));
         assert_eq!(decode::<Course>(&[FORMAT_VERSION, 200]), Err(PackError::Corrupt));
     }
 }

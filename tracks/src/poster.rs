@@ -1,6 +1,6 @@
 //! The picture and the caption that stand for a task's live run until Python has arrived.
 
-use crate::{FIGURE_SCHEME, Task};
+use crate::Task;
 use serde::{Deserialize, Serialize};
 use trace::Value;
 
@@ -19,9 +19,7 @@ impl Task {
     #[must_use]
     pub fn poster_of_lesson(&self) -> Option<Poster> {
         let figure = self.figures.iter().find(|figure| !figure.is_starter && !self.is_incident())?;
-        let (before, _) = self.lesson.split_once(&format!("]({FIGURE_SCHEME}{})", figure.name))?;
-        let (_, caption) = before.rsplit_once("![")?;
-        Some(Poster { data: figure.data.clone(), caption: caption.to_owned() })
+        Some(Poster { data: figure.data.clone(), caption: self.caption_of(figure)?.to_owned() })
     }
 
     /// The poster of an incident shows the faulty program, because the solution could give the cause away.

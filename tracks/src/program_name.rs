@@ -3,9 +3,10 @@
 use crate::{Mistake, Task};
 use protocol::failure::TaskProgram;
 use protocol::{FIRST_SEED, NodePrograms};
+use serde::{Deserialize, Serialize};
 use std::fmt;
 
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ProgramName {
     Solution,
     Starter,
@@ -13,6 +14,8 @@ pub enum ProgramName {
     Own,
     Mistake(String),
     Module(String),
+    /// No task has a program of this name.
+    Unknown(String),
 }
 
 /// The slug of each task of a track, with the programs of its mistakes in their order.
@@ -26,14 +29,14 @@ pub fn mistakes_pack_name(track: &str) -> String {
 
 impl ProgramName {
     #[must_use]
-    pub fn parse(text: &str) -> Option<Self> {
+    pub fn parse(text: &str) -> Self {
         match (text, text.split_once('-')) {
-            ("solution", _) => Some(Self::Solution),
-            ("starter", _) => Some(Self::Starter),
-            ("own", _) => Some(Self::Own),
-            (_, Some(("mistake", slug))) => Some(Self::Mistake(slug.to_owned())),
-            (_, Some(("module", name))) => Some(Self::Module(name.to_owned())),
-            _ => None,
+            ("solution", _) => Self::Solution,
+            ("starter", _) => Self::Starter,
+            ("own", _) => Self::Own,
+            (_, Some(("mistake", slug))) => Self::Mistake(slug.to_owned()),
+            (_, Some(("module", name))) => Self::Module(name.to_owned()),
+            _ => Self::Unknown(text.to_owned()),
         }
     }
 }
@@ -46,6 +49,7 @@ impl fmt::Display for ProgramName {
             Self::Own => f.write_str("own"),
             Self::Mistake(slug) => write!(f, "mistake-{slug}"),
             Self::Module(name) => write!(f, "module-{name}"),
+            Self::Unknown(text) => f.write_str(text),
         }
     }
 }
@@ -78,7 +82,9 @@ impl Task {
             ProgramName::Module(module) if self.modules.contains(module) => {
                 (self.with_node_programs(self.spec(), &NodePrograms::Module(module.clone())), "")
             }
-            ProgramName::Starter | ProgramName::Module(_) | ProgramName::Own => return None,
+            ProgramName::Starter | ProgramName::Module(_) | ProgramName::Own | ProgramName::Unknown(_) => {
+                return None;
+            }
         };
         Some(TaskProgram { spec, source: source.to_owned() })
     }

@@ -81,8 +81,10 @@ impl CourseContent {
             (DEMO_INDEX_NAME.to_owned(), list),
         ];
         for mut track in scan.tracks {
-            let is_in_track =
-                |demo: &&Demo| track.tasks.iter().any(|task| demo.task.as_ref() == Some(&task.id));
+            let is_in_track = |demo: &&Demo| {
+                demo.cluster().is_some()
+                    && track.tasks.iter().any(|task| demo.task.as_ref() == Some(&task.id))
+            };
             track.demos = demos.iter().filter(is_in_track).map(|demo| demo.card.slug.clone()).collect();
             let mistakes = take_test_programs(&mut track);
             packs.push((mistakes_pack_name(&track.card.slug), encode(&mistakes)));

@@ -16,9 +16,17 @@ function receiveTheme(event) {
   dispatchEvent(new MessageEvent("netsplit-theme", { data: theme }));
 }
 
+// The app reads the step from the address too, so no choice gets lost while it loads.
+function receiveStep(event) {
+  if (event.source !== parent || !event.data || event.data.type !== "netsplit:step" || !/^[1-9]\d*$/.test(event.data.step)) return;
+  setParameter("step", String(event.data.step));
+  dispatchEvent(new Event("netsplit-step"));
+}
+
 export function greetHost() {
   if (parent === window) return;
   document.documentElement.classList.add("framed");
   addEventListener("message", receiveTheme);
+  addEventListener("message", receiveStep);
   tellHost({ type: "netsplit:listening" });
 }

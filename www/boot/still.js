@@ -8,6 +8,9 @@ var OTHER_CONTENT = /[?&](failure|session|term)=|[?&](view=present|controls=none
 // A task's page also has the still of its live run.
 var POSTER = /<template id="poster">([^]*)<\/template>/;
 
+// A small figure has another layout than any still.
+var FIGURE = /[?&]controls=(play|slider|host)/;
+
 var html = document.documentElement;
 
 function setting(key) {
@@ -48,16 +51,16 @@ function stillIndex() {
   return /^[1-9]\d*$/.test(number) ? number - 1 : 0;
 }
 
-// A poster fits every embed of a task's run. In the other views, it only lists the files to load.
+// A poster fits the embeds of a task's solution. For other runs and views, it only lists the files to load.
 function isStillExact() {
-  if (isTaskRun()) return parameter("view") === "embed";
+  if (isTaskRun()) return parameter("view") === "embed" && parameter("program") === "solution" && !parameter("beside");
   return !OTHER_CONTENT.test(fragment()) && (embedKind() || !(parameter("step") || parameter("stage")));
 }
 
 // Any embed of a demo shows at least its nodes.
 function reveal() {
   var isExact = isStillExact();
-  if (!isExact && embedKind() !== "demo") return;
+  if (FIGURE.test(fragment()) || (!isExact && embedKind() !== "demo")) return;
   html.setAttribute("data-still", isExact ? "exact" : "picture");
   PANE_SIZES.forEach(function (name) {
     if (setting(name)) html.style.setProperty("--" + name, setting(name) + "px");

@@ -13,7 +13,8 @@ export const isEmbed = () => parameter("view") === "embed";
 function followAddress() {
   root.classList.toggle("embed", isEmbed());
   root.classList.toggle("has-file", parameter("file") !== null);
-  root.dataset.controls = ["full", "none"].find((name) => name === parameter("controls")) ?? "steps";
+  const isFigure = ["play", "slider", "host"].includes(parameter("controls"));
+  root.dataset.controls = isFigure ? "figure" : ["full", "none"].find((name) => name === parameter("controls")) ?? "steps";
   setAccent(parameter("accent") ?? "");
 }
 

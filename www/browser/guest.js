@@ -45,4 +45,8 @@ if (isFramed) {
   addEventListener("click", takeKeys, { capture: true });
 }
 
-globalThis.netsplitGuest = { isFramed: () => isFramed, mayTakeFocus: () => !isFramed || document.hasFocus(), returnKeys };
+function tellStep(step, steps) {
+  if (isFramed) parent.postMessage({ type: "netsplit:step", step, steps }, "*");
+}
+
+globalThis.netsplitGuest = { isFramed: () => isFramed, mayTakeFocus: () => !isFramed || document.hasFocus(), returnKeys, tellStep };

@@ -10,7 +10,7 @@ import { buildSync } from "esbuild";
 const SCRIPTS = ["generated/browser.js", "generated/editor.js"];
 // Ruff would make the file 5 MB larger. Without it, the editor marks only syntax errors and doesn't format.
 const LEFT_OUT = ["generated/ruff.js", "generated/ruff.bin"];
-const ONLY_HOSTED = ["generated/start.js", "generated/warm-up.bin", "embed.js"];
+const ONLY_HOSTED = ["generated/start.js", "generated/export.js", "generated/warm-up.bin", "embed.js"];
 const NO_SCRIPT = "<p>Save this file and open it in a web browser, with JavaScript turned on. A preview can't run it.</p>";
 // The snippets of the Embed dialog need a hosted site, even if the file is uploaded to a server.
 const NO_EMBED = ".embed-button { display: none !important }";
@@ -39,7 +39,7 @@ function policy(scripts, styles) {
 function fileSlots(read, inlined) {
   const paths = Object.keys(JSON.parse(read("files.json")).files);
   return paths
-    .filter((path) => !inlined.includes(path) && !/^netsplit-player|\.(css|woff2)$/.test(path))
+    .filter((path) => !inlined.includes(path) && !/^netsplit-player|^posts\/|\.(css|woff2)$/.test(path))
     .map((path) => `<script type="text/plain" data-file="${path}"></script>`);
 }
 

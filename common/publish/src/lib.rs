@@ -41,16 +41,21 @@ pub type SiteFile = (String, Vec<u8>);
 /// Returns whether playing and editing a demo needs this file of the site, apart from the demo itself.
 #[must_use]
 pub fn is_needed_by(demo: &Demo, path: &str) -> bool {
-    let is_home = demo.card.slug == HOME_DEMO && demo.setup.is_like_home_page();
+    let without_python = demo.cluster().filter(|setup| setup.program.is_none());
+    let is_home =
+        demo.card.slug == HOME_DEMO && without_python.is_some_and(|setup| setup.is_like_home_page());
+    let track = demo.run().and_then(|address| address.task.split('/').next());
+    let packs = track.iter().flat_map(|track| [tracks::pack_name(track), tracks::mistakes_pack_name(track)]);
     let optional = [
-        ("netsplit-worker", !demo.editable.is_empty()),
+        ("netsplit-worker", !demo.editable.is_empty() || track.is_some()),
         ("generated/editor.", !demo.editable.is_empty()),
-        ("netsplit-live-worker", demo.setup.program.is_none() && !is_home),
+        ("netsplit-live-worker", without_python.is_some() && !is_home),
         ("netsplit-home-worker", is_home),
         ("netsplit-runtime", false),
         ("generated/ruff.", false),
+        ("posts/", false),
         (APP_PARTS, path.contains(SESSION_PART)),
-        (tracks::PACKS_FOLDER, false),
+        (tracks::PACKS_FOLDER, packs.into_iter().any(|name| path.rsplit('/').next() == Some(&name))),
     ];
     optional.iter().all(|(prefix, is_needed)| *is_needed || !path.starts_with(prefix))
 }

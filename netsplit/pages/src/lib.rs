@@ -94,7 +94,7 @@ impl PageSource for PackedSite {
     fn respond(&self, request: &Request) -> Option<Response> {
         let Request::Slice(request) = request else { return None };
         let simulate = || Response::Slice(Box::new(self.simulator.borrow_mut().slice((**request).clone())));
-        request.record.setup.program.is_none().then(simulate)
+        request.record.start.program().is_none().then(simulate)
     }
 }
 

@@ -1,10 +1,10 @@
 //! `netsplit draw`: prints the pictures of tasks and demos as text, and writes them as SVG.
 
+mod address;
 pub mod drawn_run;
 
 use crate::course::{self, CourseOption};
 use crate::run::program;
-use crate::verify::demos::step_pictures;
 use crate::{files, judging, report, terminal};
 use drawn_run::{JudgedRun, event_at, failure, find_figure};
 use judge::PictureOptions;
@@ -19,11 +19,12 @@ Examples:
   netsplit draw lru-cache                     the picture of the solution's run, as text
   netsplit draw lru-cache my.py --at 300      your program, at 300 ms
   netsplit draw 10-caches --out pictures      a track's pictures and figures, as SVG
-  netsplit draw demos/b-tree --out pictures   the picture after each step of a demo";
+  netsplit draw demos/b-tree --out pictures   the picture after each step of a demo
+  netsplit draw 'pbft?program=solution'       the same for any address, or for a demo's file";
 
 #[derive(Debug, Clone, clap::Args)]
 pub struct DrawOptions {
-    /// The track, task or demo
+    /// The track, task or demo, its whole address, or the file of your own demo
     #[arg(value_name = "TRACK[/TASK]")]
     pub target: String,
     /// The program [default: the solution]
@@ -59,7 +60,11 @@ type NamedDrawing = (String, String, Drawing);
 pub fn command(options: &DrawOptions) -> Result<bool, String> {
     let target = course::normalize(&options.target);
     let is_demo = target.split('/').next() == Some(DEMOS_FOLDER);
-    let results = if is_demo { draw_demos(&target, options)? } else { draw_tasks(&target, options)? };
+    let results = match address::draw(options)? {
+        Some(drawings) => drawings.into_iter().map(Ok).collect(),
+        None if is_demo => draw_demos(&target, options)?,
+        None => draw_tasks(&target, options)?,
+    };
     if results.is_empty() {
         return Err(format!("{target} has no picture."));
     }
@@ -77,7 +82,7 @@ pub fn command(options: &DrawOptions) -> Result<bool, String> {
     Ok(results.iter().all(Result::is_ok))
 }
 
-fn draw_demos(target: &str, options: &DrawOptions) -> Result<Vec<Result<NamedDrawing, String>>, String> {
+fn note_task_options(options: &DrawOptions) {
     let of_tasks = [
         ("a program", options.file.is_some()),
         ("--scenario", options.scenario.is_some()),
@@ -86,17 +91,20 @@ fn draw_demos(target: &str, options: &DrawOptions) -> Result<Vec<Result<NamedDra
         ("--frames", options.frames),
         ("--picture", options.picture.is_some()),
     ];
-    terminal::note_unused("for a demo", &of_tasks);
-    let (demos, errors) = options.course.open()?.scan_demos();
+    terminal::note_unused("for a demo or an address", &of_tasks);
+}
+
+fn draw_demos(target: &str, options: &DrawOptions) -> Result<Vec<Result<NamedDrawing, String>>, String> {
+    note_task_options(options);
+    let source = options.course.open()?;
+    let (demos, errors) = source.scan_demos();
     let mut results: Vec<_> = errors.iter().map(|error| Err(error.to_string())).collect();
     for demo in demos {
-        let (slug, id) = (&demo.card.slug, format!("{DEMOS_FOLDER}/{}", demo.card.slug));
+        let id = format!("{DEMOS_FOLDER}/{}", demo.card.slug);
         if target == DEMOS_FOLDER || target == id {
-            let pictures = judging::on_judge_thread(|| step_pictures(&demo, options.starter));
-            results.extend((1..).zip(pictures).filter_map(|(step, data)| {
-                let drawing = draw_picture(&data?, &DrawingOptions::default());
-                Some(Ok((format!("{slug}-{step}"), format!("{id}, after step {step}:"), drawing)))
-            }));
+            let drawings =
+                judging::on_judge_thread(|| address::draw_steps(&source, demo.clone(), &id, "", options));
+            results.extend(drawings?.into_iter().map(Ok));
         }
     }
     Ok(results)
@@ -153,9 +161,9 @@ fn draw_run(task: &Task, options: &DrawOptions) -> Result<Vec<NamedDrawing>, Str
     let later = run.changes.iter().copied().filter(|event| Some(*event) >= at);
     let events = if options.frames || run.changes.is_empty() { later.collect() } else { vec![moment] };
     let draw = |event| {
-        let failure = failure.filter(|(since, _)| event >= *since).map(|(_, message)| message);
+        let named = failure.filter(|(since, _)| event >= *since).map(|(_, message)| message);
         let drawing =
-            draw_picture(&run.data_after(event), &DrawingOptions { failure, ..DrawingOptions::default() });
+            draw_picture(&run.data_after(event), &DrawingOptions { named, ..DrawingOptions::default() });
         let heading = format!("{}, scenario {}, at {}:", task.id, report.scenario, run.time_of(event));
         (task.card.slug.clone() + if options.starter { "-starter" } else { "" }, heading, drawing)
     };

@@ -3,12 +3,12 @@
 //! The site holds a template with its scripts inline, so this needs no bundler.
 
 use super::{SiteFiles, SiteOption};
-use crate::{course, files, judging, report, terminal};
+use crate::{course, files, live_run, terminal};
 use publish::{SiteFile, TEMPLATE};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
-use tracks::PACKS_FOLDER;
 use tracks::demo::{Demo, demo_pack_name};
+use tracks::{PACKS_FOLDER, RunAddress};
 
 pub const EXAMPLES: &str = "\
 Examples:
@@ -35,15 +35,14 @@ pub struct SingleOptions {
 }
 
 pub fn command(options: &SingleOptions) -> Result<bool, String> {
-    // An address from the Embed dialog's HTML has escapes, and that of a prerendered page has `#` before its parameters.
-    let address = options.name.replace("&amp;", "&").replace("/#?", "?");
-    let route_start = address.find("#/").unwrap_or(0);
-    let query_start = address[route_start..].find('?').map_or(address.len(), |index| route_start + index);
-    let (name, query) = address.split_at(query_start);
+    let (name, query) = tracks::split_address(&options.name);
+    let (name, query) = (name.as_str(), query.as_str());
     let page = if names_a_run(query) {
         find_run(name, query, &options.site)?
     } else if course::is_demo_file(name) {
         name.to_owned()
+    } else if let Some(tool) = tool_of(name) {
+        tool.to_owned()
     } else {
         find_page(name, &options.site)?
     };
@@ -54,6 +53,9 @@ pub fn command(options: &SingleOptions) -> Result<bool, String> {
     }
     let html = if course::is_demo_file(name) {
         let (demo, text) = course::read_demo_file(Path::new(name))?;
+        if let Some(address) = demo.run() {
+            live_run::find_task(&course::built_in_course(), address)?;
+        }
         let route = format!("demo?file={}{}", links::encode_bytes(text.as_bytes()), query.replace('?', "&"));
         player(&options.site.built_site()?, &demo, &route, &[])?
     } else if options.only {
@@ -76,16 +78,14 @@ fn names_a_run(query: &str) -> bool {
 fn find_run(name: &str, query: &str, site: &SiteOption) -> Result<String, String> {
     let task =
         site.course.find_task(name).map_err(|message| format!("Only a task has live runs. {message}"))?;
-    task.check_run_parameters(query, run_names)?;
+    RunAddress::of_task(&task.id, query)?.check(&task, live_run::run_names)?;
     find_page(&task.id, site)
 }
 
-/// The page accepts the same names.
-fn run_names(task: &tracks::Task) -> Result<Vec<String>, String> {
-    // The interpreter needs the large stack of a judge's thread.
-    let listed = judging::in_parallel(&[task.spec()], judge::list_all).remove(0);
-    let [scenarios, _, hunts] = listed.map_err(|errors| report::format_diagnostics(&errors))?;
-    Ok(scenarios.into_iter().chain(hunts).map(|scenario| scenario.name).collect())
+/// The sandbox and an author's demo have all their content in their parameters.
+fn tool_of(name: &str) -> Option<&'static str> {
+    let last = name.trim_end_matches('/').rsplit('/').next()?;
+    ["sandbox", "demo"].into_iter().find(|tool| *tool == last)
 }
 
 /// Returns the route of a page. A demo wins over a task of the same name, because the task can also be named with

@@ -1,10 +1,12 @@
 //! Derives from a trace whether a scenario covers several processes, faults and recovery.
 
+use super::problem::Problem;
 use std::collections::BTreeMap;
 use trace::{
     ConnectionId, DropReason, EventKind, FaultKind, MessageId, Phase, ProcessId, ProcessKind, ScenarioReport,
     StreamEvent, Time, Trace,
 };
+use tracks::{FaultClass, Task};
 
 /// The conditions that occurred in the solution's run of a scenario.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -46,6 +48,14 @@ impl ScenarioCoverage {
     pub const fn is_difficult(self) -> bool {
         self.is_distributed && (self.has_faults || self.latency_varies)
     }
+}
+
+/// The page tells viewers that no scenario has the faults in `untested`, so none may occur.
+pub fn wrongly_untested(task: &Task, report: &ScenarioReport) -> Option<Problem> {
+    let mut faults =
+        report.trace.events.iter().filter_map(|event| FaultClass::of_event(&report.trace, &event.kind));
+    let fault = faults.find(|fault| task.untested.contains(fault))?;
+    Some(Problem::FaultIsTested(report.scenario.clone(), fault))
 }
 
 /// Returns whether the fault can prevent progress, so that a scenario must check recovery. A correct program

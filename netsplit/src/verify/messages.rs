@@ -56,9 +56,7 @@ impl Problem {
             Self::EverydayTestFails => EVERYDAY_TEST_FAILS.to_owned(),
             Self::StarterUnexplained => STARTER_UNEXPLAINED.to_owned(),
             Self::NotOpened(name) => format!("task.toml has `opens = {name:?}`, {NOT_OPENED}"),
-            Self::RefusalPasses(stage) => {
-                format!("{REFUSAL_PASSES} {stage}. Add a check that demands progress.")
-            }
+            Self::RefusalPasses(stage) => refusal_passes_message(*stage),
             Self::SolutionFails { program, scenario, seeds, reason } => {
                 solution_fails_message(task, program, scenario, seeds, reason)
             }
@@ -72,10 +70,19 @@ impl Problem {
             Self::Search(search, problem) => format!("In the search {search}, {problem}"),
             Self::Hunt(hunt, problem) => format!("In the hunt {hunt}, {problem}"),
             Self::Picture(problem) => sentence(problem),
+            Self::FaultIsTested(scenario, fault) => tested_fault_message(scenario, *fault),
             Self::Check(check, problem) => problem.message(check),
             Self::Mistake(file, problem) => problem.message(task, file),
         }
     }
+}
+
+fn refusal_passes_message(stage: usize) -> String {
+    format!("{REFUSAL_PASSES} {stage}. Add a check that demands progress.")
+}
+
+fn tested_fault_message(scenario: &str, fault: tracks::FaultClass) -> String {
+    format!("The scenario {scenario} has the fault \"{fault}\". Remove it from `untested` in task.toml.")
 }
 
 fn nondeterminism_message(scenario: &str, seed: u64) -> String {

@@ -223,6 +223,7 @@ impl ProbeRunner<'_> {
             return;
         }
         self.result.coverage = Some(ScenarioCoverage::from_report(&report));
+        self.result.problems.extend(super::coverage::wrongly_untested(task, &report));
         self.check_solution_report(name, &report);
         if seed == 1 && self.context.checks_pictures {
             self.check_repeat(name, &report);

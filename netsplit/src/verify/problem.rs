@@ -77,6 +77,8 @@ pub enum Problem {
     Hunt(String, String),
     /// A picture or a figure can't be drawn, or is out of date.
     Picture(String),
+    /// A scenario has a fault that `untested` lists.
+    FaultIsTested(String, tracks::FaultClass),
     /// The string is the name of the check.
     Check(String, CheckProblem),
     /// The string is the mistake's path in the task's folder.

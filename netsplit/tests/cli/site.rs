@@ -177,7 +177,8 @@ fn a_single_file_and_a_syllabus_can_name_a_hunt() {
         let (code, text) = if exists { (0, "opens at") } else { (2, "has no scenario") };
         folder.expect(&format!("single {id}?{query} --from built"), code, text);
         let task = netsplit::course::tasks(&crate::COURSE).find(|task| task.id == id).unwrap();
-        let in_syllabus = task.check_run_parameters(&query, |task| Ok(task.written_run_names()));
+        let address = tracks::RunAddress::of_task(id, &query).unwrap();
+        let in_syllabus = address.check(task, |task| Ok(task.written_run_names()));
         assert_eq!(in_syllabus.is_ok(), exists, "{id}: {in_syllabus:?}");
     }
 }

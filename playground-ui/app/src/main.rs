@@ -19,6 +19,8 @@ async fn load(part: AppPart) -> LoadedPart {
         AppPart::DemoEditor => demo_editor().await,
         // Lessons need the same code, so a file of its own would save nothing.
         AppPart::DemoText => Ok(lazy::demo_text()),
+        // The page of a task's run needs the same code.
+        AppPart::DirectedRun => Ok(lazy::directed_run()),
         AppPart::Grading => grading().await,
         AppPart::Linearizable => linearizable().await,
         AppPart::Manual => manual().await,

@@ -6,10 +6,12 @@ mod parts;
 use playground_ui::lazy::{self, AppPart, LoadedPart};
 
 part!(demo_text in session_text);
+part!(directed_run in session_run);
 
 async fn load(part: AppPart) -> LoadedPart {
     match part {
         AppPart::DemoText => demo_text().await,
+        AppPart::DirectedRun => directed_run().await,
         _ => parts::load(part).await,
     }
 }

@@ -40,8 +40,8 @@ pub use cluster::*;
 pub use connections::ConnectionInfo;
 pub use cut::{CutShape, classify_cut};
 pub use data::{
-    Drawing, DrawingOptions, DrawnShape, PictureHistory, ShapeGroup, draw_picture, draw_tightly, ring_order,
-    text_width,
+    Drawing, DrawingOptions, DrawnShape, NamedPhrase, PictureHistory, ShapeGroup, draw_picture, draw_tightly,
+    ring_order, row_roles, text_width, zoom_for_names,
 };
 pub use faults::{FaultExtent, FaultSpan};
 pub use index::{

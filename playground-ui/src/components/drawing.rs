@@ -1,7 +1,7 @@
 //! Draws a picture of data: beside the cluster, as a figure of a lesson, or as the thumbnail of a demo.
 
 use super::diagram::scene::px;
-use picture::{DrawingOptions, DrawnShape, ShapeGroup, draw_picture, draw_tightly};
+use picture::{DrawingOptions, DrawnShape, ShapeGroup, draw_picture, draw_tightly, zoom_for_names};
 use std::cell::Cell;
 use std::rc::Rc;
 use trace::Value;
@@ -20,15 +20,26 @@ pub struct DataDrawingProps {
     /// height that it has needed, so that its surroundings rarely move.
     #[prop_or_default]
     pub reserve: Option<f64>,
-    /// The message of a failed check, whose subject is marked.
+    /// A caption or the message of a failed check, whose subjects are marked.
     #[prop_or_default]
-    pub failure: Option<String>,
+    pub named: Option<String>,
+    /// The picture may become smaller, so that none of those subjects is folded.
+    #[prop_or_default]
+    pub shrinks_for_names: bool,
+    /// The picture whose colours this one takes.
+    #[prop_or_default]
+    pub beside: Option<Rc<Value>>,
 }
 
 #[component]
 pub fn DataDrawing(props: &DataDrawingProps) -> Html {
-    let DataDrawingProps { ref data, width, height_max, is_centred, reserve, ref failure } = *props;
-    let options = DrawingOptions { width, height_max, failure: failure.as_deref() };
+    let DataDrawingProps { ref data, width, height_max, is_centred, reserve, shrinks_for_names, .. } = *props;
+    let options =
+        DrawingOptions { width, height_max, named: props.named.as_deref(), beside: props.beside.as_deref() };
+    let zoom =
+        if shrinks_for_names && options.named.is_some() { zoom_for_names(data, &options) } else { 1.0 };
+    let (width, height_max) = ((width * zoom).round(), (height_max * zoom).round());
+    let options = DrawingOptions { width, height_max, ..options };
     let drawing = match reserve {
         Some(reserve) => draw_tightly(data, &options, reserve),
         None => draw_picture(data, &options),

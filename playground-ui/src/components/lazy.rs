@@ -1,7 +1,7 @@
 //! Shows a part of the app that loads when it is first used. `pages::lazy` has the views of the parts.
 
 use super::loading::{status_page, when_loaded};
-use super::{DebuggerProps, SessionToolProps};
+use super::{DebuggerProps, EmbedFormProps, SessionToolProps};
 use crate::content::ContentError;
 use crate::hooks::use_load;
 use crate::strings::common;
@@ -18,6 +18,10 @@ pub enum AppPart {
     DemoEditor,
     /// The text under a demo needs the parser of Markdown, and no embed shows it.
     DemoText,
+    /// A demo that starts from the run of a task needs the course's tasks.
+    DirectedRun,
+    /// The Embed dialog has the encoder of animations.
+    EmbedForm,
     Grading,
     Linearizable,
     Manual,
@@ -30,8 +34,20 @@ pub enum AppPart {
 
 impl AppPart {
     const fn is_page(self) -> bool {
-        !matches!(self, Self::Debugger | Self::DemoText | Self::Timeline)
+        !matches!(
+            self,
+            Self::Debugger | Self::DemoText | Self::DirectedRun | Self::EmbedForm | Self::Timeline
+        )
     }
+}
+
+#[derive(Properties, PartialEq, Clone)]
+pub struct DemoProps {
+    pub demo: Rc<Demo>,
+    /// The page that opens the links to this demo.
+    pub route: crate::route::Route,
+    #[prop_or_default]
+    pub footer: Html,
 }
 
 #[derive(Properties, PartialEq, Clone)]
@@ -44,6 +60,10 @@ pub struct LazyProps {
     pub debugger: Option<DebuggerProps>,
     #[prop_or_default]
     pub demo: Option<Rc<Demo>>,
+    #[prop_or_default]
+    pub directed: Option<DemoProps>,
+    #[prop_or_default]
+    pub embed: Option<EmbedFormProps>,
     #[prop_or_default]
     pub tool: Option<SessionToolProps>,
 }

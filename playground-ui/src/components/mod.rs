@@ -43,7 +43,7 @@ pub use editor::version_list::VersionList;
 pub use editor::versions::SavedVersions;
 pub use editor::widgets::{ApiReference, SolutionDiff};
 pub use embed::poster::RunPoster;
-pub use embed::{EmbedMenu, EmbedStart, link_box};
+pub use embed::{EmbedForm, EmbedFormProps, EmbedMenu, EmbedStart, link_box};
 pub use failures::{
     FocusPane, SearchList, StorySteps, ToolContext, find_notice, hunt_progress, story_reason,
 };
@@ -69,8 +69,8 @@ pub use results::run_options::RunOptions;
 pub use results::scenario::ScenarioRow;
 pub use run_view::RunView;
 pub use session::{
-    GuidePanel, PrintedLines, ScenePair, SessionDebugger, SessionProps, SessionTimeline, SessionToolProps,
-    SessionView, latency_fields,
+    BesideRun, GuidePanel, PrintedLines, ScenePair, SessionDebugger, SessionProps, SessionTimeline,
+    SessionToolProps, SessionView, latency_fields,
 };
 pub use standing::{
     achievement, open_bug_notice, standing_bar, standing_counts, standing_icon, standing_label,

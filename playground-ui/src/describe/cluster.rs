@@ -111,7 +111,7 @@ fn kind_of(trace: &Trace, event: EventId) -> Option<&EventKind> {
     trace.events.get(event.index()).map(|event| &event.kind)
 }
 
-fn with_body(payload: &Payload, describe: impl Fn(&Value) -> String) -> String {
+pub(super) fn with_body(payload: &Payload, describe: impl Fn(&Value) -> String) -> String {
     match payload {
         Payload::Body(body) => describe(body),
         Payload::Text(text) => match Value::from_json(text) {
@@ -122,7 +122,7 @@ fn with_body(payload: &Payload, describe: impl Fn(&Value) -> String) -> String {
 }
 
 /// Raft has no message type for heartbeats, but every explanation of it uses that word.
-fn message_label(body: &Value) -> String {
+pub(super) fn message_label(body: &Value) -> String {
     match (message_type(body), body.get("entries")) {
         (kind, Some(Value::List(entries))) if kind == "append_entries" && entries.is_empty() => {
             texts::HEARTBEAT.to_owned()
@@ -135,7 +135,7 @@ fn message_type(body: &Value) -> String {
     body.get("type").and_then(Value::as_text).unwrap_or(texts::MESSAGE).to_owned()
 }
 
-fn field_values(body: &Value) -> String {
+pub(super) fn field_values(body: &Value) -> String {
     let Value::Map(fields) = body else { return String::new() };
     let fields = fields.iter().filter(|(name, _)| !ENVELOPE_FIELDS.contains(&name.as_str()));
     let (kind, mut words, mut previous) = (message_type(body), String::new(), "");

@@ -3,6 +3,7 @@
 
 pub mod actions;
 mod bytes;
+pub mod caption;
 mod category;
 pub mod cluster;
 mod counterpart;

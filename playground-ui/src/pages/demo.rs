@@ -4,12 +4,14 @@
 //! an address, and `www/embed.js` builds one from the file that it fetches. So the page needs no permission to reach
 //! another site. The demo's slug is a digest of its text.
 
+pub use crate::components::lazy::DemoProps;
+
 use super::frame::SlugProps;
 use super::glossary::with_glossary;
 use super::{AppPart, DemoList, Lazy};
 use crate::components::{
-    GuidePanel, Header, Notice, NoticeLevel, SessionProps, SessionView, TextWithTerms, load_failure,
-    third_party_tag,
+    BesideRun, GuidePanel, Header, Notice, NoticeLevel, SessionProps, SessionView, TextWithTerms,
+    load_failure, third_party_tag,
 };
 use crate::hooks::{FetchState, HEADING_ID, use_demo, use_new_session, use_page, use_session, use_view};
 use crate::route::{Route, use_fragment};
@@ -25,39 +27,52 @@ use yew::prelude::*;
 #[component]
 pub fn DemoPage(SlugProps { slug }: &SlugProps) -> Html {
     let (demo, retry) = use_demo(slug);
-    let (options, view) = (use_session_options(), use_view());
-    let session = use_new_session(demo.ready(), options);
-    use_page(session.as_ref().map_or(texts::TITLE, |session| &session.demo.card.title));
-    session_page(match (session, demo) {
-        (Some(session), _) => demo_view(&session, Route::demo(slug), view, Html::default()),
-        (_, FetchState::NotFound) => return html! { <DemoList is_fallback=true /> },
-        (_, FetchState::Failed(reason)) => load_failure(texts::FAILED, &reason, &retry),
-        _ => loading(),
+    use_page(demo.ready().as_ref().map_or(texts::TITLE, |demo| &demo.card.title));
+    session_page(match demo {
+        FetchState::Ready(demo) => any_demo(yew::props!(DemoProps { demo, route: Route::demo(slug) })),
+        FetchState::NotFound => return html! { <DemoList is_fallback=true /> },
+        FetchState::Failed(reason) => load_failure(texts::FAILED, &reason, &retry),
+        FetchState::Loading => loading(),
     })
 }
 
 #[component]
 pub fn SharedDemoPage() -> Html {
     let link = parameter(&use_fragment(), "file").map(str::to_owned);
-    let file = use_memo(link, |link| read_link(link.as_deref().unwrap_or_default()));
-    let (options, view) = (use_session_options(), use_view());
-    let session = use_new_session((*file).as_ref().ok().map(|(demo, _)| Rc::clone(demo)), options);
-    use_page(session.as_ref().map_or(texts::TITLE, |session| &session.demo.card.title));
-    session_page(match (session, (*file).clone()) {
-        (_, Err(reason)) => html! {
+    let (file, view) = (use_memo(link, |link| read_link(link.as_deref().unwrap_or_default())), use_view());
+    use_page((*file).as_ref().map_or(texts::TITLE, |(demo, _)| &demo.card.title));
+    session_page(match (*file).clone() {
+        Err(reason) => html! {
             <Notice level={NoticeLevel::Error} title={authoring::UNREADABLE} test_id="bad-demo"><p>{ reason }</p></Notice>
         },
-        (Some(session), Ok((_, text))) => {
+        Ok((demo, text)) => {
             let onclick = move |_| go_to(&store::demos::add(&text));
-            let copy = html! {
+            let footer = html! {
                 if !is_player() && !view.is_embed() {
                     <p class="session-verdict">{ common::THIRD_PARTY_TITLE }{ " " }<button type="button" class="link" {onclick}>{ authoring::COPY }</button></p>
                 }
             };
-            demo_view(&session, Route::SharedDemo, view, copy)
+            any_demo(DemoProps { demo, route: Route::SharedDemo, footer })
         }
-        (None, _) => loading(),
     })
+}
+
+fn any_demo(props: DemoProps) -> Html {
+    let text =
+        (!PageView::current().is_embed() && !props.demo.text.is_empty()).then(|| Rc::clone(&props.demo));
+    html! {
+        <>
+            if props.demo.run().is_some() { <Lazy part={AppPart::DirectedRun} directed={props} /> } else { <ClusterDemo ..props /> }
+            if let Some(demo) = text { <Lazy part={AppPart::DemoText} {demo} /> }
+        </>
+    }
+}
+
+#[component]
+fn ClusterDemo(props: &DemoProps) -> Html {
+    let options = use_session_options();
+    let session = use_new_session(Some(Rc::clone(&props.demo)), options);
+    demo_view(&session.expect("there is a demo"), None, props)
 }
 
 /// Returns the demo and its text.
@@ -67,22 +82,24 @@ fn read_link(link: &str) -> Result<(Rc<Demo>, String), String> {
     file.map_err(|error| error.to_string())
 }
 
-fn demo_view(session: &Rc<LiveSession>, route: Route, view: PageView, footer: Html) -> Html {
-    let card = &session.demo.card;
-    let heading = html! { <h1 id={HEADING_ID} tabindex="-1"><span>{ &card.title }</span>{ third_party_tag(card.is_third_party) }</h1> };
+pub fn demo_heading(Demo { card, .. }: &Demo) -> Html {
+    html! { <h1 id={HEADING_ID} tabindex="-1"><span>{ &card.title }</span>{ third_party_tag(card.is_third_party) }</h1> }
+}
+
+pub fn demo_view(session: &Rc<LiveSession>, beside: Option<BesideRun>, props: &DemoProps) -> Html {
+    let DemoProps { demo, route, footer } = props.clone();
     html! {
         <>
-            <SessionView key={Rc::as_ptr(session).addr()} {session} {route} {view} {heading} {footer}
-                panel={html! { <GuidePanel {session} /> }} />
+            <SessionView key={Rc::as_ptr(session).addr()} {session} {beside} {route} view={PageView::current()}
+                heading={demo_heading(&demo)} {footer} panel={html! { <GuidePanel {session} /> }} />
             <StepInAddress {session} />
-            if !view.is_embed() && !session.demo.text.is_empty() { <Lazy part={AppPart::DemoText} demo={Rc::clone(&session.demo)} /> }
         </>
     }
 }
 
 /// Lets Back and a reload open the same step. A link to a session has its own moment.
 #[component]
-fn StepInAddress(SessionProps { session }: &SessionProps) -> Html {
+pub fn StepInAddress(SessionProps { session }: &SessionProps) -> Html {
     use_session(session, true);
     let route = Route::parse(&use_fragment());
     use_effect_with(session.state().open_step(), move |step| {

@@ -5,8 +5,9 @@
 pub use crate::components::lazy::{AppPart, LOADER, LazyProps, LoadedPart, PartLoader, PartView};
 
 use super::demo::{SharedDemoPage, explanation};
+use super::task_run::DirectedRun;
 use super::{AssignPage, GradePage, LinearizablePage, MakeDemoPage, ManualPage, SandboxPage, TeachPage};
-use crate::components::{Debugger, SessionDebugger, SessionTimeline};
+use crate::components::{Debugger, EmbedForm, SessionDebugger, SessionTimeline};
 use yew::prelude::*;
 
 pub fn assign() -> PartView {
@@ -26,6 +27,16 @@ pub fn demo_editor() -> PartView {
 
 pub fn demo_text() -> PartView {
     PartView::from(|LazyProps { demo, .. }| demo.iter().map(|demo| explanation(demo)).collect())
+}
+
+pub fn directed_run() -> PartView {
+    PartView::from(
+        |LazyProps { directed, .. }| html! { if let Some(props) = directed { <DirectedRun ..props /> } },
+    )
+}
+
+pub fn embed_form() -> PartView {
+    PartView::from(|LazyProps { embed, .. }| html! { if let Some(props) = embed { <EmbedForm ..props /> } })
 }
 
 pub fn grading() -> PartView {
@@ -66,6 +77,8 @@ pub async fn linked(part: AppPart) -> LoadedPart {
         AppPart::Debugger => debugger(),
         AppPart::DemoEditor => demo_editor(),
         AppPart::DemoText => demo_text(),
+        AppPart::DirectedRun => directed_run(),
+        AppPart::EmbedForm => embed_form(),
         AppPart::Grading => grading(),
         AppPart::Linearizable => linearizable(),
         AppPart::Manual => manual(),

@@ -30,6 +30,19 @@ impl Player {
         self.set_cast(ClusterCast { is_picture_alone, ..self.cast() });
     }
 
+    /// Shrinks the stage to a strip beside the picture of the data.
+    pub fn set_picture_first(&self, is_picture_first: bool) {
+        self.set_cast(ClusterCast { is_picture_first, ..self.cast() });
+    }
+
+    pub fn set_scenario(&self) {
+        self.set_cast(ClusterCast { is_scenario: true, ..self.cast() });
+    }
+
+    pub fn is_picture_first(&self) -> bool {
+        self.has_picture_box() && self.playback().index.cast().is_picture_first
+    }
+
     pub fn is_picture_alone(&self) -> bool {
         self.has_picture_box() && self.playback().index.cast().is_picture_alone
     }

@@ -82,7 +82,16 @@ impl Player {
 
     /// Makes the clock pause once, at this place.
     pub fn stop_at(&self, cursor: Option<RunCursor>) {
-        self.change(|playback| playback.stop_at = cursor);
+        self.change(|playback| (playback.stop_at, playback.hurry) = (cursor, None));
+    }
+
+    pub fn hurries(&self) -> bool {
+        self.playback().hurries
+    }
+
+    /// Gives the way to each such place a time limit, until the viewer chooses a speed.
+    pub fn hurry_to_stops(&self) {
+        self.change(|playback| playback.hurries = true);
     }
 
     /// Makes the subscribers read their values again.

@@ -123,7 +123,9 @@ impl Player {
     }
 
     pub fn set_slowdown(&self, slowdown: u32) {
-        self.change(|playback| playback.playhead.chosen_slowdown = Some(slowdown));
+        self.change(|playback| {
+            (playback.playhead.chosen_slowdown, playback.hurries) = (Some(slowdown), false)
+        });
     }
 
     pub fn set_stops_at_moments(&self, stops: bool) {

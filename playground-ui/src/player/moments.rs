@@ -56,6 +56,11 @@ impl Playback {
         found.chain(self.added_moments.iter().map(|moment| (moment.cursor, moment.tone)))
     }
 
+    /// Returns the last key moment that the clock has reached.
+    pub fn latest_moment(&self) -> Option<RunCursor> {
+        self.moment_marks().map(|(cursor, _)| cursor).filter(|cursor| *cursor <= self.playhead.cursor).max()
+    }
+
     pub(super) fn neighbouring_moment(&self, forward: bool) -> Option<RunCursor> {
         let (now, places) = (self.playhead.cursor, self.moment_marks().map(|(cursor, _)| cursor));
         if forward {

@@ -67,6 +67,13 @@ impl Player {
         latest.data.clone().filter(|_| self.has_picture_box())
     }
 
+    /// Returns the text whose subjects the scene marks: that of the open step, or else the latest failure.
+    pub fn named_text(&self) -> Option<String> {
+        Some(self.playback().index.cast().named.clone())
+            .filter(|text| !text.is_empty())
+            .or_else(|| self.failure())
+    }
+
     /// Returns the message of the latest failed check that the clock has reached.
     pub fn failure(&self) -> Option<String> {
         let (playback, now) = (self.playback(), self.cursor());

@@ -3,7 +3,7 @@
 use super::pictures::LatestPicture;
 use super::{KeyMoment, MomentTone, PictureBox};
 use crate::state::SharedReport;
-use picture::{ClusterIndex, Playhead, RunCursor, TimeScale};
+use picture::{ClusterIndex, Hurry, Playhead, RunCursor, TimeScale};
 use std::cell::RefCell;
 use trace::{Time, Trace};
 
@@ -12,6 +12,8 @@ const EVENTS_PER_FRAME: usize = 3_000;
 /// With reduced motion, each step is shown this long.
 const STEP_MS: f64 = 900.0;
 
+/// A guided step of a task's run plays at most this long.
+const GUIDED_STEP_MS_MAX: f64 = 12_000.0;
 /// The clock of a silent live cluster runs this many times faster than the chosen speed.
 const SILENT_HASTE: f64 = 4.0;
 
@@ -39,6 +41,10 @@ pub struct Playback {
     pub(super) picture_box: PictureBox,
     pub(super) latest_picture: RefCell<LatestPicture>,
     pub(super) report: Option<SharedReport>,
+    /// The way to `stop_at` has a time limit. A viewer who chooses a speed turns that off.
+    pub(super) hurries: bool,
+    /// The plan for the rest of that way. Every jump of the cursor drops it.
+    pub(super) hurry: Option<Hurry>,
     /// The end of the lead-up that is playing.
     target: Option<RunCursor>,
     since_step_ms: f64,
@@ -121,6 +127,7 @@ impl Playback {
 
     pub(super) fn seek(&mut self, cursor: RunCursor) {
         (self.playhead.cursor, self.playhead.wave, self.target) = (cursor.min(self.end()), 0.0, None);
+        self.hurry = None;
     }
 
     pub(super) fn seek_or_edge(&mut self, cursor: Option<RunCursor>, forward: bool) {
@@ -147,9 +154,13 @@ impl Playback {
         let mut playhead = self.playhead;
         self.since_step_ms += elapsed_ms;
         if !in_steps {
-            playhead.advance(self.trace(), &self.index, elapsed_ms, bound);
+            let usual_ms = self.hurried(elapsed_ms).unwrap_or(elapsed_ms);
+            playhead.advance(self.trace(), &self.index, usual_ms, bound);
         } else if self.since_step_ms >= STEP_MS {
             let next = playhead.neighbour(&self.index, true).unwrap_or(bound);
+            if let Some(usual_ms) = self.hurried(STEP_MS) {
+                playhead.advance(self.trace(), &self.index, usual_ms, bound);
+            }
             playhead.cursor = next.min(bound).max(playhead.cursor);
             self.since_step_ms = 0.0;
         }
@@ -159,6 +170,14 @@ impl Playback {
             (self.target, self.stop_at) = (None, self.stop_at.filter(|stop| *stop > playhead.cursor));
         }
         has_stopped || self.has_ended()
+    }
+
+    /// Returns how much of the run to play in this real time, if the way to the stop has a time limit.
+    fn hurried(&mut self, elapsed_ms: f64) -> Option<f64> {
+        let stop = self.stop_at.filter(|_| self.hurries)?;
+        let usual_ms = || self.playhead.duration_ms(self.trace(), &self.index, stop);
+        let hurry = self.hurry.unwrap_or_else(|| Hurry::new(usual_ms(), GUIDED_STEP_MS_MAX));
+        Some(self.hurry.insert(hurry).pass(elapsed_ms))
     }
 
     /// Returns how far the clock may go if a live cluster has fallen silent. Such quiet time has no end, so
@@ -173,6 +192,8 @@ impl Playback {
         let moment = self.stops_at_moments.then(|| self.neighbouring_moment(true)).flatten();
         let failures = self.added_moments.iter().filter(|moment| moment.tone == MomentTone::Failure);
         let failures = failures.map(|moment| moment.cursor).filter(|cursor| *cursor > self.playhead.cursor);
+        // A guided step has its own end, whatever fails on the way.
+        let failures = failures.filter(|_| self.stop_at.is_none());
         self.target.or_else(|| failures.chain(moment).chain(self.stop_at).min())
     }
 

@@ -31,6 +31,8 @@ pub struct StepCard {
     pub prediction: Option<usize>,
     pub button: String,
     pub roles: Vec<(String, String)>,
+    /// The caption of the poster, as long as that stands in for the picture.
+    pub preview: String,
 }
 
 impl StepCard {
@@ -47,8 +49,12 @@ impl StepCard {
     /// Returns the text whose processes the stage highlights.
     pub fn subject(&self) -> String {
         match &self.phase {
+            _ if !self.preview.is_empty() => self.preview.clone(),
             StepPhase::Ready | StepPhase::Running => format!("{} {}", self.text, self.question),
-            StepPhase::Reached(result) | StepPhase::Slider(result) => result.clone(),
+            StepPhase::Reached(result) => self
+                .answer
+                .map_or_else(|| result.clone(), |answer| format!("{result} {}", self.choices[answer])),
+            StepPhase::Slider(result) => result.clone(),
             StepPhase::OffScript | StepPhase::Missed | StepPhase::Finished => String::new(),
         }
     }
@@ -69,11 +75,18 @@ impl SessionState {
         // A text names the nodes as they were before the scene, which may have crashed them.
         let start = self.run.record().steps.get(index).filter(|start| start.place <= self.place());
         let place = start.map_or(self.place(), |start| start.place);
-        let fill = |template: &String| self.steps.guide.borrow_mut().text(&self.run, place, template);
+        let fill = |template: &String| {
+            if step.is_literal {
+                template.clone()
+            } else {
+                self.steps.guide.borrow_mut().text(&self.run, place, template)
+            }
+        };
         let (text, button) = (fill(&step.text), fill(&step.button));
         let question = step.question.as_ref().map(fill).unwrap_or_default();
         let mut templates = step.question.iter().chain([&step.text, &step.button]);
-        let has_gap = !templates.all(|text| self.steps.guide.borrow_mut().applies(&self.run, place, text));
+        let has_gap = !step.is_literal
+            && !templates.all(|text| self.steps.guide.borrow_mut().applies(&self.run, place, text));
         StepCard {
             index,
             phase: if has_gap && phase == StepPhase::Ready { StepPhase::OffScript } else { phase },
@@ -85,6 +98,7 @@ impl SessionState {
             button,
             // A step's role can state a fact, such as a clock's skew, that the viewer has changed since.
             roles: if self.actions_by_hand().1.is_empty() { step.roles.clone() } else { Vec::new() },
+            preview: self.poster().map(|poster| poster.caption.clone()).unwrap_or_default(),
         }
     }
 

@@ -1,9 +1,12 @@
 //! Everything that a viewer can do to a session, apart from moving its clock.
 
-use super::state::{SeekGoal, SessionState};
+use super::StepPhase;
+use super::state::{SeekGoal, SessionState, cluster_start};
 use crate::describe::actions::action_phrase;
 use crate::strings::session::status as texts;
-use protocol::live::{LiveAction, LiveRun, LiveSetup, Place, PlacedAction, SessionRecord, TooManyActions};
+use protocol::live::{
+    LiveAction, LiveRun, LiveSetup, Place, PlacedAction, RunStart, SessionRecord, TooManyActions,
+};
 use std::rc::Rc;
 use trace::Time;
 use tracks::demo::Guide;
@@ -30,6 +33,12 @@ pub enum SessionCommand {
     Predict(usize),
     /// Forgets all actions, and plays the demo up to the step with this index. Index 0 starts again.
     GoToStep(usize),
+    /// Forgets the viewer's actions, and shows the end of the step with this index.
+    ShowResult(usize),
+    /// Forgets the viewer's actions, and plays the step with this index.
+    PlayStep(usize),
+    /// Brings back a record, and pauses at this place.
+    Restore(Box<SessionRecord>, Place),
     /// Like `GoToStep`, but also returns to the built-in code.
     ReturnToScript(usize),
     Undo,
@@ -69,24 +78,28 @@ impl SessionState {
                 self.run.edit(self.place(), |record| record.actions.push(action))?
             }
             SessionCommand::Press(index) => self.press(index)?,
-            SessionCommand::Start => self.start()?,
+            SessionCommand::Start => self.start_unguided()?,
             SessionCommand::Proceed => self.proceed()?,
             SessionCommand::Play => self.play()?,
             SessionCommand::SetScene => self.set_scene()?,
             SessionCommand::Slide(position) => self.slide(position)?,
             SessionCommand::Predict(choice) => self.predict(choice),
-            SessionCommand::GoToStep(index) => self.restart(self.setup().clone(), index)?,
-            SessionCommand::ReturnToScript(index) => {
-                self.restart(LiveSetup { seed: self.setup().seed, ..self.demo.setup.clone() }, index)?;
+            SessionCommand::GoToStep(index) => self.restart(self.start().clone(), index)?,
+            SessionCommand::ShowResult(index) => self.show_result(index)?,
+            SessionCommand::PlayStep(index) => self.play_step(index)?,
+            SessionCommand::Restore(record, place) => {
+                self.replace(*record)?;
+                self.jump(SeekGoal::Place(place));
             }
+            SessionCommand::ReturnToScript(index) => self.restart(self.scripted_start(), index)?,
             SessionCommand::Undo => self.undo(),
             SessionCommand::Seek(place) => self.jump(SeekGoal::Place(place)),
             SessionCommand::Replay(setup) => {
-                self.replace(SessionRecord { setup: *setup, ..self.run.record().clone() })?;
+                self.replace(SessionRecord { start: (*setup).into(), ..self.run.record().clone() })?;
                 self.jump(SeekGoal::Start);
                 self.resume();
             }
-            SessionCommand::Rebuild(setup) => self.restart(*setup, 0)?,
+            SessionCommand::Rebuild(setup) => self.restart((*setup).into(), 0)?,
             SessionCommand::Confirm(text) => self.feedback = Some(text.to_owned()),
             SessionCommand::OpenCheck(check) => self.open_check(check),
             SessionCommand::Warn(warning) => self.warning = warning,
@@ -100,18 +113,19 @@ impl SessionState {
             return Ok(());
         }
         let phrases: Vec<_> = actions.iter().map(|action| action_phrase(&self.run.trace, action)).collect();
-        let (place, replaces) = (self.place(), self.has_future());
+        let (place, replaces, caution) = (self.place(), self.has_future(), self.caution(&actions));
         let actions = actions.into_iter().map(|action| PlacedAction { place, action });
         self.replace_future(|_, run| run.edit(place, |record| record.actions.extend(actions)))?;
         self.adopt_as_step(place);
         let advice = if self.player.is_playing() { "" } else { texts::PRESS_PLAY };
         let remark = if replaces { texts::REPLACED } else { advice };
         self.branch(Some(texts::acted(&phrases.join(" and "), remark)));
+        self.warning = caution;
         self.destination = Some(SeekGoal::AfterLastAction);
         Ok(())
     }
 
-    fn start(&mut self) -> Result<(), TooManyActions> {
+    fn start_unguided(&mut self) -> Result<(), TooManyActions> {
         let place = self.place();
         let actions = self.guide.get_mut().step_actions(&self.run, place).unwrap_or_default();
         if !actions.is_empty() {
@@ -133,8 +147,42 @@ impl SessionState {
         Ok(())
     }
 
-    fn restart(&mut self, setup: LiveSetup, step: usize) -> Result<(), TooManyActions> {
-        self.replace(SessionRecord::new(setup))?;
+    /// Returns the start for which the steps were written.
+    fn scripted_start(&self) -> RunStart {
+        match self.start() {
+            RunStart::Cluster(setup) => cluster_start(&self.demo, Some(setup.seed)),
+            other => other.clone(),
+        }
+    }
+
+    /// The steps that have started stay, so that the worker needn't simulate them again.
+    fn show_result(&mut self, index: usize) -> Result<(), TooManyActions> {
+        let count = index.saturating_add(1).min(self.demo.steps.len());
+        let mut record = self.run.record().clone();
+        let has_held_actions =
+            self.steps.open.1 == StepPhase::Ready && self.steps.is_guided() && self.steps.open.0 < count;
+        if record.has_own_actions() || has_held_actions || self.slider_position().is_some() {
+            record = SessionRecord::new(self.start().clone());
+        }
+        record.steps.truncate(count);
+        record.actions.truncate(record.steps.last().map_or(0, |step| step.actions.end));
+        self.replace(record)?;
+        self.steps.reopen(false);
+        self.jump(SeekGoal::AfterSteps(count));
+        Ok(())
+    }
+
+    fn play_step(&mut self, index: usize) -> Result<(), TooManyActions> {
+        match index.checked_sub(1) {
+            Some(previous) => self.show_result(previous)?,
+            None => self.restart(self.start().clone(), 0)?,
+        }
+        self.deferred.push(SessionCommand::Play);
+        Ok(())
+    }
+
+    fn restart(&mut self, start: RunStart, step: usize) -> Result<(), TooManyActions> {
+        self.replace(SessionRecord::new(start))?;
         self.steps.reopen(true);
         self.jump(SeekGoal::AfterSteps(step));
         self.deferred.push(SessionCommand::SetScene);
@@ -142,7 +190,8 @@ impl SessionState {
     }
 
     fn slide(&mut self, position: usize) -> Result<(), TooManyActions> {
-        let record = self.demo.slider_record(self.setup().clone(), position);
+        let record =
+            self.start().cluster().and_then(|setup| self.demo.slider_record(setup.clone(), position));
         let Some(record) = record.filter(|record| record != self.run.record()) else { return Ok(()) };
         self.replace(record)?;
         self.jump(SeekGoal::AfterSteps(self.run.record().steps.len()));
@@ -200,7 +249,7 @@ impl SessionState {
         self.worker.forgive();
     }
 
-    fn jump(&mut self, destination: SeekGoal) {
+    pub(super) fn jump(&mut self, destination: SeekGoal) {
         self.branch(None);
         self.deferred.clear();
         self.destination = Some(destination);
@@ -209,7 +258,9 @@ impl SessionState {
 
     /// The limit comes first, because a player that is at the end of its run would start from the beginning.
     pub(super) fn resume(&self) {
-        self.player.set_limit(self.run.known_until(), false);
+        if !self.shows_report() {
+            self.player.set_limit(self.run.known_until(), false);
+        }
         self.player.play();
     }
 }

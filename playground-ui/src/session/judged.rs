@@ -8,13 +8,17 @@ use crate::state::{SharedReport, failure_event};
 use crate::strings::{cluster, live_run as texts};
 use picture::RunCursor;
 use protocol::failure::{RunPlan, TaskProgram};
-use protocol::live::{LiveSetup, Place, ScenarioSetup};
+use protocol::live::{LiveAction, Place, RunChange, RunStart, ScenarioStart};
 use protocol::{PictureSpec, Request, RunBadges};
 use std::rc::Rc;
-use trace::{CheckReport, DiskCrash, Event, EventId, EventKind, Outcome, Time};
+use trace::{CheckReport, DiskCrash, EventId, Outcome, Time, Value, ViewChange};
+use tracks::demo::Demo;
+use tracks::{FaultClass, Poster, RunAddress};
 
 /// Each event of a witness costs a drawing, so a long one is cut short.
 const DRAWN_WITNESS_MAX: usize = 8;
+/// No view has a field of this name, so the nodes show no badges.
+const NO_BADGE: &str = "";
 
 /// Everything that is needed to repeat a judged run, to draw it, and to link to it.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -30,25 +34,43 @@ pub struct RunSource {
     /// The run is drawn after this event, however long it is.
     pub figure_event: Option<EventId>,
     pub route: Route,
-    /// The parameters of the run's address, each as `&name=value`. There are none if the program is too long for a link.
-    pub parameters: Option<String>,
+    /// The run has no address if its program is too long for a link.
+    pub address: Option<RunAddress>,
+    pub untested: Vec<FaultClass>,
     /// Whether the debugger may show the program's lines.
     pub shows_code: bool,
+}
+
+/// What the page of a task's run adds to it.
+#[derive(Debug, Clone, Default)]
+pub struct RunOffer {
+    /// A later moment of the run, which stands in for the picture until the clock runs.
+    pub poster: Option<Rc<Poster>>,
+    /// The run that shows the solution beside a program that fails.
+    pub problem: Option<RunAddress>,
 }
 
 pub struct JudgedStart {
     pub report: SharedReport,
     /// A run of the command line can't be repeated in the page.
     pub source: Option<Rc<RunSource>>,
-    /// Another program runs beside this one, so each node says which one it runs.
-    pub is_compared: bool,
+    /// Only the run's own page has this. There, nobody needs to know which nodes run the learner's program.
+    pub offer: Option<RunOffer>,
+    /// The steps come from a demo's file, whose page has its own address.
+    pub is_directed: bool,
+    /// The variables and the pictures of the judged run, once a worker has read them.
+    pub badges: Option<RunBadges>,
+    /// The end of a second run, which shares the clock.
+    pub end_beside: Time,
     /// The crashes of the run on screen, once a worker has read them.
     pub crashes: Option<Rc<[DiskCrash]>>,
     /// The check whose witness the viewer is stepping through.
     pub(super) opened_check: Option<String>,
-    /// The key moments and the end of a second run, which shares the clock.
-    pub(super) beside: Option<(Vec<KeyMoment>, Time)>,
-    badges: Option<RunBadges>,
+    /// The key moments of the second run.
+    pub(super) beside: Vec<KeyMoment>,
+    captions: Vec<KeyMoment>,
+    /// The page has warned of these faults.
+    cautioned: Vec<FaultClass>,
     scenario_ended_at: Option<Time>,
 }
 
@@ -57,30 +79,37 @@ impl JudgedStart {
         Self {
             report,
             source,
-            is_compared: false,
+            offer: None,
+            is_directed: false,
+            end_beside: Time::ZERO,
             crashes: None,
             opened_check: None,
-            beside: None,
+            beside: Vec::new(),
+            captions: Vec::new(),
+            cautioned: Vec::new(),
             badges: None,
             scenario_ended_at: None,
         }
     }
 
-    /// Returns `None` if nobody can act in this run. In a list of moves, the nodes have no common clock.
-    pub(super) fn setup(&self) -> Option<LiveSetup> {
-        let RunSource { program, plan, picture, .. } = &**self.source.as_ref()?;
-        let RunPlan::Seeded { scenario: name, seed, parts } = plan.clone() else { return None };
-        let events = self.report.statistics.events;
-        let scenario =
-            ScenarioSetup { spec: program.spec.clone(), name, parts, picture: picture.clone(), events };
-        Some(LiveSetup::of_scenario(scenario, &program.source, seed))
+    /// Nobody can act in a list of moves, because its nodes have no common clock.
+    pub(super) fn run_start(&self) -> RunStart {
+        let source = self.source.as_deref().cloned();
+        let Some(RunSource {
+            program, plan: RunPlan::Seeded { scenario: name, seed, parts }, picture, ..
+        }) = source
+        else {
+            return RunStart::Recording;
+        };
+        ScenarioStart { program, name, seed, parts, picture, events: self.report.statistics.events }.into()
     }
 
     /// Views are no part of a trace, so a worker repeats the run and reads the nodes' variables.
-    pub(super) fn badges_request(&self) -> Option<Request> {
+    pub fn badges_request(&self, demo: &Demo) -> Option<Request> {
         let (report, source) = (&self.report, self.source.as_ref().filter(|_| !self.report.was_aborted())?);
         let mut exact = Vec::from_iter(report.exception().and_then(|(_, event)| event));
         exact.extend(source.figure_event);
+        exact.extend(demo.fixed_events(&report.trace));
         for check in &report.checks {
             if let Outcome::Fail { witness, .. } = &check.outcome {
                 exact.extend(witness.iter().copied().take(DRAWN_WITNESS_MAX).chain(failure_event(witness)));
@@ -90,17 +119,20 @@ impl JudgedStart {
         Some(Request::Badges { program, plan, events: report.statistics.events, picture, exact })
     }
 
-    /// Returns the place at which the first nodes have started, and no message has arrived.
-    pub(super) fn start(&self) -> Place {
-        let is_early =
-            |event: &&Event| event.at == Time::ZERO && !matches!(event.kind, EventKind::Deliver { .. });
-        let early = self.report.trace.events.iter().take_while(is_early).count();
-        Place::new(&self.report.trace, Time::ZERO, early)
+    pub(super) fn end(&self) -> Time {
+        RunCursor::after(&self.report.trace, usize::MAX).at.max(self.end_beside)
     }
 
-    pub(super) fn end(&self) -> Time {
-        let own = RunCursor::after(&self.report.trace, usize::MAX).at;
-        self.beside.as_ref().map_or(own, |(_, other)| own.max(*other))
+    /// Takes the module of each node, or `None` for the task's program.
+    fn program_labels(&self, modules: Vec<(String, Option<String>)>) -> Vec<(String, String)> {
+        let is_mixed = modules.iter().any(|(_, module)| module.is_some());
+        let Some(source) = self.source.as_ref().filter(|_| is_mixed) else { return Vec::new() };
+        let label = |module: Option<String>| match (module, &self.offer) {
+            (Some(name), None) => Some(texts::module(&name)),
+            (None, None) => Some(source.node_label.clone()),
+            (module, Some(_)) => texts::role_of_module(&module?),
+        };
+        modules.into_iter().filter_map(|(node, module)| Some((node, label(module)?))).collect()
     }
 
     /// If several checks fail at the same event, the caption names the one that the viewer has opened. Until
@@ -134,7 +166,7 @@ impl SessionState {
     }
 
     pub const fn can_act(&self) -> bool {
-        self.judged.is_none() || self.setup().scenario.is_some()
+        !matches!(self.start(), RunStart::Recording)
     }
 
     pub const fn shows_report(&self) -> bool {
@@ -145,9 +177,36 @@ impl SessionState {
         self.judged.is_some() && !self.shows_report()
     }
 
+    /// Returns whether the viewer has yet to do anything, even to move the clock.
+    pub fn is_waiting(&self) -> bool {
+        self.is_at_start() && !self.player.is_playing() && self.is_untouched()
+    }
+
+    pub fn offer(&self) -> Option<&RunOffer> {
+        self.judged.as_ref()?.offer.as_ref()
+    }
+
+    /// Returns the poster for as long as it stands in for the picture.
+    pub fn poster(&self) -> Option<&Rc<Poster>> {
+        self.offer()?.poster.as_ref().filter(|_| self.is_waiting())
+    }
+
+    /// Returns a warning if the actions cause a fault that the task never tests. Each kind gets one.
+    pub(super) fn caution(&mut self, actions: &[LiveAction]) -> Option<String> {
+        let (judged, trace) = (self.judged.as_mut()?, &self.run.trace);
+        let untested = &judged.source.as_ref()?.untested;
+        let mut faults = actions.iter().filter_map(|action| FaultClass::of_action(trace, action));
+        let fault = faults.find(|fault| untested.contains(fault) && !judged.cautioned.contains(fault))?;
+        judged.cautioned.push(fault);
+        Some(texts::untested(fault))
+    }
+
     pub fn is_at_start(&self) -> bool {
         self.place().at == Time::ZERO
-            && self.judged.as_ref().is_none_or(|judged| self.place() <= judged.start())
+            && self
+                .judged
+                .as_ref()
+                .is_none_or(|judged| self.place() <= Place::scenario_start(&judged.report.trace))
     }
 
     /// Returns to the report if the viewer has just undone every action.
@@ -163,36 +222,50 @@ impl SessionState {
     pub(super) fn show_report_badges(&mut self, badges: Option<RunBadges>) {
         let Some(judged) = &mut self.judged else { return };
         judged.badges.clone_from(&badges);
-        if let Some(badges) = &badges {
-            let chosen =
-                judged.source.as_ref().map(|source| &source.badges).filter(|names| !names.is_empty());
-            self.player.set_badges(chosen.unwrap_or(&badges.names).clone());
-        }
-        self.extend_scenario(0, badges.unwrap_or_default(), None);
+        let mut badges = badges.unwrap_or_default();
+        let has_picture = judged.source.as_ref().is_some_and(|source| source.picture.is_some());
+        // The shape of a network needs room, and is often the idea itself.
+        let is_first =
+            self.demo.cast.is_picture_first && has_picture && (judged.is_directed || badges.links.is_empty());
+        // A task names badges for the learner, and its picture has the same facts.
+        let of_task = judged.source.as_ref().filter(|_| !is_first || judged.offer.is_none());
+        let chosen = [Some(&self.demo.badges), of_task.map(|source| &source.badges)];
+        let names = match chosen.into_iter().flatten().find(|names| !names.is_empty()) {
+            Some(names) => names.clone(),
+            None if is_first => vec![NO_BADGE.to_owned()],
+            None => std::mem::take(&mut badges.names),
+        };
+        self.player.set_picture_first(is_first);
+        self.player.set_badges(names);
+        let views = self.run.adopt_views(std::mem::take(&mut badges.views));
+        self.extend_scenario(&RunChange { kept_events: 0, kept_views: 0, views }, badges, None);
         self.player.set_picture_box(PictureBox::IfNeeded);
     }
 
-    /// Shows the state of the nodes after the first `kept_events` events.
-    pub(super) fn extend_scenario(&mut self, kept_events: usize, badges: RunBadges, ended_at: Option<Time>) {
+    /// Shows the state of the nodes after the events that a change has kept.
+    pub(super) fn extend_scenario(&mut self, change: &RunChange, badges: RunBadges, ended_at: Option<Time>) {
+        let (kept_events, captions) = (change.kept_events, self.captions(&change.views));
         let Some(judged) = &mut self.judged else { return };
+        judged.captions.retain(|moment| moment.cursor.events <= kept_events);
+        judged.captions.extend(captions);
         let kept =
             judged.crashes.as_deref().into_iter().flatten().filter(|crash| crash.event.index() < kept_events);
         judged.crashes = Some(kept.cloned().chain(badges.crashes).collect());
         judged.scenario_ended_at = ended_at;
-        if let Some(source) = &judged.source
-            && (judged.is_compared || badges.modules.iter().any(|(_, module)| module.is_some()))
-        {
-            let label = |module: Option<String>| {
-                module.map_or_else(|| source.node_label.clone(), |name| texts::module(&name))
-            };
-            self.player.set_programs(
-                badges.modules.into_iter().map(|(node, module)| (node, label(module))).collect(),
-            );
-        }
+        self.player.set_programs(judged.program_labels(badges.modules));
         if !badges.links.is_empty() {
             self.player.set_links(badges.links);
         }
-        self.player.add_views(badges.views);
+        let mut views = self.run.views[change.kept_views..].to_vec();
+        if self.player.is_picture_first() {
+            // The picture of a replicated log has the logs already.
+            for view in &mut views {
+                if let ViewChange::Whole(Value::Map(fields)) = &mut view.change {
+                    fields.retain(|(name, _)| name != "log");
+                }
+            }
+        }
+        self.player.add_views(views);
         self.player.add_pictures(badges.pictures);
         self.show_moments();
     }
@@ -206,7 +279,7 @@ impl SessionState {
 
     pub(super) fn show_moments(&self) {
         let Some(judged) = &self.judged else { return };
-        let mut moments = judged.beside.as_ref().map(|(moments, _)| moments.clone()).unwrap_or_default();
+        let mut moments = [judged.beside.as_slice(), &judged.captions].concat();
         if self.shows_report() {
             moments.extend(judged.failures());
         } else if let Some(at) = judged.scenario_ended_at {

@@ -4,7 +4,7 @@
 //! The session keeps a `LiveRun`, and every request carries its whole record. So acting in the past, undo, edited
 //! code and a replaced worker all take one path: the worker replays from the first difference.
 //!
-//! `components::SessionView` shows a session. On a task's page, `components::RunView` does.
+//! `components::SessionView` shows a session. On a task's page, its cluster is one tab of `components::RunView`.
 
 mod address;
 mod card;
@@ -13,12 +13,13 @@ mod judged;
 mod pair;
 mod state;
 mod steps;
+mod stops;
 mod worker;
 
 pub use address::SessionOptions;
 pub use card::{StepCard, StepPhase};
 pub use commands::SessionCommand;
-pub use judged::{JudgedStart, RunSource};
+pub use judged::{JudgedStart, RunOffer, RunSource};
 pub use state::SessionState;
 pub use steps::StepMode;
 
@@ -26,7 +27,8 @@ use crate::player::{PictureBox, Player, PlayerSubscription};
 use crate::services::AppServices;
 use std::cell::{Cell, Ref, RefCell};
 use std::rc::{Rc, Weak};
-use tracks::demo::{Demo, DemoCard};
+use tracks::RunAddress;
+use tracks::demo::Demo;
 use yew::Callback;
 
 pub struct LiveSession {
@@ -45,49 +47,41 @@ impl PartialEq for LiveSession {
 }
 
 impl LiveSession {
-    /// The session opens paused. Its nodes are visible before the worker has started.
+    /// Opens the demo of a cluster. The session is paused, and its nodes are visible before the worker has started.
     pub fn open(demo: Rc<Demo>, options: &SessionOptions, services: AppServices) -> Rc<Self> {
         let player = Player::live();
         player.set_badges(demo.badges.clone());
-        player.set_roles(demo.cast.roles.clone());
-        player.set_hidden(demo.cast.hidden.clone());
-        player.set_picture_alone(demo.cast.is_picture_alone);
         if demo.thumbnail_step.is_some() {
             player.set_picture_box(PictureBox::Reserved);
         }
-        player.set_slowdown(options.slowdown.unwrap_or(demo.slowdown));
-        let session = Self::start(SessionState::new(demo, player, options, None), services);
-        if options.step_mode != StepMode::Off && !session.demo.steps.is_empty() {
-            let weak = Rc::downgrade(&session);
-            let play = move |()| weak.upgrade().iter().for_each(|session| session.send(SessionCommand::Play));
-            session.player.set_on_play(play.into());
-        }
-        session
+        Self::start(SessionState::new(demo, player, options, None), options, services)
     }
 
-    /// Opens a judged run. It needs a worker only for its picture, until the viewer acts.
+    /// Opens a judged run, with the steps of `demo`. It needs a worker only for its picture, until somebody acts.
     pub fn of_run(
+        demo: Rc<Demo>,
         judged: JudgedStart,
-        card: DemoCard,
         options: &SessionOptions,
         services: AppServices,
     ) -> Rc<Self> {
-        let (player, badges) = (Player::recorded(judged.report.clone()), judged.badges_request());
-        if badges.is_some() && judged.source.as_ref().is_some_and(|source| source.picture.is_some()) {
+        let (player, request) = (Player::recorded(judged.report.clone()), judged.badges_request(&demo));
+        player.set_scenario();
+        player.set_stops_at_moments(demo.steps.is_empty());
+        player.hurry_to_stops();
+        if request.is_some() && judged.source.as_ref().is_some_and(|source| source.picture.is_some()) {
             player.set_picture_box(PictureBox::Reserved);
         }
-        if let Some(slowdown) = options.slowdown {
-            player.set_slowdown(slowdown);
+        let mut state = SessionState::new(demo, player, options, Some(judged));
+        match state.judged.as_ref().and_then(|judged| judged.badges.clone()) {
+            Some(badges) => state.show_report_badges(Some(badges)),
+            None => state.worker.badges = request,
         }
-        let demo = Demo { card, setup: judged.setup().unwrap_or_default(), ..Demo::default() };
-        let mut state = SessionState::new(Rc::new(demo), player, options, Some(judged));
         state.settle();
         state.show_moments();
-        state.worker.badges = badges;
-        Self::start(state, services)
+        Self::start(state, options, services)
     }
 
-    fn start(state: SessionState, services: AppServices) -> Rc<Self> {
+    fn start(state: SessionState, options: &SessionOptions, services: AppServices) -> Rc<Self> {
         let (player, demo, state) = (state.player.clone(), Rc::clone(&state.demo), RefCell::new(state));
         let session = Rc::new_cyclic(|session: &Weak<Self>| {
             let session = session.clone();
@@ -95,6 +89,11 @@ impl LiveSession {
             let _subscription = player.subscribe(follow);
             Self { player, demo, services, state, revision: Cell::new(0), _subscription }
         });
+        if options.step_mode != StepMode::Off && !session.demo.steps.is_empty() {
+            let weak = Rc::downgrade(&session);
+            let play = move |()| weak.upgrade().iter().for_each(|session| session.send(SessionCommand::Play));
+            session.player.set_on_play(play.into());
+        }
         session.follow_player();
         session
     }
@@ -112,9 +111,10 @@ impl LiveSession {
 
     /// Returns the parameters that say whose session this is, or `None` if they are too long for a link.
     pub fn parameters(&self) -> Option<String> {
-        self.state()
-            .source()
-            .map_or_else(|| Some(crate::view::kept_parameters()), |source| source.parameters.clone())
+        match self.state().judged.as_ref().filter(|judged| !judged.is_directed) {
+            Some(judged) => judged.source.as_ref()?.address.as_ref().map(RunAddress::parameters),
+            None => Some(crate::view::kept_parameters()),
+        }
     }
 
     pub fn send(&self, command: SessionCommand) {

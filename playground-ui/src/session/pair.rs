@@ -26,7 +26,16 @@ impl LiveSession {
             self.state.borrow_mut().worker.forgive();
             self.publish();
         }
-        let cursor = same_place(&first_state.run.trace, playhead.cursor, &self.state().run.trace);
+        let state = self.state();
+        // A step can stop at an event that only this run has.
+        let cursor = match first_state.shown_moment() {
+            Some(moment) => state.cursor_at(moment.0),
+            None => same_place(&first_state.run.trace, playhead.cursor, &state.run.trace),
+        };
+        drop(state);
+        let cast = first.player.playback().index.cast().clone();
+        self.player.set_roles(cast.roles);
+        self.player.set_named(cast.named);
         self.player.mirror(Playhead { cursor, ..playhead });
     }
 
@@ -53,8 +62,7 @@ impl LiveSession {
                 (same_place(traces[1], failure.cursor, traces[0]), texts::about(&names[1], &failure.title));
             moments.push(KeyMoment { cursor, tone: MomentTone::Fault, title, ..failure });
         }
-        let beside = Some((moments, judged.end()));
-        if std::mem::replace(&mut state.judged.as_mut()?.beside, beside.clone()) != beside {
+        if std::mem::replace(&mut state.judged.as_mut()?.beside, moments.clone()) != moments {
             state.show_moments();
             drop(state);
             self.publish();

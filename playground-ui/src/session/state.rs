@@ -9,7 +9,9 @@ use crate::strings::session::problems;
 use links::SessionLink;
 use picture::RunCursor;
 use protocol::ExternalFile;
-use protocol::live::{LiveRun, LiveSetup, LiveSlice, Place, SessionRecord, TIME_MAX};
+use protocol::live::{
+    LiveRun, LiveSetup, LiveSlice, Place, RunStart, SessionRecord, TIME_MAX, ViewTransition,
+};
 use std::cell::RefCell;
 use std::rc::Rc;
 use trace::EventKind;
@@ -64,23 +66,22 @@ impl SessionState {
         options: &SessionOptions,
         judged: Option<JudgedStart>,
     ) -> Self {
-        let decode = |text| match judged {
-            Some(_) => SessionLink::decode_for(demo.setup.clone(), text),
-            None => SessionLink::decode(text),
-        };
-        let link = options.link.as_deref().map(decode).transpose();
+        cast_player(&player, &demo, options);
+        let start =
+            judged.as_ref().map_or_else(|| cluster_start(&demo, options.seed), JudgedStart::run_start);
+        let link = options.link.as_deref().map(|text| SessionLink::decode_for(&start, text)).transpose();
         let warning = link.as_ref().err().map(ToString::to_string);
-        let (record, destination) = if let Ok(Some(link)) = link {
-            (link.record, SeekGoal::Link(link.position, link.digest))
-        } else {
-            let setup = LiveSetup { seed: options.seed.unwrap_or(demo.setup.seed), ..demo.setup.clone() };
-            (SessionRecord::new(setup), SeekGoal::AfterSteps(options.step.min(demo.steps.len())))
+        let ended_steps = options.step.saturating_add(options.shows_result.into());
+        let (record, destination) = match link {
+            Ok(Some(link)) => (link.record, SeekGoal::Link(link.position, link.digest)),
+            _ => (SessionRecord::new(start), SeekGoal::AfterSteps(ended_steps.min(demo.steps.len()))),
         };
         if judged.is_none() {
-            player.extend(record.setup.processes(), Vec::new());
+            player.extend(record.start.processes(), Vec::new());
         }
+        let opens_step = matches!(destination, SeekGoal::AfterSteps(_)) && !options.shows_result;
         Self {
-            steps: StepProgress::new(&demo, options.step_mode, record.steps.is_empty()),
+            steps: StepProgress::new(&demo, options.step_mode, opens_step),
             run: match &judged {
                 Some(judged) => LiveRun::branching_from(judged.report.trace.clone(), record),
                 None => LiveRun::new(record),
@@ -94,15 +95,18 @@ impl SessionState {
             demo,
             player,
             destination: Some(destination),
-            deferred: Vec::from_iter(
-                matches!(destination, SeekGoal::AfterSteps(_)).then_some(SessionCommand::SetScene),
-            ),
+            deferred: Vec::from_iter(opens_step.then_some(SessionCommand::SetScene)),
             seen_until: Time::ZERO,
         }
     }
 
+    pub const fn start(&self) -> &RunStart {
+        &self.run.record().start
+    }
+
+    /// Only the pages and the dialogs of a cluster may ask for this.
     pub const fn setup(&self) -> &LiveSetup {
-        &self.run.record().setup
+        self.start().cluster().expect("the run of a task has no setup to show or edit")
     }
 
     pub fn place(&self) -> Place {
@@ -122,7 +126,7 @@ impl SessionState {
     }
 
     pub fn runs_edited_code(&self) -> bool {
-        self.judged.is_none() && self.setup().program.as_ref() != self.demo.own_program()
+        self.start().cluster().is_some_and(|setup| setup.program.as_ref() != self.demo.own_program())
     }
 
     /// Returns the label of a demo's button, and whether pressing it would do something.
@@ -156,26 +160,31 @@ impl SessionState {
         let rewinds = self.run.rewinds();
         let scenario = slice.scenario.as_mut().map(|part| (std::mem::take(&mut part.badges), part.ended_at));
         let change = self.run.apply(slice);
-        let Self { run, player, demo, .. } = &*self;
+        let Self { run, player, .. } = &*self;
         if run.rewinds() != rewinds || !player.playback().is_live() {
             player.truncate(change.kept_events);
         }
         player.extend(run.trace.processes.clone(), run.trace.events[change.kept_events..].to_vec());
         if let Some((badges, ended_at)) = scenario.filter(|_| !run.trace.events.is_empty()) {
-            return self.extend_scenario(change.kept_events, badges, ended_at);
+            return self.extend_scenario(&change, badges, ended_at);
         }
         player.add_views(run.views[change.kept_views..].to_vec());
         player.set_links(if run.trace.events.is_empty() { Vec::new() } else { run.links.clone() });
         // The viewer's own code may draw nothing, unlike the demo's module.
-        if run.record().setup.program.is_some() {
+        if self.start().program().is_some() {
             player.set_picture_box(PictureBox::IfNeeded);
         }
-        let moments = change.views.iter().filter_map(|view| {
-            let (title, text) = demo.caption(&run.trace, view)?;
-            let cursor = RunCursor::after(&run.trace, view.event.index() + 1);
+        player.add_moments(self.captions(&change.views));
+    }
+
+    /// Returns a key moment for each change of a view that has a caption in the demo.
+    pub(super) fn captions(&self, changes: &[ViewTransition]) -> Vec<KeyMoment> {
+        let moment = |view: &ViewTransition| {
+            let (title, text) = self.demo.caption(&self.run.trace, view)?;
+            let cursor = RunCursor::after(&self.run.trace, view.event.index() + 1);
             Some(KeyMoment { cursor, tone: MomentTone::Info, title, text })
-        });
-        player.add_moments(moments.collect());
+        };
+        changes.iter().filter_map(moment).collect()
     }
 
     /// Moves the player to its destination if that is known by now, and performs the commands that waited.
@@ -203,7 +212,7 @@ impl SessionState {
     }
 
     /// A scenario can do much in one instant, and the clock may stand in the middle of it.
-    fn limit(&self) -> Time {
+    pub(super) fn limit(&self) -> Time {
         match &self.judged {
             Some(judged) if self.shows_report() => judged.end(),
             Some(_) if self.run.is_current() => {
@@ -222,10 +231,7 @@ impl SessionState {
             return None;
         }
         let place = match destination {
-            SeekGoal::Start | SeekGoal::AfterSteps(_) if let Some(judged) = &self.judged => {
-                Some(judged.start())
-            }
-            SeekGoal::Start => Some(Place::after(&self.run.trace, Time::ZERO)),
+            SeekGoal::Start => Some(self.first_place()),
             SeekGoal::Place(place) | SeekGoal::Link(place, _) => Some(place),
             SeekGoal::AfterLastAction => self.place_after_last_action(),
             SeekGoal::AfterSteps(count) => self.play_steps(count),
@@ -233,6 +239,14 @@ impl SessionState {
         };
         let known = Place::after(&self.run.trace, self.limit());
         place.filter(|place| *place <= known).or(self.has_end().then_some(known))
+    }
+
+    /// Returns the place at which the session opens.
+    pub(super) fn first_place(&self) -> Place {
+        match &self.judged {
+            Some(judged) => Place::scenario_start(&judged.report.trace),
+            None => Place::after(&self.run.trace, Time::ZERO),
+        }
     }
 
     /// The effects of an action, such as the start of a restarted node, follow at the same instant.
@@ -249,7 +263,7 @@ impl SessionState {
     }
 
     pub fn module(&self) -> Option<ExternalFile> {
-        ExternalFile::parse(self.setup().program.as_ref()?)
+        ExternalFile::parse(self.start().program()?)
     }
 
     /// Returns why the WASI module couldn't be loaded.
@@ -294,4 +308,21 @@ impl SessionState {
         }
         has_step_changed || self.is_in_past != was_in_past
     }
+}
+
+fn cast_player(player: &Player, demo: &Demo, options: &SessionOptions) {
+    player.set_roles(demo.cast.roles.clone());
+    player.set_hidden(demo.cast.hidden.clone());
+    player.set_picture_alone(demo.cast.is_picture_alone);
+    player.set_picture_first(demo.cast.is_picture_first);
+    if let Some(slowdown) = options.slowdown.or(demo.slowdown) {
+        player.set_slowdown(slowdown);
+    }
+}
+
+/// Steps with fixed moments are true only with the demo's own seed.
+pub(super) fn cluster_start(demo: &Demo, seed: Option<u64>) -> RunStart {
+    let setup = demo.cluster().expect("the demo of a task's run opens with its judged run");
+    LiveSetup { seed: seed.filter(|_| !demo.has_fixed_moments()).unwrap_or(setup.seed), ..setup.clone() }
+        .into()
 }

@@ -34,7 +34,7 @@ pub struct StepProgress {
     /// The scene of the same step.
     scene: Option<StepScene>,
     /// The viewer has moved on from the result of the last started step.
-    is_result_read: bool,
+    pub(super) is_result_read: bool,
     /// The indices of a step and of the choice that the viewer picked.
     pub(super) prediction: Option<(usize, usize)>,
     pub(super) open: (usize, StepPhase),
@@ -45,6 +45,10 @@ impl StepProgress {
     pub fn new(demo: &Rc<Demo>, mode: StepMode, is_result_read: bool) -> Self {
         let (guide, open) = (RefCell::new(Guide::new(Rc::clone(demo))), (0, StepPhase::Ready));
         Self { mode, guide, outcome: None, scene: None, is_result_read, prediction: None, open, stop: None }
+    }
+
+    pub fn is_guided(&self) -> bool {
+        self.mode == StepMode::Guided
     }
 
     pub fn forget_outcome(&mut self) {
@@ -114,11 +118,17 @@ impl SessionState {
         let has_acted = by_hand.last().is_some_and(|action| action.place.at >= self.halt_time());
         let has_later_step = record.steps.last().is_some_and(|step| step.place > self.place());
         match self.step_card().phase {
-            _ if has_acted || has_later_step => self.player.play(),
+            _ if has_acted || has_later_step || self.has_left_fixed_run() => self.player.play(),
             StepPhase::Ready => self.proceed()?,
             StepPhase::Reached(_) | StepPhase::Missed => {
                 self.proceed()?;
-                self.deferred.extend((self.steps.mode == StepMode::Silent).then_some(SessionCommand::Play));
+                let goes_on = self.steps.mode == StepMode::Silent && self.deferred.is_empty();
+                self.deferred.extend(goes_on.then_some(SessionCommand::Play));
+            }
+            // A judged run has an end, after which there is nothing to explore.
+            StepPhase::Finished if self.player.playback().has_ended() => {
+                self.perform(SessionCommand::GoToStep(0));
+                self.deferred.push(SessionCommand::Proceed);
             }
             StepPhase::Finished | StepPhase::OffScript if self.steps.mode == StepMode::Silent => {
                 self.perform(SessionCommand::GoToStep(0));
@@ -144,15 +154,22 @@ impl SessionState {
                 self.destination = Some(SeekGoal::AfterSteps(index + 1));
                 self.player.pause();
             }
-            _ => {
+            (index, _) => {
                 self.steps.is_result_read = true;
                 self.set_scene()?;
+                let runs_at_once =
+                    self.demo.steps.get(index + 1).is_some_and(|next| !next.has_introduction());
+                self.deferred.extend(runs_at_once.then_some(SessionCommand::Proceed));
             }
         }
         Ok(())
     }
 
     fn run_step(&mut self) -> Result<(), TooManyActions> {
+        if self.return_to_fixed_start() {
+            self.deferred.push(SessionCommand::Proceed);
+            return Ok(());
+        }
         let (place, replaces) = (self.place(), self.has_future());
         match self.open_scene().cloned() {
             Some(scene) => scene.release(&mut self.run, place)?,
@@ -160,7 +177,11 @@ impl SessionState {
         }
         self.steps.is_result_read = false;
         self.branch(replaces.then(|| status::REPLACED.to_owned()));
-        self.resume();
+        self.steps.forget_outcome();
+        // Two steps can stop at the same moment.
+        if self.outcome_after(self.run.record().steps.len()).end() != Some(place) {
+            self.resume();
+        }
         Ok(())
     }
 
@@ -174,6 +195,10 @@ impl SessionState {
     pub(super) fn set_scene(&mut self) -> Result<(), TooManyActions> {
         self.follow_steps();
         if !self.needs_scene() || self.step_card().phase != StepPhase::Ready {
+            return Ok(());
+        }
+        if self.return_to_fixed_start() {
+            self.deferred.push(SessionCommand::SetScene);
             return Ok(());
         }
         let place = self.place();
@@ -224,17 +249,15 @@ impl SessionState {
     }
 
     /// Returns the outcome of the last of `count` steps.
-    fn outcome_after(&mut self, count: usize) -> StepOutcome {
+    pub(super) fn outcome_after(&mut self, count: usize) -> StepOutcome {
         let outcome = match (self.steps.outcome.take(), count.checked_sub(1)) {
             (Some((cached, outcome)), _) if cached == count => outcome,
             (_, Some(index)) => {
                 self.steps.scene = self.guide.get_mut().scene(&self.run, index);
-                self.guide.get_mut().outcome(&self.run, index)
+                let outcome = self.guide.get_mut().outcome(&self.run, index);
+                self.within_report(outcome)
             }
-            (_, None) => StepOutcome::Reached {
-                place: Place::after(&self.run.trace, Time::ZERO),
-                result: String::new(),
-            },
+            (_, None) => StepOutcome::Reached { place: self.first_place(), result: String::new() },
         };
         self.steps.outcome = Some((count, outcome.clone()));
         outcome
@@ -246,8 +269,14 @@ impl SessionState {
             self.stop_player_at(None);
             return false;
         }
-        let (open, stop) =
-            if self.slider_position().is_some() { self.find_slider() } else { self.find_step() };
+        let (open, stop) = if self.slider_position().is_some() {
+            self.find_slider()
+        } else if self.has_left_fixed_run() {
+            ((self.run.record().steps.len().saturating_sub(1), StepPhase::OffScript), None)
+        } else {
+            self.follow_plain_stops();
+            self.find_step()
+        };
         self.steps.is_result_read &= stop.is_none();
         self.stop_player_at(stop.map(|stop| self.cursor_at(stop)));
         let has_changed = open != self.steps.open;

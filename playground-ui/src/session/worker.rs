@@ -3,7 +3,7 @@
 
 use super::LiveSession;
 use crate::supervisor::{JobId, JobOutcome, JobUpdate, Supervisor};
-use protocol::live::LiveSetup;
+use protocol::live::RunStart;
 use protocol::{Request, Response};
 use std::rc::Rc;
 use trace::Time;
@@ -20,8 +20,8 @@ pub struct WorkerContact {
     /// The request for the badges of a judged run, until it is sent.
     pub(super) badges: Option<Request>,
     is_waiting: bool,
-    /// The latest job, with its supervisor and its setup.
-    job: Option<(JobId, Supervisor, LiveSetup)>,
+    /// The latest job, with its supervisor and the start of its run.
+    job: Option<(JobId, Supervisor, RunStart)>,
     crashes: u32,
     crashed_at: Time,
 }
@@ -66,7 +66,7 @@ impl LiveSession {
             drop(state);
             return self.request_badges(&request);
         }
-        let obsolete = state.worker.job.as_ref().filter(|(.., setup)| setup != state.setup()).cloned();
+        let obsolete = state.worker.job.as_ref().filter(|(.., start)| start != state.start()).cloned();
         if state.worker.is_waiting || state.worker.failure.is_some() {
             drop(state);
             // A slow program must not delay the program that replaces it.
@@ -85,15 +85,15 @@ impl LiveSession {
         }
         state.worker.is_waiting = true;
         drop(state);
-        let (setup, session) = (request.record.setup.clone(), Rc::downgrade(self));
-        let supervisor = self.services.supervisor_for(&self.demo.card.slug, &setup);
+        let (start, session) = (request.record.start.clone(), Rc::downgrade(self));
+        let supervisor = self.services.supervisor_for(&self.demo.card.slug, &start);
         let on_update = Callback::from(move |update| {
             if let Some(session) = session.upgrade() {
                 session.handle_update(update);
             }
         });
         let job = supervisor.submit(&Request::Slice(Box::new(request)), on_update);
-        self.state.borrow_mut().worker.job = Some((job, supervisor.clone(), setup));
+        self.state.borrow_mut().worker.job = Some((job, supervisor.clone(), start));
     }
 
     /// The job is never cancelled, because it takes less time than replacing the worker would. All slices come after it.

@@ -19,12 +19,34 @@ pub const RECORD_BUTTON: &str = "Record as a button";
 pub const RECORD_ADVICE: &str = "Act in the preview, then record it.";
 pub const RECORDED: &str = "Added at the end. Now write its texts.";
 pub const NOTHING_DONE: &str = "First act in the preview: click a node, link or message.";
-pub const TABS: [&str; 3] = ["Buttons and steps", "Program", "Reference"];
+pub const TABS: [&str; 4] = ["Sentences", "Buttons and steps", "Program", "Reference"];
+pub const FIRST_SENTENCE: &str = "Say what has happened.";
+pub const DEMO_TITLE: &str = "Title";
+pub const NEW_SENTENCE: &str = "Move the clock to a moment. What should the reader see there?";
+pub const REMOVE_STEP: &str = "Remove";
+pub const SHOW_STEP: &str = "Show";
+pub const NO_SENTENCES: &str = "The settings have an error. Mend it on the tab Buttons and steps.";
+pub const EMPTY_SENTENCE: &str = "First type a sentence.";
+pub const NOT_READY: &str = "The preview is still simulating. Try again in a moment.";
+pub const INSIDE_STEP: &str =
+    "This moment lies within a step that acts or waits for a goal. Play that step to its end first.";
+pub const ACTS_BEFORE_STEP: &str =
+    "Your action would change the run of the later steps. Undo it, or remove those steps.";
+pub const STEPS_IN_A_LIST: &str =
+    "This file lists its steps in one field. Edit them on the tab Buttons and steps.";
 pub const HELP: [(&str, &str); 3] = [
     ("#/manual/own-demos", "Guide"),
     ("#/manual/demo-format", "All fields"),
     ("#/manual/drawing", "Pictures"),
 ];
+
+pub fn add_step(ms: u64) -> String {
+    format!("Add a step at {ms} ms")
+}
+
+pub fn step(index: usize, moment: Option<String>) -> String {
+    format!("Step {}{}", index + 1, moment.map(|moment| format!(", at {moment}")).unwrap_or_default())
+}
 
 pub mod publishing {
     pub const SAVE: &str = "Save the file";

@@ -9,14 +9,20 @@ pub const AT_TASK: &str = "The task, to solve";
 pub const AT_MOMENT: &str = "This moment, with my actions and code";
 pub const NO_START: &str = "This session is still simulating, or it is too long for an address.";
 pub const CONTROLS: &str = "Controls";
-pub const SESSION_CONTROLS: [(&str, &str); 3] =
-    [("", "Steps and faults"), ("full", "Everything, with the editor"), ("none", "Only play and pause")];
+const FIGURE: (&str, &str) = ("play", "A small figure, with one button");
+pub const SESSION_CONTROLS: [(&str, &str); 4] = [
+    ("", "Steps and faults"),
+    ("full", "Everything, with the editor"),
+    ("none", "Only play and pause"),
+    FIGURE,
+];
 pub const TASK_CONTROLS: [(&str, &str); 3] =
     [("", "Lesson, editor and results"), ("full", "Also seed and modules"), ("none", "No lesson")];
-pub const RUN_CONTROLS: [(&str, &str); 3] = [
-    ("", "Time slider and faults"),
+pub const RUN_CONTROLS: [(&str, &str); 4] = [
+    ("", "Steps and faults"),
     ("full", "Everything, with the timeline"),
     ("none", "Only play and pause"),
+    FIGURE,
 ];
 pub const THEME: &str = "Theme";
 pub const THEMES: [(&str, &str); 3] = [("", "Automatic"), ("light", "Light"), ("dark", "Dark")];
@@ -30,9 +36,20 @@ pub const PREVIEW: &str = "Preview in a new tab";
 pub const IS_LOCAL: &str = "This address works only on your computer. Publish the site before you share it.";
 pub const PICTURE: &str = "If a site refuses frames, use a picture of this moment and a link.";
 pub const PICTURE_FORMATS: [(&str, &str); 2] = [("svg", "Save as SVG"), ("png", "Save as PNG")];
+pub const SAVE_GIF: &str = "Save the steps as GIF";
+pub const OWN_STEPS: &str = "Go to a moment, type a sentence, and repeat. You get a demo to publish.";
+pub const WRITE_STEPS: &str = "Write your own steps";
+pub const NO_DRAFT: &str =
+    "A demo's file can't hold this run. Its program is too long, or a module, or its options have null.";
+pub const GIF_FAILED: &str =
+    "Couldn't play the steps for the GIF. Return to the prepared run, and try again.";
 pub const NO_CLUSTER: &str =
     "There is no cluster to draw on the screen. Press Run, and open the Cluster tab.";
 pub const PICTURE_FAILED: &str = "This browser couldn't draw the picture. Try the other format.";
+
+pub fn recording(step: usize, total: usize) -> String {
+    format!("Recording step {step} of {total}. Close this dialog to stop.")
+}
 
 pub fn live_run(program: &str) -> String {
     format!("Live run: {program}")
@@ -46,4 +63,13 @@ pub mod poster {
     pub const OF_SOLUTION: &str = "Recorded from a run of the solution";
     pub const OF_FAULTY_PROGRAM: &str = "Recorded from a run of the faulty program";
     pub const LOADING: &str = "Loading the live cluster…";
+}
+
+pub mod figure {
+    pub const AGAIN: &str = "Replay";
+    pub const UNDO: &str = "Undo";
+
+    pub fn next(shown: usize, total: usize) -> String {
+        format!("Next ({shown}/{total})")
+    }
 }

@@ -2,6 +2,7 @@
 
 use protocol::SOLUTION_FILE;
 use trace::capitalize;
+use tracks::FaultClass;
 
 pub const SOLUTION: &str = "solution";
 pub const STARTER: &str = "starter";
@@ -10,12 +11,17 @@ pub const OWN: &str = "your code";
 pub const SHARED: &str = "shared code";
 
 pub const SCENARIO: &str = "Scenario";
+pub const PROBLEM: &str = "Watch it beside a program that fails";
+pub const PREVIEW: &str = "A later moment of this run";
+pub const PICTURES_DIFFER: &str = "The two pictures first differ here.";
+pub const LEFT_STEPS: &str = "You have changed the run, so its steps no longer apply.";
 pub const PROGRAM: &str = "Program";
 pub const BESIDE: &str = "Beside it";
 pub const NOTHING: &str = "Nothing";
 pub const CHOICES: &str = "Choose the run";
 pub const OPEN_PAGE: &str = "Compare or embed this run";
 pub const FAILED: &str = "Couldn't start this run.";
+pub const NO_TASK: &str = "This site doesn't have the task that the run names.";
 pub const NO_OWN: &str =
     "This browser has no program of yours for this task. Write one first, or choose another program.";
 pub const NOT_OFFERED: &str =
@@ -58,12 +64,28 @@ pub fn module(name: &str) -> String {
     }
 }
 
-pub fn mistake(slug: &str) -> String {
-    format!("mistake “{}”", slug.replace('-', " "))
+/// The file `lib/slow_worker.py` gives the role "slow worker".
+pub fn role_of_module(name: &str) -> Option<String> {
+    let stem = name.trim_start_matches("lib/").trim_end_matches(".py");
+    (name != SOLUTION_FILE).then(|| stem.replace(['_', '-'], " "))
 }
 
-pub fn unknown(kind: &str, name: &str, known: &[String]) -> String {
-    format!("This task has no {} “{name}”. It has: {}.", kind.to_lowercase(), known.join(", "))
+pub fn untested(fault: FaultClass) -> String {
+    let deed = match fault {
+        FaultClass::Crash => "crashes a node",
+        FaultClass::Restart => "restarts a node",
+        FaultClass::ServiceCrash => "crashes a service",
+        FaultClass::Loss => "loses a message",
+    };
+    format!("No scenario of this task {deed}. The program may not be built for that, so it may never recover.")
+}
+
+pub fn at_moment(scenario: &str, ms: u64) -> String {
+    format!("{}. The picture shows this run at {ms} ms.", scenario.trim_end_matches('.'))
+}
+
+pub fn mistake(slug: &str) -> String {
+    format!("mistake “{}”", slug.replace('-', " "))
 }
 
 pub fn about(program: &str, sentence: &str) -> String {

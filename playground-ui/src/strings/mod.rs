@@ -2,6 +2,7 @@
 //! thing: node, client, message, request, response, function, scenario, check, seed, run.
 
 pub mod authoring;
+pub mod captions;
 pub mod classroom;
 pub mod cluster;
 pub mod course;

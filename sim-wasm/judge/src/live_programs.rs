@@ -7,8 +7,7 @@ use crate::planned_run::chooser;
 use crate::prepared::PreparedTask;
 use engine::{Director, DirectorInput, Engine, Limits, Process, World};
 use live::{LiveScenario, LiveSimulator, LoadedScenario};
-use protocol::failure::TaskProgram;
-use protocol::live::{EVENTS_MAX, LiveSetup, ScenarioSetup};
+use protocol::live::{EVENTS_MAX, ScenarioStart};
 use python::{Invariants, NodeProgram, NodeRules, ScriptDirector, ScriptNodes};
 use trace::{Diagnostic, ProcessId};
 
@@ -20,7 +19,7 @@ const DRAWN_EVENTS_MIN: u64 = 4_000;
 pub fn live_simulator() -> LiveSimulator {
     LiveSimulator::with_loader(|source, count| load_nodes(source, count, |_| {}))
         .with_invariants(attach_invariants)
-        .with_scenarios(|setup, scenario| load_scenario(setup, scenario, |_| {}))
+        .with_scenarios(|scenario| load_scenario(scenario, |_| {}))
 }
 
 fn attach_invariants(source: &str, world: &mut World) {
@@ -46,19 +45,17 @@ pub fn load_nodes(
 }
 
 pub fn load_scenario(
-    setup: &LiveSetup,
-    scenario: &ScenarioSetup,
+    scenario: &ScenarioStart,
     edit: impl FnOnce(&mut NodeProgram),
 ) -> Result<LoadedScenario, Vec<Diagnostic>> {
-    let source = setup.program.clone().expect("the setup of a scenario has a program");
-    let program = TaskProgram { spec: scenario.spec.clone(), source };
+    let program = &scenario.program;
     let task =
         PreparedTask::with_edit(&program.spec, &program.source, edit)?.with_invariants(&program.source);
     let limits = Limits { events_max: scenario.events + EVENTS_MAX, ..Limits::default() };
     let Engine { mut world, director, .. } =
-        task.engine(&scenario.name, chooser(setup.seed, &scenario.parts), limits);
+        task.engine(&scenario.name, chooser(scenario.seed, &scenario.parts), limits);
     let options = PictureOptions { spec: scenario.picture.as_ref(), ..PictureOptions::default() };
-    let reader = RunReader::new(&task, &program, scenario.events.max(DRAWN_EVENTS_MIN), options, &mut world);
+    let reader = RunReader::new(&task, program, scenario.events.max(DRAWN_EVENTS_MIN), options, &mut world);
     Ok(LoadedScenario {
         world,
         director: Box::new(SharedDirector(director.for_live_session())),

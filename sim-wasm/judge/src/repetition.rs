@@ -7,7 +7,7 @@ use crate::programs::scenario_error;
 use engine::{Limits, World};
 use live::LivePlayback;
 use protocol::debug::RepeatedRun;
-use protocol::live::{LiveSetup, PlacedAction};
+use protocol::live::{PlacedAction, RunStart};
 use python::NodeProgram;
 use trace::{Diagnostic, EventId, Time};
 
@@ -24,7 +24,7 @@ impl<'a> Repetition<'a> {
                 let task = PreparedTask::with_edit(&program.spec, &program.source, edit)?;
                 Self::Planned(PlannedRun::new(&task, plan, Limits::default())?)
             }
-            RepeatedRun::Live(record) => Self::Live(Box::new(start(&record.setup, edit)?), &record.actions),
+            RepeatedRun::Live(record) => Self::Live(Box::new(start(&record.start, edit)?), &record.actions),
         })
     }
 
@@ -56,15 +56,15 @@ impl<'a> Repetition<'a> {
     }
 }
 
-fn start(setup: &LiveSetup, edit: impl FnOnce(&mut NodeProgram)) -> Result<LivePlayback, Vec<Diagnostic>> {
-    let edited = match (&setup.scenario, &setup.program) {
-        (Some(scenario), _) => {
-            return Ok(LivePlayback::of_scenario(setup, load_scenario(setup, scenario, edit)?));
-        }
-        (None, Some(source)) => {
-            load_nodes(source, setup.edited_count(), edit).map_err(|error| vec![error])?
-        }
-        (None, None) => Vec::new(),
+fn start(start: &RunStart, edit: impl FnOnce(&mut NodeProgram)) -> Result<LivePlayback, Vec<Diagnostic>> {
+    let setup = match start {
+        RunStart::Cluster(setup) => setup,
+        RunStart::Scenario(scenario) => return Ok(LivePlayback::of_scenario(load_scenario(scenario, edit)?)),
+        RunStart::Recording => unreachable!("the page offers no debugger for a recording"),
+    };
+    let edited = match &setup.program {
+        Some(source) => load_nodes(source, setup.edited_count(), edit).map_err(|error| vec![error])?,
+        None => Vec::new(),
     };
     LivePlayback::with_programs(setup, edited).map_err(|reason| vec![scenario_error(reason)])
 }

@@ -2,25 +2,9 @@
 //! scenario's run has no setup, because the rest of the address names the task, the scenario and the program.
 
 use crate::text::{self, LinkError};
-use protocol::live::{
-    LiveRun, LiveSetup, LoadSetup, Place, PlacedAction, ProcessSetup, SessionRecord, StepStart, TIME_MAX,
-};
+use protocol::live::{LiveRun, LiveSetup, Place, PlacedAction, RunStart, SessionRecord, StepStart, TIME_MAX};
 use serde::{Deserialize, Serialize};
 use trace::Digest;
-
-/// Released links have these fields in this order.
-#[derive(Serialize, Deserialize)]
-struct LinkedSetup {
-    seed: u64,
-    nodes: Vec<ProcessSetup>,
-    services: Vec<ProcessSetup>,
-    clients: u8,
-    timeout_ms: u32,
-    latency_ms: (u32, u32),
-    topology: Option<String>,
-    load: Option<LoadSetup>,
-    program: Option<String>,
-}
 
 /// The fields that follow the setup.
 type LinkedActions = (Vec<PlacedAction>, Vec<StepStart>, Place, Option<Digest>);
@@ -48,68 +32,46 @@ impl SessionLink {
         if let Some(text) = self.text() {
             return Ok((text, false));
         }
-        self.record.setup.program.take().ok_or(LinkError::TooLong)?;
+        let RunStart::Cluster(setup) = &mut self.record.start else { return Err(LinkError::TooLong) };
+        setup.program.take().ok_or(LinkError::TooLong)?;
         self.digest = None;
         Ok((self.text().ok_or(LinkError::TooLong)?, true))
     }
 
     fn text(&self) -> Option<String> {
-        let SessionRecord { setup, actions, steps } = self.record.clone();
+        let SessionRecord { start, actions, steps } = self.record.clone();
         let actions: LinkedActions = (actions, steps, self.position, self.digest);
-        let LiveSetup {
-            seed,
-            nodes,
-            services,
-            clients,
-            timeout_ms,
-            latency_ms,
-            topology,
-            load,
-            program,
-            scenario: None,
-        } = setup
-        else {
-            return text::encode(&actions);
-        };
-        let setup =
-            LinkedSetup { seed, nodes, services, clients, timeout_ms, latency_ms, topology, load, program };
-        text::encode(&(setup, actions))
+        match start {
+            RunStart::Cluster(setup) => text::encode(&(setup, actions)),
+            RunStart::Scenario(_) | RunStart::Recording => text::encode(&actions),
+        }
     }
 
     /// # Errors
     /// Fails unless the text holds a session within all limits.
     pub fn decode(text: &str) -> Result<Self, LinkError> {
-        let (setup, actions) = text::decode(text)?;
-        let LinkedSetup { seed, nodes, services, clients, timeout_ms, latency_ms, topology, load, program } =
-            setup;
-        let setup = LiveSetup {
-            seed,
-            nodes,
-            services,
-            clients,
-            timeout_ms,
-            latency_ms,
-            topology,
-            load,
-            program,
-            scenario: None,
-        };
-        Self::validated(setup, actions)
+        let (setup, actions): (LiveSetup, _) = text::decode(text)?;
+        Self::validated(setup.into(), actions)
     }
 
-    /// Reads the link to a run of this scenario.
+    /// Reads a link on a page whose run has this start. Only the link to a cluster brings its own.
     ///
     /// # Errors
     /// Fails like [`Self::decode`].
-    pub fn decode_for(scenario: LiveSetup, text: &str) -> Result<Self, LinkError> {
-        Self::validated(scenario, text::decode(text)?)
+    pub fn decode_for(start: &RunStart, text: &str) -> Result<Self, LinkError> {
+        match start {
+            RunStart::Cluster(_) => Self::decode(text),
+            RunStart::Scenario(_) | RunStart::Recording => {
+                Self::validated(start.clone(), text::decode(text)?)
+            }
+        }
     }
 
     fn validated(
-        setup: LiveSetup,
+        start: RunStart,
         (actions, steps, position, digest): LinkedActions,
     ) -> Result<Self, LinkError> {
-        let link = Self { record: SessionRecord { setup, actions, steps }, position, digest };
+        let link = Self { record: SessionRecord { start, actions, steps }, position, digest };
         let is_valid = link.record.validate().is_ok() && link.position.at <= TIME_MAX;
         is_valid.then_some(link).ok_or(LinkError::Malformed)
     }

@@ -12,6 +12,8 @@ use workloads::{Load, TIMEOUT, is_definite};
 const LOAD_TIME_MIN: Time = Time::from_ms(5_000);
 const LOAD_OPERATIONS_MIN: u64 = 200;
 
+/// In the run of a scenario, the viewer's requests give up after this time.
+const SCENARIO_TIMEOUT: Time = Time::from_ms(1_000);
 /// The tokens of a scenario's timers are lower, and those of a load are higher.
 const FIRST_TOKEN: u64 = 1 << 62;
 /// No workload of a scenario reaches this `msg_id`.
@@ -43,8 +45,8 @@ impl LiveClients {
         Self { viewer_clients, timeout, load, ..Self::default() }
     }
 
-    pub fn of_scenario(scenario: Box<dyn LiveScenario>, timeout: Time) -> Self {
-        Self { scenario: Some(scenario), timeout, ..Self::default() }
+    pub fn of_scenario(scenario: Box<dyn LiveScenario>) -> Self {
+        Self { scenario: Some(scenario), timeout: SCENARIO_TIMEOUT, ..Self::default() }
     }
 
     pub const fn load(&self) -> Option<&Load> {

@@ -6,7 +6,7 @@ use crate::playback::LivePlayback;
 use crate::scenario::ScenarioLoader;
 use engine::{Engine, Limits, Process, Random, World};
 use modules::{Module, ModuleFamily, ModuleRole};
-use protocol::live::{EVENTS_MAX, LiveSetup, LoadSetup, ProcessSetup, TIME_MAX};
+use protocol::live::{EVENTS_MAX, LiveSetup, LoadSetup, ProcessSetup, RunStart, TIME_MAX};
 use spelling::nearest;
 use trace::{Diagnostic, ProcessId, ProcessInfo, Time, Value};
 use workloads::{FinishMode, Load, LoadPlan, Rate, Topology, build_workload};
@@ -55,12 +55,16 @@ impl From<String> for StartError {
     }
 }
 
-pub fn build(setup: &LiveSetup, available: LivePrograms) -> Result<LivePlayback, StartError> {
+pub fn build(start: &RunStart, available: LivePrograms) -> Result<LivePlayback, StartError> {
     let no_python = || "This simulator can't run Python.".to_owned();
-    if let Some(scenario) = &setup.scenario {
-        let load = available.scenarios.ok_or_else(no_python)?;
-        return Ok(LivePlayback::of_scenario(setup, load(setup, scenario).map_err(StartError::Program)?));
-    }
+    let setup = match start {
+        RunStart::Cluster(setup) => setup,
+        RunStart::Scenario(scenario) => {
+            let load = available.scenarios.ok_or_else(no_python)?;
+            return Ok(LivePlayback::of_scenario(load(scenario).map_err(StartError::Program)?));
+        }
+        RunStart::Recording => unreachable!("the page lets nobody act in a recording"),
+    };
     let mut edited = Vec::new();
     if let Some(source) = &setup.program {
         let load = available.loader.ok_or_else(no_python)?;

@@ -31,9 +31,10 @@ pub struct EndedLoad {
 /// Returns a sentence for the viewer if the load doesn't reach its end.
 pub fn play_to_end(record: &SessionRecord, programs: LivePrograms) -> Result<EndedLoad, String> {
     record.validate()?;
-    let (setup, index) = record.setup.load.as_ref().zip(record.load_end()).ok_or(STILL_RUNNING)?;
+    let load = record.start.cluster().and_then(|setup| setup.load.as_ref());
+    let (setup, index) = load.zip(record.load_end()).ok_or(STILL_RUNNING)?;
     let (actions, later) = record.actions.split_at(index + 1);
-    let mut playback = build(&record.setup, programs).map_err(|error| error.message())?;
+    let mut playback = build(&record.start, programs).map_err(|error| error.message())?;
     let mut at = actions[index].place.at.min(TIME_MAX);
     let load = loop {
         playback.play(actions, Place { at, offset: u32::MAX }, EVENTS_MAX + 1);

@@ -25,11 +25,8 @@ impl LivePlayback {
     }
 
     #[must_use]
-    pub fn of_scenario(
-        setup: &LiveSetup,
-        LoadedScenario { world, director, reader }: LoadedScenario,
-    ) -> Self {
-        let clients = LiveClients::of_scenario(director, Time::from_ms(setup.timeout_ms.into()));
+    pub fn of_scenario(LoadedScenario { world, director, reader }: LoadedScenario) -> Self {
+        let clients = LiveClients::of_scenario(director);
         Self { reader: Some(reader), ..Self::new(Engine::new(world, clients)) }
     }
 

@@ -2,10 +2,10 @@
 
 use engine::{DirectorInput, World};
 use protocol::RunBadges;
-use protocol::live::{LiveSetup, ScenarioSetup};
+use protocol::live::ScenarioStart;
 use trace::{Diagnostic, ProcessId};
 
-pub type ScenarioLoader = fn(&LiveSetup, &ScenarioSetup) -> Result<LoadedScenario, Vec<Diagnostic>>;
+pub type ScenarioLoader = fn(&ScenarioStart) -> Result<LoadedScenario, Vec<Diagnostic>>;
 
 pub struct LoadedScenario {
     pub world: World,

@@ -7,7 +7,9 @@ use crate::ending::{self, EndedLoad};
 use crate::playback::{LivePlayback, limit_message};
 use crate::scenario::ScenarioLoader;
 use modules::{FAMILIES, HOME_FAMILIES};
-use protocol::live::{LiveRun, LiveSlice, Place, SLICE_EVENTS_MAX, SessionRecord, SliceRequest, TIME_MAX};
+use protocol::live::{
+    LiveRun, LiveSlice, Place, RunStart, SLICE_EVENTS_MAX, SessionRecord, SliceRequest, TIME_MAX,
+};
 use std::ops::RangeInclusive;
 use trace::{Origin, Time};
 
@@ -100,7 +102,7 @@ impl LiveSimulator {
     fn try_slice(&mut self, request: SliceRequest) -> Result<LiveSlice, StartError> {
         let SliceRequest { record, revision, known_events, known_part, until } = request;
         let previous = self.session.take().filter(|session| {
-            session.record.setup == record.setup && session.playback.event_count() == known_events as u64
+            session.record.start == record.start && session.playback.event_count() == known_events as u64
         });
         record.validate()?;
         let (session, kept) = if let Some(mut session) = previous {
@@ -110,7 +112,7 @@ impl LiveSimulator {
             // A replay gets further than the original only if a handler was stopped for taking too long.
             (session, if kept.0 <= known_events { kept } else { (0, 0) })
         } else {
-            let mut playback = build(&record.setup, self.programs)?;
+            let mut playback = build(&record.start, self.programs)?;
             if let Some((place, actions)) = known_part {
                 playback.catch_up(&record.actions[..actions], place, known_events as u64);
             }
@@ -141,7 +143,7 @@ impl OpenSession {
             self.snapshots.retain(|snapshot| snapshot.world().now() < place.at);
             self.playback = match self.snapshots.last().and_then(LivePlayback::fork) {
                 Some(playback) => playback,
-                None => build(&record.setup, programs)?,
+                None => build(&record.start, programs)?,
             };
             self.playback.catch_up(&record.actions[..shared], place, known_events);
             self.drawn_events = *DRAWN_SLICE_EVENTS.start();
@@ -153,7 +155,7 @@ impl OpenSession {
     /// Returns the time up to which the run is complete.
     fn advance(&mut self, until: Time) -> Time {
         let mut length = SLICE_EVENTS_MAX;
-        if self.record.setup.scenario.is_some() {
+        if matches!(self.record.start, RunStart::Scenario(_)) {
             length = self.drawn_events;
             self.drawn_events = (2 * length).min(*DRAWN_SLICE_EVENTS.end());
         } else {
@@ -190,11 +192,11 @@ impl OpenSession {
     }
 
     fn slice_after(&mut self, (kept_events, kept_views): (usize, usize)) -> LiveSlice {
-        let scenario = self.playback.scenario_slice();
+        let mut scenario = self.playback.scenario_slice();
         let world = self.playback.world();
-        // A scenario records views only for its checks, and its errors are no use to the viewer.
-        let (kept_views, views) = match scenario {
-            Some(_) => (0, Vec::new()),
+        // The world of a scenario records views only for its checks, and its errors are no use to the viewer.
+        let (kept_views, views) = match &mut scenario {
+            Some(scenario) => (0, std::mem::take(&mut scenario.badges.views)),
             None => (kept_views, world.views().skip(kept_views).cloned().collect()),
         };
         let diagnostics =

@@ -29,7 +29,7 @@ impl RepeatedRun {
     pub fn source(&self) -> Option<&String> {
         match self {
             Self::Planned(program, _) => Some(&program.source),
-            Self::Live(record) => record.setup.program.as_ref(),
+            Self::Live(record) => record.start.program(),
         }
     }
 }

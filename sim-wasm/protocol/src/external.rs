@@ -85,8 +85,8 @@ impl Request {
             Self::Inspect { run, .. } => Vec::from_iter(run.source()),
             Self::Why(request) => Vec::from_iter(request.run.source()),
             Self::Debug(request) => Vec::from_iter(request.run.source()),
-            Self::Slice(request) => request.record.setup.program.iter().collect(),
-            Self::JudgeLoad(record) => record.setup.program.iter().collect(),
+            Self::Slice(request) => request.record.start.program().into_iter().collect(),
+            Self::JudgeLoad(record) => record.start.program().into_iter().collect(),
             Self::Failure(request) => request.programs(),
         };
         programs.into_iter().filter_map(|text| ExternalFile::parse(text)).collect()

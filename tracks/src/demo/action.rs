@@ -89,6 +89,7 @@ pub struct ResolvedStep {
 pub fn resolve_step(step: &DemoStep, scope: &DemoScope<'_>, place: Place) -> ResolvedStep {
     let mut resolver = ActionResolver::new(scope, place);
     step.scene.iter().for_each(|action| resolver.resolve(action));
+    resolver.place = resolver.place.max(step.scene_at.map_or(place, |moment| moment.0));
     let (scene_count, scene_end) = (resolver.resolved.len(), resolver.place.at);
     step.actions.iter().for_each(|action| resolver.resolve(action));
     ResolvedStep { actions: resolver.resolved, scene_count, scene_end }

@@ -48,8 +48,10 @@ impl DemoFacts {
         if event_count < self.event_count {
             *self = Self::default();
         }
-        let setup = &run.record().setup;
-        let viewer_clients_end = setup.nodes.len() + setup.services.len() + usize::from(setup.clients);
+        // The clients of a load come last. Those of a scenario count as the viewer's, who can send in their name.
+        let viewer_clients_end = run.record().start.cluster().map_or(usize::MAX, |setup| {
+            setup.nodes.len() + setup.services.len() + usize::from(setup.clients)
+        });
         for event in &run.trace.events[self.event_count..event_count] {
             self.apply(&event.kind, viewer_clients_end);
         }

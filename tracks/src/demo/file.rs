@@ -1,8 +1,8 @@
-//! The fields of a demo's TOML file, and the rules that their types don't express.
+//! The fields of a demo's TOML file.
 
 use crate::demo::{
-    Demo, DemoAction, DemoButton, DemoCaption, DemoCard, DemoCast, DemoPicture, DemoStep, Selector,
-    SliderPosition, StepCondition, slider, tables,
+    Demo, DemoButton, DemoCaption, DemoCard, DemoCast, DemoPicture, DemoStart, DemoStep, Selector,
+    SliderPosition, slider, tables,
 };
 use crate::number_ranges::plain_message;
 use crate::source::line_of;
@@ -12,6 +12,8 @@ use serde::Deserialize;
 use std::fmt;
 use toml::Spanned;
 use toml::de::{DeTable, Deserializer};
+
+const CLUSTER_SLOWDOWN: u32 = 100;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DemoError {
@@ -24,17 +26,6 @@ impl fmt::Display for DemoError {
         self.line.iter().try_for_each(|line| write!(f, "line {line}: "))?;
         f.write_str(&self.message)
     }
-}
-
-/// A broken rule. Its line is the first one after the byte `start` that has the text `near`.
-struct BrokenRule {
-    start: usize,
-    near: String,
-    message: String,
-}
-
-fn broken(near: &str, message: &str) -> BrokenRule {
-    BrokenRule { start: 0, near: near.to_owned(), message: message.to_owned() }
 }
 
 #[derive(Debug, Deserialize)]
@@ -51,48 +42,50 @@ pub struct DemoFile {
     pub starter: Option<String>,
     pub given: Vec<String>,
     pub constants: IndexMap<String, toml::Value>,
-    title: String,
-    summary: String,
-    text: String,
-    task: Option<String>,
-    module: String,
-    nodes: Option<DemoNodes>,
+    pub(super) title: String,
+    pub(super) summary: String,
+    pub(super) text: String,
+    pub(super) task: Option<String>,
+    pub run: Option<String>,
+    pub(super) module: String,
+    pub(super) nodes: Option<DemoNodes>,
     #[serde(deserialize_with = "tables::json")]
-    options: String,
-    modules: IndexMap<String, String>,
-    services: IndexMap<String, String>,
-    clients: Option<u8>,
-    timeout_ms: Option<u32>,
-    latency_ms: Option<(u32, u32)>,
-    clock_skew_ms: IndexMap<String, i32>,
-    topology: Option<String>,
-    load: Option<DemoLoad>,
-    seed: Option<u64>,
-    slowdown: Option<u32>,
-    badges: Vec<String>,
-    roles: IndexMap<String, String>,
-    hidden: Vec<String>,
-    picture_alone: bool,
+    pub(super) options: String,
+    pub(super) modules: IndexMap<String, String>,
+    pub(super) services: IndexMap<String, String>,
+    pub(super) clients: Option<u8>,
+    pub(super) timeout_ms: Option<u32>,
+    pub(super) latency_ms: Option<(u32, u32)>,
+    pub(super) clock_skew_ms: IndexMap<String, i32>,
+    pub(super) topology: Option<String>,
+    pub(super) load: Option<DemoLoad>,
+    pub(super) seed: Option<u64>,
+    pub(super) slowdown: Option<u32>,
+    pub(super) badges: Vec<String>,
+    pub(super) roles: IndexMap<String, String>,
+    pub(super) hidden: Vec<String>,
+    pub(super) picture_alone: bool,
+    pub(super) picture_first: Option<bool>,
     #[serde(deserialize_with = "tables::pairs")]
-    names: Vec<(String, Selector)>,
-    buttons: Vec<Spanned<DemoButton>>,
-    captions: Vec<Spanned<DemoCaption>>,
-    steps: Vec<Spanned<DemoStep>>,
-    slider: Vec<SliderPosition>,
-    pictures: Vec<DemoPicture>,
-    thumbnail: Option<usize>,
+    pub(super) names: Vec<(String, Selector)>,
+    pub(super) buttons: Vec<Spanned<DemoButton>>,
+    pub(super) captions: Vec<Spanned<DemoCaption>>,
+    pub(super) steps: Vec<Spanned<DemoStep>>,
+    pub(super) slider: Vec<SliderPosition>,
+    pub(super) pictures: Vec<DemoPicture>,
+    pub(super) thumbnail: Option<usize>,
 }
 
 #[derive(Debug, Deserialize)]
 #[serde(untagged, expecting = "expected a number of nodes or a list of names")]
-enum DemoNodes {
+pub enum DemoNodes {
     Count(u8),
     Names(Vec<String>),
 }
 
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct DemoLoad {
+pub struct DemoLoad {
     workload: String,
     #[serde(default, deserialize_with = "tables::json")]
     options: String,
@@ -125,28 +118,27 @@ impl DemoFile {
 
     /// Returns the demo, or the first problem in its `text`. `card` has the fields that don't come from this file.
     pub fn into_demo(self, text: &str, card: DemoCard, starter: String) -> Result<Demo, DemoError> {
-        let mut setup = self.setup();
-        let checked = self.check_cluster(&setup, &starter).and_then(|()| self.check_script(&setup));
-        checked.map_err(|BrokenRule { start, near, message }| DemoError {
-            line: Some(line_of(text, start + text[start..].find(&near).map_or(0, |at| at + near.len()))),
-            message,
-        })?;
-        let editable = setup.nodes.iter().filter(|node| node.module == self.module && !starter.is_empty());
-        let editable: Vec<String> = editable.map(|node| node.name.clone()).collect();
-        if self.module.is_empty() {
-            setup = setup.with_program(&starter, |name| editable.iter().any(|node| node == name));
+        let mut start = self.checked_start(&starter).map_err(|rule| rule.in_text(text))?;
+        let mut editable = Vec::new();
+        if let DemoStart::Cluster(setup) = &mut start {
+            let nodes = setup.nodes.iter().filter(|node| node.module == self.module && !starter.is_empty());
+            editable.extend(nodes.map(|node| node.name.clone()));
+            if self.module.is_empty() {
+                *setup = setup.with_program(&starter, |name| editable.iter().any(|node| node == name));
+            }
         }
         Ok(Demo {
-            card: DemoCard { title: self.title, summary: self.summary, ..card },
+            card: DemoCard { title: self.title, summary: self.summary, is_run: self.run.is_some(), ..card },
             task: self.task,
             text: self.text,
-            setup,
-            slowdown: self.slowdown.unwrap_or(100),
+            start,
+            slowdown: self.slowdown.or(self.run.is_none().then_some(CLUSTER_SLOWDOWN)),
             badges: self.badges,
             cast: DemoCast {
                 roles: self.roles.into_iter().collect(),
                 hidden: self.hidden,
                 is_picture_alone: self.picture_alone,
+                is_picture_first: self.picture_first.unwrap_or(self.run.is_some()),
             },
             starter,
             starter_offset: self.program.map_or(0, |program| line_of(text, program.code.span().start)),
@@ -162,7 +154,7 @@ impl DemoFile {
         })
     }
 
-    fn setup(&self) -> LiveSetup {
+    pub(super) fn setup(&self) -> LiveSetup {
         let names = match &self.nodes {
             Some(DemoNodes::Count(count)) => (1..=*count).map(|number| format!("n{number}")).collect(),
             Some(DemoNodes::Names(names)) => names.clone(),
@@ -189,138 +181,6 @@ impl DemoFile {
             topology: self.topology.clone(),
             load: self.load.clone().map(load),
             program: None,
-            scenario: None,
         }
-    }
-
-    fn check_cluster(&self, setup: &LiveSetup, starter: &str) -> Result<(), BrokenRule> {
-        let has_code = !self.module.is_empty() || !starter.trim().is_empty();
-        let is_step = |step| (1..=self.steps.len()).contains(&step);
-        let longest = self.buttons.len().max(self.captions.len()).max(self.steps.len()).max(self.names.len());
-        for (holds, near, message) in [
-            (!self.title.trim().is_empty() && self.nodes.is_some(), "", "a demo needs `title` and `nodes`"),
-            (has_code, "", "a demo needs a program, as `code` in the table [program], or a `module`"),
-            (
-                self.thumbnail.is_none_or(is_step),
-                "\nthumbnail",
-                "`thumbnail` must be the number of a step, from 1",
-            ),
-            (
-                matches!(self.slowdown, None | Some(1..=2_000)),
-                "\nslowdown",
-                "`slowdown` must be from 1 to 2000",
-            ),
-            (
-                self.slider.is_empty() || !self.steps.is_empty(),
-                "\n[slider",
-                "a demo with a slider needs a step",
-            ),
-            (longest <= 50, "", "a demo can have at most 50 each of buttons, captions, steps and names"),
-        ] {
-            holds.then_some(()).ok_or_else(|| broken(near, message))?;
-        }
-        setup.validate().map_err(|message| {
-            let field =
-                ["load", "services", "clients", "latency"].into_iter().find(|word| message.contains(word));
-            broken(&format!("\n{}", field.unwrap_or("nodes")), message.trim_end_matches('.'))
-        })
-    }
-
-    fn check_script(&self, setup: &LiveSetup) -> Result<(), BrokenRule> {
-        let processes = setup.processes();
-        let mut known: Vec<&str> = processes.iter().map(|process| process.name.as_str()).collect();
-        check_names(self.modules.keys().chain(self.clock_skew_ms.keys()).map(String::as_str), &known)?;
-        check_names(self.roles.keys().chain(&self.hidden).map(String::as_str), &known)?;
-        check_each("caption", &self.captions, |caption| {
-            check_names(caption.when.names().into_iter().filter(|name| *name != "node"), &known)
-        })?;
-        known.push("n");
-        define(&self.names, &mut known)?;
-        for DemoPicture { title, frames } in &self.pictures {
-            let mut known = known.clone();
-            let checked = frames.iter().try_for_each(|frame| check_step(frame, &mut known));
-            checked.map_err(|rule| broken(title, &format!("picture {title:?}: {}", rule.message)))?;
-        }
-        for SliderPosition { step, .. } in &self.slider {
-            if step.question.is_some() || step.has_scene() {
-                return Err(broken("\n[slider", "the step of a slider can't have a question or a scene"));
-            }
-            let checked = check_step(step, &mut known.clone());
-            checked.map_err(|rule| broken("\n[slider", &format!("slider: {}", rule.message)))?;
-        }
-        check_each("step", &self.steps, |step| check_step(step, &mut known))?;
-        check_each("button", &self.buttons, |button| {
-            check_names(
-                button.actions.iter().flat_map(DemoAction::selectors).flat_map(Selector::names),
-                &known,
-            )
-        })
-    }
-}
-
-fn check_each<'a, T>(
-    kind: &str,
-    tables: &'a [Spanned<T>],
-    mut check: impl FnMut(&'a T) -> Result<(), BrokenRule>,
-) -> Result<(), BrokenRule> {
-    (1..).zip(tables).try_for_each(|(number, table)| {
-        check(table.get_ref()).map_err(|rule| BrokenRule {
-            start: table.span().start,
-            message: format!("{kind} {number}: {}", rule.message),
-            ..rule
-        })
-    })
-}
-
-fn check_step<'a>(step: &'a DemoStep, known: &mut Vec<&'a str>) -> Result<(), BrokenRule> {
-    if step.text.is_empty() || step.result.is_empty() || (step.until.is_empty() && step.for_ms == 0) {
-        return Err(broken("", "a step needs `text`, `result`, and `until` or `for_ms`"));
-    }
-    match (&step.question, &step.answer, step.choices.len()) {
-        (None, None, 0) => {}
-        (Some(_), Some(answer), 2..) if step.choices.contains(answer) => {}
-        _ => {
-            return Err(broken("", "a `question` needs at least two `choices`, and one of them as `answer`"));
-        }
-    }
-    let is_valid = |condition: &StepCondition| match condition.nodes {
-        Some(_) => condition.selectors().count() == 1,
-        None => condition.responses.is_some() != condition.messages.is_some(),
-    };
-    let conditions = step.scene_until.iter().chain(&step.until);
-    if !conditions.clone().all(is_valid) {
-        return Err(broken(
-            "",
-            "a condition has either `nodes` without `from` and `to`, or `responses`, or `messages`",
-        ));
-    }
-    if !step.scene_until.is_empty() && !step.actions.is_empty() {
-        return Err(broken(
-            "scene_until",
-            "a step with `scene_until` can't have `do`; end its scene with `wait_ms`",
-        ));
-    }
-    check_names(step.roles.iter().map(|(name, _)| name.as_str()), known)?;
-    define(&step.remember, known)?;
-    let selectors = step.all_actions().flat_map(DemoAction::selectors);
-    let selectors = selectors.chain(conditions.flat_map(StepCondition::selectors));
-    check_names(selectors.flat_map(Selector::names), known)
-}
-
-fn define<'a>(names: &'a [(String, Selector)], known: &mut Vec<&'a str>) -> Result<(), BrokenRule> {
-    for (name, selector) in names {
-        check_names(selector.names().into_iter(), known)?;
-        known.push(name);
-    }
-    Ok(())
-}
-
-/// A mistyped name would select nothing, and a condition with `count = 0` would then prove nothing.
-fn check_names<'a>(mut used: impl Iterator<Item = &'a str>, known: &[&str]) -> Result<(), BrokenRule> {
-    match used.find(|name| !known.contains(name)) {
-        Some(name) => {
-            Err(broken(name, &format!("the name {name} is not defined here (known: {})", known.join(", "))))
-        }
-        None => Ok(()),
     }
 }

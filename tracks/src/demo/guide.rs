@@ -6,7 +6,7 @@
 use super::action::{ResolvedStep, resolve, resolve_step};
 use super::facts::{DemoFacts, end_of_handler};
 use super::scope::{DemoScope, SelectedItem};
-use super::{Demo, DemoButton, DemoStep, StepCondition, StepScene, UNKNOWN_VALUE};
+use super::{Demo, DemoButton, DemoStep, StepCondition, StepMoment, StepScene, UNKNOWN_VALUE};
 use protocol::live::{LiveRun, Place, PlacedAction, StepStart, TooManyActions};
 use std::rc::Rc;
 use trace::{ProcessId, Time, Value};
@@ -126,14 +126,15 @@ impl Guide {
         let step = self.demo.steps.get(index).filter(|step| step.has_scene() && run.is_current())?;
         let started = self.started.get(index)?;
         let mut resolved = resolve_step(step, &self.scope(run, &started.facts, index + 1), started.place);
-        let mut place = Place::after(&run.trace, resolved.scene_end);
+        let fixed = step.scene_at.filter(|moment| moment.0.at == resolved.scene_end);
+        let mut place = fixed.unwrap_or(StepMoment::after(resolved.scene_end)).place_in(&run.trace);
         if !step.scene_until.is_empty() {
             place = place.max(self.search_goal(run, index, &step.scene_until, 0)?.end()?);
         }
         let is_held = run.record().steps[index].actions.len() == resolved.scene_count;
         let held_actions =
             if is_held { resolved.actions.split_off(resolved.scene_count) } else { Vec::new() };
-        (place.at <= run.known_until()).then_some(StepScene { place, held_actions })
+        run.is_known(place.at).then_some(StepScene { place, held_actions })
     }
 
     /// Reads the run from the start of a step to its end.
@@ -141,11 +142,27 @@ impl Guide {
         self.refresh(run);
         let has_ended = run.end.is_some() && index < run.record().steps.len();
         let step = self.demo.all_steps().nth(index);
-        match step.and_then(|step| self.search_goal(run, index, &step.until, step.for_ms)) {
+        let search = |step: &DemoStep| match step.stop_at {
+            Some(moment) => self.reach_moment(run, index, moment),
+            None => self.search_goal(run, index, &step.until, step.for_ms),
+        };
+        match step.and_then(search) {
             Some(outcome) => outcome,
             None if has_ended => StepOutcome::Missed { place: Place::after(&run.trace, run.known_until()) },
             None => StepOutcome::Pending,
         }
+    }
+
+    /// Returns `None` if the run isn't known that far.
+    fn reach_moment(&self, run: &LiveRun, index: usize, moment: StepMoment) -> Option<StepOutcome> {
+        let (started, step) = (self.started.get(index)?, self.demo.all_steps().nth(index)?);
+        let place = moment.place_in(&run.trace).max(after_actions(run, index)?);
+        run.is_known(place.at).then(|| {
+            let mut facts = DemoFacts::clone(&started.facts);
+            facts.seek(run, place.event_count(&run.trace));
+            let result = result_text(step, self.scope(run, &facts, index + 1), place.at - started.place.at);
+            StepOutcome::Reached { place, result }
+        })
     }
 
     /// Tests the conditions after each handler. Returns `None` if the known part of the run doesn't decide.
@@ -157,8 +174,7 @@ impl Guide {
         for_ms: u32,
     ) -> Option<StepOutcome> {
         let (started, step) = (self.started.get(index)?, self.demo.all_steps().nth(index)?);
-        let last_action = run.record().steps.get(index)?.actions.clone().next_back();
-        let first = last_action.map_or(Some(started.place), |last| run.place_after_action(last))?;
+        let first = after_actions(run, index)?;
         let deadline = first.at + Time::from_ms(step.within_ms.into());
         let mut facts = DemoFacts::clone(&started.facts);
         facts.seek(run, first.event_count(&run.trace));
@@ -168,9 +184,9 @@ impl Guide {
             let holds = goal.iter().all(|condition| condition.holds(&scope));
             goal_at = holds.then(|| goal_at.unwrap_or(now + Time::from_ms(for_ms.into())));
             let next = run.trace.events.get(facts.event_count).map(|event| event.at);
-            let next = next.filter(|at| *at <= run.known_until());
+            let next = next.filter(|at| run.is_known(*at));
             let end = goal_at.unwrap_or(deadline.max(now));
-            if end <= next.unwrap_or(run.known_until()) {
+            if next.map_or(run.is_known(end), |next| end <= next) {
                 let place = Place::new(&run.trace, end, facts.event_count);
                 if !holds {
                     return Some(StepOutcome::Missed { place });
@@ -228,7 +244,7 @@ impl Guide {
             self.started.iter().zip(starts).take_while(|(cached, start)| cached.place == start.place).count();
         self.started.truncate(valid);
         let missing = starts.iter().zip(self.demo.all_steps()).skip(valid);
-        for (start, step) in missing.take_while(|(start, _)| start.place.at <= run.known_until()) {
+        for (start, step) in missing.take_while(|(start, _)| run.is_known(start.place.at)) {
             let mut facts = self.started.last().map(|previous| previous.facts.clone()).unwrap_or_default();
             facts.seek(run, start.place.event_count(&run.trace));
             // The conditions of a step count only the responses since its start.
@@ -244,6 +260,12 @@ impl Guide {
     }
 }
 
+/// Returns the place after the last action of a started step, once the run has reached it.
+fn after_actions(run: &LiveRun, index: usize) -> Option<Place> {
+    let start = run.record().steps.get(index)?;
+    start.actions.clone().next_back().map_or(Some(start.place), |last| run.place_after_action(last))
+}
+
 fn record_start(run: &mut LiveRun, place: Place, actions: &[PlacedAction]) -> Result<(), TooManyActions> {
     run.edit(place, |record| {
         record.truncate(place);
@@ -254,6 +276,9 @@ fn record_start(run: &mut LiveRun, place: Place, actions: &[PlacedAction]) -> Re
 }
 
 fn result_text(step: &DemoStep, mut scope: DemoScope<'_>, elapsed: Time) -> String {
+    if step.is_literal {
+        return step.result.clone();
+    }
     let conditions = step.until.iter().filter(|condition| condition.responses.is_some());
     let response = conditions.flat_map(|condition| condition.matches(&scope)).next_back();
     scope.names.push(("response", response.into_iter().collect()));

@@ -1,4 +1,4 @@
-//! Demos: live clusters with buttons, captions and guided steps. `tracks/demos/README.md` describes each field.
+//! Demos: live clusters or runs of tasks, with buttons, captions and guided steps. `tracks/demos/README.md` describes each field.
 //!
 //! Selectors, conditions and texts are pure functions of a run. So the page and `verify` share one [`Guide`],
 //! and the steps still work after the viewer has acted by hand or edited the code.
@@ -6,10 +6,14 @@
 mod action;
 mod caption;
 mod condition;
+mod derived;
+mod editing;
 mod facts;
 pub(crate) mod file;
 mod guide;
+mod moment;
 mod recording;
+mod rules;
 mod scene;
 mod scope;
 mod selector;
@@ -21,8 +25,11 @@ mod text;
 pub use action::{DemoAction, MessageSelector};
 pub use caption::DemoCaption;
 pub use condition::StepCondition;
+pub use derived::{CaptionedMoment, ProgramRun, derive_steps};
+pub use editing::{SettingsEditor, settings_of_run, settings_of_setup};
 pub use file::DemoError;
 pub use guide::{Guide, StepOutcome};
+pub use moment::StepMoment;
 pub use recording::{record_button, record_steps};
 pub use scene::StepScene;
 pub use selector::Selector;
@@ -30,8 +37,10 @@ pub use slider::SliderPosition;
 pub use template::UNKNOWN_VALUE;
 pub use text::{DemoText, FILE_BYTES_MAX, NEW_DEMO};
 
+use crate::RunAddress;
 use protocol::live::LiveSetup;
 use serde::{Deserialize, Serialize};
+use trace::{EventId, Trace};
 
 /// The folder of the demos, inside the course's folder.
 pub const DEMOS_FOLDER: &str = "demos";
@@ -53,22 +62,32 @@ pub struct DemoCard {
     pub summary: String,
     /// The name of the demo's folder. It is empty for a demo directly in `demos/`.
     pub topic: String,
+    /// The demo starts from the run of a task, so it has no code of its own.
+    pub is_run: bool,
     /// The picture after the step [`Demo::thumbnail_step`]. Of the packs, only the list of demos has it.
     pub thumbnail: Option<trace::Value>,
     /// The demo is not one of Netsplit's own.
     pub is_third_party: bool,
 }
 
-#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+/// What a demo plays.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum DemoStart {
+    Cluster(LiveSetup),
+    /// The run of a task, or two side by side.
+    Run(RunAddress),
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Demo {
     pub card: DemoCard,
     /// The ID of the task in which learners build this.
     pub task: Option<String>,
     /// A page of Markdown below the cluster. It may be empty.
     pub text: String,
-    pub setup: LiveSetup,
-    /// The demo plays this many times slower than real time.
-    pub slowdown: u32,
+    pub start: DemoStart,
+    /// The demo plays this many times slower than real time. Without it, the speed follows from the latency.
+    pub slowdown: Option<u32>,
     pub badges: Vec<String>,
     pub cast: DemoCast,
     /// The Python program that behaves like the demo's module. Without a module, the nodes run it from the start.
@@ -98,6 +117,8 @@ pub struct DemoCast {
     pub hidden: Vec<String>,
     /// The picture of the data draws the nodes itself, so it replaces the stage.
     pub is_picture_alone: bool,
+    /// The picture of the data carries the idea, so the stage shrinks to a strip.
+    pub is_picture_first: bool,
 }
 
 /// A row of still frames from one run of a demo's cluster.
@@ -110,10 +131,73 @@ pub struct DemoPicture {
 }
 
 impl Demo {
-    /// Returns the program that the nodes run until the viewer edits it, or `None` if they run a module.
+    /// Returns a demo without steps, buttons or a program.
+    #[must_use]
+    pub fn new(card: DemoCard, start: DemoStart) -> Self {
+        Self {
+            cast: DemoCast { is_picture_first: matches!(start, DemoStart::Run(_)), ..DemoCast::default() },
+            card,
+            start,
+            task: None,
+            text: String::new(),
+            slowdown: None,
+            badges: Vec::new(),
+            starter: String::new(),
+            starter_offset: 0,
+            settings: String::new(),
+            editable: Vec::new(),
+            names: Vec::new(),
+            buttons: Vec::new(),
+            captions: Vec::new(),
+            steps: Vec::new(),
+            slider: Vec::new(),
+            pictures: Vec::new(),
+            thumbnail_step: None,
+        }
+    }
+
+    #[must_use]
+    pub const fn cluster(&self) -> Option<&LiveSetup> {
+        match &self.start {
+            DemoStart::Cluster(setup) => Some(setup),
+            DemoStart::Run(_) => None,
+        }
+    }
+
+    /// Puts a program on the nodes of a cluster that `is_edited` accepts.
+    pub fn set_program(&mut self, source: &str, is_edited: impl Fn(&str) -> bool) {
+        if let DemoStart::Cluster(setup) = &mut self.start {
+            *setup = setup.with_program(source, is_edited);
+        }
+    }
+
+    #[must_use]
+    pub const fn run(&self) -> Option<&RunAddress> {
+        match &self.start {
+            DemoStart::Cluster(_) => None,
+            DemoStart::Run(address) => Some(address),
+        }
+    }
+
+    /// Returns the program that the nodes run until the viewer edits it, or `None` if they run a module or a task's program.
     #[must_use]
     pub fn own_program(&self) -> Option<&String> {
-        self.setup.nodes.iter().any(|node| node.module.is_empty()).then_some(&self.starter)
+        self.cluster()?.nodes.iter().any(|node| node.module.is_empty()).then_some(&self.starter)
+    }
+
+    /// Returns whether a step names a fixed moment. Its texts are then true only in one run.
+    #[must_use]
+    pub fn has_fixed_moments(&self) -> bool {
+        self.steps.iter().any(|step| step.stop_at.or(step.scene_at).is_some())
+    }
+
+    /// Returns the last event before each fixed moment, so that a long run is drawn exactly there.
+    #[must_use]
+    pub fn fixed_events(&self, trace: &Trace) -> Vec<EventId> {
+        let moments = self.steps.iter().flat_map(|step| [step.scene_at, step.stop_at]).flatten();
+        moments
+            .filter_map(|moment| Some(EventId(moment.0.event_count(trace).checked_sub(1)? as u32)))
+            .collect()
     }
 
     /// Returns a demo of the same cluster whose steps are the frames of the picture. It has clients only if
@@ -122,10 +206,10 @@ impl Demo {
     pub fn for_picture(&self, picture: &DemoPicture) -> Self {
         let mut actions = picture.frames.iter().flat_map(DemoStep::all_actions);
         let has_requests = actions.any(|action| matches!(action, DemoAction::Request { .. }));
-        let setup =
-            LiveSetup { clients: if has_requests { self.setup.clients } else { 0 }, ..self.setup.clone() };
+        let setup = self.cluster().expect("only a demo of a cluster has pictures");
+        let setup = LiveSetup { clients: if has_requests { setup.clients } else { 0 }, ..setup.clone() };
         Self {
-            setup,
+            start: DemoStart::Cluster(setup),
             steps: picture.frames.clone(),
             slider: Vec::new(),
             buttons: Vec::new(),
@@ -154,7 +238,7 @@ impl DemoButton {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct DemoStep {
-    /// The page shows this before the step runs.
+    /// The page shows this before the step runs. Without it, the step runs as soon as the viewer goes on.
     pub text: String,
     pub question: Option<String>,
     pub choices: Vec<String>,
@@ -171,23 +255,48 @@ pub struct DemoStep {
     pub scene: Vec<DemoAction>,
     /// The scene lasts until these conditions hold.
     pub scene_until: Vec<StepCondition>,
+    /// The scene lasts until this moment of the run.
+    pub scene_at: Option<StepMoment>,
     #[serde(rename = "do")]
     pub actions: Vec<DemoAction>,
+    /// The step ends at this moment of the run, and has no other goal.
+    pub stop_at: Option<StepMoment>,
     pub until: Vec<StepCondition>,
     pub for_ms: u32,
     pub within_ms: u32,
     /// The page shows this when the goal is reached.
     pub result: String,
+    /// The texts quote a lesson or a check, so their braces are no placeholders.
+    #[serde(skip)]
+    pub is_literal: bool,
 }
 
 impl DemoStep {
     #[must_use]
     pub const fn has_scene(&self) -> bool {
-        !self.scene.is_empty() || !self.scene_until.is_empty()
+        !self.scene.is_empty() || !self.scene_until.is_empty() || self.scene_at.is_some()
+    }
+
+    /// Returns whether the step only stops the clock, so that it can start without changing the run.
+    #[must_use]
+    pub const fn is_plain_stop(&self) -> bool {
+        self.stop_at.is_some() && self.scene.is_empty() && self.actions.is_empty()
+    }
+
+    /// Returns whether the viewer has something to read before the step runs.
+    #[must_use]
+    pub const fn has_introduction(&self) -> bool {
+        !self.text.is_empty() || self.question.is_some()
     }
 
     pub fn all_actions(&self) -> impl Iterator<Item = &DemoAction> {
         self.scene.iter().chain(&self.actions)
+    }
+
+    pub fn selectors(&self) -> impl Iterator<Item = &Selector> {
+        let conditions = self.scene_until.iter().chain(&self.until).flat_map(StepCondition::selectors);
+        let remembered = self.remember.iter().map(|(_, selector)| selector);
+        self.all_actions().flat_map(DemoAction::selectors).chain(conditions).chain(remembered)
     }
 }
 
@@ -203,11 +312,14 @@ impl Default for DemoStep {
             remember: Vec::new(),
             scene: Vec::new(),
             scene_until: Vec::new(),
+            scene_at: None,
             actions: Vec::new(),
+            stop_at: None,
             until: Vec::new(),
             for_ms: 0,
             within_ms: 5_000,
             result: String::new(),
+            is_literal: false,
         }
     }
 }

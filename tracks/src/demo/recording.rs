@@ -1,19 +1,22 @@
 //! Writes the actions that a viewer has performed by hand as steps or as a button, in the format of a demo's file.
 
-use protocol::live::{LiveAction, PlacedAction};
+use super::StepMoment;
+use protocol::live::{LiveAction, Place, PlacedAction, SentContent};
 use trace::{EventKind, MessageRef, Payload, ProcessId, Time, Trace, Value};
 
 /// A step plays this long after its last action, unless the author has let the clock run.
 const DEFAULT_FOR_MS: u64 = 200;
+const RESULT: &str = "Say what has happened.";
 
 /// Returns steps that repeat `actions` and last from `start` to `end`. Fails if the format can't express an action.
 ///
 /// Selectors are evaluated when a step starts. So an action on a later message begins another step.
+/// With a `sentence`, the last step has only that text, and ends exactly at `end`.
 pub fn record_steps(
     trace: &Trace,
     actions: &[PlacedAction],
-    start: Time,
-    end: Time,
+    (start, end): (Time, Place),
+    sentence: Option<&str>,
 ) -> Result<String, &'static str> {
     // Rounding up keeps an action behind the event that the author was looking at.
     let ms_at = |at: Time| at.0.saturating_sub(start.0).div_ceil(1_000);
@@ -30,7 +33,12 @@ pub fn record_steps(
         }
         list.push(action_text(trace, action)?);
     }
-    let rest_ms = ms_at(end).saturating_sub(now_ms);
+    if let Some(sentence) = sentence {
+        let moment = quoted(&String::from(StepMoment::of_place(trace, end)));
+        let result = quoted(sentence);
+        return Ok(format!("{text}\n[[steps]]\n{}stop_at = {moment}\nresult = {result}\n", do_field(&list)));
+    }
+    let rest_ms = ms_at(end.at).saturating_sub(now_ms);
     Ok(text + &step(&list, if rest_ms == 0 { DEFAULT_FOR_MS } else { rest_ms }))
 }
 
@@ -44,7 +52,7 @@ pub fn record_button(trace: &Trace, actions: &[PlacedAction]) -> Result<String, 
 fn step(actions: &[String], for_ms: u64) -> String {
     format!(
         "\n[[steps]]\ntext = \"Say what to look for.\"\nbutton = \"Continue\"\n{}for_ms = {for_ms}\n\
-         result = \"Say what has happened.\"\n",
+         result = \"{RESULT}\"\n",
         do_field(actions)
     )
 }
@@ -75,14 +83,19 @@ fn action_text(trace: &Trace, action: &LiveAction) -> Result<String, &'static st
         LiveAction::HealNetwork | LiveAction::EndLoad => return Ok(quoted("heal")),
         LiveAction::Drop(message) => format!("drop = {}", message_selector(trace, message)),
         LiveAction::Delay { message, ms } => format!("delay = [{}, {ms}]", message_selector(trace, message)),
-        LiveAction::Request { client, node, body } => {
+        LiveAction::Request { client, node, body }
+        | LiveAction::Send { from: client, to: node, content: SentContent::Body(body) } => {
             let body = Value::from_json(body).ok().as_ref().and_then(toml_value);
             let body = body
                 .ok_or("A demo's file can't hold a request with null. Undo it, and leave that field out.")?;
             format!("request = {{ from = {}, to = {}, body = {body} }}", name(client), name(node))
         }
-        LiveAction::HealLinks(_) | LiveAction::Send { .. } => {
-            unreachable!("only the run of a task offers these")
+        LiveAction::HealLinks(links) => {
+            let heal = |(one, other): &(_, _)| format!("heal_link = [{}, {}]", name(one), name(other));
+            links.iter().map(heal).collect::<Vec<_>>().join(" }, { ")
+        }
+        LiveAction::Send { .. } => {
+            return Err("A demo's file can hold only requests in JSON. Undo this one.");
         }
         LiveAction::SetLoss { percent } => format!("loss_percent = {percent}"),
         LiveAction::SetLatency { min_ms, max_ms } => format!("latency_ms = [{min_ms}, {max_ms}]"),
@@ -91,8 +104,9 @@ fn action_text(trace: &Trace, action: &LiveAction) -> Result<String, &'static st
     Ok(format!("{{ {field} }}"))
 }
 
-fn quoted(text: &str) -> String {
-    Value::text(text).to_json()
+pub(super) fn quoted(text: &str) -> String {
+    // TOML forbids this character, which JSON leaves as it is.
+    Value::text(text.replace('\u{7f}', "")).to_json()
 }
 
 fn names(trace: &Trace, processes: &[ProcessId]) -> String {
@@ -118,7 +132,7 @@ fn message_selector(trace: &Trace, target: &MessageRef) -> String {
     )
 }
 
-fn toml_value(value: &Value) -> Option<String> {
+pub(super) fn toml_value(value: &Value) -> Option<String> {
     let field = |(key, value): &(String, Value)| {
         let is_bare = !key.is_empty() && key.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_');
         Some(format!("{} = {}", if is_bare { key.clone() } else { quoted(key) }, toml_value(value)?))

@@ -46,7 +46,7 @@ impl Demo {
         let actions = resolve_step(step, &scope, place).actions;
         let mut steps = vec![StepStart { place, actions: 0..0 }; self.steps.len() + position];
         steps.push(StepStart { place, actions: 0..actions.len() });
-        Some(SessionRecord { setup, actions, steps })
+        Some(SessionRecord { start: setup.into(), actions, steps })
     }
 
     /// Returns the position of the slider whose run a record holds.

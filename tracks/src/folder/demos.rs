@@ -4,7 +4,7 @@ use super::{CourseReader, CourseSource, FolderEntry, file_name};
 use crate::demo::file::DemoFile;
 use crate::demo::{DEMOS_FOLDER, Demo, DemoCard, DemoError, DemoText};
 use crate::error::{AuthorError, LintRule};
-use crate::is_slug;
+use crate::{RunAddress, is_slug};
 use std::collections::BTreeMap;
 use std::path::Path;
 
@@ -67,7 +67,10 @@ impl CourseReader {
         let error = |message| DemoError { line: None, message };
         let file = DemoFile::parse(text)?;
         let order = file.order;
-        let starter = self.read_starter(folder, slug, &file).map_err(error)?;
+        let starter = match file.run {
+            Some(_) => String::new(),
+            None => self.read_starter(folder, slug, &file).map_err(error)?,
+        };
         let topic = if file_name(folder) == DEMOS_FOLDER { "" } else { file_name(folder) };
         let card = DemoCard {
             slug: slug.to_owned(),
@@ -76,7 +79,13 @@ impl CourseReader {
             ..DemoCard::default()
         };
         let is_task = |task: &str| self.is_file(&self.own_or_base(&format!("{task}/task.toml")));
-        match file.into_demo(text, card, starter)? {
+        let mut demo = file.into_demo(text, card, starter)?;
+        if let Some(RunAddress { task, .. }) = demo.run() {
+            let is_known = self.is_file(&self.own_or_base(&format!("{task}/scenarios.py")));
+            is_known.then_some(()).ok_or_else(|| error(format!("there is no task {task} for `run`")))?;
+            demo.task = demo.task.clone().or_else(|| is_task(task).then(|| task.clone()));
+        }
+        match demo {
             Demo { task: Some(task), .. } if !is_task(&task) => {
                 Err(error(format!("there is no task {task} for `task`")))
             }

@@ -2,8 +2,8 @@
 
 use super::{CourseReader, CourseSource, FileTree};
 use crate::demo::DEMOS_FOLDER;
-use crate::syllabus::{Syllabus, UnitRun};
-use crate::{AuthorError, LintRule, Track, split_stage};
+use crate::syllabus::Syllabus;
+use crate::{AuthorError, LintRule, RunAddress, Track, split_stage};
 use serde::Deserialize;
 
 pub const SYLLABI_FILE: &str = "syllabi.toml";
@@ -51,7 +51,7 @@ impl CourseReader {
                 ));
             }
             for run in &unit.runs {
-                if let Err(message) = self.check_run(run, tracks) {
+                if let Err(message) = self.check_run(&run.address, tracks) {
                     self.report(AuthorError::new(
                         LintRule::TaskList,
                         &path,
@@ -64,11 +64,12 @@ impl CourseReader {
         syllabi
     }
 
-    fn check_run(&self, run: &UnitRun, tracks: &[Track]) -> Result<(), String> {
-        let (id, query) = run.address.split_once('?').unwrap_or((&run.address, ""));
+    fn check_run(&self, address: &str, tracks: &[Track]) -> Result<(), String> {
+        let address = RunAddress::parse(address)?;
+        let id = &address.task;
         let check_in = |tracks: &[Track]| {
-            let task = tracks.iter().flat_map(|track| &track.tasks).find(|task| task.id == id)?;
-            Some(task.check_run_parameters(query, |task| Ok(task.written_run_names())))
+            let task = tracks.iter().flat_map(|track| &track.tasks).find(|task| task.id == *id)?;
+            Some(address.check(task, |task| Ok(task.written_run_names())))
         };
         let check_in_base = || {
             let base = CourseSource { files: self.source.base.clone()?, base: None };

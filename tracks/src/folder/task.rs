@@ -30,15 +30,12 @@ impl CourseReader {
         track: &str,
         other_files: &[&str],
     ) -> Option<Task> {
-        let slug = file_name(path);
-        if !self.is_folder(path) {
-            return None;
-        }
+        let slug = self.is_folder(path).then(|| file_name(path))?;
         self.check_task_files(path, other_files);
         let file = self.read_toml::<TaskFile>(&format!("{path}/task.toml"));
         // All files are read before the first early return, so that all missing files are reported together.
-        let [lesson, starter, scenarios] =
-            ["lesson.md", "starter.py", "scenarios.py"].map(|name| self.read_text(&format!("{path}/{name}")));
+        let names = ["lesson.md", "starter.py", "scenarios.py"];
+        let [lesson, starter, scenarios] = names.map(|name| self.read_text(&format!("{path}/{name}")));
         let library =
             self.read_library(&format!("{path}/scenarios.py"), scenarios.as_deref().unwrap_or_default());
         let (mistakes, file) = (self.read_mistakes(path), file?);
@@ -56,6 +53,7 @@ impl CourseReader {
             modules: file.modules,
             badges: file.badges,
             opens: file.opens,
+            untested: file.untested,
             picture: file.picture,
             lesson: lesson?,
             starter: starter?,

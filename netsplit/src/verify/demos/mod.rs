@@ -3,15 +3,18 @@
 
 mod playthrough;
 
+pub use playthrough::Playthrough;
+
 use super::VerifyOptions;
 use super::pictures::is_stored_as;
-use playthrough::Playthrough;
+use crate::live_run;
 use protocol::live::LiveSetup;
 use serde::Serialize;
 use std::path::Path;
 use std::rc::Rc;
 use trace::Value;
-use tracks::demo::{DEMOS_FOLDER, Demo};
+use tracks::CourseSource;
+use tracks::demo::{DEMOS_FOLDER, Demo, DemoStart};
 
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct DemoReport {
@@ -30,7 +33,7 @@ pub fn selects_only_demos(options: &VerifyOptions) -> bool {
 
 /// Plays the selected demos. They are quick, so the first shard takes all. Fails if the filter names a demo
 /// that doesn't exist.
-pub fn verify(source: &tracks::CourseSource, options: &VerifyOptions) -> Result<Vec<DemoReport>, String> {
+pub fn verify(source: &CourseSource, options: &VerifyOptions) -> Result<Vec<DemoReport>, String> {
     if options.solutions && options.filter.is_none() {
         return Ok(Vec::new());
     }
@@ -50,7 +53,7 @@ pub fn verify(source: &tracks::CourseSource, options: &VerifyOptions) -> Result<
     let ids: Vec<String> = demos.iter().map(|demo| format!("{DEMOS_FOLDER}/{}", demo.card.slug)).collect();
     for (demo, id) in demos.into_iter().zip(ids.clone()) {
         if is_selected(&id) {
-            let (problems, transcript) = play(&Rc::new(demo), seeds);
+            let (problems, transcript) = play(source, &Rc::new(demo), seeds);
             reports.push(DemoReport {
                 transcript: if filter == id { transcript } else { String::new() },
                 id,
@@ -66,29 +69,45 @@ pub fn verify(source: &tracks::CourseSource, options: &VerifyOptions) -> Result<
     Ok(reports)
 }
 
-fn scan(source: &tracks::CourseSource, filter: &str) -> (Vec<Demo>, Vec<tracks::AuthorError>) {
+fn scan(source: &CourseSource, filter: &str) -> (Vec<Demo>, Vec<tracks::AuthorError>) {
     if filter.starts_with(DEMOS_FOLDER) { source.scan_demos() } else { Default::default() }
 }
 
 /// Plays a demo that stands alone.
 pub fn verify_file(path: &str, seeds: u32) -> DemoReport {
     let (problems, transcript) = match crate::course::read_demo_file(Path::new(path)) {
-        Ok((demo, _)) => play(&Rc::new(demo), seeds),
+        Ok((demo, _)) => play(&crate::course::built_in_course(), &Rc::new(demo), seeds),
         Err(problem) => (vec![problem], String::new()),
     };
     DemoReport { id: path.to_owned(), problems, transcript }
 }
 
 /// Returns the demo's setup with the starter on its first `count` nodes.
-fn with_starter(demo: &Demo, count: usize) -> LiveSetup {
-    demo.setup.with_program(&demo.starter, |name| demo.editable.iter().take(count).any(|node| node == name))
+fn with_starter(demo: &Demo, setup: &LiveSetup, count: usize) -> LiveSetup {
+    setup.with_program(&demo.starter, |name| demo.editable.iter().take(count).any(|node| node == name))
 }
 
-/// Returns the picture at the end of each step.
-#[must_use]
-pub fn step_pictures(demo: &Demo, runs_starter: bool) -> Vec<Option<Value>> {
-    let setup = if runs_starter { with_starter(demo, usize::MAX) } else { demo.setup.clone() };
-    Playthrough::play(&Rc::new(demo.clone()), setup).pictures
+/// Plays the steps once for each side of the demo. A side of a task's run has the name of its program.
+pub fn play_sides(
+    source: &CourseSource,
+    demo: &Rc<Demo>,
+    runs_starter: bool,
+) -> Result<Vec<(String, Playthrough)>, String> {
+    let address = match &demo.start {
+        DemoStart::Run(address) => address,
+        DemoStart::Cluster(setup) => {
+            let setup = if runs_starter { with_starter(demo, setup, usize::MAX) } else { setup.clone() };
+            return Ok(vec![(String::new(), Playthrough::play(demo, setup))]);
+        }
+    };
+    let runs = live_run::open(&live_run::find_task(source, address)?, address)?;
+    let mut sides =
+        Vec::from_iter(runs.first().map(|run| (run.program.to_string(), Playthrough::play_run(demo, run))));
+    for run in &runs[1..] {
+        let follower = Rc::new(sides[0].1.as_follower(demo));
+        sides.push((run.program.to_string(), Playthrough::play_run(&follower, run)));
+    }
+    Ok(sides)
 }
 
 fn thumbnail(demo: &Demo, pictures: &[Option<Value>]) -> Option<Value> {
@@ -96,16 +115,13 @@ fn thumbnail(demo: &Demo, pictures: &[Option<Value>]) -> Option<Value> {
 }
 
 /// Stores the thumbnails of the selected demos beside their TOML files.
-pub fn write_thumbnails(
-    root: &Path,
-    source: &tracks::CourseSource,
-    options: &VerifyOptions,
-) -> Result<(), String> {
+pub fn write_thumbnails(root: &Path, source: &CourseSource, options: &VerifyOptions) -> Result<(), String> {
     let filter = options.filter.as_deref().unwrap_or(DEMOS_FOLDER);
     for demo in scan(source, filter).0 {
         let (slug, folder) = (&demo.card.slug, root.join(DEMOS_FOLDER).join(&demo.card.topic));
         if (filter == DEMOS_FOLDER || filter == format!("{DEMOS_FOLDER}/{slug}"))
-            && let Some(data) = thumbnail(&demo, &step_pictures(&demo, false))
+            && let Ok(sides) = play_sides(source, &Rc::new(demo.clone()), false)
+            && let Some(data) = thumbnail(&demo, &sides[0].1.pictures)
         {
             crate::files::write(&folder.join(format!("{slug}.json")), data.to_json() + "\n")?;
         }
@@ -114,11 +130,11 @@ pub fn write_thumbnails(
 }
 
 /// A demo with a thumbnail shows its idea in a picture, so the starter must draw one too.
-fn picture_problem(demo: &Demo, setup: &LiveSetup, pictures: &[Option<Value>]) -> Option<&'static str> {
+fn picture_problem(demo: &Demo, is_original: bool, pictures: &[Option<Value>]) -> Option<&'static str> {
     let stored = demo.card.thumbnail.as_ref().unwrap_or(&Value::Null);
     match demo.thumbnail_step.map(|_| thumbnail(demo, pictures))? {
         None => Some("there is no picture after the step of the thumbnail"),
-        Some(data) if *setup == demo.setup && !is_stored_as(&data, stored) => {
+        Some(data) if is_original && !is_stored_as(&data, stored) => {
             Some("the thumbnail is out of date. Run `verify` with `--bless`")
         }
         Some(_) => None,
@@ -128,7 +144,7 @@ fn picture_problem(demo: &Demo, setup: &LiveSetup, pictures: &[Option<Value>]) -
 /// Plays every position of the slider with the demo's own setup, and only its ends with another one.
 fn slide(demo: &Rc<Demo>, label: &str, setup: &LiveSetup) -> Vec<(String, Playthrough)> {
     let count = demo.slider.len();
-    let is_played = |position: &usize| *setup == demo.setup || [0, count - 1].contains(position);
+    let is_played = |position: &usize| Some(setup) == demo.cluster() || [0, count - 1].contains(position);
     let play = |position: usize| {
         let label = format!("{label} and the slider at {}", demo.slider[position].shows);
         (label, Playthrough::slide(demo, setup.clone(), position))
@@ -137,31 +153,52 @@ fn slide(demo: &Rc<Demo>, label: &str, setup: &LiveSetup) -> Vec<(String, Playth
 }
 
 /// Returns the problems and the transcript.
-fn play(demo: &Rc<Demo>, seeds: u32) -> (Vec<String>, String) {
-    let code = if demo.own_program().is_some() { "the program" } else { "the module" };
-    let mut variants = vec![(code.to_owned(), demo.setup.clone())];
-    if demo.own_program().is_none() && !demo.editable.is_empty() {
-        variants.push(("the starter on all nodes".to_owned(), with_starter(demo, usize::MAX)));
-        variants.push(("the starter on the first node".to_owned(), with_starter(demo, 1)));
-    }
-    let other_seeds = (1..seeds).map(|offset| demo.setup.seed.wrapping_add(offset.into()));
-    variants
-        .extend(other_seeds.map(|seed| (format!("seed {seed}"), LiveSetup { seed, ..demo.setup.clone() })));
+fn play(source: &CourseSource, demo: &Rc<Demo>, seeds: u32) -> (Vec<String>, String) {
+    let played = match &demo.start {
+        DemoStart::Cluster(setup) => play_variants(demo, setup, seeds),
+        DemoStart::Run(_) => match play_sides(source, demo, false) {
+            Ok(mut sides) => {
+                let first = &mut sides[0].1;
+                first.problems.extend(picture_problem(demo, true, &first.pictures).map(str::to_owned));
+                first.problems.extend(first.unknown_names(demo));
+                sides
+            }
+            Err(problem) => return (vec![problem], String::new()),
+        },
+    };
     let (mut problems, mut transcript) = (Vec::new(), String::new());
-    let slides: Vec<_> = variants.iter().flat_map(|(label, setup)| slide(demo, label, setup)).collect();
-    let runs = variants.into_iter().map(|(label, setup)| {
-        let mut played = Playthrough::play(demo, setup.clone());
-        played.problems.extend(picture_problem(demo, &setup, &played.pictures).map(str::to_owned));
-        (label, played)
-    });
-    let pictures = demo.pictures.iter().map(|picture| {
-        let demo = Rc::new(demo.for_picture(picture));
-        let played = Playthrough::play(&demo, demo.setup.clone());
-        (format!("the picture {:?}", picture.title), played)
-    });
-    for (label, played) in runs.chain(slides).chain(pictures) {
+    for (label, played) in played {
         problems.extend(played.problems.iter().map(|problem| format!("With {label}: {problem}")));
         transcript += &format!("With {label}:\n{}\n\n", played.lines.join("\n"));
     }
     (problems, transcript)
+}
+
+fn play_variants(demo: &Rc<Demo>, original: &LiveSetup, seeds: u32) -> Vec<(String, Playthrough)> {
+    let code = if demo.own_program().is_some() { "the program" } else { "the module" };
+    let mut variants = vec![(code.to_owned(), original.clone())];
+    // Fixed moments fit only one run.
+    if !demo.has_fixed_moments() {
+        if demo.own_program().is_none() && !demo.editable.is_empty() {
+            variants.push(("the starter on all nodes".to_owned(), with_starter(demo, original, usize::MAX)));
+            variants.push(("the starter on the first node".to_owned(), with_starter(demo, original, 1)));
+        }
+        let other_seeds = (1..seeds).map(|offset| original.seed.wrapping_add(offset.into()));
+        variants
+            .extend(other_seeds.map(|seed| (format!("seed {seed}"), LiveSetup { seed, ..original.clone() })));
+    }
+    let slides: Vec<_> = variants.iter().flat_map(|(label, setup)| slide(demo, label, setup)).collect();
+    let runs = variants.into_iter().map(|(label, setup)| {
+        let mut played = Playthrough::play(demo, setup.clone());
+        played
+            .problems
+            .extend(picture_problem(demo, setup == *original, &played.pictures).map(str::to_owned));
+        (label, played)
+    });
+    let pictures = demo.pictures.iter().map(|picture| {
+        let demo = Rc::new(demo.for_picture(picture));
+        let played = Playthrough::play(&demo, demo.cluster().expect("only a cluster has pictures").clone());
+        (format!("the picture {:?}", picture.title), played)
+    });
+    runs.chain(slides).chain(pictures).collect()
 }

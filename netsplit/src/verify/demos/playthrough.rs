@@ -1,14 +1,20 @@
 //! Plays a demo once, like a viewer who follows all steps and then presses every button.
 
+use crate::live_run::AddressedRun;
 use crate::report::diagnostic_line;
 use crate::verify::pictures::check_drawing;
+use judge::PictureOptions;
 use live::LiveSimulator;
 use picture::PictureHistory;
-use protocol::PICTURE_FIELD;
-use protocol::live::{LiveRun, LiveSetup, Place, SessionRecord};
+use protocol::failure::RunPlan;
+use protocol::live::{LiveRun, LiveSetup, Place, SessionRecord, ViewTransition};
+use protocol::{PICTURE_FIELD, PictureFrame};
 use std::rc::Rc;
-use trace::{CurrentViews, ProcessId, Severity, Time, Value};
-use tracks::demo::{Demo, DemoAction, DemoButton, DemoCaption, DemoStep, Guide, StepOutcome, UNKNOWN_VALUE};
+use trace::{CurrentViews, Diagnostic, ProcessId, Severity, Time, Value};
+use tracks::demo::{
+    Demo, DemoAction, DemoButton, DemoCaption, DemoStep, Guide, StepMoment, StepOutcome, StepScene,
+    UNKNOWN_VALUE,
+};
 
 const SLICE: Time = Time::from_ms(100);
 /// The cluster gets this time to react to a button.
@@ -19,6 +25,11 @@ pub struct Playthrough {
     pub problems: Vec<String>,
     /// The picture at the end of each step that reached its goal.
     pub pictures: Vec<Option<Value>>,
+    /// The result of each of these steps.
+    pub results: Vec<String>,
+    ends: Vec<Place>,
+    /// The frames of a task's picture function.
+    frames: PictureHistory,
     simulator: LiveSimulator,
     run: LiveRun,
     guide: Guide,
@@ -35,8 +46,11 @@ impl Playthrough {
             lines: Vec::new(),
             problems: Vec::new(),
             pictures: Vec::new(),
+            results: Vec::new(),
+            ends: Vec::new(),
+            frames: PictureHistory::default(),
             simulator: judge::live_simulator(),
-            is_original: record.setup == demo.setup && record.steps.is_empty(),
+            is_original: record.start.cluster() == demo.cluster() && record.steps.is_empty(),
             run: LiveRun::new(record),
             guide: Guide::new(Rc::clone(demo)),
             place: Place::default(),
@@ -48,14 +62,68 @@ impl Playthrough {
     pub fn play(demo: &Rc<Demo>, setup: LiveSetup) -> Self {
         let mut this = Self::new(demo, SessionRecord::new(setup));
         this.wait(Time::ZERO);
-        if this.run.end.is_none()
-            && demo.steps.iter().enumerate().all(|(index, step)| this.play_step(index, step))
+        this.follow(demo)
+    }
+
+    /// Begins with the judged run, as the page does.
+    pub fn play_run(demo: &Rc<Demo>, AddressedRun { start, report, .. }: &AddressedRun) -> Self {
+        let mut this = Self::new(demo, SessionRecord::new(start.clone()));
+        this.run.adopt(report.trace.clone());
+        this.place = Place::scenario_start(&report.trace);
+        let plan =
+            RunPlan::Seeded { scenario: start.name.clone(), seed: start.seed, parts: start.parts.clone() };
+        let exact = demo.fixed_events(&report.trace);
+        let options =
+            PictureOptions { spec: start.picture.as_ref(), exact: &exact, ..PictureOptions::default() };
+        let badges =
+            judge::badges(&start.program, &plan, start.events, options).expect("the run has started before");
+        this.add_frames(badges.pictures);
+        let views = this.run.adopt_views(badges.views);
+        this.note_captions(&views);
+        this.follow(demo)
+    }
+
+    /// Plays a session up to a place, and draws it there.
+    pub fn picture_at(demo: &Rc<Demo>, record: SessionRecord, place: Place) -> Option<Value> {
+        let mut this = Self::new(demo, record);
+        this.advance(place.at);
+        this.place = place;
+        this.picture()
+    }
+
+    /// Returns the demo for the second run of a pair, which only shares the clock. So it stops where this one has.
+    #[must_use]
+    pub fn as_follower(&self, demo: &Demo) -> Demo {
+        let stop = |(step, end): (&DemoStep, &Place)| DemoStep {
+            stop_at: step.stop_at.or(Some(StepMoment::of_place(&self.run.trace, *end))),
+            until: Vec::new(),
+            for_ms: 0,
+            result: String::new(),
+            is_literal: true,
+            ..step.clone()
+        };
+        let steps = demo.steps.iter().zip(&self.ends).map(stop).collect();
+        Demo { steps, captions: Vec::new(), buttons: Vec::new(), ..demo.clone() }
+    }
+
+    /// Returns a problem for each role and each hidden name that belongs to no process of the run.
+    pub fn unknown_names(&self, demo: &Demo) -> Vec<String> {
+        let roles = demo.cast.roles.iter().chain(demo.steps.iter().flat_map(|step| &step.roles));
+        let is_unknown =
+            |name: &&String| self.run.trace.processes.iter().all(|process| process.name != **name);
+        let names = roles.map(|(name, _)| name).chain(&demo.cast.hidden).filter(is_unknown);
+        names.map(|name| format!("the run has no process {name}")).collect()
+    }
+
+    fn follow(mut self, demo: &Demo) -> Self {
+        if self.run.end.is_none()
+            && demo.steps.iter().enumerate().all(|(index, step)| self.play_step(index, step))
         {
-            demo.buttons.iter().for_each(|button| this.press(button));
-            this.report_unused();
+            demo.buttons.iter().for_each(|button| self.press(button));
+            self.report_unused();
         }
-        this.report_errors(demo);
-        this
+        self.report_errors(demo);
+        self
     }
 
     /// Plays the run of one position of the slider.
@@ -72,7 +140,9 @@ impl Playthrough {
     fn report_errors(&mut self, demo: &Demo) {
         let frames = self.run.diagnostics.iter_mut().flat_map(|diagnostic| &mut diagnostic.frames);
         frames.for_each(|frame| frame.line += demo.starter_offset);
-        let errors = self.run.diagnostics.iter().filter(|diagnostic| diagnostic.severity != Severity::Note);
+        // A task's starter and its mistakes may raise errors, and its solution is verified with the task.
+        let is_own = |diagnostic: &&Diagnostic| diagnostic.severity != Severity::Note && demo.run().is_none();
+        let errors = self.run.diagnostics.iter().filter(is_own);
         self.problems.extend(errors.map(diagnostic_line).chain(self.run.end.clone()));
         self.problems.extend(self.run.skipped().map(|skipped| format!("{:?} is impossible", skipped.action)));
     }
@@ -93,7 +163,11 @@ impl Playthrough {
         }
         let is_reached = self.finish_step(index, number);
         let scene = self.guide.scene(&self.run, index);
-        if is_reached && step.has_scene() && scene.is_none_or(|scene| scene.place.at >= self.place.at) {
+        let ends_late = |scene: StepScene| match step.stop_at {
+            Some(_) => scene.place >= self.place,
+            None => scene.place.at >= self.place.at,
+        };
+        if is_reached && step.has_scene() && scene.is_none_or(ends_late) {
             self.problems.push(format!("the scene of step {number} doesn't end before the step does"));
         }
         is_reached
@@ -110,6 +184,8 @@ impl Playthrough {
         };
         self.move_to(place);
         self.draw(number);
+        self.results.extend(result.clone());
+        self.ends.push(place);
         match &result {
             Some(result) => self.check_text(result),
             None => self.problems.push(format!("step {number} hasn't reached its goal by {}", place.at)),
@@ -128,7 +204,7 @@ impl Playthrough {
     fn read_texts(&mut self, step: &DemoStep) {
         let templates =
             [&step.text].into_iter().chain(&step.question).chain(&step.choices).chain([&step.button]);
-        for template in templates {
+        for template in templates.filter(|_| step.has_introduction() && !step.is_literal) {
             let text = self.guide.text(&self.run, self.place, template);
             self.check_text(&text);
             if self.is_original {
@@ -164,12 +240,34 @@ impl Playthrough {
     }
 
     fn advance(&mut self, until: Time) {
-        while let Some(request) = self.run.request(until) {
-            for view in self.run.apply(self.simulator.slice(request)).views {
-                let is_complete = |(title, text): (String, String)| !(title + &text).contains(UNKNOWN_VALUE);
-                self.unseen_captions
-                    .retain(|caption| !caption.describe(&self.run.trace, &view).is_some_and(is_complete));
-            }
+        while let Some(request) =
+            self.run.request(until).filter(|_| !self.run.is_known(until) || !self.run.is_current())
+        {
+            let mut slice = self.simulator.slice(request);
+            self.frames.truncate(slice.kept_events);
+            self.add_frames(
+                slice
+                    .scenario
+                    .as_mut()
+                    .map(|part| std::mem::take(&mut part.badges.pictures))
+                    .unwrap_or_default(),
+            );
+            let views = self.run.apply(slice).views;
+            self.note_captions(&views);
+        }
+    }
+
+    fn add_frames(&mut self, frames: Vec<PictureFrame>) {
+        for PictureFrame { event, at, source, part } in frames {
+            self.frames.add(event, at, source, part);
+        }
+    }
+
+    fn note_captions(&mut self, views: &[ViewTransition]) {
+        let is_complete = |(title, text): (String, String)| !(title + &text).contains(UNKNOWN_VALUE);
+        for view in views {
+            self.unseen_captions
+                .retain(|caption| !caption.describe(&self.run.trace, view).is_some_and(is_complete));
         }
     }
 
@@ -191,14 +289,22 @@ impl Playthrough {
         }
     }
 
-    fn draw(&mut self, step: usize) {
+    fn picture(&self) -> Option<Value> {
+        let events = self.place.event_count(&self.run.trace);
+        if !self.frames.is_empty() {
+            return self.frames.data(&self.run.trace, events);
+        }
         let (mut views, mut history) = (CurrentViews::default(), PictureHistory::default());
         for view in &self.run.views {
             views.apply(view);
             let part = views.get(view.process).and_then(|view| view.get(PICTURE_FIELD));
             history.add(view.event, view.at, Some(view.process), part.cloned());
         }
-        let data = history.data(&self.run.trace, self.place.event_count(&self.run.trace));
+        history.data(&self.run.trace, events)
+    }
+
+    fn draw(&mut self, step: usize) {
+        let data = self.picture();
         let flaw = data.as_ref().and_then(|data| check_drawing(data).err());
         self.problems.extend(flaw.map(|flaw| format!("the picture after step {step} has a flaw: {flaw}")));
         self.pictures.push(data);

@@ -15,9 +15,23 @@ pub struct ClusterCast {
     pub named: String,
     /// The picture of the data draws the nodes itself, so it gets all the room at first.
     pub is_picture_alone: bool,
+    /// The picture of the data carries the idea, so the stage is only a strip.
+    pub is_picture_first: bool,
+    /// A scenario's run has clients that each send one request, and nodes that never talk to each other. So many clients
+    /// share a seat, and only the links in use are drawn.
+    pub is_scenario: bool,
 }
 
 impl ClusterCast {
+    /// More clients than this share one seat.
+    pub(super) const fn clients_max(&self) -> usize {
+        match (self.is_picture_first, self.is_scenario) {
+            (true, _) => 3,
+            (false, true) => 6,
+            (false, false) => usize::MAX,
+        }
+    }
+
     pub(super) fn hides(&self, trace: &Trace, process: ProcessId) -> bool {
         trace.processes.get(process.index()).is_some_and(|info| self.hidden.contains(&info.name))
     }

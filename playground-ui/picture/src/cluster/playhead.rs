@@ -59,21 +59,29 @@ impl Playhead {
         self.chosen_slowdown.or(automatic).unwrap_or(SLOWDOWNS[SLOWDOWNS.len() - 1]).max(1)
     }
 
-    /// Plays for `elapsed_ms` of real time, but not beyond `stop`.
-    pub fn advance(&mut self, trace: &Trace, index: &ClusterIndex, elapsed_ms: f64, stop: RunCursor) {
-        let mut budget = elapsed_ms * 1_000.0 / f64::from(self.slowdown(index));
+    /// Plays for `elapsed_ms` of real time, but not beyond `stop`. Returns the time that is left over.
+    pub fn advance(&mut self, trace: &Trace, index: &ClusterIndex, elapsed_ms: f64, stop: RunCursor) -> f64 {
+        let micros_per_ms = 1_000.0 / f64::from(self.slowdown(index));
+        let mut budget = elapsed_ms * micros_per_ms;
         let waves = index.flights.waves.split(self.cursor.events).1.iter();
         for (arrival, at) in waves.take_while(|(arrival, _)| arrival.index() < stop.events) {
             budget = self.glide(trace, index, budget, RunCursor { at: *at, events: arrival.index() });
             let duration = self.wave_duration(index);
             self.wave += budget / duration;
             if self.wave < 1.0 {
-                return;
+                return 0.0;
             }
             (budget, self.wave) = ((self.wave - 1.0) * duration, 0.0);
             self.cursor.events += 1;
         }
-        self.glide(trace, index, budget, stop);
+        self.glide(trace, index, budget, stop) / micros_per_ms
+    }
+
+    /// Returns how many ms of real time it takes to play up to `stop`.
+    #[must_use]
+    pub fn duration_ms(mut self, trace: &Trace, index: &ClusterIndex, stop: RunCursor) -> f64 {
+        const AMPLE_MS: f64 = 1e11;
+        AMPLE_MS - self.advance(trace, index, AMPLE_MS, stop)
     }
 
     /// Waves hurry if there are many of them, above all while they hold up other messages.

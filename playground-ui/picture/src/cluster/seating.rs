@@ -75,6 +75,9 @@ impl ClusterLayout {
         let mut layout =
             Seating { index, state, size, nodes, clients, services, node_needs, shape, has_ring }.best();
         share_row_room(&mut layout.seats, &layout.walls, size);
+        for client in &state.merged_clients {
+            layout.seats[client.index()] = layout.seat(state.merged_clients[0]);
+        }
         layout
     }
 }

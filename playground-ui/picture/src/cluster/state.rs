@@ -28,6 +28,8 @@ pub struct ClusterState {
     pub is_tier: bool,
     /// The length of the longest queue of the run, so that all queues are drawn to one scale.
     pub queue_max: usize,
+    /// These clients share the seat of the first one, which shows the latest of their requests.
+    pub merged_clients: Vec<ProcessId>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -89,6 +91,7 @@ impl ClusterIndex {
         state.is_tier = self.is_tier(trace);
         state.queue_max = self.looks.queue_max;
         state.mark_nodes_ahead();
+        state.merge_clients(self.cast().clients_max());
         state
     }
 
@@ -142,6 +145,13 @@ impl ClusterState {
         self.shown().filter(|process| process.kind == ProcessKind::Node)
     }
 
+    /// Counts the nodes that could vote. A node with another role, such as a storage server, is no member.
+    #[must_use]
+    pub fn voters(&self) -> usize {
+        let is_member = |role: &str| !["storage", "client", "learner"].contains(&role);
+        self.nodes().filter(|node| node.look.role.as_deref().is_none_or(is_member)).count()
+    }
+
     /// Returns whether the top edge of the stage may have to name faults or programs.
     #[must_use]
     pub fn has_heading(&self) -> bool {
@@ -173,6 +183,47 @@ impl ClusterState {
                 .chain(used)
                 .collect();
         }
+    }
+
+    /// Links the servers that talk to each other in this run, so that a viewer can pick those links.
+    pub fn show_used_links(&mut self) {
+        let is_server = |id: &ProcessId| self.processes[id.index()].kind != ProcessKind::Client;
+        if self.routes.is_empty() {
+            self.show_all_links();
+        } else if self.links.is_empty() {
+            self.links = self
+                .routes
+                .iter()
+                .copied()
+                .filter(|(one, other)| is_server(one) && is_server(other))
+                .collect();
+        }
+    }
+
+    /// Takes pairs of a name and a role, for the processes that have neither a role nor a fault to show.
+    pub fn add_roles(&mut self, roles: &[(String, String)]) {
+        let is_plain = |process: &&mut ProcessPicture| {
+            process.role.is_none() && process.look.role.is_none() && process.status.is_none()
+        };
+        self.processes
+            .iter_mut()
+            .filter(is_plain)
+            .for_each(|process| process.role = entry_of(roles, &process.name));
+    }
+
+    fn merge_clients(&mut self, clients_max: usize) {
+        let clients: Vec<_> = self.shown().filter(|process| process.kind == ProcessKind::Client).collect();
+        if clients.len() <= clients_max {
+            return;
+        }
+        let last_event =
+            |client: &&&ProcessPicture| client.call.map(|call| call.returned.unwrap_or(call.invoked));
+        let latest = clients.iter().rev().max_by_key(last_event).expect("there are clients");
+        let role = Some(format!("{} clients", clients.len()));
+        let shown = ProcessPicture { id: clients[0].id, role, home: None, ..(*latest).clone() };
+        self.merged_clients = clients.iter().map(|client| client.id).collect();
+        self.merged_clients.iter().for_each(|client| self.processes[client.index()].is_hidden = true);
+        self.processes[self.merged_clients[0].index()] = shown;
     }
 
     fn neighbour_links(&self) -> impl Iterator<Item = (ProcessId, ProcessId)> {

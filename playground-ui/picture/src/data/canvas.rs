@@ -153,7 +153,7 @@ impl PictureCanvas<'_> {
         x.min(self.drawing.width - half).max(half)
     }
 
-    /// Draws the mark of an item that has changed or that the failure message names.
+    /// Draws the mark of an item that has changed or that the text names.
     pub fn halo(&mut self, item: &PictureItem<'_>, area: LabelArea, radius: f64) {
         if item.is_named || item.is_changed {
             self.rectangle(

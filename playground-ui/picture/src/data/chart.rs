@@ -72,7 +72,7 @@ fn read_lines<'a>(canvas: &mut PictureCanvas<'_>, data: &'a Value) -> Result<Vec
     let mut lines = Vec::new();
     for (name, series) in pairs(data, "series")? {
         let mut item = canvas.reader.item(if series.get("points").is_some() { series } else { &Value::Null });
-        (item.label, item.is_named) = (printable(name), canvas.reader.names(name, ""));
+        (item.label, item.is_named) = (printable(name), canvas.reader.names(subject_of(name), ""));
         item.color = item.color.or_else(|| Some(canvas.reader.color(name)));
         let point = |(index, point): (usize, &Value)| match list(point) {
             [x, y] => number(x).zip(amount(y)),
@@ -274,4 +274,9 @@ fn standing_bars(
         .step_by(stride)
         .map(|(index, row)| (index as f64 + 0.5, row.name.label.clone()));
     x.draw(canvas, &ticks.collect::<Vec<_>>(), &text_of(field(data, "x_unit")));
+}
+
+/// A text calls the line "n3: backoff" by its first part.
+fn subject_of(name: &str) -> &str {
+    name.split_once(": ").map_or(name, |(subject, _)| subject)
 }

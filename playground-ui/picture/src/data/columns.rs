@@ -86,8 +86,8 @@ pub fn table(canvas: &mut PictureCanvas<'_>, data: &Value) -> Result<(), String>
     let mut grid = RowGrid::new(GridKind::Table, rows);
     grid.lengths.fill(heads.len());
     for head in heads {
-        let is_framed = canvas.reader.names(&head, &canvas.reader.unit);
-        grid.columns.push(GridColumn { head, is_framed, ..GridColumn::default() });
+        let is_named = canvas.reader.names(&head, &canvas.reader.unit);
+        grid.columns.push(GridColumn { head, is_framed: is_named, is_named, ..GridColumn::default() });
     }
     if is_set(data, "differences") {
         grid.mark_differences();
@@ -112,8 +112,13 @@ impl RowGrid<'_> {
             let from = next.unwrap_or(first).max(first);
             let (start, commit) = (self.columns.len() - (from - first) as usize, position("commit", row.key));
             for head in (from..end).map(|position| position.to_string()) {
-                let is_framed = reader.names(&head, unit);
-                self.columns.push(GridColumn { head, is_framed, ..GridColumn::default() });
+                let is_named = reader.names(&head, unit);
+                self.columns.push(GridColumn {
+                    head,
+                    is_framed: is_named,
+                    is_named,
+                    ..GridColumn::default()
+                });
             }
             next = Some(from.max(end));
             for item in &mut row.items {

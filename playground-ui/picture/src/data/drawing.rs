@@ -1,5 +1,7 @@
 //! A finished drawing: shapes for the page, a standalone SVG, lines of text, and a check of its labels.
 
+use super::NamedPhrase;
+use super::item::COLORS;
 use super::text::Font;
 use crate::StagePoint;
 use html_escape::encode_text as escape;
@@ -13,6 +15,10 @@ pub struct Drawing {
     pub width: f64,
     pub height: f64,
     pub groups: Vec<ShapeGroup>,
+    /// The labels that the text of [`super::DrawingOptions::named`] has.
+    pub names: Vec<NamedPhrase>,
+    /// The value that each colour stands for.
+    pub(super) color_owners: [Option<String>; COLORS],
     pub(super) lines: Vec<String>,
     pub(super) error: Option<String>,
     /// How much lower the picture could be drawn without folding more.
@@ -92,6 +98,23 @@ impl Drawing {
     #[must_use]
     pub fn to_text(&self) -> String {
         self.lines.join("\n")
+    }
+
+    /// Returns the named labels that are folded away or left out.
+    pub fn hidden_names(&self) -> impl Iterator<Item = &str> {
+        let shows = |group: &ShapeGroup, label: &str| {
+            group.shapes.iter().any(|shape| match shape {
+                DrawnShape::Text { text, .. } => {
+                    text == label || text.split([':', ' ']).any(|word| word == label)
+                }
+                // An item is in view even if its label is shortened.
+                DrawnShape::Path { class, .. } => {
+                    *class == "d-named" && group.tooltip.as_ref().is_some_and(|text| text.starts_with(label))
+                }
+            })
+        };
+        let labels = self.names.iter().map(|name| name.label.as_str());
+        labels.filter(move |label| !self.groups.iter().any(|group| shows(group, label)))
     }
 
     /// The attribute `data-theme="dark"` on the root element selects the dark theme.

@@ -25,8 +25,9 @@ pub struct GridColumn {
     pub head: String,
     pub urgency: u8,
     pub width: f64,
-    /// A red frame surrounds a conflict, or the column that the failure message names.
+    /// A frame surrounds a conflict, and the column that the text names.
     pub is_framed: bool,
+    pub is_named: bool,
     /// Whether most rows have an item here, so that a missing one is a difference.
     pub is_expected: bool,
 }
@@ -300,11 +301,13 @@ impl<'a> RowGrid<'a> {
 
     fn draw_frames(&self, canvas: &mut PictureCanvas<'_>, places: &[(FoldedPart, f64, f64)], top: f64) {
         for (part, x, width) in places {
-            if matches!(part, FoldedPart::Shown(place) if self.columns[*place].is_framed) && canvas.top > top
+            if let FoldedPart::Shown(place) = part
+                && self.columns[*place].is_framed
+                && canvas.top > top
             {
                 canvas.group(PaintLayer::Front, self.head(part), "", *x, top);
                 canvas.rectangle(
-                    "d-named",
+                    if self.columns[*place].is_named { "d-named" } else { "d-conflict" },
                     LabelArea::new(*x, top, *width, canvas.top - top).grown(2.5),
                     6.0,
                 );

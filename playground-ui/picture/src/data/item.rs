@@ -1,5 +1,6 @@
-//! Reads items and rows from plain data, chooses their colours, and finds those that a failure message names.
+//! Reads items and rows from plain data, chooses their colours, and finds those that a text names.
 
+use super::naming::TextNaming;
 use super::text::{Font, printable, spaced, text_of};
 use std::collections::BTreeMap;
 use trace::Value;
@@ -85,7 +86,7 @@ pub struct PictureItem<'a> {
     pub is_changed: bool,
     /// Whether only crashed nodes have given this item.
     pub is_down: bool,
-    /// Whether the failure message names this item.
+    /// Whether the caption or the failure message names this item.
     pub is_named: bool,
 }
 
@@ -147,7 +148,7 @@ impl PictureItem<'_> {
             (self.tone != ItemTone::Plain, self.tone.name()),
             (self.is_changed, "changed"),
             (self.is_down, "down"),
-            (self.is_named, "named by the failed check"),
+            (self.is_named, "named in the text"),
         ];
         let details: Vec<&str> = details.iter().filter(|(is_so, _)| *is_so).map(|(_, text)| *text).collect();
         if details.is_empty() {
@@ -175,17 +176,17 @@ impl PictureRow<'_> {
 /// What the pictures of one drawing share while their items are read.
 #[derive(Debug, Clone, Default)]
 pub struct PictureReader {
-    pub failure: String,
+    pub naming: TextNaming,
     pub unit: String,
     /// The notes below the pictures give their room to the rows.
     pub drops_notes: bool,
-    /// How many items with each label the failure message has named, and whether some item is `bad`.
+    /// How many items with each label the text has named, and whether some item is `bad`.
     named: BTreeMap<String, usize>,
     has_bad: bool,
-    /// Labels that aren't marked although the message has them.
+    /// Labels that aren't marked although the text has them.
     ignored: Vec<String>,
     /// The value that each colour stands for.
-    owners: [Option<String>; COLORS],
+    pub owners: [Option<String>; COLORS],
 }
 
 impl PictureReader {
@@ -271,8 +272,8 @@ impl PictureReader {
 
     /// A number follows the `head` of its column, or else the picture's unit.
     pub fn names_item(&mut self, label: &str, head: Option<&str>) -> bool {
-        let is_named = self.names(label, head.unwrap_or(&self.unit))
-            && !self.ignored.iter().any(|ignored| ignored == label);
+        let is_named = !self.ignored.iter().any(|ignored| ignored == label)
+            && self.names(label, head.unwrap_or(&self.unit));
         if is_named {
             *self.named.entry(label.to_owned()).or_default() += 1;
         }
@@ -296,29 +297,7 @@ impl PictureReader {
         (self.has_bad, self.named, self.ignored) = (false, BTreeMap::new(), Vec::new());
     }
 
-    /// Whether the failure message has the label as whole words. A number must follow its unit, as in "index 3",
-    /// because messages are full of times and counts. So must the word "a", unless it is quoted.
     pub fn names(&self, label: &str, unit: &str) -> bool {
-        if self.failure.is_empty() || !label.chars().any(char::is_alphanumeric) {
-            return false;
-        }
-        let is_joined = |character: char| character.is_alphanumeric() || matches!(character, '_' | '-');
-        let follows = |before: &str, word: &str| {
-            let rest = before.to_lowercase().strip_suffix(&(word.to_lowercase() + " ")).map(str::to_owned);
-            !word.is_empty() && rest.is_some_and(|rest| !rest.ends_with(is_joined))
-        };
-        let is_number = label.starts_with(|first: char| first.is_ascii_digit() || first == '-')
-            && label.trim_end_matches(" ms").chars().all(|character| !character.is_alphabetic());
-        self.failure.match_indices(label).any(|(start, _)| {
-            let (before, after) = (&self.failure[..start], &self.failure[start + label.len()..]);
-            let goes_on = after.strip_prefix(['.', ',']).unwrap_or(after).starts_with(is_joined);
-            let is_meant = match label {
-                "a" | "A" => {
-                    before.ends_with(['"', '\'', '`']) || follows(before, "key") || follows(before, unit)
-                }
-                _ => !is_number || follows(before, unit),
-            };
-            is_meant && !goes_on && !before.ends_with(is_joined)
-        })
+        self.naming.names(label, unit)
     }
 }

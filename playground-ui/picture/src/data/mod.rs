@@ -23,6 +23,7 @@ mod history;
 mod item;
 mod merge;
 mod moments;
+mod naming;
 mod ring;
 mod scale;
 mod spans;
@@ -36,6 +37,8 @@ pub use drawing::{Drawing, DrawnShape, ShapeGroup};
 pub(crate) use fold::{order_by, spread};
 pub use history::PictureHistory;
 use item::{PictureItem, PictureReader, field, list};
+pub use naming::NamedPhrase;
+use naming::TextNaming;
 pub use text::text_width;
 use text::{Font, text_of};
 use trace::Value;
@@ -69,18 +72,24 @@ const OVERLAP: f64 = 6.0;
 /// A lower picture moves closer to its title.
 const LOW_HEIGHT: f64 = 280.0;
 const LINE: f64 = 16.0;
+/// A picture shrinks in these steps. After the last one, its smallest text is hard to read.
+const ZOOMS: [f64; 4] = [1.0, 1.12, 1.25, 1.45];
+/// A longer note beside a row is no role.
+const ROLE_CHARS_MAX: usize = 16;
 
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct DrawingOptions<'a> {
     pub width: f64,
     pub height_max: f64,
-    /// The message of a failed check. The rows and items that it names are marked.
-    pub failure: Option<&'a str>,
+    /// A caption, or the message of a failed check. The rows and items that it names are marked, and folded last.
+    pub named: Option<&'a str>,
+    /// A picture that stands beside this one. Equal values get the same colour in both.
+    pub beside: Option<&'a Value>,
 }
 
 impl Default for DrawingOptions<'_> {
     fn default() -> Self {
-        Self { width: 460.0, height_max: 340.0, failure: None }
+        Self { width: 460.0, height_max: 340.0, named: None, beside: None }
     }
 }
 
@@ -107,11 +116,28 @@ pub fn draw_tightly(data: &Value, options: &DrawingOptions<'_>, reserve: f64) ->
     best
 }
 
+/// Returns by how much the picture must shrink to show everything that the text names. That is 1 if shrinking doesn't help.
+#[must_use]
+pub fn zoom_for_names(data: &Value, options: &DrawingOptions<'_>) -> f64 {
+    let shows_names = |zoom: &f64| {
+        let larger =
+            DrawingOptions { width: options.width * zoom, height_max: options.height_max * zoom, ..*options };
+        draw_picture(data, &larger).hidden_names().next().is_none()
+    };
+    ZOOMS.into_iter().find(shows_names).unwrap_or(1.0)
+}
+
+fn pictures_of(data: &Value) -> impl Iterator<Item = &Value> {
+    list(data).iter().filter(|picture| **picture != Value::Null).take(PICTURES_MAX)
+}
+
 fn draw_all(data: &Value, options: &DrawingOptions<'_>, drops_notes: bool) -> Drawing {
-    let pictures: Vec<&Value> =
-        list(data).iter().filter(|picture| **picture != Value::Null).take(PICTURES_MAX).collect();
+    let pictures: Vec<&Value> = pictures_of(data).collect();
     let mut reader = PictureReader::default();
-    reader.failure = options.failure.unwrap_or("").to_owned();
+    if let Some(other) = options.beside {
+        reader.owners = draw_picture(other, &DrawingOptions::default()).color_owners;
+    }
+    reader.naming = TextNaming::new(options.named.unwrap_or_default());
     reader.drops_notes = drops_notes;
     // These values get their colours first, in this order.
     for color in pictures.iter().flat_map(|picture| list(field(picture, "colors"))) {
@@ -128,7 +154,7 @@ fn draw_all(data: &Value, options: &DrawingOptions<'_>, drops_notes: bool) -> Dr
             draw_one(pictures[index], &mut reader, width, share)
         });
     }
-    combine(parts, width, is_row)
+    Drawing { color_owners: reader.owners, ..combine(parts, width, is_row) }
 }
 
 fn share_height(parts: &mut [Drawing], height: f64, redraw: &mut dyn FnMut(usize, f64) -> Drawing) {
@@ -164,6 +190,7 @@ fn combine(parts: Vec<Drawing>, width: f64, is_row: bool) -> Drawing {
             last = group.key;
         }
         whole.lines.append(&mut part.lines);
+        whole.names.append(&mut part.names);
         whole.folded += part.folded;
         whole.error = whole.error.or(part.error);
         whole.height = whole.height.max(y + part.height);
@@ -235,7 +262,8 @@ fn draw_framed(
         canvas.top = canvas.top.max(lowest) + if notes.is_empty() { 0.0 } else { 10.0 };
     }
     draw_note(&mut canvas, &note, &notes, kind.is_some_and(|kind| kind.is_centred));
-    Ok(Drawing { height: (canvas.top + MARGIN - 0.01).ceil(), ..canvas.drawing })
+    let names = canvas.reader.naming.take_found();
+    Ok(Drawing { height: (canvas.top + MARGIN - 0.01).ceil(), names, ..canvas.drawing })
 }
 
 fn draw_note(canvas: &mut PictureCanvas<'_>, note: &PictureItem<'_>, lines: &[String], is_centred: bool) {
@@ -262,4 +290,15 @@ pub fn ring_order(data: &Value) -> Vec<String> {
         }
     }
     order
+}
+
+/// Returns the name of each row whose note is a role, such as "head", with that role. A note with a number is a measurement.
+#[must_use]
+pub fn row_roles(data: &Value) -> Vec<(String, String)> {
+    let notes = pictures_of(data).flat_map(|picture| item::pairs(picture, "notes").unwrap_or_default());
+    let is_role = |note: &&str| {
+        (1..=ROLE_CHARS_MAX).contains(&note.len())
+            && note.chars().all(|letter| letter.is_alphabetic() || letter == ' ')
+    };
+    notes.filter_map(|(row, note)| Some((row.clone(), note.as_text().filter(is_role)?.to_owned()))).collect()
 }

@@ -16,7 +16,7 @@ fn draw(text: &str) -> Drawing {
 }
 
 fn draw_failed(text: &str, failure: Option<&str>) -> Drawing {
-    let drawing = draw_picture(&json(text), &DrawingOptions { failure, ..DrawingOptions::default() });
+    let drawing = draw_picture(&json(text), &DrawingOptions { named: failure, ..DrawingOptions::default() });
     assert_eq!(drawing.problems(), [""; 0]);
     drawing
 }

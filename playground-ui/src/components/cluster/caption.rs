@@ -1,10 +1,10 @@
 //! The sentence under the stage. It explains a key moment, or describes the event at which the clock stands.
 
-use super::ClusterViewProps;
+use super::{ClusterViewProps, marked_text};
 use crate::components::protect_code;
 use crate::describe;
 use crate::hooks::use_player;
-use crate::player::Player;
+use crate::player::{MomentTone, Player};
 use crate::strings::cluster as texts;
 use picture::RunCursor;
 use yew::prelude::*;
@@ -28,14 +28,15 @@ pub fn ClusterCaption(props: &ClusterViewProps) -> Html {
                 if playback.is_live() {
                     { texts::at_time(moment.cursor.at.as_ms()) }
                 }
-                <strong>{ protect_code(&moment.title) }</strong>{ " " }{ protect_code(&moment.text) }
+                <strong>{ protect_code(&moment.title) }</strong>{ " " }
+                if moment.tone == MomentTone::Failure { { marked_text(&props.player, &moment.text) } } else { { protect_code(&moment.text) } }
             </p>
         },
         (None, None) => html! { <p class="quiet">{ texts::WHILE_PLAYING }</p> },
         (None, Some(None)) => html! { <p class="quiet">{ texts::AT_START }</p> },
         (None, Some(_)) if playback.has_ended() => html! { <p>{ texts::AT_END }</p> },
         (None, Some(Some(event))) => {
-            html! { <p>{ protect_code(&describe::sentence(playback.trace(), event)) }</p> }
+            html! { <p>{ protect_code(&describe::caption::caption(playback.trace(), event)) }</p> }
         }
     };
     html! { <div {class} data-test="caption" data-clamped="true" aria-live="polite">{ sentence }</div> }
@@ -47,7 +48,17 @@ fn subject(player: &Player) -> Option<RunCursor> {
     if playback.is_on_event() {
         return Some(now);
     }
-    let latest = playback.moment_marks().map(|(cursor, _)| cursor).filter(|cursor| *cursor <= now).max();
-    latest
+    playback
+        .latest_moment()
         .filter(|cursor| playback.is_live() || (now.at - cursor.at).0 / MOMENT_HOPS < playback.index.hop().0)
+}
+
+/// Tells the last key moment, for a view whose steps have taken the place of the caption.
+pub fn latest_moment(player: &Player) -> Option<Html> {
+    let playback = player.playback();
+    let moment = playback.moment_at(playback.latest_moment()?)?;
+    let (time, title) = (texts::at_time(moment.cursor.at.as_ms()), protect_code(&moment.title));
+    Some(
+        html! { <p class="guide-moment">{ time }<strong>{ title }</strong>{ " " }{ protect_code(&moment.text) }</p> },
+    )
 }

@@ -4,6 +4,7 @@
 mod caption;
 mod gestures;
 mod legend;
+mod marks;
 mod motion;
 mod network;
 mod process;
@@ -14,7 +15,9 @@ mod still;
 mod text;
 mod transport;
 
+pub use caption::latest_moment;
 pub use gestures::ClusterPick;
+pub use marks::{MarkedText, marked_text};
 pub use scene::{ClusterScene, SceneSwitch};
 pub use still::ClusterStill;
 pub use text::ClusterText;
@@ -29,7 +32,9 @@ use crate::view::is_framed;
 use caption::ClusterCaption;
 use legend::ClusterLegend;
 use picture::ClusterTarget;
+use std::rc::Rc;
 use trace::{EventId, ProcessId, Time};
+use tracks::Poster;
 use transport::TransportBar;
 use yew::prelude::*;
 
@@ -58,6 +63,12 @@ pub struct ClusterViewProps {
     /// Magnifies the stage as far as possible, and leaves out the footer.
     #[prop_or_default]
     pub is_projected: bool,
+    /// A picture that stands in for the run's own, until the clock runs.
+    #[prop_or_default]
+    pub poster: Option<Rc<Poster>>,
+    /// The player of the run beside this one, whose colours the picture takes.
+    #[prop_or_default]
+    pub colors_of: Option<Player>,
     /// Draws the scene in another way, such as beside that of a second run.
     #[prop_or_default]
     pub scene: Option<Callback<ClusterViewProps, Html>>,

@@ -7,10 +7,12 @@ use crate::hooks::{AssumedSize, use_player, use_size, use_text_scale, with_assum
 use crate::player::Player;
 use crate::prerender;
 use crate::route::Route;
-use crate::strings::cluster as texts;
-use crate::view::{PageView, fragment};
+use crate::strings::{cluster as texts, live_run};
+use crate::view::{PageView, fragment, parameter};
 use picture::{DrawingOptions, draw_picture};
+use std::rc::Rc;
 use trace::ProcessKind;
+use tracks::Poster;
 use yew::prelude::*;
 
 /// A larger box magnifies the picture, as the stage does with the cluster.
@@ -39,7 +41,7 @@ pub fn ClusterScene(props: &ClusterViewProps) -> Html {
     let (player, node) = (&props.player, use_node_ref());
     let own_size = use_size(&node, (0.0, 0.0));
     let share = use_player(player, |player| {
-        player.has_picture_box().then(|| if is_one_node(player) { "most" } else { "half" })
+        player.has_picture_box().then(|| if is_strip(player) { "most" } else { "half" })
     });
     let is_alone = use_player(player, Player::is_picture_alone);
     let is_embed = *use_memo((), |()| PageView::current().is_embed());
@@ -48,7 +50,8 @@ pub fn ClusterScene(props: &ClusterViewProps) -> Html {
             is_embed && share.is_some() && !props.is_projected && (1.0..BESIDE_WIDTH_MIN).contains(&size.0);
         let [stage, picture] = if is_alone { [size; 2] } else { shared_out(size, share) };
         let run_picture = html! {
-            <RunPicture player={player.clone()} is_projected={props.is_projected} snug_in={is_snug.then_some(size.1)} />
+            <RunPicture player={player.clone()} is_projected={props.is_projected} snug_in={is_snug.then_some(size.1)}
+                poster={props.poster.clone()} colors_of={props.colors_of.clone()} />
         };
         html! {
             <div ref={&node} class={classes!("cluster-scene", class, is_snug.then_some("is-snug"))} data-picture={share}
@@ -101,7 +104,12 @@ pub fn SceneSwitch(props: &PlayerProps) -> Html {
         [("both", texts::CLUSTER_ONLY), ("cluster", texts::DATA_ONLY), ("data", texts::SHOW_BOTH)];
     let (has_picture, is_alone) =
         use_player(&props.player, |player| (player.has_picture_box(), player.is_picture_alone()));
-    let chosen = use_state(|| None);
+    let chosen = use_state(|| match parameter(&fragment(), "show") {
+        Some("both") => Some(0),
+        Some("cluster") => Some(1),
+        Some("picture") => Some(2),
+        _ => None,
+    });
     let view = chosen.unwrap_or(if is_alone { 2 } else { 0 });
     let (shown, label) = VIEWS[view];
     let onclick = move |_: MouseEvent| chosen.set(Some((view + 1) % VIEWS.len()));
@@ -112,9 +120,10 @@ pub fn SceneSwitch(props: &PlayerProps) -> Html {
     }
 }
 
-/// If one node is the whole story, the cluster has little to show.
-pub fn is_one_node(player: &Player) -> bool {
-    count(player, ProcessKind::Node) <= 1 && count(player, ProcessKind::Service) <= 1
+/// The stage needs little room if the picture carries the idea, or if one node is the whole story.
+pub fn is_strip(player: &Player) -> bool {
+    player.is_picture_first()
+        || (count(player, ProcessKind::Node) <= 1 && count(player, ProcessKind::Service) <= 1)
 }
 
 fn count(player: &Player, kind: ProcessKind) -> usize {
@@ -127,13 +136,21 @@ struct RunPictureProps {
     is_projected: bool,
     /// The height of a snug scene, in which the picture takes only the height that it needs.
     snug_in: Option<f64>,
+    poster: Option<Rc<Poster>>,
+    colors_of: Option<Player>,
 }
 
 #[component]
-fn RunPicture(RunPictureProps { player, is_projected, snug_in }: &RunPictureProps) -> Html {
+fn RunPicture(
+    RunPictureProps { player, is_projected, snug_in, poster, colors_of }: &RunPictureProps,
+) -> Html {
     let node = use_node_ref();
     let (width, height) = use_size(&node, (0.0, 0.0));
-    let (data, failure) = use_player(player, |player| (player.picture(), player.failure()));
+    let (own, named, is_playing) =
+        use_player(player, |player| (player.picture(), player.named_text(), player.is_playing()));
+    let data = poster.as_ref().map(|poster| Rc::new(poster.data.clone())).or(own);
+    let beside =
+        use_player(colors_of.as_ref().unwrap_or(player), Player::picture).filter(|_| colors_of.is_some());
     // The switch can give the whole scene to the picture.
     let snug_in = snug_in.filter(|scene| height < scene - 2.0);
     let text_scale = use_text_scale(width);
@@ -145,11 +162,12 @@ fn RunPicture(RunPictureProps { player, is_projected, snug_in }: &RunPictureProp
     html! {
         <div ref={node} class={classes!("cluster-picture", is_crowded.then_some("is-crowded"))} data-test="run-picture">
             if let Some(data) = data.filter(|_| width > 0.0) {
-                <DataDrawing {data} {failure} width={(width / scale).round()} height_max={height_max.round()}
+                <DataDrawing {data} {named} {beside} shrinks_for_names={!is_playing} width={(width / scale).round()} height_max={height_max.round()}
                     is_centred={snug_in.is_none()} reserve={PageView::current().is_embed().then_some(reserve)} />
             } else {
                 <p>{ texts::NO_DATA }</p>
             }
+            if poster.is_some() { <small class="picture-preview" data-test="preview">{ live_run::PREVIEW }</small> }
         </div>
     }
 }
@@ -181,8 +199,8 @@ fn for_large_text(scale: f64, text_scale: f64, (width, height): (f64, f64)) -> f
 
 #[component]
 pub fn PictureText(props: &PlayerProps) -> Html {
-    let (data, failure) = use_player(&props.player, |player| (player.picture(), player.failure()));
-    let options = DrawingOptions { failure: failure.as_deref(), ..DrawingOptions::default() };
+    let (data, named) = use_player(&props.player, |player| (player.picture(), player.named_text()));
+    let options = DrawingOptions { named: named.as_deref(), ..DrawingOptions::default() };
     let text = data.map(|data| draw_picture(&data, &options).to_text());
     html! { if let Some(text) = text { <div class="picture-lines">{ text }</div> } }
 }

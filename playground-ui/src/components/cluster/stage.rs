@@ -7,14 +7,14 @@ use super::motion::MotionLayer;
 use super::network::{line, network};
 use super::process::ProcessGlyph;
 use super::rows::shows_program;
-use super::scene::{is_one_node, is_upright};
+use super::scene::{is_strip, is_upright};
 use crate::describe::cluster::{call_summary, fault_name};
 use crate::hooks::{prefers_reduced_motion, use_frames, use_player, use_size, use_text_scale};
 use crate::player::Player;
 use crate::strings::cluster as texts;
 use picture::{
     ClusterLayout, ClusterState, ClusterTarget, MessageDot, ProcessPicture, StageSize, message_dots,
-    ring_order,
+    ring_order, row_roles,
 };
 use std::rc::Rc;
 use trace::{ProcessId, ProcessKind};
@@ -69,10 +69,14 @@ pub fn ClusterStage(props: &ClusterViewProps) -> Html {
         (stage_size(props, width, height).magnified_to(text_scale), prefers_reduced_motion());
     let (revision, _) = use_player(player, |player| (player.playback().revision, player.cursor().events));
     let mut state = player.state();
-    if props.on_split.is_some() {
-        state.show_all_links();
+    let (data, is_first) = use_player(player, |player| (player.picture(), player.is_picture_first()));
+    match (props.on_split.is_some(), is_first || player.playback().index.cast().is_scenario) {
+        (true, true) => state.show_used_links(),
+        (true, false) => state.show_all_links(),
+        (false, _) => {}
     }
-    let ring = use_player(player, Player::picture).map(|data| ring_order(&data)).unwrap_or_default();
+    state.add_roles(&data.as_deref().filter(|_| is_first).map(row_roles).unwrap_or_default());
+    let ring = data.as_deref().map(ring_order).unwrap_or_default();
     let homes = state.shown().map(|process| process.home).collect();
     let order = SeatOrder { groups: state.groups.clone(), ring, homes, has_heading: state.has_heading() };
     let layout = use_memo((player.clone(), revision, size, order.clone()), |(player, _, size, order)| {
@@ -102,10 +106,10 @@ pub fn ClusterStage(props: &ClusterViewProps) -> Html {
     }
 }
 
-/// A projector trades the space between the nodes for larger text. One node needs little height in a wide stage, and little
+/// A projector trades the space between the nodes for larger text. A strip needs little height in a wide stage, and little
 /// width in a high one.
 fn stage_size(props: &ClusterViewProps, width: f64, height: f64) -> StageSize {
-    let needed = match (is_upright(width, height), is_one_node(&props.player)) {
+    let needed = match (is_upright(width, height), is_strip(&props.player)) {
         _ if !props.is_projected => return StageSize::from_pixels(width, height),
         (true, true) => (210.0, 290.0),
         (true, false) => (304.0, 260.0),
@@ -127,13 +131,12 @@ fn publish_centre(stage: &NodeRef, (x, y): (f64, f64)) -> Option<()> {
 #[component]
 fn ProcessLayer(props: &StageLayerProps) -> Html {
     let StageContent { player, state, layout, marked, .. } = &props.content;
-    let (failure, _) = use_player(player, |player| (player.failure(), player.playback().revision));
-    let (playback, voters) = (player.playback(), state.nodes().count());
+    let (named, _) = use_player(player, |player| (player.named_text(), player.playback().revision));
+    let (playback, voters) = (player.playback(), state.voters());
     let glyph = |process: &ProcessPicture| {
-        // Nearly every failure message names a client, so those don't count.
-        let has_failed = process.kind == ProcessKind::Node
-            && failure.as_ref().is_some_and(|text| process.is_named_in(text));
-        let is_named = has_failed || process.is_named_in(&playback.index.cast().named);
+        // Nearly every failure message names a client, so only a step's text marks those.
+        let may_be_named = process.kind != ProcessKind::Client || !playback.index.cast().named.is_empty();
+        let is_named = may_be_named && named.as_ref().is_some_and(|text| process.is_named_in(text));
         html! {
             <ProcessGlyph key={process.id.0} process={process.clone()} seat={layout.seat(process.id)} {voters}
                 queue_max={state.queue_max} call={process.call.and_then(|call| call_summary(playback.trace(), call))}

@@ -1,23 +1,27 @@
-//! The Embed button, and its dialog with the HTML for another site and a picture of the cluster.
+//! The Embed button. The content of its dialog loads when it is first opened.
 
+mod animation;
+mod draft;
+mod form;
+mod gif;
 mod picture;
 pub mod poster;
 mod snippet;
 
+pub use form::EmbedForm;
+
 use super::controls::copy::CopyButton;
 use super::controls::dialog::Dialog;
-use super::controls::form::{FormValues, labelled, select_field, select_option};
+use super::lazy::{AppPart, Lazy};
 use crate::components::{InMenu, MenuGroup};
 use crate::route::Route;
+use crate::session::LiveSession;
 use crate::strings::embed as texts;
-use crate::view::parameter;
-use snippet::EmbedSnippet;
+use std::rc::Rc;
 use yew::prelude::*;
 
-/// The light theme's `--accent`.
-const DEFAULT_ACCENT: &str = "#1b4f94";
-
 /// A place at which an embed can open.
+#[derive(PartialEq)]
 pub struct EmbedStart {
     pub label: String,
     /// Each parameter has the form `&name=value`.
@@ -30,94 +34,44 @@ pub struct EmbedMenuProps {
     pub title: AttrValue,
     /// Returns the places to choose from. The first one is the default.
     pub on_open: Callback<(), Vec<EmbedStart>>,
+    /// The page of a task has no session of its own.
+    #[prop_or_default]
+    pub session: Option<Rc<LiveSession>>,
+}
+
+#[derive(Properties, PartialEq, Clone)]
+pub struct EmbedFormProps {
+    route: Route,
+    title: AttrValue,
+    starts: Rc<[EmbedStart]>,
+    session: Option<Rc<LiveSession>>,
 }
 
 #[component]
-pub fn EmbedMenu(props: &EmbedMenuProps) -> Html {
-    let (starts, error, form) = (use_state(|| None), use_state(|| ""), use_node_ref());
-    let (page, update) = (props.route.embed_url(), use_force_update());
+pub fn EmbedMenu(EmbedMenuProps { route, title, on_open, session }: &EmbedMenuProps) -> Html {
+    let starts = use_state(|| None::<Rc<[EmbedStart]>>);
     // Other sites can't load a page that was opened from a file.
-    if !page.starts_with("http") {
+    if !route.embed_url().starts_with("http") {
         return Html::default();
     }
-    let (on_open, open, close, set_error) =
-        (props.on_open.clone(), starts.setter(), starts.setter(), error.setter());
-    let values = FormValues::read(&form);
-    let on_close = move |()| {
-        close.set(None);
-        set_error.set("");
+    let (on_open, open, close) = (on_open.clone(), starts.setter(), starts.setter());
+    let form = |starts| EmbedFormProps {
+        route: route.clone(),
+        title: title.clone(),
+        starts,
+        session: session.clone(),
     };
     html! {
         <>
             <InMenu group={MenuGroup::Task}>
                 <button type="button" class="button is-quiet is-small embed-button"
-                    onclick={move |_| open.set(Some(on_open.emit(())))}>{ texts::BUTTON }</button>
+                    onclick={move |_| open.set(Some(on_open.emit(()).into()))}>{ texts::BUTTON }</button>
             </InMenu>
-            <Dialog title={texts::TITLE} open={starts.is_some()} {on_close} test_id="embed">
-                if let Some(starts) = &*starts {
-                    <form ref={&form} class="form" oninput={move |_| update.force_update()}>
-                        { fields(&props.route, starts, values.as_ref()) }
-                    </form>
-                    { result(&page, &props.title, starts, values.as_ref()) }
-                    { picture::picture_buttons(page.rsplit('/').next().unwrap_or_default(), &props.title, &error) }
-                }
+            <Dialog title={texts::TITLE} open={starts.is_some()} on_close={move |()| close.set(None)} test_id="embed">
+                if let Some(embed) = (*starts).clone().map(form) { <Lazy part={AppPart::EmbedForm} {embed} /> }
             </Dialog>
         </>
     }
-}
-
-/// There are no `values` during the first render of the form.
-fn chosen_start(starts: &[EmbedStart], values: Option<&FormValues>) -> Option<String> {
-    let chosen = values.and_then(|values| values.text(texts::START));
-    chosen.or_else(|| starts.first().map(|start| start.parameters.clone()))
-}
-
-fn fields(route: &Route, starts: &[EmbedStart], values: Option<&FormValues>) -> Html {
-    let is_run = chosen_start(starts, values).is_some_and(|start| parameter(&start, "program").is_some());
-    let select = |label, options: &[(&str, &str)]| {
-        let numbered = options.iter().enumerate();
-        select_field(
-            label,
-            numbered.map(|(index, (value, text))| select_option(value, text, index == 0)).collect(),
-        )
-    };
-    let starts: Vec<_> =
-        starts.iter().map(|start| (start.parameters.as_str(), start.label.as_str())).collect();
-    let controls = match route {
-        _ if is_run => texts::RUN_CONTROLS,
-        Route::Task { .. } => texts::TASK_CONTROLS,
-        _ => texts::SESSION_CONTROLS,
-    };
-    let accent =
-        html! { <input class="field" type="color" name={texts::ACCENT} ~defaultValue={DEFAULT_ACCENT} /> };
-    Html::from_iter([
-        select(texts::FORMAT, &texts::FORMATS),
-        select(texts::CONTROLS, &controls),
-        select(texts::THEME, &texts::THEMES),
-        labelled(texts::ACCENT, accent),
-        if starts.len() > 1 { select(texts::START, &starts) } else { Html::default() },
-    ])
-}
-
-fn result(page: &str, title: &str, starts: &[EmbedStart], values: Option<&FormValues>) -> Html {
-    let Some(mut parameters) = chosen_start(starts, values) else {
-        return html! { <p class="form-error">{ texts::NO_START }</p> };
-    };
-    let value = |name| values?.text(name).filter(|value| value != DEFAULT_ACCENT);
-    for (name, field) in
-        [("&controls=", texts::CONTROLS), ("&theme=", texts::THEME), ("&accent=", texts::ACCENT)]
-    {
-        if let Some(value) = value(field) {
-            parameters.extend([name, value.trim_start_matches('#')]);
-        }
-    }
-    let snippet = EmbedSnippet { page, title, parameters: &parameters };
-    let text = AttrValue::from(match value(texts::FORMAT).as_deref() {
-        Some("script") => snippet.element(),
-        Some(_) => snippet.address(),
-        None => snippet.iframe(),
-    });
-    snippet_box(text, texts::COPY, &snippet.address())
 }
 
 /// Shows a link that the user will pass on.

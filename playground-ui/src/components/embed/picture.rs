@@ -1,8 +1,11 @@
-//! The buttons that save the stage as a picture. `www/browser/picture.js` draws it.
+//! The buttons that save what is on screen as a picture, or the steps as an animation. `www/export` draws both.
 
+use super::animation::record;
 use crate::components::controls::dom::find_in_page;
-use crate::components::controls::download::save_file;
+use crate::components::controls::download::{save_bytes, save_file};
+use crate::session::LiveSession;
 use crate::strings::embed as texts;
+use std::rc::Rc;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::Element;
@@ -10,33 +13,85 @@ use yew::prelude::*;
 
 #[wasm_bindgen]
 extern "C" {
+    /// The promise gives a file for the formats "svg" and "png", and the pixels of a frame for "frame".
     #[wasm_bindgen(catch, js_name = netsplitPicture)]
-    fn draw(stage: &Element, title: &str, extension: &str) -> Result<js_sys::Promise, JsValue>;
+    fn draw_picture(frame: &Element, title: &str, format: &str) -> Result<js_sys::Promise, JsValue>;
 }
 
-pub fn picture_buttons(slug: &str, title: &AttrValue, error: &UseStateHandle<&'static str>) -> Html {
+#[derive(Properties, PartialEq)]
+pub struct PictureButtonsProps {
+    pub slug: String,
+    pub title: AttrValue,
+    pub session: Option<Rc<LiveSession>>,
+}
+
+#[derive(Clone, PartialEq)]
+enum ExportStatus {
+    Idle,
+    Recording(String),
+    Failed(String),
+}
+
+#[component]
+pub fn PictureButtons(PictureButtonsProps { slug, title, session }: &PictureButtonsProps) -> Html {
+    let (status, open_dialog) = (use_state_eq(|| ExportStatus::Idle), use_memo((), |()| ()));
+    let is_busy = matches!(*status, ExportStatus::Recording(_));
     let button = |(extension, label): (&'static str, &str)| {
-        let (name, title, error) = (format!("netsplit-{slug}.{extension}"), title.clone(), error.setter());
-        let on_click = move |_| {
-            let (saving, error) = (save(name.clone(), title.clone(), extension), error.clone());
-            spawn_local(async move { error.set(saving.await.err().unwrap_or_default()) });
+        let (name, title, status) = (format!("netsplit-{slug}.{extension}"), title.clone(), status.setter());
+        let (session, dialog) = (session.clone(), Rc::downgrade(&open_dialog));
+        let onclick = move |_| {
+            let (name, title, status, session, dialog) =
+                (name.clone(), title.clone(), status.clone(), session.clone(), dialog.clone());
+            spawn_local(async move {
+                let goes_on = |progress: String| {
+                    status.set(ExportStatus::Recording(progress));
+                    dialog.strong_count() > 0
+                };
+                let saved = match session.filter(|_| extension == "gif") {
+                    Some(session) => save_animation(&name, &session, &goes_on).await,
+                    None => save_still(&name, &title, extension).await.map_err(str::to_owned),
+                };
+                status.set(saved.map_or_else(ExportStatus::Failed, |()| ExportStatus::Idle));
+            });
         };
-        html! { <button type="button" class="button" onclick={on_click}>{ label }</button> }
+        html! { <button type="button" class="button" aria-disabled={is_busy.then_some("true")} onclick={(!is_busy).then_some(onclick)}>{ label }</button> }
+    };
+    let has_steps = session.as_ref().is_some_and(|session| !session.demo.steps.is_empty());
+    let (class, text) = match &*status {
+        ExportStatus::Idle => ("quiet", texts::PICTURE),
+        ExportStatus::Recording(progress) => ("quiet", progress.as_str()),
+        ExportStatus::Failed(reason) => ("form-error", reason.as_str()),
     };
     html! {
         <div class="embed-picture">
-            <p class={if error.is_empty() { "quiet" } else { "form-error" }} role="status">
-                { if error.is_empty() { texts::PICTURE } else { **error } }
-            </p>
-            { for texts::PICTURE_FORMATS.map(button) }
+            <p {class} role="status">{ text }</p>
+            { for texts::PICTURE_FORMATS.map(button) }{ has_steps.then(|| button(("gif", texts::SAVE_GIF))) }
         </div>
     }
 }
 
-async fn save(name: String, title: AttrValue, extension: &str) -> Result<(), &'static str> {
-    // A stage in a hidden column has no size.
-    let stage = find_in_page(".cluster .stage").filter(|stage| stage.client_width() > 0);
-    let drawing = draw(&stage.ok_or(texts::NO_CLUSTER)?, &title, extension).or(Err(texts::PICTURE_FAILED))?;
-    let picture = JsFuture::from(drawing).await.ok();
-    picture.and_then(|picture| save_file(&name, picture.unchecked_ref()).ok()).ok_or(texts::PICTURE_FAILED)
+/// Returns the element that holds the scene, the pair or the timeline.
+pub fn shown_frame() -> Result<Element, &'static str> {
+    // A frame in a hidden column has no size.
+    find_in_page(".cluster-frame").filter(|frame| frame.client_width() > 0).ok_or(texts::NO_CLUSTER)
+}
+
+pub async fn draw(title: &str, format: &str) -> Result<JsValue, &'static str> {
+    let drawing = draw_picture(&shown_frame()?, title, format).or(Err(texts::PICTURE_FAILED))?;
+    JsFuture::from(drawing).await.or(Err(texts::PICTURE_FAILED))
+}
+
+async fn save_still(name: &str, title: &str, extension: &str) -> Result<(), &'static str> {
+    save_file(name, draw(title, extension).await?.unchecked_ref()).or(Err(texts::PICTURE_FAILED))
+}
+
+async fn save_animation(
+    name: &str,
+    session: &LiveSession,
+    goes_on: &dyn Fn(String) -> bool,
+) -> Result<(), String> {
+    match record(session, goes_on).await? {
+        Some(bytes) => save_bytes(name, &bytes),
+        None => Ok(()),
+    }
 }

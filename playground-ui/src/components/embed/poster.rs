@@ -1,4 +1,4 @@
-//! Stands in for a task's live run until its first result. It is the same for all programs, so a prerendered page can
+//! Stands in for a task's live run until its first result. It is the same for all scenarios, so a prerendered page can
 //! have it, and it says which program it shows.
 
 use crate::components::{DataDrawing, render_code_spans};
@@ -23,7 +23,8 @@ pub fn RunPoster(RunPosterProps { task }: &RunPosterProps) -> Html {
         <div class="run-poster" data-test="poster">
             if let Some(poster) = &task.poster {
                 <figure>
-                    <DataDrawing data={Rc::new(poster.data.clone())} width={WIDTH} height_max={HEIGHT_MAX} />
+                    <DataDrawing data={Rc::new(poster.data.clone())} width={WIDTH} height_max={HEIGHT_MAX}
+                        named={poster.caption.clone()} shrinks_for_names=true />
                     <figcaption class="quiet">{ origin }</figcaption>
                 </figure>
             }

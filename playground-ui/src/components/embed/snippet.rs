@@ -24,7 +24,14 @@ impl EmbedSnippet<'_> {
         let (address, title, link) = (escape(&address), escape(self.title), self.link());
         let is_tall = parameter(self.parameters, "controls") == Some("full")
             || parameter(self.parameters, "file").is_some();
-        let height = if is_tall { 780 } else { 600 };
+        let is_figure = parameter(self.parameters, "controls") == Some("play");
+        let height = if is_figure {
+            420
+        } else if is_tall {
+            780
+        } else {
+            600
+        };
         format!(
             "<iframe src=\"{address}\" title=\"{NAME}: {title}\" width=\"100%\" height=\"{height}\" \
             style=\"width: 100%; height: {height}px\" loading=\"lazy\" data-external=\"1\" \

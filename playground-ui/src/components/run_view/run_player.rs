@@ -9,7 +9,7 @@ use crate::state::{RunViewAction, RunViewTab, SharedReport};
 use crate::view::PageView;
 use std::rc::Rc;
 use trace::Time;
-use tracks::demo::DemoCard;
+use tracks::demo::{Demo, DemoCard, DemoStart};
 use yew::prelude::*;
 
 #[hook]
@@ -20,7 +20,9 @@ pub fn use_run_session(report: &SharedReport, view: &RunViewProps) -> Rc<LiveSes
             SessionOptions { slowdown: SessionOptions::current().slowdown, ..SessionOptions::default() };
         let card =
             DemoCard { title: report.title.clone(), summary: report.title.clone(), ..DemoCard::default() };
-        LiveSession::of_run(JudgedStart::new(report.clone(), view.source.clone()), card, &options, services)
+        let address = view.source.as_ref().and_then(|source| source.address.clone());
+        let demo = Rc::new(Demo::new(card, DemoStart::Run(address.unwrap_or_default())));
+        LiveSession::of_run(demo, JudgedStart::new(report.clone(), view.source.clone()), &options, services)
     });
     let opened = view.run_view.witness.as_ref().map(|witness| witness.check.clone());
     use_effect_with((Rc::clone(&*session), opened), |(session, opened)| {

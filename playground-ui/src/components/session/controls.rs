@@ -271,7 +271,8 @@ impl SessionControls {
         }
         drop(state);
         session.send(SessionCommand::Warn(omits_program.then(|| problems::PROGRAM_OMITTED.to_owned())));
-        Ok(SessionOptions::link_query(session.player.slowdown(), &link) + &parameters)
+        let slowdown = (!session.player.hurries()).then(|| session.player.slowdown());
+        Ok(SessionOptions::link_query(slowdown, &link) + &parameters)
     }
 
     fn open_page(&self) {

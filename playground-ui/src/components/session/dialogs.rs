@@ -240,11 +240,12 @@ struct CurrentSettings {
 
 impl CurrentSettings {
     fn of(state: &SessionState) -> Self {
-        let (setup, place) = (state.setup(), state.place());
-        let mut skews_ms: Vec<_> =
-            setup.nodes.iter().chain(&setup.services).map(|process| process.clock_skew_ms).collect();
+        let (setup, place) = (state.start().cluster(), state.place());
+        let servers = setup.iter().flat_map(|setup| setup.nodes.iter().chain(&setup.services));
+        let mut skews_ms: Vec<_> = servers.map(|process| process.clock_skew_ms).collect();
+        let latency_ms = setup.map(|setup| setup.latency_ms).unwrap_or_default();
         skews_ms.resize(state.run.trace.processes.len(), 0);
-        let mut current = Self { loss: 0, latency_ms: setup.latency_ms, skews_ms, body: None };
+        let mut current = Self { loss: 0, latency_ms, skews_ms, body: None };
         for placed in state.run.record().actions.iter().take_while(|action| action.place <= place) {
             match placed.action {
                 LiveAction::SetLoss { percent } => current.loss = percent,

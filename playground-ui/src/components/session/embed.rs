@@ -10,24 +10,26 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 pub fn embed_menu(session: &Rc<LiveSession>, route: &Route) -> Html {
-    let (title, session) = (session.demo.card.title.clone(), Rc::clone(session));
+    let (title, shown, session) = (session.demo.card.title.clone(), Rc::clone(session), Rc::clone(session));
     let on_open = move |()| {
         session.player.pause();
         starts(&session)
     };
-    html! { <EmbedMenu route={route.clone()} {title} {on_open} /> }
+    html! { <EmbedMenu route={route.clone()} {title} {on_open} session={shown} /> }
 }
 
 fn starts(session: &LiveSession) -> Vec<EmbedStart> {
     let (state, demo, slowdown) = (session.state(), &session.demo, session.player.slowdown());
     let Some(kept) = session.parameters() else { return Vec::new() };
-    let unless_default =
-        |name, value: u64, default| if value == default { String::new() } else { format!("&{name}={value}") };
-    let speed = unless_default("speed", slowdown.into(), demo.slowdown.into());
-    let seed = unless_default("seed", state.setup().seed, demo.setup.seed);
+    let changed =
+        |name, value: Option<u64>| value.map(|value| format!("&{name}={value}")).unwrap_or_default();
+    let is_chosen = !session.player.hurries() && Some(slowdown) != demo.slowdown;
+    let speed = changed("speed", is_chosen.then_some(slowdown.into()));
+    let seeds = state.start().cluster().zip(demo.cluster()).map(|(own, usual)| (own.seed, usual.seed));
+    let seed = changed("seed", seeds.filter(|(own, usual)| own != usual).map(|(own, _)| own));
     let at_step = |index: usize| EmbedStart {
         label: if index == 0 { texts::AT_START.to_owned() } else { guide::step(index, demo.steps.len()) },
-        parameters: kept.clone() + &unless_default("step", index as u64 + 1, 1) + &seed + &speed,
+        parameters: kept.clone() + &changed("step", (index > 0).then_some(index as u64 + 1)) + &seed + &speed,
     };
     // An author's demo and a task's run can open at their start, even without steps.
     let count = demo.steps.len().max((demo.card.is_third_party || state.judged.is_some()).into());

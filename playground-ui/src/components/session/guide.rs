@@ -2,6 +2,7 @@
 
 use super::SessionProps;
 use super::slider::slider;
+use crate::components::cluster::{MarkedText, latest_moment, marked_text};
 use crate::components::controls::dom::{focus, has_modifier, targets};
 use crate::components::controls::icon::{Icon, IconKind};
 use crate::components::controls::keys::shortcut;
@@ -9,6 +10,7 @@ use crate::components::controls::markdown::render_code_spans;
 use crate::hooks::use_session;
 use crate::route::{Link, Route};
 use crate::session::{LiveSession, SessionCommand, StepCard, StepPhase};
+use crate::strings::live_run;
 use crate::strings::session::guide as texts;
 use crate::view::{is_framed, return_keys};
 use std::rc::Rc;
@@ -16,23 +18,17 @@ use yew::prelude::*;
 
 #[component]
 pub fn GuidePanel(SessionProps { session }: &SessionProps) -> Html {
-    use_session(session, true);
-    // The last card stays while the session catches up, so that the text doesn't flicker.
-    let shown = use_mut_ref(|| None);
-    if session.state().is_settled()
-        || (crate::prerender::IS_ACTIVE && session.state().step_card().phase == StepPhase::Ready)
-    {
-        shown.replace(Some(session.state().step_card()));
-    }
-    use_cast(session, shown.borrow().clone().unwrap_or_default());
+    let shown = use_card(session);
     if session.demo.steps.is_empty() {
         return html! { <section class="guide"><div class="guide-body">{ ending(session) }</div></section> };
     }
-    let Some(card) = &*shown.borrow() else { return html! { <section class="guide" /> } };
+    let Some(card) = &shown else { return html! { <section class="guide" /> } };
     let (phase, label, command) = main_button(card, session.demo.steps.len());
     let is_primary = !matches!(card.phase, StepPhase::Running | StepPhase::Finished | StepPhase::Slider(_));
+    let is_brief =
+        session.demo.slider.is_empty() && session.demo.steps.iter().all(|step| step.question.is_none());
     html! {
-        <section class="guide" aria-label={texts::TITLE} data-test="guide" data-phase={phase}
+        <section class={classes!("guide", is_brief.then_some("is-brief"))} aria-label={texts::TITLE} data-test="guide" data-phase={phase}
             data-step={(card.index + 1).to_string()} onkeydown={on_key(session)}>
             { progress(session, card) }
             <div class="guide-body" aria-live="polite" tabindex="0">{ body(session, card) }</div>
@@ -43,16 +39,26 @@ pub fn GuidePanel(SessionProps { session }: &SessionProps) -> Html {
     }
 }
 
-/// Gives the stage the roles of the open step, and highlights the processes that its text names.
+/// Returns the open step. It also gives the stage the roles of that step, and marks what its text names.
 #[hook]
-fn use_cast(session: &Rc<LiveSession>, card: StepCard) {
-    use_effect_with((Rc::clone(session), card), |(session, card)| {
+pub fn use_card(session: &Rc<LiveSession>) -> Option<StepCard> {
+    use_session(session, true);
+    // The last card stays while the session catches up, so that the text doesn't flicker.
+    let shown = use_mut_ref(|| None);
+    if session.state().is_settled()
+        || (crate::prerender::IS_ACTIVE && session.state().step_card().phase == StepPhase::Ready)
+    {
+        shown.replace(Some(session.state().step_card()));
+    }
+    let card = shown.borrow().clone();
+    use_effect_with((Rc::clone(session), card.clone().unwrap_or_default()), |(session, card)| {
         let mut roles = session.demo.cast.roles.clone();
         roles.retain(|(name, _)| card.roles.iter().all(|(replaced, _)| replaced != name));
         roles.extend_from_slice(&card.roles);
         session.player.set_roles(roles);
         session.player.set_named(card.subject());
     });
+    card
 }
 
 /// Returns the name of the phase, and the label and the command of the button.
@@ -127,6 +133,9 @@ fn progress(session: &Rc<LiveSession>, card: &StepCard) -> Html {
 
 fn body(session: &Rc<LiveSession>, card: &StepCard) -> Html {
     let result = match &card.phase {
+        StepPhase::OffScript if session.state().has_left_fixed_run() => {
+            return html! { <><p class="quiet">{ live_run::LEFT_STEPS }</p>{ latest_moment(&session.player) }</> };
+        }
         StepPhase::OffScript => return paragraph("", texts::OFF_SCRIPT),
         StepPhase::Finished => return ending(session),
         StepPhase::Missed => {
@@ -144,7 +153,8 @@ fn body(session: &Rc<LiveSession>, card: &StepCard) -> Html {
         .map(|(own, right)| if own == right { texts::RIGHT } else { texts::WRONG });
     html! {
         <>
-            { paragraph("guide-text", &card.text) }
+            if !card.text.is_empty() { <p class="guide-text">{ introduction(session, card) }</p> }
+            { preview(session) }
             if !card.question.is_empty() {
                 <div class="guide-question" role="group" aria-label={texts::PREDICT}>
                     { paragraph("", &card.question) }
@@ -152,10 +162,31 @@ fn body(session: &Rc<LiveSession>, card: &StepCard) -> Html {
                 </div>
             }
             if let Some(result) = result {
-                <p class="guide-result" data-test="step-result"><b>{ verdict }</b>{ inline(result) }</p>
+                <p class="guide-result" data-test="step-result"><b>{ verdict }</b>{ marked_text(&session.player, result) }</p>
+                if card.index + 1 == session.demo.steps.len() { { problem_link(session) } }
             }
+            if card.phase == StepPhase::Running && card.question.is_empty() { { latest_moment(&session.player) } }
         </>
     }
+}
+
+/// The scene marks the subjects of the text until the result or the poster takes its place.
+fn introduction(session: &LiveSession, card: &StepCard) -> Html {
+    let is_subject = matches!(card.phase, StepPhase::Ready | StepPhase::Running) && card.preview.is_empty();
+    if is_subject { marked_text(&session.player, &card.text) } else { inline(&card.text) }
+}
+
+pub fn preview(session: &LiveSession) -> Option<Html> {
+    let poster = session.state().poster().cloned()?;
+    let (player, picture) = (session.player.clone(), Rc::new(poster.data.clone()));
+    Some(
+        html! { <p class="guide-result" data-test="preview-caption"><MarkedText {player} text={poster.caption.clone()} {picture} /></p> },
+    )
+}
+
+fn problem_link(session: &LiveSession) -> Option<Html> {
+    let address = session.state().offer()?.problem.clone()?;
+    Some(html! { <a class="guide-problem" href={format!("#/{address}")}>{ live_run::PROBLEM }</a> })
 }
 
 fn choice(session: &Rc<LiveSession>, card: &StepCard, index: usize) -> Html {
@@ -185,6 +216,7 @@ fn ending(session: &LiveSession) -> Html {
             if !card.summary.is_empty() { { paragraph("guide-result", &card.summary) } }
             { paragraph("", texts::YOUR_TURN) }
             if !crate::view::is_player() {
+                { problem_link(session) }
                 { task.map(|(track, task)| link(Route::task(track, task), texts::BUILD)) }{ link(Route::Demos, texts::MORE) }
             }
         </>

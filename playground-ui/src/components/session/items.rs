@@ -240,8 +240,8 @@ fn process_items(controls: &SessionControls, process: &ProcessPicture) -> Vec<Me
     if controls.can_edit.get() && controls.session.demo.editable.contains(&process.name) {
         items.push(item("E", texts::EDIT_NODE, ViewerIntent::Edit(Some(process.name.clone()))));
     }
-    // A task's page has no button for this menu.
-    if controls.is_pane.get() {
+    // A task's page and most embeds have no button for this menu.
+    if controls.is_pane.get() || PageView::current().is_embed() {
         items.push(item("A", texts::ALL, ViewerIntent::Menu(MenuKind::All)));
     }
     items

@@ -5,7 +5,9 @@ mod code;
 mod controls;
 mod dialogs;
 mod embed;
+mod figure;
 mod guide;
+mod host;
 mod inspection;
 mod invariant;
 mod items;
@@ -22,7 +24,7 @@ pub use controls::{SessionControls, ViewerIntent, prevent_ghost_click, use_sessi
 pub use dialogs::latency_fields;
 pub use guide::GuidePanel;
 pub use inspection::{SessionDebugger, SessionTimeline, SessionToolProps};
-pub use pair::ScenePair;
+pub use pair::{BesideRun, ScenePair};
 pub use status::status_bar;
 
 use super::cluster::{ClusterView, ClusterViewProps};
@@ -72,9 +74,8 @@ pub struct SessionViewProps {
     pub opens_editor: bool,
     #[prop_or_default]
     pub view: PageView,
-    /// A second session that follows this one, and the scene that shows both.
     #[prop_or_default]
-    pub beside: Option<(Rc<LiveSession>, Callback<ClusterViewProps, Html>)>,
+    pub beside: Option<BesideRun>,
 }
 
 #[derive(Properties, PartialEq)]
@@ -91,6 +92,7 @@ pub fn SessionView(props: &SessionViewProps) -> Html {
     });
     use_session(session, true);
     use_stage_in_view(&controls);
+    host::use_host_steps(session);
     use_carried_program(ProgramSlot::of_demo(&session.demo));
     let (state, editor) = (session.state(), controls.editor.borrow().clone());
     let is_editing = editor.as_ref().is_some_and(|editor| editor.is_open);
@@ -99,7 +101,6 @@ pub fn SessionView(props: &SessionViewProps) -> Html {
     controls.can_edit.set(has_tools && !session.demo.editable.is_empty() && !controls.is_presenting.get());
     let layout = if view.is_embed() { Some("is-embedded") } else { has_tools.then_some("has-panel") };
     let class = classes!("session", layout, is_editing.then_some("is-editing"));
-    let shows_panel = !view.is_embed() || !(view.is_bare() || session.demo.steps.is_empty());
     let on_key = (!view.is_bare()).then(|| controls.callback(SessionControls::handle_key));
     html! {
         <div ref={&controls.root} {class} data-test="session" data-third-party={session.demo.card.is_third_party.then_some("")}
@@ -107,9 +108,7 @@ pub fn SessionView(props: &SessionViewProps) -> Html {
             data-digest={digest} data-events={session.player.cursor().events.to_string()}
             onkeydown={on_key} ontouchend={prevent_ghost_click}>
             { props.heading.clone() }
-            if let Some(panel) = props.panel.as_ref().filter(|_| shows_panel) {
-                <div class="session-panel" hidden={is_editing}>{ panel.clone() }</div>
-            }
+            if let Some(panel) = panel(props) { <div class="session-panel" hidden={is_editing}>{ panel }</div> }
             if let Some(editor) = editor { <CodePanel controls={&controls} {editor} traced={traced_lines(&controls)} /> }
             <div class="session-card">
                 { status_bar(&controls) }{ cluster(&controls, props) }{ debugger_panel(&controls) }
@@ -118,6 +117,13 @@ pub fn SessionView(props: &SessionViewProps) -> Html {
             if has_tools { { tools(&controls, props) } }
         </div>
     }
+}
+
+fn panel(SessionViewProps { session, panel, view, .. }: &SessionViewProps) -> Option<Html> {
+    if let Some(control) = view.figure_control() {
+        return Some(html! { <figure::FigureBar {session} {control} /> });
+    }
+    panel.clone().filter(|_| !view.is_embed() || !(view.is_bare() || session.demo.steps.is_empty()))
 }
 
 /// On a low screen, the button that starts a step can be far from the cluster.
@@ -133,46 +139,62 @@ fn use_stage_in_view(controls: &SessionControls) {
     });
 }
 
-fn is_waiting(session: &LiveSession) -> bool {
-    session.state().is_at_start() && !session.player.is_playing() && session.state().is_untouched()
-}
-
 /// While the viewer predicts, the summary, the last key moment or the picture's note could give the answer.
 fn is_asking(SessionViewProps { session, panel, view, .. }: &SessionViewProps) -> bool {
-    let asks_later = is_waiting(session) && session.demo.steps.iter().any(|step| step.question.is_some());
-    panel.is_some() && !view.is_bare() && (asks_later || session.state().awaits_prediction())
+    let asks_later =
+        session.state().is_waiting() && session.demo.steps.iter().any(|step| step.question.is_some());
+    panel.is_some()
+        && !view.is_bare()
+        && view.figure_control().is_none()
+        && (asks_later || session.state().awaits_prediction())
 }
 
 /// Returns what replaces the caption of the run.
 fn caption(props: &SessionViewProps) -> Option<Html> {
-    let (session, is_waiting) = (&props.session, is_waiting(&props.session));
+    let (session, is_waiting) = (&props.session, props.session.state().is_waiting());
     if is_asking(props) {
         return Some(html! { <p class="quiet">{ WHILE_PLAYING }</p> });
+    }
+    // Without its panel, the run of a task has only the caption for its steps.
+    if props.view.is_bare() && session.demo.has_fixed_moments() && !session.state().has_left_fixed_run() {
+        return Some(html! { <figure::StepSentence {session} /> });
     }
     let invitation = if props.has_start_button { demos::INVITATION } else { "" };
     is_waiting.then(|| html! { <p><strong>{ invitation }</strong>{ &session.demo.card.summary }</p> })
 }
 
+/// Returns the cluster as every page shows it, before the page adds its own parts.
+fn plain_cluster(controls: &Rc<SessionControls>, beside: Option<&BesideRun>) -> ClusterViewProps {
+    let session = &controls.session;
+    let cluster = yew::props!(ClusterViewProps {
+        player: session.player.clone(),
+        overlay: overlay(controls, beside.map(|beside| &beside.session)),
+        caption: title_slide(controls),
+        poster: session.state().poster().cloned(),
+        scene: beside.map(|beside| beside.scene.clone()),
+        marked: Vec::from_iter(controls.menu.get().and_then(MenuKind::target)),
+        on_pick: controls.callback(SessionControls::handle_pick),
+    });
+    let on_split = controls.callback(|controls, sides: [Vec<ProcessId>; 2]| {
+        controls.follow(LiveAction::Split(sides.into()).into());
+    });
+    ClusterViewProps { on_split: session.state().can_act().then_some(on_split), ..cluster }
+}
+
 fn cluster(controls: &Rc<SessionControls>, props: &SessionViewProps) -> Html {
-    let (player, scene) = (&controls.session.player, props.beside.as_ref().map(|(_, scene)| scene.clone()));
-    let is_waiting = is_waiting(&controls.session);
-    let caption = title_slide(controls).or_else(|| caption(props));
-    let plays_steps = props.view.is_bare() && !controls.session.demo.steps.is_empty();
+    let (mut cluster, is_bare) = (plain_cluster(controls, props.beside.as_ref()), props.view.is_bare());
+    let plays_steps = is_bare && !controls.session.demo.steps.is_empty();
     let start = if plays_steps { SessionCommand::Proceed } else { SessionCommand::Start };
-    let overlay = html! {
-        <>
-            if (props.has_start_button || props.view.is_bare()) && is_waiting {
-                { controls.button("is-primary session-start", demos::START, Some(start.into())) }
-            }
-            { overlay(controls, props.beside.as_ref().map(|(second, _)| second)) }
-        </>
-    };
-    let cluster = yew::props!(ClusterViewProps { player: player.clone(), overlay, caption, scene });
-    let cluster = if props.view.is_bare() {
-        cluster
+    let has_button = (props.has_start_button || is_bare) && controls.session.state().is_waiting();
+    let button =
+        has_button.then(|| controls.button("is-primary session-start", demos::START, Some(start.into())));
+    cluster.overlay = html! { <>{ button }{ cluster.overlay }</> };
+    cluster.caption = cluster.caption.or_else(|| caption(props));
+    if is_bare {
+        (cluster.on_pick, cluster.on_split) = (None, None);
     } else {
-        ClusterViewProps { actions: buttons(controls), ..with_actions(controls, cluster) }
-    };
+        cluster.actions = buttons(controls);
+    }
     presented(controls, cluster)
 }
 
@@ -187,13 +209,7 @@ pub fn run_cluster(
 ) -> Html {
     let (session, is_pane) = (&controls.session, !controls.is_presenting.get());
     controls.is_pane.set(is_pane);
-    let caption = title_slide(controls);
-    let overlay = overlay(controls, None);
-    let mut cluster = with_actions(
-        controls,
-        yew::props!(ClusterViewProps { player: session.player.clone(), overlay, caption, actions }),
-    );
-    cluster.on_split.take_if(|_| !session.state().can_act());
+    let mut cluster = ClusterViewProps { actions, ..plain_cluster(controls, None) };
     if is_pane {
         let controls = Rc::clone(controls);
         cluster.marked.extend(picked);
@@ -209,7 +225,8 @@ pub fn run_cluster(
 
 fn title_slide(controls: &SessionControls) -> Option<Html> {
     let (session, summary) = (&controls.session, &controls.session.demo.card.summary);
-    let is_shown = controls.is_presenting.get() && session.demo.steps.is_empty() && is_waiting(session);
+    let is_shown =
+        controls.is_presenting.get() && session.demo.steps.is_empty() && session.state().is_waiting();
     is_shown.then(|| html! { <p>{ summary }{ " " }<small class="slide-context">{ AT_START }</small></p> })
 }
 
@@ -250,7 +267,7 @@ fn overlay(controls: &Rc<SessionControls>, beside: Option<&Rc<LiveSession>>) -> 
 
 fn can_debug(session: &LiveSession) -> bool {
     let state = session.state();
-    state.setup().program.is_some()
+    state.start().program().is_some()
         && state.module().is_none()
         && state.source().is_none_or(|source| source.shows_code)
 }
@@ -266,17 +283,6 @@ fn debugger_panel(controls: &Rc<SessionControls>) -> Option<Html> {
 
 fn traced_lines(controls: &SessionControls) -> Vec<TracedLine> {
     if controls.is_debugging.get() { controls.traced.borrow().clone() } else { Vec::new() }
-}
-
-fn with_actions(controls: &Rc<SessionControls>, cluster: ClusterViewProps) -> ClusterViewProps {
-    ClusterViewProps {
-        marked: Vec::from_iter(controls.menu.get().and_then(MenuKind::target)),
-        on_pick: Some(controls.callback(SessionControls::handle_pick)),
-        on_split: Some(controls.callback(|controls, sides: [Vec<ProcessId>; 2]| {
-            controls.follow(LiveAction::Split(sides.into()).into());
-        })),
-        ..cluster
-    }
 }
 
 /// Returns the demo's own buttons, or the most common actions in the sandbox.

@@ -5,10 +5,18 @@ use crate::components::cluster::{ClusterPick, ClusterScene, ClusterViewProps};
 use crate::hooks::{use_clock, use_media_query, use_player, use_session};
 use crate::session::LiveSession;
 use crate::strings::live_run as texts;
+use crate::view::PageView;
 use picture::ClusterTarget;
 use std::rc::Rc;
 use trace::capitalize;
 use yew::prelude::*;
+
+/// A second session that follows the first one. Only pages with pairs name [`ScenePair`], so the others don't download it.
+#[derive(Clone, PartialEq)]
+pub struct BesideRun {
+    pub session: Rc<LiveSession>,
+    pub scene: Callback<ClusterViewProps, Html>,
+}
 
 #[derive(Properties, PartialEq)]
 pub struct ScenePairProps {
@@ -31,7 +39,10 @@ pub fn ScenePair(ScenePairProps { sessions, cluster }: &ScenePairProps) -> Html 
     let cursor = difference.as_ref().map(|found| found.cursor);
     let is_at_difference = use_player(&first.player, move |player| Some(player.cursor()) == cursor);
     let side = |index: usize| {
-        let mut cluster = ClusterViewProps { player: sessions[index].player.clone(), ..cluster.clone() };
+        let (player, offer) = (sessions[index].player.clone(), sessions[index].state().offer().cloned());
+        let poster = offer.and_then(|offer| offer.poster).filter(|_| cluster.poster.is_some());
+        let colors_of = (index == 1).then(|| first.player.clone());
+        let mut cluster = ClusterViewProps { player, poster, colors_of, ..cluster.clone() };
         let differing = difference.as_ref().filter(|_| is_at_difference).map(|found| found.process);
         cluster.marked.extend(differing.map(ClusterTarget::Process));
         if index == 1 {
@@ -45,11 +56,11 @@ pub fn ScenePair(ScenePairProps { sessions, cluster }: &ScenePairProps) -> Html 
     html! { <div ref={node} class="scene-pair">{ side(0) }{ side(1) }<SharedClock sessions={sessions.clone()} /></div> }
 }
 
-/// On a phone or a projector, two runs have room for either their pictures or their clusters.
+/// On a phone, on a projector and in an article, two runs have room for either their pictures or their clusters.
 #[hook]
 fn use_pictures_alone(sessions: &[Rc<LiveSession>; 2], is_projected: bool) {
     // This query must agree with `live-run.css`.
-    let is_tight = use_media_query("(max-width: 600px)") || is_projected;
+    let is_tight = use_media_query("(max-width: 600px)") || is_projected || PageView::current().is_embed();
     let is_alone = is_tight && sessions.iter().all(|session| session.player.has_picture_box());
     use_effect_with((is_alone, sessions.clone()), |(is_alone, sessions)| {
         sessions.iter().for_each(|session| session.player.set_picture_alone(*is_alone));
@@ -79,7 +90,7 @@ fn SharedClock(SharedClockProps { sessions }: &SharedClockProps) -> Html {
     let [first, second] = sessions.clone();
     use_session(&first, false);
     use_session(&second, false);
-    use_player(&first.player, |player| player.playback().playhead);
+    use_player(&first.player, |player| (player.playback().playhead, player.playback().revision));
     use_effect(move || second.mirror(&first));
     Html::default()
 }

@@ -14,6 +14,7 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 /// The list has this many requests on each side of the clock.
+const HANDY_BYTES_MAX: usize = 400;
 const NEARBY_MAX: usize = 100;
 
 #[derive(Properties, PartialEq)]
@@ -24,7 +25,14 @@ pub struct ResendProps {
 }
 
 fn requests(state: &SessionState) -> Vec<(Time, LiveAction)> {
-    scenario_requests(&state.judged.as_ref().expect("only a judged run has a scenario").report.trace)
+    let mut all =
+        scenario_requests(&state.judged.as_ref().expect("only a judged run has a scenario").report.trace);
+    // A scenario also sends long lists for its checks, which nobody would edit by hand.
+    let is_handy = |(_, request): &(Time, LiveAction)| parts(request).2.len() <= HANDY_BYTES_MAX;
+    if all.iter().any(is_handy) {
+        all.retain(is_handy);
+    }
+    all
 }
 
 /// Returns the sender and the receiver, and the label and the text of the field.

@@ -3,7 +3,7 @@
 
 use super::guide::{inline, main_button};
 use super::slider::{nudge, slider};
-use crate::components::cluster::ClusterViewProps;
+use crate::components::cluster::{ClusterViewProps, latest_moment, marked_text};
 use crate::components::presenter::{Presenter, PresenterMove, PresenterRemote, move_by_moments};
 use crate::hooks::use_session;
 use crate::session::{LiveSession, SessionCommand, StepCard, StepPhase};
@@ -102,6 +102,10 @@ impl SlideDeck {
         }
     }
 
+    fn is_free(&self) -> bool {
+        self.session.state().has_left_fixed_run()
+    }
+
     fn go_to(&self, step: usize) {
         self.session.send(SessionCommand::GoToStep(step));
     }
@@ -118,22 +122,35 @@ impl SlideDeck {
     }
 
     fn slide(&self, card: &StepCard) -> Html {
-        let answer = card.answer.filter(|_| !self.skips_questions.get());
+        let (answer, player) = (card.answer.filter(|_| !self.skips_questions.get()), &self.session.player);
         let (context, content) = match (&card.phase, answer) {
+            _ if !card.preview.is_empty() => (inline(&card.text), inline(&card.preview)),
+            (StepPhase::Running, None) if card.text.is_empty() => {
+                return latest_moment(player).unwrap_or_default();
+            }
             (StepPhase::Ready | StepPhase::Running, Some(_)) => (inline(&card.text), question(card)),
             (StepPhase::Ready | StepPhase::Running, None) => (Html::default(), inline(&card.text)),
             (StepPhase::Reached(result), Some(answer)) => {
                 let answer = choice(&card.choices[answer], "slide-choice is-right");
-                (Html::from_iter([inline(&card.question), " ".into(), answer]), inline(result))
+                (Html::from_iter([inline(&card.question), " ".into(), answer]), marked_text(player, result))
             }
-            (StepPhase::Reached(result), None) => (Html::default(), inline(result)),
+            (StepPhase::Reached(result), None) => (Html::default(), marked_text(player, result)),
             (StepPhase::Slider(result), _) => (inline(&card.text), inline(result)),
+            (StepPhase::OffScript, _)
+                if let Some(moment) = latest_moment(player).filter(|_| self.is_free()) =>
+            {
+                return moment;
+            }
             (StepPhase::OffScript, _) => (Html::default(), inline(guide::OFF_SCRIPT)),
             (StepPhase::Missed, _) => (Html::default(), inline(guide::MISSED)),
-            (StepPhase::Finished, _) => (Html::default(), inline(&self.session.demo.card.summary)),
+            (StepPhase::Finished, _) => (Html::default(), inline(ending(&self.session.demo.card.summary))),
         };
         html! { <p><small class="slide-context">{ context }{ " " }</small>{ content }</p> }
     }
+}
+
+fn ending(summary: &str) -> &str {
+    if summary.is_empty() { guide::YOUR_TURN } else { summary }
 }
 
 fn question(card: &StepCard) -> Html {

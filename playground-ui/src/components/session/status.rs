@@ -34,11 +34,9 @@ pub fn status_bar(controls: &Rc<SessionControls>) -> Html {
 }
 
 pub fn stage_notes(state: &SessionState) -> Html {
-    let (setup, worker) = (state.setup(), &state.worker);
-    let edited: Vec<&str> =
-        setup.nodes.iter().filter(|node| node.is_edited).map(|node| node.name.as_str()).collect();
-    let nodes =
-        if edited.len() == setup.nodes.len() { code::ALL_NODES.to_owned() } else { edited.join(", ") };
+    let (all, worker) = (state.start().cluster().map_or(&[][..], |setup| &setup.nodes), &state.worker);
+    let edited: Vec<&str> = all.iter().filter(|node| node.is_edited).map(|node| node.name.as_str()).collect();
+    let nodes = if edited.len() == all.len() { code::ALL_NODES.to_owned() } else { edited.join(", ") };
     let is_busy = worker.failure.is_none() && (worker.is_slow || !state.is_settled());
     html! {
         <p class="session-notes">
@@ -60,10 +58,15 @@ pub fn problem(controls: &Rc<SessionControls>) -> Option<Html> {
         (.., Some(end)) if state.run.trace.events.is_empty() && state.run.can_undo() => {
             (end.clone(), texts::UNDO, SessionCommand::Undo.into())
         }
-        (.., Some(end)) if state.run.trace.events.is_empty() => {
+        (.., Some(end))
+            if state.run.trace.events.is_empty()
+                && let Some(setup) = controls.session.demo.cluster() =>
+        {
             // The sandbox can begin with a saved program, which may be the problem.
-            let demo = &controls.session.demo;
-            let original = Box::new(LiveSetup { program: demo.own_program().cloned(), ..demo.setup.clone() });
+            let original = Box::new(LiveSetup {
+                program: controls.session.demo.own_program().cloned(),
+                ..setup.clone()
+            });
             (end.clone(), texts::RESTART, SessionCommand::Rebuild(original).into())
         }
         (.., Some(end)) if has_ended => (end.clone(), texts::RESTART, SessionCommand::GoToStep(0).into()),

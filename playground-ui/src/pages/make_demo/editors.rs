@@ -1,6 +1,7 @@
 //! The two editors of a demo's file, one for the settings and one for the program, with their errors.
 
 use super::recording::AddButtons;
+use super::sentences::{SentenceEditor, has_only_sentences};
 use super::state::{DemoDraft, DraftEdit};
 use crate::components::{
     ApiReference, Diagnostics, Editor, PrintedLines, SavedVersions, pane_tab, render_code_spans,
@@ -19,6 +20,7 @@ enum MakerTab {
     Settings,
     Program,
     Reference,
+    Sentences,
 }
 
 #[derive(Properties, PartialEq)]
@@ -30,7 +32,10 @@ pub struct DemoEditorsProps {
 
 #[component]
 pub fn DemoEditors(DemoEditorsProps { slot, draft, session }: &DemoEditorsProps) -> Html {
-    let tab = use_state_eq(|| MakerTab::Settings);
+    // A draft that has come from Embed has no steps yet, or only those at fixed moments.
+    let tab = use_state_eq(|| {
+        if has_only_sentences(&draft.parts.settings) { MakerTab::Sentences } else { MakerTab::Settings }
+    });
     let is_saved = use_state_eq(|| true);
     let version = use_state(|| 0);
     let whole = use_memo((), |()| EditorHandle::default());
@@ -49,13 +54,14 @@ pub fn DemoEditors(DemoEditorsProps { slot, draft, session }: &DemoEditorsProps)
                     on_event={on_event(draft, &tab, MakerTab::Settings)} />
                 <Editor text={draft.parts.program.clone()} is_covered={*tab != MakerTab::Program} label={editor_texts::LABEL}
                     marks={Vec::new()} editor={program.clone()} on_event={on_event(draft, &tab, MakerTab::Program)} />
+                if *tab == MakerTab::Sentences { <SentenceEditor draft={draft.clone()} session={session.clone()} editor={settings.clone()} /> }
                 if *tab == MakerTab::Reference { <ApiReference submission={protocol::Submission::Node} /> }
             </div>
             <div class="session-findings">
                 { draft.error.as_ref().map(|error| error_notice(error, settings.clone())) }
                 if let Some(session) = session { <RunFindings key={Rc::as_ptr(session).addr()} {session} editor={program} /> }
             </div>
-            <AddButtons draft={draft.clone()} session={session.clone()} editor={settings} />
+            if *tab != MakerTab::Sentences { <AddButtons draft={draft.clone()} session={session.clone()} editor={settings} /> }
             <SavedVersions {slot} program={&draft.file} editor={(*whole).clone()} {on_switch} on_saved={move |is_saved| set_saved.set(is_saved)} />
             <p class={classes!("editor-status", (!*is_saved).then_some("is-unsaved"))}>
                 <span role="status">{ if *is_saved { editor_texts::saved(false) } else { editor_texts::NOT_SAVED } }</span>
@@ -70,7 +76,9 @@ fn tabs(selected: &UseStateHandle<MakerTab>) -> Html {
         let setter = selected.setter();
         pane_tab(label, Html::default(), **selected == tab, Callback::from(move |_| setter.set(tab)))
     };
-    let all = [MakerTab::Settings, MakerTab::Program, MakerTab::Reference].into_iter().zip(texts::TABS);
+    let all = [MakerTab::Sentences, MakerTab::Settings, MakerTab::Program, MakerTab::Reference]
+        .into_iter()
+        .zip(texts::TABS);
     html! { <div class="pane-head has-tabs"><div class="pane-tabs">{ for all.map(tab) }</div></div> }
 }
 

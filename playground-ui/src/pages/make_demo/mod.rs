@@ -4,11 +4,13 @@ mod editors;
 mod origin;
 mod publishing;
 mod recording;
+mod sentences;
 mod state;
 
 use super::DemoList;
 use super::demo::{session_heading, session_page};
 use super::frame::when_loaded;
+use super::task_run::RunSessions;
 use crate::components::{GuidePanel, SessionView};
 use crate::hooks::{FetchState, ProgramSlot, use_demo, use_page};
 use crate::route::{Route, use_fragment};
@@ -18,7 +20,7 @@ use crate::view::{EmbedControls, PageView, parameter};
 use editors::DemoEditors;
 use origin::{EXAMPLE, OriginMenu, original};
 use publishing::PublishMenu;
-use state::use_demo_draft;
+use state::{DraftPreview, use_demo_draft};
 use std::rc::Rc;
 use tracks::demo::NEW_DEMO;
 use yew::prelude::*;
@@ -59,10 +61,11 @@ fn DemoCopy(props: &DemoMakerProps) -> Html {
 #[component]
 fn DemoMaker(DemoMakerProps { origin, on_open, starter }: &DemoMakerProps) -> Html {
     let slot = ProgramSlot::new(&store::demos::draft_id(origin), starter);
-    let (draft, session) = use_demo_draft(&slot);
-    let preview = session.as_ref().map(|session| {
+    let (draft, DraftPreview { sessions, notice }) = use_demo_draft(&slot);
+    let session = sessions.as_ref().map(|sessions| Rc::clone(&sessions.first));
+    let preview = sessions.as_ref().map(|RunSessions { first: session, beside }| {
         html! {
-            <SessionView key={Rc::as_ptr(session).addr()} {session} route={Route::MakeDemo} view={PageView::Embed(EmbedControls::Steps)}
+            <SessionView key={Rc::as_ptr(session).addr()} {session} beside={beside.clone()} route={Route::MakeDemo} view={PageView::Embed(EmbedControls::Steps)}
                 heading={html! { <h2>{ &session.demo.card.title }</h2> }} panel={html! { <GuidePanel {session} /> }} />
         }
     });
@@ -74,7 +77,7 @@ fn DemoMaker(DemoMakerProps { origin, on_open, starter }: &DemoMakerProps) -> Ht
                 <PublishMenu text={draft.file.clone()} />
             </div>
             <DemoEditors {slot} {draft} {session} />
-            <div class="maker-preview" data-empty={texts::NO_PREVIEW}>{ preview }</div>
+            <div class="maker-preview" data-empty={texts::NO_PREVIEW}>{ preview.unwrap_or(notice) }</div>
         </div>
     }
 }

@@ -1,7 +1,9 @@
 //! The text of a demo while it is edited, and the last version of it that could run.
 
-use crate::hooks::{ProgramSlot, use_new_session};
-use crate::session::{LiveSession, SessionOptions};
+use crate::hooks::{FetchState, ProgramSlot, use_new_session};
+use crate::pages::demo::loading;
+use crate::pages::task_run::{RunSessions, run_failure, use_opened_runs, use_run_sessions};
+use crate::session::{SessionOptions, StepPhase};
 use gloo::timers::callback::Timeout;
 use std::rc::Rc;
 use tracks::demo::{Demo, DemoError, DemoText};
@@ -18,7 +20,8 @@ pub struct DemoDraft {
     /// The file that was read last.
     applied: AttrValue,
     demo: Option<Rc<Demo>>,
-    step: usize,
+    /// The preview opens at this step, or at its result.
+    opens_at: (usize, bool),
 }
 
 pub enum DraftEdit {
@@ -28,6 +31,8 @@ pub enum DraftEdit {
     File(String),
     /// Reads the file, and opens the preview at the step with this index.
     Apply(usize),
+    /// Like `Apply`, but opens at the result of that step.
+    ApplyAtResult(usize),
 }
 
 impl DemoDraft {
@@ -37,16 +42,20 @@ impl DemoDraft {
 
     fn edit(mut self, edit: DraftEdit) -> Self {
         let before = self.parts.clone();
+        let shows_result = matches!(edit, DraftEdit::ApplyAtResult(_));
         match edit {
             DraftEdit::Settings(text) => self.parts.settings = text,
             DraftEdit::Program(text) => self.parts.program = text,
             DraftEdit::File(text) => {
                 return Self { parts: DemoText::split(&text), file: text.into(), ..self };
             }
-            DraftEdit::Apply(step) => {
+            DraftEdit::Apply(step) | DraftEdit::ApplyAtResult(step) => {
                 self.applied = self.file.clone();
                 match Demo::from_text(&self.file) {
-                    Ok(demo) => (self.demo, self.error, self.step) = (Some(Rc::new(demo)), None, step),
+                    Ok(demo) => {
+                        (self.demo, self.error, self.opens_at) =
+                            (Some(Rc::new(demo)), None, (step, shows_result))
+                    }
                     Err(error) => self.error = Some(error),
                 }
             }
@@ -66,23 +75,52 @@ impl Reducible for DemoDraft {
     }
 }
 
+/// The run beside the editors.
+pub struct DraftPreview {
+    pub sessions: Option<RunSessions>,
+    /// Says why the run of a task isn't there yet, or can't start.
+    pub notice: Html,
+}
+
+#[hook]
+fn use_preview(draft: &DemoDraft) -> DraftPreview {
+    let (step, shows_result) = draft.opens_at;
+    let options = SessionOptions { step, shows_result, ..SessionOptions::default() };
+    let of_cluster = use_new_session(draft.demo.clone().filter(|demo| demo.run().is_none()), options.clone());
+    let address = draft.demo.as_ref().and_then(|demo| demo.run().cloned());
+    let (runs, retry) = use_opened_runs(address.clone(), draft.demo.clone());
+    let of_run = use_run_sessions(runs.ready(), draft.demo.clone(), options);
+    let notice = match runs {
+        FetchState::Loading => loading(),
+        FetchState::Failed(_) | FetchState::NotFound if address.is_some() => run_failure(&runs, &retry),
+        _ => Html::default(),
+    };
+    DraftPreview { sessions: of_cluster.map(|first| RunSessions { first, beside: None }).or(of_run), notice }
+}
+
 /// The preview stays at the step that the author is working on.
 #[hook]
-pub fn use_demo_draft(slot: &ProgramSlot) -> (UseReducerHandle<DemoDraft>, Option<Rc<LiveSession>>) {
+pub fn use_demo_draft(slot: &ProgramSlot) -> (UseReducerHandle<DemoDraft>, DraftPreview) {
     let draft =
         use_reducer(|| DemoDraft::default().edit(DraftEdit::File(slot.text())).edit(DraftEdit::Apply(0)));
-    let session =
-        use_new_session(draft.demo.clone(), SessionOptions { step: draft.step, ..SessionOptions::default() });
-    let (current, shown) = (draft.clone(), session.clone());
+    let preview = use_preview(&draft);
+    let (current, shown) =
+        (draft.clone(), preview.sessions.as_ref().map(|sessions| Rc::clone(&sessions.first)));
     use_effect_with((draft.file.clone(), draft.is_current()), move |(_, is_current)| {
         let apply = move || {
             let running =
                 shown.filter(|session| session.state().is_settled() && session.state().run.end.is_none());
-            let step = running.map_or(current.step, |session| session.state().step_card().index);
-            current.dispatch(DraftEdit::Apply(step));
+            let card = running.map(|session| session.state().step_card());
+            let (step, shows_result) = card
+                .map_or(current.opens_at, |card| (card.index, matches!(card.phase, StepPhase::Reached(_))));
+            current.dispatch(if shows_result {
+                DraftEdit::ApplyAtResult(step)
+            } else {
+                DraftEdit::Apply(step)
+            });
         };
         let timer = (!is_current).then(|| Timeout::new(PAUSE_MS, apply));
         move || drop(timer)
     });
-    (draft, session)
+    (draft, preview)
 }

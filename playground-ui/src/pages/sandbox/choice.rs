@@ -54,6 +54,7 @@ fn DemoChoice() -> Html {
         FetchState::Failed(reason) => return load_failure(demos::LIST_FAILED, &reason, &retry),
         FetchState::Loading | FetchState::NotFound => return loading(),
     };
+    let cards = Vec::from_iter(cards.iter().filter(|card| !card.is_run));
     let Some(demo) = cards.iter().find(|card| card.slug == *chosen).or(cards.first()) else {
         return Html::default();
     };

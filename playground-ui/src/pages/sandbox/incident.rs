@@ -48,10 +48,10 @@ fn demo(step: &Task) -> Option<Rc<Demo>> {
     let mut demo = demo_of(step.case.as_ref()?.live.as_ref()?)?;
     let given = step.given.iter().map(|file| file.text.clone());
     demo.starter = given.reduce(|earlier, later| source::join(&earlier, &later))?;
-    demo.setup = demo.setup.with_program(&demo.starter, |_| true);
+    let mut setup = demo.cluster()?.with_program(&demo.starter, |_| true);
     // Without a module, the program counts as the original and not as an edit.
-    demo.setup.nodes.iter_mut().for_each(|node| node.module.clear());
-    demo.slowdown = 20;
+    setup.nodes.iter_mut().for_each(|node| node.module.clear());
+    (demo.start, demo.slowdown) = (tracks::demo::DemoStart::Cluster(setup), Some(20));
     demo.badges.clone_from(&step.badges);
     demo.card.slug.clone_from(&step.card.slug);
     demo.card.title.clone_from(&step.card.case.as_ref()?.title);

@@ -51,10 +51,12 @@ pub fn SandboxPage() -> Html {
 #[component]
 fn DemoSandbox(props: &SlugProps) -> Html {
     let (fetched, retry) = use_demo(&props.slug);
-    let demo = use_memo(fetched.ready(), |demo| Some(Rc::new(start::with_demo_code(demo.as_ref()?))));
+    let demo = use_memo(fetched.ready(), |demo| {
+        demo.as_ref().filter(|demo| !demo.card.is_run).map(|demo| Rc::new(start::with_demo_code(demo)))
+    });
     match (&*demo, fetched) {
         (Some(demo), _) => html! { <Sandbox {demo} /> },
-        (_, FetchState::NotFound) => html! { <SandboxChoice is_fallback=true /> },
+        (_, FetchState::NotFound | FetchState::Ready(_)) => html! { <SandboxChoice is_fallback=true /> },
         (_, FetchState::Failed(reason)) => session_page(load_failure(demos::FAILED, &reason, &retry)),
         _ => session_page(loading()),
     }
@@ -80,7 +82,7 @@ fn Sandbox(SandboxProps { demo, project_note }: &SandboxProps) -> Html {
         let content = html! {
             <SessionView key={Rc::as_ptr(&session).addr()} session={&session} route={Route::Sandbox} {view}
                 heading={session_heading(title)} {panel}
-                opens_editor={demo.setup.program.is_some() && view.has_tools() && project_note.is_none()}
+                opens_editor={demo.cluster().is_some_and(|setup| setup.program.is_some()) && view.has_tools() && project_note.is_none()}
                 footer={html! { <LoadVerdictPanel session={&session} {workload} {view} /> }} />
         };
         let (slot, on_change) =

@@ -3,7 +3,7 @@
 use super::Sandbox;
 use super::choice::SandboxChoice;
 use super::setup::with_workload;
-use super::start::{DEFAULT_MODULE, with_module};
+use super::start::{DEFAULT_MODULE, with_module, with_setup};
 use crate::components::{Notice, NoticeLevel, load_failure};
 use crate::hooks::{FetchState, ProgramSlot, use_track};
 use crate::pages::demo::{loading, session_heading, session_page, use_session_options};
@@ -62,14 +62,14 @@ fn demo(project: &Task, is_shared: bool) -> Option<Rc<Demo>> {
     if !is_shared {
         let program =
             Some(ProgramSlot::new(&project.id, "").program()).filter(|text| !text.trim().is_empty())?;
-        demo.setup = demo.setup.with_program(&program, |_| true);
+        demo.set_program(&program, |_| true);
         demo.card.slug.clone_from(&project.id);
     }
     Some(Rc::new(demo))
 }
 
 pub fn demo_of(live: &ProjectSession) -> Option<Demo> {
-    Some(Demo { buttons: buttons(live)?, setup: setup(live), ..with_module(DEFAULT_MODULE) })
+    Some(Demo { buttons: buttons(live)?, ..with_setup(setup(live)) })
 }
 
 fn setup(live: &ProjectSession) -> LiveSetup {

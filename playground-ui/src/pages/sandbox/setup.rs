@@ -38,7 +38,6 @@ pub fn read(
         topology: values.text(texts::TOPOLOGY),
         load: previous.load.as_ref().and_then(|previous| load(values, catalog, &previous.workload)),
         program,
-        scenario: None,
     })
 }
 

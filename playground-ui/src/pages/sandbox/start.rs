@@ -5,7 +5,7 @@ use crate::session::SessionOptions;
 use crate::strings::session::sandbox as texts;
 use crate::view::{PageView, parameter};
 use protocol::live::{LiveSetup, NODES_MAX};
-use tracks::demo::{Demo, DemoCard, DemoCast};
+use tracks::demo::{Demo, DemoCard, DemoCast, DemoStart};
 
 pub const DEFAULT_MODULE: &str = "raft";
 const MODULE_NODES: usize = 5;
@@ -59,35 +59,26 @@ fn is_slug(text: &str) -> bool {
 }
 
 pub fn with_module(module: &str) -> Demo {
+    with_setup(LiveSetup::new(module, MODULE_NODES))
+}
+
+pub fn with_setup(setup: LiveSetup) -> Demo {
+    let card = DemoCard {
+        slug: "sandbox".to_owned(),
+        title: texts::TITLE.to_owned(),
+        summary: texts::SUMMARY.to_owned(),
+        ..DemoCard::default()
+    };
     Demo {
-        card: DemoCard {
-            slug: "sandbox".to_owned(),
-            title: texts::TITLE.to_owned(),
-            summary: texts::SUMMARY.to_owned(),
-            ..DemoCard::default()
-        },
-        task: None,
-        text: String::new(),
-        setup: LiveSetup::new(module, MODULE_NODES),
-        slowdown: 50,
-        badges: Vec::new(),
-        cast: DemoCast::default(),
+        slowdown: Some(50),
         starter: include_str!("starter.py").to_owned(),
-        starter_offset: 0,
-        settings: String::new(),
         editable: numbered_nodes().collect(),
-        names: Vec::new(),
-        buttons: Vec::new(),
-        captions: Vec::new(),
-        steps: Vec::new(),
-        slider: Vec::new(),
-        pictures: Vec::new(),
-        thumbnail_step: None,
+        ..Demo::new(card, DemoStart::Cluster(setup))
     }
 }
 
 pub fn with_own_code() -> Demo {
-    running_saved_code(Demo { setup: LiveSetup::new(DEFAULT_MODULE, OWN_CODE_NODES), ..with_module("") })
+    running_saved_code(with_setup(LiveSetup::new(DEFAULT_MODULE, OWN_CODE_NODES)))
 }
 
 /// The demo keeps its slug, so its code is saved apart from the viewer's own. It also keeps its buttons, because most
@@ -105,9 +96,10 @@ pub fn with_demo_code(demo: &Demo) -> Demo {
     demo
 }
 
-fn running_saved_code(demo: Demo) -> Demo {
-    let is_editable = |name: &str| demo.editable.iter().any(|editable| editable == name);
-    Demo { setup: demo.setup.with_program(&ProgramSlot::of_demo(&demo).program(), is_editable), ..demo }
+fn running_saved_code(mut demo: Demo) -> Demo {
+    let (program, editable) = (ProgramSlot::of_demo(&demo).program(), demo.editable.clone());
+    demo.set_program(&program, |name| editable.iter().any(|node| node == name));
+    demo
 }
 
 fn numbered_nodes() -> impl Iterator<Item = String> {

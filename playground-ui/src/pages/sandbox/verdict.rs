@@ -10,7 +10,7 @@ use crate::strings::task::results::SHOW;
 use crate::strings::{common, with_cause};
 use crate::supervisor::JobUpdate;
 use crate::view::PageView;
-use protocol::live::{LiveAction, LoadCheck, LoadVerdict, Place, PlacedAction, SessionRecord};
+use protocol::live::{LiveAction, LoadCheck, LoadSetup, LoadVerdict, Place, PlacedAction, SessionRecord};
 use protocol::{Request, Response};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -35,7 +35,7 @@ pub struct LoadVerdictPanelProps {
 pub fn LoadVerdictPanel(LoadVerdictPanelProps { session, workload, view }: &LoadVerdictPanelProps) -> Html {
     use_session(session, false);
     let mut record = session.state().run.record().clone();
-    let (has_load, is_running) = (record.setup.load.is_some(), record.load_end().is_none());
+    let (has_load, is_running) = (load_of(&record).is_some(), record.load_end().is_none());
     record.actions.extend(assumed_end(&record));
     // An embed doesn't make its readers download the checks until they ask for them.
     let is_due = has_load && !(is_running && view.is_embed());
@@ -54,7 +54,7 @@ pub fn LoadVerdictPanel(LoadVerdictPanelProps { session, workload, view }: &Load
         (true, false) => (texts::ENDED, None),
     };
     // The previous verdict keeps its place until the next one is ready, so that the stage doesn't jump.
-    let content = match judgement.filter(|(judged, _)| is_current || judged.setup.load == record.setup.load) {
+    let content = match judgement.filter(|(judged, _)| is_current || load_of(judged) == load_of(&record)) {
         _ if !is_due => Html::default(),
         Some((_, Ok(verdict))) => render_verdict(session, &verdict, is_current),
         Some((_, Err(cause))) if is_current => {
@@ -68,6 +68,10 @@ pub fn LoadVerdictPanel(LoadVerdictPanelProps { session, workload, view }: &Load
             <div role="status" aria-busy={(is_due && !is_current).to_string()}>{ content }</div>
         </div>
     }
+}
+
+fn load_of(record: &SessionRecord) -> Option<&LoadSetup> {
+    record.start.cluster()?.load.as_ref()
 }
 
 /// Returns the action that would end a load that is still running.

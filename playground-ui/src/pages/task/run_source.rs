@@ -1,12 +1,12 @@
 //! Tells the run view where its run comes from, so that it can draw the run, take it over and link to it.
 
-use crate::pages::task_run::{run_source, shared_parameters};
+use crate::pages::task_run::run_source;
 use crate::session::RunSource;
 use crate::state::{FailureFocus, TaskState};
 use links::FailureLink;
 use protocol::failure::FailingRun;
 use std::rc::Rc;
-use tracks::{ProgramName, Task};
+use tracks::{ProgramName, RunAddress, Task};
 use yew::prelude::*;
 
 #[hook]
@@ -18,12 +18,14 @@ pub fn use_run_source(task: &Task, state: &TaskState) -> Option<Rc<RunSource>> {
 fn source(task: &Task, state: &TaskState) -> Option<RunSource> {
     let (config, plan) = state.shown_run()?;
     let program = config.programs(task).own;
+    let address = |name| RunAddress { task: task.id.clone(), programs: vec![name], ..RunAddress::default() };
     if let Some(figure) = state.shown_figure() {
-        let name = if figure.is_starter { ProgramName::Starter } else { ProgramName::Solution };
+        let name = figure.program();
+        let (scenario, seed) = (Some(figure.scenario.clone()), Some(figure.seed));
         return Some(RunSource {
             picture: task.picture_spec(Some(&figure.picture)),
             figure_event: Some(figure.event),
-            parameters: Some(format!("&program={name}&scenario={}&seed={}", figure.scenario, figure.seed)),
+            address: Some(RunAddress { scenario, seed, ..address(name.clone()) }),
             ..run_source(task, &name, program, plan)
         });
     }
@@ -37,7 +39,6 @@ fn source(task: &Task, state: &TaskState) -> Option<RunSource> {
         node_programs: config.node_programs,
         reference: config.reference,
     };
-    let stage = state.stage.map(|number| format!("&stage={number}")).unwrap_or_default();
-    let parameters = shared_parameters(&link).map(|shared| format!("&program=own{stage}{shared}"));
-    Some(RunSource { parameters, ..run_source(task, &ProgramName::Own, program, plan) })
+    let own = |link| RunAddress { stage: state.stage, failure: Some(link), ..address(ProgramName::Own) };
+    Some(RunSource { address: link.encode().map(own), ..run_source(task, &ProgramName::Own, program, plan) })
 }

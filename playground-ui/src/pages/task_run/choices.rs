@@ -1,6 +1,6 @@
 //! The panel beside a task's live run, which chooses its scenario and its programs. Each choice is another address.
 
-use super::address::{RunAddress, label, saved_program};
+use super::address::{label, saved_program, shared_link};
 use crate::components::form::{labelled, select_option};
 use crate::components::render_code_spans;
 use crate::route::{Link, Route};
@@ -11,7 +11,7 @@ use crate::view::{fragment, go_to};
 use protocol::ScenarioInfo;
 use std::rc::Rc;
 use trace::{ScenarioReport, capitalize};
-use tracks::{ProgramName, Task};
+use tracks::{ProgramName, RunAddress, Task};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -53,10 +53,9 @@ pub fn choices(
 /// A choice changes the browser's address, because the run in view can still be that of the choice before.
 fn change_address(task: &Task, change: impl FnOnce(&mut RunAddress)) {
     // If the viewer has just typed a wrong address, the page is about to explain that.
-    let Ok(mut address) = RunAddress::parse(&fragment(), task) else { return };
+    let Ok(mut address) = RunAddress::of_task(&task.id, &fragment()) else { return };
     change(&mut address);
-    let parameters = address.parameters().expect("a shared program came from a link");
-    go_to(&format!("#/{}?{}", task.id, parameters.trim_start_matches('&')));
+    go_to(&format!("#/{address}"));
 }
 
 fn choose_scenario(address: &mut RunAddress, name: &str) {
@@ -66,14 +65,14 @@ fn choose_scenario(address: &mut RunAddress, name: &str) {
 
 fn choose_first_program(address: &mut RunAddress, name: &str) {
     if let Some(first) = address.programs.first_mut() {
-        *first = ProgramName::parse(name).expect("the list has only names of programs");
+        *first = ProgramName::parse(name);
     }
 }
 
 /// The choice "nothing" has an empty name.
 fn choose_second_program(address: &mut RunAddress, name: &str) {
     address.programs.truncate(1);
-    address.programs.extend(ProgramName::parse(name));
+    address.programs.extend((!name.is_empty()).then(|| ProgramName::parse(name)));
 }
 
 /// A hunt is listed only while its run is shown.
@@ -85,8 +84,8 @@ fn scenario_options(scenarios: &[ScenarioInfo], shown: &ScenarioReport) -> Html 
 }
 
 fn program_options(task: &Task, address: &RunAddress, side: usize) -> Html {
-    let (saved, shared) =
-        (saved_program(task), address.shared.as_ref().and_then(|link| link.program.as_ref()));
+    let link = shared_link(address).expect("the run has opened with this link");
+    let (saved, shared) = (saved_program(task), link.as_ref().and_then(|link| link.program.as_ref()));
     let own = (shared.is_some() || saved != task.starter).then_some(ProgramName::Own);
     let option = |name: ProgramName| {
         let is_shared = name == ProgramName::Own && shared.is_some_and(|program| *program != saved);

@@ -4,24 +4,29 @@
 
 mod address;
 mod choices;
+mod directed;
 mod opening;
+mod script;
+mod sessions;
 
-pub use address::{label, run_source, shared_parameters};
+pub use address::{label, run_source};
+pub use directed::{DirectedRun, run_failure};
+pub use sessions::{RunSessions, use_opened_runs, use_run_sessions};
 
 use super::NotFound;
-use super::demo::{loading, session_page, use_session_options};
+use super::demo::{StepInAddress, loading, session_page, use_session_options};
 use super::task::{TaskPage, TaskPageProps};
-use crate::components::{RunPoster, ScenePair, SessionView, load_failure, third_party_tag};
-use crate::hooks::{ExtraWorker, FetchState, HEADING_ID, use_load, use_page, use_track, use_view};
+use crate::components::{GuidePanel, RunPoster, SessionView, load_failure, third_party_tag};
+use crate::hooks::{FetchState, HEADING_ID, use_page, use_track, use_view};
 use crate::route::use_fragment;
-use crate::services::{AppServices, use_services};
-use crate::session::{JudgedStart, LiveSession, SessionOptions};
+use crate::services::use_services;
+use crate::session::SessionOptions;
 use crate::strings::{live_run as texts, not_found, task};
 use crate::view::{PageView, parameter};
 use opening::OpenedRuns;
 use std::rc::Rc;
-use tracks::Task;
-use tracks::demo::DemoCard;
+use trace::capitalize;
+use tracks::{ProgramName, RunAddress, Task};
 use yew::prelude::*;
 
 #[component]
@@ -39,7 +44,9 @@ fn TaskRunPage(props: &TaskPageProps) -> Html {
     });
     session_page(match (&*task, track) {
         // The build of the site has no Python.
-        (Some(task), _) if crate::prerender::IS_ACTIVE => poster(task),
+        (Some(task), _) if crate::prerender::IS_ACTIVE => {
+            poster(task, &address_of(task, &crate::view::fragment()))
+        }
         (Some(task), _) => html! { <TaskRun {task} /> },
         (_, FetchState::Loading) => loading(),
         (_, FetchState::Failed(reason)) => load_failure(task::FAILED, &reason, &retry),
@@ -54,87 +61,70 @@ struct TaskRunProps {
 
 #[component]
 fn TaskRun(TaskRunProps { task }: &TaskRunProps) -> Html {
-    let (supervisor, loaded) = (use_services().supervisor, Rc::clone(task));
-    let fragment = use_fragment();
-    let (runs, retry) = use_load(fragment.to_string(), move |query| {
-        opening::open(Rc::clone(&loaded), query, supervisor.clone())
-    });
+    let address = address_of(task, &use_fragment());
+    let (runs, retry) = use_opened_runs(Some(address.clone()), None);
     use_page(&task.card.title);
     // The last run stays until the next one is ready.
-    let shown = use_mut_ref(|| None);
+    let (shown, options) = (use_mut_ref(|| None), use_session_options());
     if runs != FetchState::Loading {
-        shown.replace(runs.ready());
+        shown.replace(runs.ready().map(|runs| (runs, options)));
     }
     let solution =
         html! { <p><a href={format!("#/{}?program=solution", task.id)}>{ texts::OPEN_SOLUTION }</a></p> };
     match (shown.borrow().clone(), runs) {
-        (Some(runs), _) => html! { <RunSessions key={Rc::as_ptr(&runs).addr()} {task} runs={&runs} /> },
-        (_, FetchState::Loading) => poster(task),
-        (_, FetchState::Failed(reason)) => {
-            html! { <div class="session">{ heading(task) }{ load_failure(texts::FAILED, &reason, &retry) }{ solution }</div> }
+        (Some((runs, options)), _) => {
+            html! { <DerivedRun key={Rc::as_ptr(&runs).addr()} runs={&runs} {options} /> }
         }
-        _ => load_failure(texts::FAILED, task::FAILED, &retry),
+        (_, FetchState::Loading) => poster(task, &address),
+        (_, failed) => {
+            html! { <div class="session">{ heading(task, &address) }{ run_failure(&failed, &retry) }{ solution }</div> }
+        }
     }
 }
 
-fn poster(task: &Rc<Task>) -> Html {
-    let class = classes!("session", PageView::current().is_embed().then_some("is-embedded"));
-    html! { <div {class}>{ heading(task) }<RunPoster {task} /></div> }
+fn address_of(task: &Task, fragment: &str) -> RunAddress {
+    RunAddress::of_task(&task.id, fragment).expect("this page opens only with the parameter `program`")
 }
 
-fn heading(task: &Task) -> Html {
-    html! { <h1 id={HEADING_ID} tabindex="-1"><span>{ &task.card.title }</span>{ third_party_tag(task.card.is_third_party) }</h1> }
+fn poster(task: &Rc<Task>, address: &RunAddress) -> Html {
+    let class = classes!("session", PageView::current().is_embed().then_some("is-embedded"));
+    // The poster of an incident shows its faulty program.
+    let shown = if task.is_incident() { ProgramName::Starter } else { ProgramName::Solution };
+    let fits = address.programs == [shown] || address.programs == [ProgramName::Solution];
+    html! { <div {class}>{ heading(task, address) }if fits { <RunPoster {task} /> } else { { loading() } }</div> }
+}
+
+/// The title of a task promises what its solution does, so any other program is named first.
+fn heading(task: &Task, address: &RunAddress) -> Html {
+    let title = match &address.programs[..] {
+        [name @ (ProgramName::Starter | ProgramName::Mistake(_))] => {
+            format!("{}: {}", capitalize(&label(name)), task.card.title)
+        }
+        _ => task.card.title.clone(),
+    };
+    html! { <h1 id={HEADING_ID} tabindex="-1"><span>{ title }</span>{ third_party_tag(task.card.is_third_party) }</h1> }
 }
 
 #[derive(Properties, PartialEq)]
-struct RunSessionsProps {
-    task: Rc<Task>,
+struct DerivedRunProps {
     runs: Rc<OpenedRuns>,
+    options: SessionOptions,
 }
 
 #[component]
-fn RunSessions(RunSessionsProps { task, runs }: &RunSessionsProps) -> Html {
-    let (services, options, view) = (use_services(), use_session_options(), use_view());
-    // A worker keeps one session.
-    let second_worker = use_memo((), |()| ExtraWorker(services.supervisor.sibling()));
-    let sessions = use_memo((), |()| {
-        let second_services = AppServices { supervisor: second_worker.0.clone(), ..services.clone() };
-        let first = open_session(task, runs, 0, &SessionOptions { seed: None, ..options }, services);
-        let beside = (runs.runs.len() > 1).then(|| {
-            let sessions =
-                [Rc::clone(&first), open_session(task, runs, 1, &SessionOptions::default(), second_services)];
-            (
-                Rc::clone(&sessions[1]),
-                Callback::from(move |cluster| html! { <ScenePair sessions={sessions.clone()} {cluster} /> }),
-            )
-        });
-        (first, beside)
-    });
-
-    let ((session, beside), (report, source)) = ((*sessions).clone(), &runs.runs[0]);
-    let panel = choices::choices(task, &runs.address, &runs.scenarios, report);
-    html! { <SessionView {session} {beside} route={source.route.clone()} {view} heading={heading(task)} {panel} /> }
-}
-
-fn open_session(
-    task: &Task,
-    runs: &OpenedRuns,
-    side: usize,
-    options: &SessionOptions,
-    services: AppServices,
-) -> Rc<LiveSession> {
-    let (report, source) = runs.runs[side].clone();
-    let mut summary = format!("{}.", report.title.trim_end_matches('.'));
-    if runs.runs.len() == 1 {
-        summary = format!("{summary} {}: {}.", texts::PROGRAM, source.program_name);
-    }
-    let card = DemoCard {
-        title: task.card.title.clone(),
-        summary,
-        is_third_party: task.card.is_third_party,
-        ..DemoCard::default()
+fn DerivedRun(DerivedRunProps { runs, options }: &DerivedRunProps) -> Html {
+    let (view, OpenedRuns { task, address, scenarios, .. }) = (use_view(), &**runs);
+    let sessions = use_run_sessions(Some(Rc::clone(runs)), None, options.clone());
+    let RunSessions { first: session, beside } = sessions.expect("the runs are open");
+    let run = &runs.runs[0];
+    let panel = html! {
+        <><GuidePanel session={&session} />if !view.is_embed() { { choices::choices(task, address, scenarios, &run.report) } }</>
     };
-    let mut judged = JudgedStart::new(report, Some(source));
-    judged.is_compared = runs.runs.len() > 1;
-    LiveSession::of_run(judged, card, options, services)
+    html! {
+        <>
+            <SessionView key={Rc::as_ptr(&session).addr()} session={&session} {beside} route={run.source.route.clone()} {view}
+                heading={heading(task, address)} {panel} />
+            <StepInAddress session={&session} />
+        </>
+    }
 }

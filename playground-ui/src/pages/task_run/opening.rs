@@ -1,60 +1,101 @@
 //! Fetches and judges what the address of a live run names.
 
-use super::address::RunAddress;
+use super::address::{shared_link, sources};
+use super::script;
 use crate::content::{ContentError, fetch_pack};
-use crate::session::RunSource;
+use crate::services::AppServices;
+use crate::session::{JudgedStart, RunSource};
 use crate::state::{SharedReport, with_whole_reports};
 use crate::supervisor::{JobUpdate, Supervisor};
+use links::FailureLink;
 use protocol::failure::RunPlan;
-use protocol::{Request, Response, ScenarioInfo};
+use protocol::{Request, Response, RunBadges, ScenarioInfo};
 use std::cell::RefCell;
 use std::rc::Rc;
 use std::task::{Poll, Waker};
 use trace::{PartSelection, ScenarioReport};
-use tracks::{MistakePrograms, Task, mistakes_pack_name};
+use tracks::demo::Demo;
+use tracks::{MistakePrograms, RunAddress, Task, mistakes_pack_name};
 use yew::Callback;
 
 #[derive(PartialEq)]
 pub struct OpenedRuns {
+    pub task: Rc<Task>,
     pub address: RunAddress,
     pub scenarios: Vec<ScenarioInfo>,
     /// One run for each program of the address.
-    pub runs: Vec<(SharedReport, Rc<RunSource>)>,
+    pub runs: Vec<OpenedRun>,
 }
 
+#[derive(PartialEq)]
+pub struct OpenedRun {
+    pub report: SharedReport,
+    pub source: Rc<RunSource>,
+    /// A session fetches these itself, unless its steps depend on them.
+    pub badges: Option<RunBadges>,
+}
+
+pub async fn find_task(id: &str, services: &AppServices) -> Result<Rc<Task>, ContentError> {
+    let (track, _) = id.split_once('/').expect("the ID of a task names its track");
+    let track = services.content.track(track).await?;
+    track.tasks.iter().find(|task| task.id == id).cloned().map(Rc::new).ok_or(ContentError::NotFound)
+}
+
+/// `file` is the demo that directs the run, if there is one.
 pub async fn open(
-    task: Rc<Task>,
-    query: String,
-    supervisor: Supervisor,
+    address: RunAddress,
+    file: Option<Rc<Demo>>,
+    services: AppServices,
 ) -> Result<Rc<OpenedRuns>, ContentError> {
-    let address = RunAddress::parse(&query, &task).map_err(ContentError::FetchFailed)?;
-    let mut task = task.at_stage(address.stage.unwrap_or(0));
+    services.supervisor.preload();
+    let (whole_task, supervisor) = (find_task(&address.task, &services).await?, &services.supervisor);
+    address.check_programs(&whole_task).map_err(ContentError::FetchFailed)?;
+    let shared = shared_link(&address).map_err(ContentError::FetchFailed)?;
+    let mut task = whole_task.at_stage(address.stage.unwrap_or(0));
     if address.programs.iter().any(|name| task.mistake(name).is_some()) {
         add_mistakes(&mut task).await?;
     }
     let Response::Listed { scenarios, hunts, .. } =
-        ask(&supervisor, &Request::List { spec: task.spec() }).await?
+        ask(supervisor, &Request::List { spec: task.spec() }).await?
     else {
         unreachable!("the worker lists the scenarios")
     };
     let mut runs = Vec::new();
-    for source in address.sources(&task, &scenarios, &hunts).map_err(ContentError::FetchFailed)? {
+    for source in sources(&address, &task, &scenarios, &hunts).map_err(ContentError::FetchFailed)? {
         let request = Request::Run { program: source.program.clone(), plan: source.plan.clone() };
-        let Response::Report(mut report) = ask(&supervisor, &request).await? else {
+        let Response::Report(mut report) = ask(supervisor, &request).await? else {
             unreachable!("the worker reports the run")
         };
-        keep_sound_checks(&mut report, &source.plan, &address);
-        runs.push(((*report).into(), Rc::new(source)));
+        keep_sound_checks(&mut report, &source.plan, shared.as_ref());
+        runs.push(OpenedRun { report: (*report).into(), source: Rc::new(source), badges: None });
     }
-    Ok(Rc::new(OpenedRuns { address, scenarios, runs }))
+    let mut opened = OpenedRuns { task: whole_task, address, scenarios, runs };
+    if file.is_some() || script::needs_pictures(&opened) {
+        let demo = file.unwrap_or_else(|| Rc::new(script::derive(&opened).0));
+        for run in &mut opened.runs {
+            run.badges = fetch_badges(run, &demo, supervisor).await?;
+        }
+    }
+    Ok(Rc::new(opened))
+}
+
+async fn fetch_badges(
+    run: &OpenedRun,
+    demo: &Demo,
+    supervisor: &Supervisor,
+) -> Result<Option<RunBadges>, ContentError> {
+    let judged = JudgedStart::new(run.report.clone(), Some(Rc::clone(&run.source)));
+    let Some(request) = judged.badges_request(demo) else { return Ok(None) };
+    let Response::Badges(badges) = ask(supervisor, &request).await? else {
+        unreachable!("the worker sends the badges")
+    };
+    Ok(Some(badges))
 }
 
 /// A shrunk run lacks parts of its scenario. Only the check that it was shrunk for still makes sense.
-fn keep_sound_checks(report: &mut ScenarioReport, plan: &RunPlan, address: &RunAddress) {
+fn keep_sound_checks(report: &mut ScenarioReport, plan: &RunPlan, shared: Option<&FailureLink>) {
     if !matches!(plan, RunPlan::Seeded { parts: PartSelection::All, .. }) {
-        report
-            .checks
-            .retain(|check| address.shared.as_ref().is_some_and(|link| link.run.check == check.name));
+        report.checks.retain(|check| shared.is_some_and(|link| link.run.check == check.name));
     }
 }
 

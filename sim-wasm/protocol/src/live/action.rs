@@ -1,7 +1,7 @@
 //! The actions of a viewer, and their exact places in a run.
 
 use serde::{Deserialize, Serialize};
-use trace::{MessageRef, ProcessId, Time, Trace};
+use trace::{Event, EventKind, MessageRef, ProcessId, Time, Trace};
 
 /// A point between two events. Unlike the index of an event, it keeps its meaning with another program.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default, Serialize, Deserialize)]
@@ -23,6 +23,14 @@ impl Place {
     #[must_use]
     pub fn after(trace: &Trace, at: Time) -> Self {
         Self::new(trace, at, trace.events.partition_point(|event| event.at <= at))
+    }
+
+    /// Returns the place at which the first nodes of a scenario have started, and no message has arrived.
+    #[must_use]
+    pub fn scenario_start(trace: &Trace) -> Self {
+        let is_early =
+            |event: &&Event| event.at == Time::ZERO && !matches!(event.kind, EventKind::Deliver { .. });
+        Self::new(trace, Time::ZERO, trace.events.iter().take_while(is_early).count())
     }
 
     /// Returns the number of events before this place.

@@ -1,7 +1,5 @@
-//! Live sessions as data. A [`SessionRecord`] holds a setup and the viewer's actions, and determines a run
+//! Live sessions as data. A [`SessionRecord`] holds a [`RunStart`] and the viewer's actions, and determines a run
 //! to the byte. The page keeps it in a [`LiveRun`], which gets the events from a worker, slice by slice.
-//!
-//! A setup either lists its processes, as a demo's does, or names the scenario of a task.
 //!
 //! Every request carries the whole record. So acting in the past, undo, another program, a link and a
 //! replaced worker all work the same way: the worker simulates again from the first difference.
@@ -15,14 +13,16 @@ mod requests;
 mod run;
 mod setup;
 mod slice;
+mod start;
 mod verdict;
 
 pub use action::{LiveAction, Place, PlacedAction, SentContent};
 pub use record::{SessionRecord, StepStart};
 pub use requests::scenario_requests;
 pub use run::{LiveRun, RunChange, TooManyActions, ViewTransition};
-pub use setup::{LiveSetup, LoadSetup, ProcessSetup, ScenarioSetup};
+pub use setup::{LiveSetup, LoadSetup, ProcessSetup};
 pub use slice::{ActionResult, Catalog, CatalogEntry, CatalogOption, LiveSlice, ScenarioSlice, SliceRequest};
+pub use start::{RunStart, ScenarioStart};
 pub use verdict::{LoadCheck, LoadVerdict};
 
 use trace::Time;

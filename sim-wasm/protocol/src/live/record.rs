@@ -1,11 +1,11 @@
 //! Everything that is needed to replay a live session.
 
-use super::{ACTIONS_MAX, LiveAction, LiveSetup, Place, PlacedAction, TooManyActions};
+use super::{ACTIONS_MAX, LiveAction, LiveSetup, Place, PlacedAction, RunStart, TooManyActions};
 use serde::{Deserialize, Serialize};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SessionRecord {
-    pub setup: LiveSetup,
+    pub start: RunStart,
     /// The actions are sorted by place.
     pub actions: Vec<PlacedAction>,
     /// The guided steps of a demo that the viewer has started. They don't affect the run.
@@ -21,14 +21,20 @@ pub struct StepStart {
 
 impl SessionRecord {
     #[must_use]
-    pub const fn new(setup: LiveSetup) -> Self {
-        Self { setup, actions: Vec::new(), steps: Vec::new() }
+    pub fn new(start: impl Into<RunStart>) -> Self {
+        Self { start: start.into(), actions: Vec::new(), steps: Vec::new() }
     }
 
     /// Returns the index of the action that ends the load.
     #[must_use]
     pub fn load_end(&self) -> Option<usize> {
         self.actions.iter().position(|placed| placed.action == LiveAction::EndLoad)
+    }
+
+    /// Returns whether the viewer has done something that no guided step has asked for.
+    #[must_use]
+    pub fn has_own_actions(&self) -> bool {
+        self.actions.len() > self.steps.iter().map(|step| step.actions.len()).sum()
     }
 
     /// Forgets the actions and steps after `place`.
@@ -59,6 +65,6 @@ impl SessionRecord {
         if !is_consistent {
             return Err("The actions of this session are out of order.".to_owned());
         }
-        self.setup.validate()
+        self.start.cluster().map_or(Ok(()), LiveSetup::validate)
     }
 }

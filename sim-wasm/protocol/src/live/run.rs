@@ -2,7 +2,8 @@
 //! has sent so far. It does no I/O, so tests and `verify` use it exactly as the page does.
 
 use super::{
-    ACTIONS_MAX, ActionResult, LiveAction, LiveSlice, Place, PlacedAction, SessionRecord, SliceRequest,
+    ACTIONS_MAX, ActionResult, LiveAction, LiveSlice, Place, PlacedAction, RunStart, SessionRecord,
+    SliceRequest,
 };
 use std::cell::RefCell;
 use std::fmt;
@@ -31,6 +32,8 @@ pub struct LiveRun {
     history: Vec<(SessionRecord, Place)>,
     revision: u32,
     is_current: bool,
+    /// The trace is the whole judged run, so no worker will add to it.
+    is_adopted: bool,
     known_until: Time,
     /// The trace agrees with the record up to here.
     known_place: Place,
@@ -76,7 +79,7 @@ impl LiveRun {
     #[must_use]
     pub fn new(record: SessionRecord) -> Self {
         Self {
-            trace: Trace { processes: record.setup.processes(), events: Vec::new() },
+            trace: Trace { processes: record.start.processes(), events: Vec::new() },
             views: Vec::new(),
             links: Vec::new(),
             results: Vec::new(),
@@ -87,6 +90,7 @@ impl LiveRun {
             history: Vec::new(),
             revision: 0,
             is_current: false,
+            is_adopted: false,
             known_until: Time::ZERO,
             known_place: Place::default(),
             oldest_revision: 0,
@@ -99,7 +103,7 @@ impl LiveRun {
     /// `trace` is the judged run of the record's scenario, which holds until the first action.
     #[must_use]
     pub fn branching_from(trace: Trace, record: SessionRecord) -> Self {
-        let mut run = Self::new(SessionRecord::new(record.setup.clone()));
+        let mut run = Self::new(SessionRecord::new(record.start.clone()));
         run.adopt(trace);
         run.replace_record(record);
         run
@@ -112,6 +116,19 @@ impl LiveRun {
         self.known_until = trace.events.last().map_or(Time::ZERO, |event| event.at);
         self.known_place = Place::after(&trace, self.known_until);
         (self.trace, self.is_current, self.oldest_revision) = (trace, true, self.revision);
+        self.is_adopted = true;
+    }
+
+    /// Replaces the views of an adopted trace. They arrive later, because a worker has to repeat the run for them.
+    pub fn adopt_views(&mut self, views: Vec<ViewSnapshot>) -> Vec<ViewTransition> {
+        self.rewind(self.trace.events.len(), 0);
+        views.into_iter().map(|view| self.push_view(view)).collect()
+    }
+
+    /// Returns whether all events up to this time are in the trace.
+    #[must_use]
+    pub fn is_known(&self, at: Time) -> bool {
+        at <= self.known_until || self.is_adopted
     }
 
     #[must_use]
@@ -209,12 +226,12 @@ impl LiveRun {
     }
 
     fn replace_record(&mut self, record: SessionRecord) -> SessionRecord {
-        let has_same_setup = record.setup == self.record.setup;
+        let has_same_start = record.start == self.record.start;
         let difference =
-            if has_same_setup { self.record.first_difference(&record) } else { Some((0, Place::default())) };
+            if has_same_start { self.record.first_difference(&record) } else { Some((0, Place::default())) };
         if let Some((shared, place)) = difference {
             self.revision += 1;
-            self.is_current = false;
+            (self.is_current, self.is_adopted) = (false, false);
             self.known_until = self.known_until.min(place.at);
             self.known_place = self.known_place.min(place);
             self.results.truncate(shared);
@@ -234,11 +251,7 @@ impl LiveRun {
             record: self.record.clone(),
             revision: self.revision,
             known_events: self.trace.events.len(),
-            known_part: self
-                .record
-                .setup
-                .scenario
-                .is_some()
+            known_part: matches!(self.record.start, RunStart::Scenario(_))
                 .then_some((self.known_place, self.results.len())),
             until,
         })
@@ -251,8 +264,12 @@ impl LiveRun {
     }
 
     /// Applies a slice. The worker's next slice builds on it, even if the record has changed in the meantime.
-    pub fn apply(&mut self, slice: LiveSlice) -> RunChange {
+    pub fn apply(&mut self, mut slice: LiveSlice) -> RunChange {
         assert!(self.accepts(&slice), "the slice continues this trace");
+        if slice.scenario.is_some() {
+            // The worker doesn't know the views of the judged run.
+            slice.kept_views = self.views.partition_point(|view| view.event.index() < slice.kept_events);
+        }
         let LiveSlice { kept_events, kept_views, .. } = slice;
         if kept_events == 0 && slice.revision != self.revision {
             // The events may belong to other processes. With no events known, the worker starts again.
@@ -284,8 +301,8 @@ impl LiveRun {
     }
 
     fn rewind(&mut self, events: usize, views: usize) {
-        if events == 0 && self.record.setup.scenario.is_none() {
-            self.trace.processes = self.record.setup.processes();
+        if let Some(setup) = self.record.start.cluster().filter(|_| events == 0) {
+            self.trace.processes = setup.processes();
         }
         self.rewinds.push(self.views.get(views).map_or(events, |view| view.event.index().min(events)));
         self.trace.events.truncate(events);

@@ -2,13 +2,12 @@
 //! nesting of values and the decoder of links doesn't.
 
 use super::{CLIENTS_MAX, NODES_MAX, RATE_MAX, SERVICES_MAX};
-use crate::{PictureSpec, TaskSpec};
 use serde::{Deserialize, Serialize};
-use std::sync::Arc;
-use trace::{PartSelection, ProcessInfo, ProcessKind};
+use trace::{ProcessInfo, ProcessKind};
 
 const NAME_BYTES_MAX: usize = 32;
 
+/// Released links have these fields in this order.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct LiveSetup {
     pub seed: u64,
@@ -25,19 +24,6 @@ pub struct LiveSetup {
     pub load: Option<LoadSetup>,
     /// The learner's Python source, for the nodes that are marked as edited.
     pub program: Option<String>,
-    /// A scenario builds the cluster itself. Then only `seed`, `timeout_ms` and `program` count.
-    pub scenario: Option<Arc<ScenarioSetup>>,
-}
-
-/// A scenario or a hunt of a task, as the start of a live session.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct ScenarioSetup {
-    pub spec: TaskSpec,
-    pub name: String,
-    pub parts: PartSelection,
-    pub picture: Option<PictureSpec>,
-    /// The length of the run without any action. A longer run is drawn less often.
-    pub events: u64,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
@@ -91,14 +77,7 @@ impl LiveSetup {
             topology: None,
             load: None,
             program: None,
-            scenario: None,
         }
-    }
-
-    #[must_use]
-    pub fn of_scenario(scenario: ScenarioSetup, program: &str, seed: u64) -> Self {
-        let (scenario, program) = (Some(Arc::new(scenario)), Some(program.to_owned()));
-        Self { seed, clients: 0, program, scenario, ..Self::new("", 0) }
     }
 
     /// Returns the same cluster with the learner's program on the nodes whose names `is_edited` accepts.
@@ -131,9 +110,6 @@ impl LiveSetup {
     /// # Errors
     /// Returns a sentence for the viewer.
     pub fn validate(&self) -> Result<(), String> {
-        if self.scenario.is_some() {
-            return Ok(());
-        }
         let (load_clients, rate) = self.load.as_ref().map_or((1, 1), |load| (load.clients, load.rate));
         for (subject, count, min, max) in [
             ("nodes", self.nodes.len(), 1, NODES_MAX),

@@ -45,7 +45,7 @@ pub struct LiveSlice {
 pub struct ScenarioSlice {
     /// All processes that have joined so far.
     pub processes: Vec<ProcessInfo>,
-    /// The state of the nodes during the slice.
+    /// The state of the nodes during the slice, apart from [`LiveSlice::views`].
     pub badges: RunBadges,
     /// The scenario has ended or given up at this time. The cluster keeps running.
     pub ended_at: Option<Time>,

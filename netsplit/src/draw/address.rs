@@ -1,0 +1,128 @@
+//! Draws what an address or a demo's file shows: the picture at each step, or at the moment of a link.
+
+use super::{DrawOptions, NamedDrawing, note_task_options};
+use crate::verify::demos::{Playthrough, play_sides};
+use crate::{course, judging, live_run};
+use links::SessionLink;
+use picture::{DrawingOptions, draw_picture};
+use protocol::live::{LiveSetup, RunStart};
+use std::path::Path;
+use std::rc::Rc;
+use tracks::demo::{Demo, DemoCard, DemoStart, DemoText, ProgramRun, derive_steps};
+use tracks::{CourseSource, RunAddress, parameter, split_address};
+
+/// Returns `None` if the target is only the name of a track, a task or a demo.
+pub fn draw(options: &DrawOptions) -> Result<Option<Vec<NamedDrawing>>, String> {
+    let (path, query) = split_address(&options.target);
+    let is_demo_page = course::normalize(&path).starts_with("demo/");
+    let has_content = ["program", "file", "session"].iter().any(|name| parameter(&query, name).is_some());
+    if !has_content && !is_demo_page && !course::is_demo_file(&path) {
+        return Ok(None);
+    }
+    note_task_options(options);
+    let source = options.course.open()?;
+    let drawn = judging::on_judge_thread(|| {
+        let demo = find_demo(&source, &path, &query, options)?;
+        match parameter(&query, "session") {
+            Some(link) => draw_moment(&source, demo, link),
+            None => draw_steps(&source, demo, &course::normalize(&path), &query, options),
+        }
+    });
+    drawn.map(Some)
+}
+
+fn find_demo(source: &CourseSource, path: &str, query: &str, options: &DrawOptions) -> Result<Demo, String> {
+    let name = course::normalize(path);
+    let slug = Path::new(&name).file_prefix().unwrap_or_default().display().to_string();
+    let card = DemoCard { slug, ..DemoCard::default() };
+    if course::is_demo_file(path) {
+        return Ok(Demo { card, ..course::read_demo_file(Path::new(path))?.0 });
+    }
+    if let Some(link) = parameter(query, "file") {
+        let bytes = links::decode_bytes(link).map_err(|error| error.to_string())?;
+        let demo = DemoText::decode(&bytes).and_then(|text| Demo::from_text(&text));
+        return Ok(Demo { card, ..demo.map_err(|error| error.to_string())? });
+    }
+    if parameter(query, "program").is_some() {
+        let address = RunAddress::of_task(&options.course.find_task(path)?.id, query)?;
+        return derived_demo(source, card, address);
+    }
+    let mut demos = source.scan_demos().0.into_iter().chain(course::built_in_course().scan_demos().0);
+    match demos.find(|demo| demo.card.slug == card.slug) {
+        Some(demo) => Ok(demo),
+        // A link to the sandbox brings its own cluster.
+        None if parameter(query, "session").is_some() => {
+            Ok(Demo::new(card, DemoStart::Cluster(LiveSetup::default())))
+        }
+        None => Err(format!("There is no demo called {:?}.", card.slug)),
+    }
+}
+
+fn derived_demo(source: &CourseSource, card: DemoCard, address: RunAddress) -> Result<Demo, String> {
+    let task = live_run::find_task(source, &address)?;
+    let runs = live_run::open(&task, &address)?;
+    let labels = Vec::from_iter(runs.iter().map(|run| run.program.to_string()));
+    let sides = runs.iter().zip(&labels).map(|(run, label)| {
+        let picture = run.start.picture.as_ref().map(|spec| spec.name.as_str());
+        ProgramRun::new(&task, (&run.program, label), &run.report, &run.start.parts, picture)
+    });
+    let steps = derive_steps(&task, &Vec::from_iter(sides), None);
+    Ok(Demo { steps, ..Demo::new(card, DemoStart::Run(address)) })
+}
+
+/// The `query` can choose one step and another seed. Headings call the demo `name`.
+pub fn draw_steps(
+    source: &CourseSource,
+    mut demo: Demo,
+    name: &str,
+    query: &str,
+    options: &DrawOptions,
+) -> Result<Vec<NamedDrawing>, String> {
+    let number = |name| parameter(query, name).and_then(|text| text.parse::<u64>().ok());
+    if let (false, Some(seed), DemoStart::Cluster(setup)) =
+        (demo.has_fixed_moments(), number("seed"), &mut demo.start)
+    {
+        setup.seed = seed;
+    }
+    let demo = Rc::new(demo);
+    let sides = play_sides(source, &demo, options.starter)?;
+    let mut drawings = Vec::new();
+    for (step, result) in
+        (1..).zip(&sides[0].1.results).filter(|(step, _)| number("step").is_none_or(|one| one == *step))
+    {
+        for (program, played) in &sides {
+            let Some(Some(data)) = played.pictures.get(step as usize - 1) else { continue };
+            let (side, suffix) = if sides.len() > 1 {
+                (format!(" with {program}"), format!("-{program}"))
+            } else {
+                Default::default()
+            };
+            let drawing =
+                draw_picture(data, &DrawingOptions { named: Some(result), ..DrawingOptions::default() });
+            let heading = format!("{name}{side}, after step {step}: {result}");
+            drawings.push((format!("{}-{step}{suffix}", demo.card.slug), heading, drawing));
+        }
+    }
+    Ok(drawings)
+}
+
+fn draw_moment(source: &CourseSource, demo: Demo, link: &str) -> Result<Vec<NamedDrawing>, String> {
+    let starts: Vec<(String, RunStart)> = match &demo.start {
+        DemoStart::Cluster(setup) => vec![(demo.card.slug.clone(), setup.clone().into())],
+        DemoStart::Run(address) => {
+            let runs = live_run::open(&live_run::find_task(source, address)?, address)?;
+            runs.into_iter()
+                .map(|run| (format!("{}-{}", demo.card.slug, run.program), run.start.into()))
+                .collect()
+        }
+    };
+    let (demo, mut drawings) = (Rc::new(demo), Vec::new());
+    for (name, start) in starts {
+        let SessionLink { record, position, .. } =
+            SessionLink::decode_for(&start, link).map_err(|error| error.to_string())?;
+        let data = Playthrough::picture_at(&demo, record, position);
+        let heading = format!("{name}, at {}:", position.at);
+        drawings.extend(data.map(|data| (name, heading, draw_picture(&data, &DrawingOptions::default()))));
+    }
+    Ok(drawings)
+}

@@ -1,0 +1,56 @@
+//! Turns the run on screen into a draft for the demo editor.
+
+use super::EmbedFormProps;
+use crate::route::Route;
+use crate::session::LiveSession;
+use crate::store::demos;
+use crate::strings::authoring::FIRST_SENTENCE;
+use crate::strings::embed as texts;
+use crate::view::{fragment, parameter};
+use trace::Time;
+use tracks::RunAddress;
+use tracks::demo::{DemoText, record_steps, settings_of_run, settings_of_setup};
+
+/// Returns the address at which the editor has this run. `start` has the parameters that the dialog has chosen.
+pub fn editor_address(props: &EmbedFormProps, start: &str) -> Result<String, &'static str> {
+    let text = match (&props.route, &props.session) {
+        (Route::Demo { slug }, _) => return Ok(format!("#/{}", demos::draft_id(slug))),
+        (Route::SharedDemo, _) => shared_file().ok_or(texts::NO_DRAFT)?,
+        (_, Some(session)) => of_session(session)?,
+        (route, None) => {
+            let program = if parameter(start, "program").is_some() { "" } else { "&program=solution" };
+            let address = RunAddress::parse(&format!("{}?{program}{start}", route.to_path()));
+            settings_of_run(&props.title, &address.expect("the address names a task and a program"))
+        }
+    };
+    DemoText::check_size(text.len()).or(Err(texts::NO_DRAFT))?;
+    Ok(demos::add(&text))
+}
+
+fn shared_file() -> Option<String> {
+    DemoText::decode(&links::decode_bytes(parameter(&fragment(), "file")?).ok()?).ok()
+}
+
+/// The viewer's actions become the first step.
+fn of_session(session: &LiveSession) -> Result<String, &'static str> {
+    let (state, title) = (session.state(), &session.demo.card.title);
+    let mut text = DemoText::default();
+    let settings = match state.start().cluster() {
+        Some(_) if state.module().is_some() => None,
+        Some(setup) => {
+            text.program = setup.program.clone().unwrap_or_default();
+            settings_of_setup(title, setup, session.player.slowdown())
+        }
+        None => state
+            .source()
+            .and_then(|source| source.address.as_ref())
+            .map(|address| settings_of_run(title, address)),
+    };
+    text.settings = settings.ok_or(texts::NO_DRAFT)?;
+    let actions = &state.run.record().actions;
+    if let Some(last) = actions.last() {
+        let span = (Time::ZERO, state.place().max(last.place));
+        text.settings += &record_steps(&state.run.trace, actions, span, Some(FIRST_SENTENCE))?;
+    }
+    Ok(text.join())
+}

@@ -1,0 +1,42 @@
+//! Lets the page around an embed set its step, and follow it. `docs/embedding.md` lists the messages.
+
+use crate::session::{LiveSession, SessionCommand, SessionOptions, StepPhase};
+use crate::view::{PageView, tell_step, window};
+use gloo::events::EventListener;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The component must render again when the session changes.
+#[hook]
+pub fn use_host_steps(session: &Rc<LiveSession>) {
+    let opened_at = crate::route::use_fragment();
+    let is_embed = PageView::parse(&opened_at).is_embed();
+    use_effect_with(is_embed.then(|| Rc::clone(session)), move |session| {
+        let listener = session.clone().zip(window()).map(|(session, window)| {
+            // The host may have chosen another step while the run was loading.
+            if SessionOptions::current().step != SessionOptions::parse(&opened_at).step {
+                follow_address(&session);
+            }
+            EventListener::new(&window, "netsplit-step", move |_| follow_address(&session))
+        });
+        move || drop(listener)
+    });
+    let total = session.demo.steps.len();
+    use_effect_with(session.state().open_step().filter(|index| is_embed && *index < total), move |step| {
+        step.iter().for_each(|index| tell_step(index + 1, total));
+    });
+}
+
+/// `www/boot/host.js` has written the host's step into the address.
+fn follow_address(session: &LiveSession) {
+    let (options, card) = (SessionOptions::current(), session.state().step_card());
+    let step = options.step.min(session.demo.steps.len().saturating_sub(1));
+    let is_next = step == card.index + 1 && matches!(card.phase, StepPhase::Reached(_) | StepPhase::Running);
+    let command = match options.figure_steps {
+        _ if session.state().open_step() == Some(step) => return,
+        None => SessionCommand::GoToStep(step),
+        Some(_) if is_next && !crate::hooks::prefers_reduced_motion() => SessionCommand::PlayStep(step),
+        Some(_) => SessionCommand::ShowResult(step),
+    };
+    session.send(command);
+}

@@ -1,0 +1,35 @@
+//! A demo whose file starts from the run of a task.
+
+use super::opening::OpenedRuns;
+use super::sessions::{RunSessions, use_opened_runs, use_run_sessions};
+use crate::components::load_failure;
+use crate::hooks::FetchState;
+use crate::pages::demo::{DemoProps, demo_heading, demo_view, loading, use_session_options};
+use crate::strings::live_run as texts;
+use crate::view::PageView;
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[component]
+pub fn DirectedRun(props: &DemoProps) -> Html {
+    let (demo, file) = (&props.demo, Some(Rc::clone(&props.demo)));
+    // The build of the site has no Python.
+    let address = demo.run().cloned().filter(|_| !crate::prerender::IS_ACTIVE);
+    let (runs, retry) = use_opened_runs(address, file.clone());
+    let options = use_session_options();
+    let sessions = use_run_sessions(runs.ready(), file, options);
+    let content = match sessions {
+        Some(RunSessions { first, beside }) => return demo_view(&first, beside, props),
+        None if runs == FetchState::Loading || crate::prerender::IS_ACTIVE => {
+            html! { <div class="run-poster" data-test="poster"><p class="poster-sentence">{ &demo.card.summary }</p>{ loading() }</div> }
+        }
+        None => run_failure(&runs, &retry),
+    };
+    html! { <div class={classes!("session", PageView::current().is_embed().then_some("is-embedded"))}>{ demo_heading(demo) }{ content }</div> }
+}
+
+/// Says why the runs couldn't be opened.
+pub fn run_failure(runs: &FetchState<OpenedRuns>, retry: &Callback<()>) -> Html {
+    let reason = if let FetchState::Failed(reason) = runs { reason } else { texts::NO_TASK };
+    load_failure(texts::FAILED, reason, retry)
+}

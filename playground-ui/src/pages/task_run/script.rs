@@ -1,0 +1,139 @@
+//! Gives a run without a file its steps and its poster, from what its task already has.
+
+use super::opening::{OpenedRun, OpenedRuns};
+use crate::session::RunOffer;
+use crate::strings::live_run as texts;
+use picture::{DrawingOptions, PictureHistory, draw_picture};
+use protocol::failure::RunPlan;
+use std::collections::BTreeSet;
+use std::rc::Rc;
+use trace::{Value, capitalize};
+use tracks::demo::{CaptionedMoment, Demo, DemoCard, DemoStart, ProgramRun, StepMoment, derive_steps};
+use tracks::{Poster, ProgramName};
+
+/// Comparing two pictures means drawing both, so a pair that stays equal is given up after this many changes.
+const COMPARISONS_MAX: usize = 400;
+const FULLEST_SAMPLES: usize = 40;
+
+/// Returns the demo of a run, and one offer for each of its sides.
+pub fn derive(opened: &OpenedRuns) -> (Demo, Vec<RunOffer>) {
+    let OpenedRuns { task, address, runs, .. } = opened;
+    let sides: Vec<_> = (0..runs.len()).map(|side| program_run(opened, side)).collect();
+    let pictures: Vec<_> = runs.iter().filter_map(DrawnSide::of).collect();
+    let card = DemoCard {
+        title: task.card.title.clone(),
+        is_third_party: task.card.is_third_party,
+        ..DemoCard::default()
+    };
+    let mut demo = Demo::new(card, DemoStart::Run(address.clone()));
+    demo.task = Some(task.id.clone());
+    let failure = sides.iter().find(|side| side.has_failed());
+    let extra = match &pictures[..] {
+        [one, other] => first_difference(one, other),
+        [only] if failure.is_none() => only.fullest(),
+        _ => None,
+    };
+    let labelled = |side: &ProgramRun<'_>| {
+        let (moment, sentence) = side.ending(task);
+        (
+            moment,
+            if sides.len() > 1 { format!("**{}:** {sentence}", capitalize(side.label)) } else { sentence },
+        )
+    };
+    let key_moment = failure.map(labelled).or_else(|| extra.clone());
+    demo.steps = derive_steps(task, &sides, extra);
+    let drawn_poster = |side: usize| {
+        let (moment, caption) = key_moment.clone().filter(|_| pictures.len() == sides.len())?;
+        Some(Poster { data: pictures[side].data_at(moment)?, caption })
+    };
+    let offer = |side: usize| RunOffer {
+        poster: if needs_pictures(opened) { drawn_poster(side) } else { stored_poster(opened, &sides[side]) }
+            .map(Rc::new),
+        problem: task.problem_address().filter(|_| address.programs == [ProgramName::Solution]),
+    };
+    (demo, (0..sides.len()).map(offer).collect())
+}
+
+/// Returns whether the steps and the poster depend on the run's pictures, because the lesson has no figure of it.
+pub fn needs_pictures(opened: &OpenedRuns) -> bool {
+    let has_picture = opened.runs[0].source.picture.is_some();
+    opened.runs.len() > 1 || (has_picture && !program_run(opened, 0).has_figures)
+}
+
+fn program_run(opened: &OpenedRuns, side: usize) -> ProgramRun<'_> {
+    let (OpenedRun { report, source, .. }, program) = (&opened.runs[side], &opened.address.programs[side]);
+    let RunPlan::Seeded { parts, .. } = &source.plan else { unreachable!("the page opens no list of moves") };
+    let picture = source.picture.as_ref().map(|spec| spec.name.as_str());
+    ProgramRun::new(&opened.task, (program, &source.program_name), report, parts, picture)
+}
+
+/// Only a figure of this very run may stand for it.
+fn stored_poster(OpenedRuns { task, .. }: &OpenedRuns, run: &ProgramRun<'_>) -> Option<Poster> {
+    let figures = task.figures_of(run.program, &run.report.scenario, run.report.seed);
+    let figure = figures.first().filter(|figure| run.has_figures && figure.data != Value::Null)?;
+    Some(Poster { data: figure.data.clone(), caption: task.caption_of(figure)?.to_owned() })
+}
+
+struct DrawnSide<'a> {
+    run: &'a OpenedRun,
+    history: PictureHistory,
+    /// The moments at which the picture changes.
+    changes: Vec<StepMoment>,
+}
+
+impl<'a> DrawnSide<'a> {
+    fn of(run: &'a OpenedRun) -> Option<Self> {
+        let (mut history, mut changes) = (PictureHistory::default(), Vec::new());
+        for frame in &run.badges.as_ref()?.pictures {
+            history.add(frame.event, frame.at, frame.source, frame.part.clone());
+            changes.push(StepMoment::after(frame.at));
+        }
+        (!changes.is_empty()).then_some(Self { run, history, changes })
+    }
+
+    fn data_at(&self, moment: StepMoment) -> Option<Value> {
+        let trace = &self.run.report.trace;
+        self.history.data(trace, moment.0.event_count(trace))
+    }
+
+    /// Returns the moment whose picture has the most to say.
+    fn fullest(&self) -> Option<CaptionedMoment> {
+        let (trace, frames) = (&self.run.report.trace, &self.run.badges.as_ref()?.pictures);
+        let sample = frames.iter().rev().step_by(frames.len().div_ceil(FULLEST_SAMPLES));
+        let moments = sample.map(|frame| StepMoment::of_events(trace, frame.event.index() + 1));
+        let moment = moments.max_by_key(|moment| self.content_at(*moment).map(|text| text.len()))?;
+        Some((moment, texts::at_moment(&self.run.report.title, moment.0.at.as_ms())))
+    }
+
+    /// Describes the picture without the marks of changes, which differ if one side is a little earlier.
+    fn content_at(&self, moment: StepMoment) -> Option<String> {
+        let mut data = self.data_at(moment)?;
+        remove_marks(&mut data);
+        Some(draw_picture(&data, &DrawingOptions::default()).to_text())
+    }
+}
+
+/// Returns the first moment at which the pictures of a pair differ, and still do at the next change.
+fn first_difference(one: &DrawnSide<'_>, other: &DrawnSide<'_>) -> Option<CaptionedMoment> {
+    let moments = BTreeSet::from_iter(one.changes.iter().chain(&other.changes).copied());
+    let mut found = None;
+    for moment in moments.into_iter().take(COMPARISONS_MAX) {
+        let differs = one.content_at(moment) != other.content_at(moment);
+        if differs && found.is_some() {
+            break;
+        }
+        found = differs.then_some(moment);
+    }
+    Some((found?, texts::PICTURES_DIFFER.to_owned()))
+}
+
+fn remove_marks(data: &mut Value) {
+    match data {
+        Value::List(items) => items.iter_mut().for_each(remove_marks),
+        Value::Map(fields) => {
+            fields.retain(|(name, _)| name != "changed");
+            fields.iter_mut().for_each(|(_, value)| remove_marks(value));
+        }
+        _ => {}
+    }
+}

@@ -1,0 +1,85 @@
+//! Opens the sessions of a task's run, for its own page, for a demo that directs it, and for the demo editor.
+
+use super::opening::{self, OpenedRuns};
+use super::script;
+use crate::components::{BesideRun, ScenePair};
+use crate::content::ContentError;
+use crate::hooks::{ExtraWorker, FetchState, use_load};
+use crate::services::{AppServices, use_services};
+use crate::session::{JudgedStart, LiveSession, RunOffer, SessionOptions, StepMode};
+use std::rc::Rc;
+use tracks::RunAddress;
+use tracks::demo::Demo;
+use yew::prelude::*;
+
+/// A client of this name only sets a scenario up.
+const OPERATOR: &str = "operator";
+
+#[derive(Clone, PartialEq)]
+pub struct RunSessions {
+    pub first: Rc<LiveSession>,
+    pub beside: Option<BesideRun>,
+}
+
+/// The result is `NotFound` as long as there is no address.
+#[hook]
+pub fn use_opened_runs(
+    address: Option<RunAddress>,
+    file: Option<Rc<Demo>>,
+) -> (FetchState<OpenedRuns>, Callback<()>) {
+    let services = use_services();
+    use_load(address.as_ref().map(ToString::to_string).unwrap_or_default(), move |_| {
+        let (address, file, services) = (address.clone(), file.clone(), services.clone());
+        async move { opening::open(address.ok_or(ContentError::NotFound)?, file, services).await }
+    })
+}
+
+/// Without a `file`, the steps come from the task.
+#[hook]
+pub fn use_run_sessions(
+    opened: Option<Rc<OpenedRuns>>,
+    file: Option<Rc<Demo>>,
+    options: SessionOptions,
+) -> Option<RunSessions> {
+    let services = use_services();
+    // A worker keeps one session.
+    let second_worker = use_memo((), |()| ExtraWorker(services.supervisor.sibling()));
+    let key = opened.as_ref().map(|opened| Rc::as_ptr(opened).addr());
+    let sessions = use_memo((key, file, options), |(_, file, options)| {
+        let second_services = AppServices { supervisor: second_worker.0.clone(), ..services.clone() };
+        Some(open_sessions(opened.as_ref()?, file.as_deref(), options, [services, second_services]))
+    });
+    (*sessions).clone()
+}
+
+fn open_sessions(
+    opened: &OpenedRuns,
+    file: Option<&Demo>,
+    options: &SessionOptions,
+    [services, second_services]: [AppServices; 2],
+) -> RunSessions {
+    let (mut demo, offers) = match file {
+        Some(demo) => (demo.clone(), vec![RunOffer::default(); opened.runs.len()]),
+        None => script::derive(opened),
+    };
+    demo.cast.hidden.push(OPERATOR.to_owned());
+    let end = opened.runs.iter().filter_map(|run| run.report.trace.events.last()).map(|event| event.at).max();
+    let judged = |side: usize| {
+        let run = &opened.runs[side];
+        let mut judged = JudgedStart::new(run.report.clone(), Some(Rc::clone(&run.source)));
+        (judged.offer, judged.is_directed) = (Some(offers[side].clone()), file.is_some());
+        (judged.badges, judged.end_beside) = (run.badges.clone(), end.unwrap_or_default());
+        judged
+    };
+    let first = LiveSession::of_run(Rc::new(demo.clone()), judged(0), options, services);
+    let beside = (opened.runs.len() > 1).then(|| {
+        let follower = Rc::new(Demo { steps: Vec::new(), captions: Vec::new(), ..demo });
+        let options = SessionOptions { step_mode: StepMode::Off, ..SessionOptions::default() };
+        let session = LiveSession::of_run(follower, judged(1), &options, second_services);
+        let sessions = [Rc::clone(&first), Rc::clone(&session)];
+        let scene =
+            Callback::from(move |cluster| html! { <ScenePair sessions={sessions.clone()} {cluster} /> });
+        BesideRun { session, scene }
+    });
+    RunSessions { first, beside }
+}

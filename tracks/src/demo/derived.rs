@@ -1,0 +1,126 @@
+//! The steps of a task's run that has no file. They stop at the lesson's figures, and end with what held or broke.
+
+use super::{DemoStep, StepMoment};
+use crate::{ProgramName, Task};
+use trace::{Outcome, PartSelection, ScenarioReport, Time, capitalize};
+
+/// The sentence about a run's end quotes checks until it is this long.
+const HELD_CHARS_MAX: usize = 170;
+/// Steps without a text run when the viewer goes on, so only the first one has a button.
+const BUTTON: &str = "Play";
+
+/// A judged run of one program.
+#[derive(Debug, Clone, Copy)]
+pub struct ProgramRun<'a> {
+    pub program: &'a ProgramName,
+    /// The name of the program in a sentence, such as "starter".
+    pub label: &'a str,
+    pub report: &'a ScenarioReport,
+    /// The lesson has figures of this very run, and the same function draws them.
+    pub has_figures: bool,
+}
+
+/// A moment with the sentence that explains it.
+pub type CaptionedMoment = (StepMoment, String);
+
+/// Returns the steps for one run, or for two that share a clock. The `extra` stop comes from their pictures.
+#[must_use]
+pub fn derive_steps(task: &Task, runs: &[ProgramRun<'_>], extra: Option<CaptionedMoment>) -> Vec<DemoStep> {
+    let mut stops = Vec::new();
+    for run in runs {
+        let name_it = |(moment, sentence): CaptionedMoment| match runs {
+            [_] => (moment, sentence),
+            _ => (moment, format!("**{}:** {sentence}", capitalize(run.label))),
+        };
+        stops.extend(run.figures(task).chain([run.ending(task)]).map(name_it));
+    }
+    // A sentence of the lesson or of a check says more about the same instant.
+    let is_new = |(extra, _): &CaptionedMoment| stops.iter().all(|(moment, _)| moment.0.at != extra.0.at);
+    let extra = extra.filter(is_new);
+    stops.extend(extra);
+    stops.sort_by_key(|(moment, _)| *moment);
+    let step = |(moment, result)| DemoStep {
+        stop_at: Some(moment),
+        result,
+        is_literal: true,
+        ..DemoStep::default()
+    };
+    let mut steps: Vec<DemoStep> = stops.into_iter().map(step).collect();
+    if let Some((first, run)) = steps.first_mut().zip(runs.first()) {
+        first.text = introduction(run.report, runs);
+        BUTTON.clone_into(&mut first.button);
+    }
+    steps
+}
+
+fn introduction(report: &ScenarioReport, runs: &[ProgramRun<'_>]) -> String {
+    let situation = format!("{}.", report.title.trim_end_matches('.'));
+    match runs {
+        [ProgramRun { program: ProgramName::Mistake(_), label, .. }] => {
+            format!("**This program has the {label}.** {situation}")
+        }
+        [ProgramRun { program: ProgramName::Starter, .. }] => {
+            format!("**This is the starter, which isn't finished.** {situation}")
+        }
+        _ => situation,
+    }
+}
+
+impl<'a> ProgramRun<'a> {
+    /// `parts` are those of the scenario that have run, and `picture` is the function that draws the run.
+    #[must_use]
+    pub fn new(
+        task: &Task,
+        (program, label): (&'a ProgramName, &'a str),
+        report: &'a ScenarioReport,
+        parts: &PartSelection,
+        picture: Option<&str>,
+    ) -> Self {
+        let figures = task.figures_of(program, &report.scenario, report.seed);
+        let is_drawn_alike = figures.first().is_some_and(|figure| Some(figure.picture.as_str()) == picture);
+        Self { program, label, report, has_figures: *parts == PartSelection::All && is_drawn_alike }
+    }
+
+    fn figures(&'a self, task: &'a Task) -> impl Iterator<Item = CaptionedMoment> + 'a {
+        let figures = task.figures_of(self.program, &self.report.scenario, self.report.seed);
+        figures.into_iter().filter(|_| self.has_figures).filter_map(|figure| {
+            let moment = StepMoment::of_events(&self.report.trace, figure.event.index() + 1);
+            Some((moment, task.caption_of(figure)?.to_owned()))
+        })
+    }
+
+    #[must_use]
+    pub fn has_failed(&self) -> bool {
+        self.report.checks.iter().any(|check| matches!(check.outcome, Outcome::Fail { .. }))
+    }
+
+    /// Returns the first failure, or else the end of the run.
+    #[must_use]
+    pub fn ending(&self, task: &Task) -> CaptionedMoment {
+        let trace = &self.report.trace;
+        let end = StepMoment::after(trace.events.last().map_or(Time::ZERO, |event| event.at));
+        let claim =
+            |name: &str| task.checks.iter().find(|(check, _)| check == name).map(|(_, sentence)| sentence);
+        let failures = self.report.checks.iter().filter_map(|check| {
+            let Outcome::Fail { witness, reason, .. } = &check.outcome else { return None };
+            let last = witness.iter().max();
+            let moment = last.map_or(end, |event| StepMoment::of_events(trace, event.index() + 1));
+            let expected = claim(&check.name).map(|sentence| format!(" It demands: “{sentence}”"));
+            Some((moment, format!("**A check fails.** {reason}{}", expected.unwrap_or_default())))
+        });
+        if let Some(failure) = failures.min_by_key(|(moment, _)| *moment) {
+            return failure;
+        }
+        if self.report.checks.iter().any(|check| check.outcome != Outcome::Pass) {
+            return (end, "The run ends without a verdict.".to_owned());
+        }
+        let is_declared = |name: &String| self.report.checks.iter().any(|check| check.name == *name);
+        let mut held = String::new();
+        for (_, sentence) in task.checks.iter().filter(|(name, _)| is_declared(name)) {
+            if held.is_empty() || held.len() + sentence.len() <= HELD_CHARS_MAX {
+                held.extend([" ", sentence]);
+            }
+        }
+        (end, format!("**All checks held in this run.**{held}"))
+    }
+}
