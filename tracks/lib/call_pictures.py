@@ -6,7 +6,10 @@ from lib.drawing import Run, message_type, sequence
 
 
 def calls(run: Run, kinds: list[str], recent: int = 150) -> list[dict]:
-    """The requests of these types among the recent messages, in the form of `run.operations`, with `arrived`."""
+    """The requests of these types among the recent messages, in the form of `run.operations`.
+
+    Each also has the request's `arrived` and `lost`, and `response_lost`: when a lost response was sent, or None.
+    """
     found, waiting = [], {}
     for message in run.messages[-recent:]:
         body = message["body"]
@@ -14,12 +17,25 @@ def calls(run: Run, kinds: list[str], recent: int = 150) -> list[dict]:
             call = waiting.get((message["dest"], body["in_reply_to"]))
             if call and message["arrived"] is not None:
                 call.update({"response": body, "end": message["arrived"]})
+            elif call and message["lost"]:
+                call["response_lost"] = message["sent"]
         elif body.get("type") in kinds:
             call = {"client": message["src"], "node": message["dest"], "request": body, "response": None}
             call.update({"start": message["sent"], "arrived": message["arrived"], "end": None})
+            call.update({"lost": message["lost"], "response_lost": None})
             waiting[(message["src"], body.get("msg_id"))] = call
             found.append(call)
     return found
+
+
+def arrived_calls(run: Run, kinds: list[str], recent: int = 150) -> list[dict]:
+    """The `calls` whose requests have arrived, in the order of arrival."""
+    return sorted([call for call in calls(run, kinds, recent) if call["arrived"] is not None], key=lambda call: call["arrived"])
+
+
+def unless_lost(call: dict | None, item: dict) -> dict:
+    """The item for one of the `calls`, which is faded and has the note "lost" if its request is lost."""
+    return {**item, "note": "lost", "tone": "faded"} if call and call["lost"] else item
 
 
 def operations(run: Run, kind: str, count: int) -> list[dict]:
@@ -62,7 +78,11 @@ def end_of(run: Run, call: dict) -> float:
 
 
 def bar(run: Run, call: dict, label: Any, tone: str | None = None) -> dict:
-    """An interval from a request to its response, which is dashed while the response is missing."""
+    """An interval from a request to its response, which is dashed while the response is missing, and ends with a lost message."""
+    if call.get("lost"):
+        return {"label": f"{label} (lost)", "from": call["start"], "to": call["start"], "tone": "faded"}
+    if call["response"] is None and call.get("response_lost") is not None:
+        return {"label": f"{label} (response lost)", "from": call["start"], "to": call["response_lost"], "tone": "faded"}
     tone = "dashed" if call["response"] is None and tone != "bad" else tone
     return {"label": label, "from": call["start"], "to": end_of(run, call), "tone": tone}
 

@@ -57,6 +57,15 @@ def last_body(run: Run, *types: str) -> dict:
     return found[-1]["body"] if found else {}
 
 
+def last_delivered(run: Run, *types: str) -> dict:
+    """Returns the body of the latest message of these types that has arrived, or an empty dict."""
+    found = of_type(run, *types)
+    for index in range(len(found) - 1, -1, -1):
+        if found[index]["arrived"] is not None:
+            return found[index]["body"]
+    return {}
+
+
 def response_to(message: dict) -> dict:
     """Returns the body of the response to a message from `of_type`, or an empty dict."""
     return message["reply"]["body"] if message["reply"] else {}
@@ -72,6 +81,11 @@ def last_answered(run: Run) -> dict:
     """Returns the latest operation that has a response, because a client often sends the next one at once."""
     answered = [operation for operation in run.operations[-2:] if operation["response"]]
     return answered[-1] if answered else {"request": {}, "response": {}}
+
+
+def started_at(run: Run, name: str) -> float:
+    """Returns when a process last started, which is when its `now()` was 0. Returns 0 while it is down."""
+    return 0 if name in run.crashed else round(run.now - run.clock(name), 3)
 
 
 def down(run: Run) -> dict:
