@@ -1,6 +1,8 @@
 # Pictures of caches: their entries, the age of each entry, and the races between a cache and its database.
-from lib.call_pictures import arrows, bar, calls, end_of, is_ok, numbered, operations, records_of, result, state_of, strip, waterfall
+from lib.call_pictures import arrived_calls, arrows, bar, calls, end_of, is_ok, numbered, operations, records_of, result
+from lib.call_pictures import state_of, strip, unless_lost, waterfall
 from lib.drawing import Run, unless_down
+from lib.run_queries import started_at
 
 
 def own_read(get: dict, reads: list[dict]) -> dict | None:
@@ -17,13 +19,16 @@ def last_gets(run: Run, shows_values: bool = False) -> dict:
     reads, puts, items = calls(run, ["read"], 80), operations(run, "put", 8), []
     for number, get in numbered(run, "get", 7):
         key, value = get["request"]["key"], result(get, "value")
-        is_miss = own_read(get, reads) is not None
+        read = own_read(get, reads)
+        is_miss = read is not None
         item = {"id": number, "label": key, "note": "miss" if is_miss else "hit", "tone": None if is_miss else "solid"}
         if shows_values and value is not None:
             earlier = [put for put in puts if is_ok(put) and put["end"] <= get["start"] and put["request"]["key"] == key]
             item["label"] = f"{key} {value}"
             if earlier and earlier[-1]["request"]["value"] != value and not is_miss:
                 item.update({"note": "stale hit", "tone": "marked"})
+        if read and read["lost"]:
+            item.update({"note": "read lost", "tone": "faded"})
         if is_miss or get["response"]:
             items.append(item)
     return strip("Last gets", items)
@@ -32,9 +37,9 @@ def last_gets(run: Run, shows_values: bool = False) -> dict:
 def database(run: Run) -> dict:
     """The value of each key in the database, as far as its messages show it."""
     values = {}
-    for call in calls(run, ["read", "write"], 400):
+    for call in arrived_calls(run, ["read", "write"], 400):
         key = str(call["request"].get("key"))
-        if call["request"]["type"] == "write" and call["arrived"] is not None and result(call, "type") != "error":
+        if call["request"]["type"] == "write" and result(call, "type") != "error":
             values[key] = call["request"].get("value")
         elif is_ok(call):
             values.setdefault(key, result(call, "value"))
@@ -44,24 +49,24 @@ def database(run: Run) -> dict:
 def server_entries(run: Run) -> dict:
     """The unexpired entries of each cache server that a scenario plays, replayed from its requests."""
     servers: dict = {}
-    for call in calls(run, ["cache_set", "cache_delete"], 400):
-        if call["arrived"] is not None:
-            request, stored = call["request"], servers.setdefault(call["node"], {})
-            stored.pop(str(request.get("key")), None)
-            if request["type"] == "cache_set" and run.now < call["arrived"] + (request.get("ttl") or float("inf")):
-                stored[str(request.get("key"))] = request.get("value")
+    for call in arrived_calls(run, ["cache_set", "cache_delete"], 400):
+        request, stored = call["request"], servers.setdefault(call["node"], {})
+        stored.pop(str(request.get("key")), None)
+        if request["type"] == "cache_set" and run.now < call["arrived"] + (request.get("ttl") or float("inf")):
+            stored[str(request.get("key"))] = request.get("value")
     return servers
 
 
 def lifetimes(run: Run) -> list:
     """Draws each cached copy from its database read to its expiry."""
     rows = {}
-    for name, state in run.nodes.items():
-        for key, (value, expires) in state.get("cache", {}).items():
+    for name, state in sorted(run.nodes.items()):
+        for key, (value, own_expiry) in state.get("cache", {}).items():
+            expires = started_at(run, name) + own_expiry
             copy = {"label": f"cached: {value}", "from": expires - state.get("TTL_MS", 0), "to": expires}
             rows[f"{key} on {name}"] = [{**copy, "tone": "solid" if run.now < expires else "faded"}]
-    for put in operations(run, "put", 2):
-        write = {"label": f"{put['request']['key']} = {put['request']['value']}", "from": put["start"]}
+    for call in arrived_calls(run, ["write"], 400)[-2:]:
+        write = {"label": f"{call['request'].get('key')} = {call['request'].get('value')}", "from": call["arrived"]}
         rows.setdefault("writes", []).append(write)
     ages = {"kind": "intervals", "title": "Time to live of each copy", "rows": rows, "lines": {"now": run.now}}
     return [ages if rows else "No node has a cached copy.", last_gets(run, shows_values=True)]
@@ -91,14 +96,15 @@ def segments(run: Run) -> list[dict]:
 def negative_entries(run: Run) -> list[dict]:
     """Draws the prices and the negative entries of each node."""
     rows, slots = {}, {}
-    for name, state in run.nodes.items():
+    for name, state in sorted(run.nodes.items()):
         most = state.get("ABSENT_MAX", 4)
         rows[f"{name} cache"] = [{"label": key, "note": price} for key, price in state.get("cache", {}).items()]
         rows[f"{name} absent"] = []
         slots.update({f"{name} cache": 1, f"{name} absent": most})
-        for index, (key, until) in enumerate(state.get("absent", {}).items()):
+        for index, (key, own_expiry) in enumerate(state.get("absent", {}).items()):
+            until = started_at(run, name) + own_expiry
             tone = "bad" if index >= most else "dashed" if run.now < until else "faded"
-            note = f"until {until} ms" if run.now < until else "expired"
+            note = f"until {until:.0f} ms" if run.now < until else "expired"
             rows[f"{name} absent"].append({"label": key, "note": note, "tone": tone})
     return [{"kind": "cells", "title": "Prices and negative entries", "rows": rows, "slots": slots}, last_gets(run)]
 
@@ -143,20 +149,25 @@ def lease_race(run: Run) -> dict:
 
 def version_race(run: Run) -> dict:
     """Draws the race for the cache server's entries, with their versions."""
-    live = {key: entry for key, entry in state_of(run, "n3").get("entries", {}).items() if run.now < entry[2]}
+    live = {key: entry for key, entry in state_of(run, "n3").get("entries", {}).items() if run.clock("n3") < entry[2]}
     details = {key: f"{entry[0]} with version {entry[1]}" for key, entry in live.items()}
     return {**race(run, "n3", {key: entry[0] for key, entry in live.items()}, details), "notes": {"n3": "cache"}}
 
 
 def shared_reads(run: Run) -> dict:
     """Draws which gets read the database, and which ones wait. A second read during the first is wrong."""
-    reads, rows, notes, busy_until = calls(run, ["read"], 120), {}, {}, {}
+    reads, rows, notes, previous = calls(run, ["read"], 120), {}, {}, {}
     for number, get in numbered(run, "get", 8):
-        label = "reads db" if own_read(get, reads) else "hit" if get["end"] == get["start"] else "waits"
+        read = own_read(get, reads)
+        label = "reads db" if read else "hit" if get["end"] == get["start"] else "waits"
         source, tone = (get["node"], get["request"]["key"]), "dashed"
-        if label == "reads db":
-            tone = "bad" if get["start"] < busy_until.get(source, 0) else "solid"
-            busy_until[source] = end_of(run, get)
+        if read:
+            earlier, previous[source] = previous.get(source), get
+            is_second = earlier and get["start"] < end_of(run, earlier)
+            # A restart ends the node's reads, although their clients still wait.
+            tone = "bad" if is_second and not earlier["start"] < started_at(run, get["node"]) <= get["start"] else "solid"
+            if read["lost"]:
+                label, tone = "its read is lost", "bad" if tone == "bad" else "faded"
         rows[f"get {number}"] = [{**bar(run, get, label), "tone": tone}]
         notes[f"get {number}"] = get["request"]["key"]
     return waterfall("Gets and their database reads", rows, notes=notes)
@@ -177,16 +188,20 @@ def cache_servers(run: Run) -> dict:
             note = value if tone is None else f"{value}, old"
             rows[server].append({"id": f"{server} {name}", "label": name, "note": note, "tone": tone})
     note = "".join([f"{call['client']} asked {call['node']} for {call['request'].get('key')}." for call in lookups[-1:]])
-    return {"kind": "cells", "title": "Entries of the cache servers", "rows": rows, "notes": notes, "slots": 3, "note": note}
+    note += " The request was lost." if lookups and lookups[-1]["lost"] else ""
+    title = "Entries of the cache servers, and the members as n1 sees them"
+    return {"kind": "cells", "title": title, "rows": rows, "notes": notes, "slots": 3, "note": note}
 
 
 @unless_down("n1")
 def freshness(run: Run) -> list:
     """Draws when each entry is fresh and when it is stale."""
     state, reads, rows, notes = state_of(run, "n1"), calls(run, ["read"], 300), {}, {}
-    for key, (value, stale_at, expires_at) in list(state.get("cache", {}).items())[:6]:
+    start = started_at(run, "n1")
+    for key, (value, fresh_until, kept_until) in list(state.get("cache", {}).items())[:6]:
+        stale_at, expires_at = start + fresh_until, start + kept_until
         own = [read for read in reads if read["request"].get("key") == key]
-        began = max([read["start"] for read in own if is_ok(read)], default=0)
+        began = max([read["start"] for read in own if is_ok(read)], default=start)
         rows[key] = [{"label": "fresh", "from": began, "to": stale_at, "tone": "solid"}]
         if expires_at > stale_at:
             rows[key].append({"label": "stale, still served", "from": stale_at, "to": expires_at, "tone": "dashed"})
@@ -194,7 +209,7 @@ def freshness(run: Run) -> list:
     waits = []
     for number, get in numbered(run, "get", 7):
         waited = end_of(run, get) - get["start"]
-        note = "waits" if get["response"] is None else f"{waited:.0f} ms" if waited else "at once"
+        note = "waits" if get["end"] is None else "timeout" if get["response"] is None else f"{waited:.0f} ms" if waited else "at once"
         tone = "solid" if note == "at once" else None
         waits.append({"id": number, "label": get["request"]["key"], "note": note, "tone": tone})
     ages = {"kind": "intervals", "title": "Life of each entry", "rows": rows, "notes": notes, "lines": {"now": run.now}}
@@ -210,7 +225,7 @@ def dirty_values(run: Run) -> dict:
     rows["db"] = []
     for write in calls(run, ["write"])[-8:]:
         item = {"id": f"db {write['start']}", "label": write["request"].get("value"), "note": write["request"].get("key")}
-        rows["db"].append({**item, "tone": "solid" if is_ok(write) else "dashed"})
+        rows["db"].append(unless_lost(write, {**item, "tone": "solid" if is_ok(write) else "dashed"}))
     notes = {"log": "on disk", "dirty": "in memory", "db": "writes sent"}
     return {"kind": "cells", "title": "Where the written values are", "rows": rows, "notes": notes, "slots": 1}
 
@@ -220,13 +235,13 @@ def hot_keys(run: Run) -> list[dict]:
     """Draws n1's counters, and who has served its last gets."""
     state, counters = state_of(run, "n1"), []
     for key, count in state.get("counters", {}).items():
-        is_copied = run.now < state.get("copies", {}).get(key, (0, 0))[1]
+        is_copied = run.clock("n1") < state.get("copies", {}).get(key, (0, 0))[1]
         tone = "bad" if len(counters) >= state.get("COUNTERS_MAX", 4) else "solid" if is_copied else None
         counters.append({"label": key, "note": f"{count}, copied" if is_copied else count, "tone": tone})
     lookups, served = calls(run, ["cache_get"]), {"local copy": 0, "cache1": 0, "cache2": 0, "cache3": 0}
     for get in operations(run, "get", 20):
         lookup = own_read(get, lookups)
-        if lookup or get["response"]:
+        if (lookup and lookup["arrived"] is not None) or (not lookup and get["response"]):
             source = lookup["node"] if lookup else "local copy"
             served[source] = served.get(source, 0) + 1
     table = {"kind": "cells", "title": "Counters", "rows": {"n1": counters}, "slots": state.get("COUNTERS_MAX", 4)}

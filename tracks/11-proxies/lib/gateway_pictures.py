@@ -1,9 +1,9 @@
 # Pictures of a gateway: where its requests go, how long they take, and what it remembers about them.
 import base64
 
-from lib.call_pictures import bar, calls, end_of, from_json, is_ok, operations, result, state_of, strip, waterfall
+from lib.call_pictures import bar, calls, end_of, from_json, is_ok, operations, result, state_of, strip, unless_lost, waterfall
 from lib.drawing import Run, unless_down
-from lib.run_queries import running_and_crashed
+from lib.run_queries import running_and_crashed, started_at
 
 
 def header(body: dict | None, name: str, default: str = "") -> str:
@@ -20,9 +20,15 @@ def exchanges(run: Run, count: int) -> list[tuple]:
     """The last requests of clients, each as its ID, its operation, and the gateway's first call for it or None."""
     forwarded: dict = {}
     for call in upstream(run, 12 * count):
-        forwarded.setdefault(header(call["request"], "request-id"), call)
-    names = [(header(op["request"], "request-id"), op) for op in operations(run, "request", count)]
-    return [(name, op, forwarded.get(name)) for name, op in names]
+        forwarded.setdefault(header(call["request"], "request-id"), []).append(call)
+    found = []
+    # A viewer can send a request again with the same ID, so a call belongs to the last request before it.
+    for op in reversed(operations(run, "request", count)):
+        name = header(op["request"], "request-id")
+        own = [call for call in forwarded.get(name, []) if call["start"] >= op["start"]]
+        forwarded[name] = [call for call in forwarded.get(name, []) if call["start"] < op["start"]]
+        found.insert(0, (name, op, own[0] if own else None))
+    return found
 
 
 def status(run: Run, call: dict) -> dict:
@@ -38,7 +44,7 @@ def waits(run: Run) -> dict:
         code, is_late = result(op, "status"), end_of(run, op) - op["start"] > 550
         tone = "bad" if is_late else "marked" if code == 504 else "solid"
         rows[name] = [bar(run, op, {None: "waits", 504: "504 (gateway timeout)"}.get(code, code), tone)]
-        notes[name] = f"to {call['node']}" if call else ""
+        notes[name] = "" if not call else f"to {call['node']}, lost" if call["lost"] else f"to {call['node']}"
     return waterfall("Requests, until the client has a status", rows, notes=notes)
 
 
@@ -54,7 +60,7 @@ def routes(run: Run) -> dict:
     for name, op, call in exchanges(run, 3):
         request = {"id": name, "label": op["request"]["path"], "note": name, "tone": "dashed"}
         if call and call["node"] in prefixes:
-            nodes[prefixes[call["node"]]]["children"].append(request)
+            nodes[prefixes[call["node"]]]["children"].append(unless_lost(call, request))
         elif op["response"]:
             roots.append({**request, "note": f"{name}: {result(op, 'status')}"})
     return {"kind": "tree", "title": "Prefixes, their services, and the last requests", "roots": roots}
@@ -68,7 +74,8 @@ def instances(run: Run) -> list[dict]:
     for name in rows:
         notes[name] = "not listed"
         if name in state.get("registry", {}):
-            notes[name], seen_at = state["registry"][name]
+            notes[name], own_time = state["registry"][name]
+            seen_at = started_at(run, "n1") + own_time
             is_live = run.now < seen_at + ttl
             entry = {"label": "live" if is_live else "expired", "from": seen_at, "to": seen_at + ttl}
             rows[name].append({**entry, "tone": None if is_live else "faded"})
@@ -79,7 +86,8 @@ def instances(run: Run) -> list[dict]:
             row.append({"label": "leave" if call["request"]["type"] == "leave" else "", "from": at})
     requests = []
     for name, op, call in exchanges(run, 7):
-        requests.append({**status(run, op), "id": name, "label": call["node"] if call else "none", "note": result(op, "status", "…")})
+        item = {**status(run, op), "id": name, "label": call["node"] if call else "none", "note": result(op, "status", "…")}
+        requests.append(item if op["response"] else unless_lost(call, item))
     title = "Heartbeats at n1, and the TTL of the latest one"
     listed = {"kind": "intervals", "title": title, "rows": rows, "notes": notes, "lines": {"now": run.now}}
     return [listed, strip("Instances of the last requests", requests)]
@@ -88,12 +96,16 @@ def instances(run: Run) -> list[dict]:
 @unless_down("n1")
 def outliers(run: Run) -> list:
     """Draws the results of each backend, and its latest ejection."""
-    state, sent = state_of(run, "n1"), [call for call in upstream(run, 240) if call["client"] == "n1"]
+    state, start = state_of(run, "n1"), started_at(run, "n1")
+    sent = [call for call in upstream(run, 240) if call["client"] == "n1" and call["start"] >= start]
     results, times, notes = {}, {}, {}
     for name in state.get("backends", []):
         own = [call for call in sent if call["node"] == name]
-        results[name] = [{**status(run, call), "id": header(call["request"], "request-id")} for call in own[-8:]]
-        until, count = state.get("ejected_until", {}).get(name, 0), state.get("ejections", {}).get(name, 0)
+        results[name] = []
+        for call in own[-8:]:
+            item = {**status(run, call), "id": header(call["request"], "request-id")}
+            results[name].append({**item, "note": "lost"} if call["lost"] else item)
+        until, count = start + state.get("ejected_until", {}).get(name, 0), state.get("ejections", {}).get(name, 0)
         notes[name] = "ejected" if run.now < until else "in use"
         if run.now < until:
             ms = count * state.get("EJECTION_MS", 1000)
@@ -112,7 +124,7 @@ def is_shareable(response: dict | None) -> bool:
 def reuse(run: Run) -> dict:
     """Draws who got a page from the origin, and who got the copy of an earlier response."""
     rows = {}
-    for name, op, _ in exchanges(run, 8):
+    for name, op, call in exchanges(run, 8):
         request, response = op["request"], op["response"]
         reader = " ".join([header(request, field) for field in ["cookie", "accept-language", "accept-encoding"]]).strip()
         rows[name] = {"path": request["path"], "reader": reader or "–"}
@@ -120,7 +132,7 @@ def reuse(run: Run) -> dict:
             rules, source = header(response, "cache-control", "none"), header(response, "request-id")
             rows[name]["cache-control"] = next((rule for rule in ["private", "no-store"] if rule in rules), rules)
             copy = {"label": f"copy of {source}", "tone": "solid" if is_shareable(response) else "bad"}
-            rows[name]["page"] = "from origin" if source == name else copy
+            rows[name]["page"] = f"status {response.get('status')}" if not source else "from origin" if call and source == name else copy
     columns = ["path", "reader", "cache-control", "page"]
     return {"kind": "table", "title": "Which responses are reused", "rows": rows, "columns": columns}
 
@@ -146,7 +158,8 @@ def tokens(run: Run) -> dict:
             "signature": f"{parts[2][:5]}…" if parts[2] else "–",
         }
         if call:
-            rows[name]["result"] = {"label": "forwarded", "note": header(call["request"], "x-role", "no role"), "tone": "solid"}
+            item = {"label": "forwarded", "note": header(call["request"], "x-role", "no role"), "tone": "solid"}
+            rows[name]["result"] = unless_lost(call, item)
         elif op["response"]:
             rows[name]["result"] = {"label": "refused", "note": result(op, "status"), "tone": "marked"}
     columns = ["header", "payload", "signature", "result"]
@@ -174,6 +187,10 @@ def revalidations(run: Run) -> dict:
         if call:
             etag = version(header(call["request"], "if-none-match"))
             rows[name] = {"n1 asks": f"still {etag}?" if etag else "whole page", "origin sends": page(call["response"])}
+            if call["lost"]:
+                rows[name] = {"n1 asks": unless_lost(call, {"label": rows[name]["n1 asks"]})}
+            elif call["response_lost"] is not None:
+                rows[name]["origin sends"] = {"label": "lost", "tone": "faded"}
         rows[name].update({"path": op["request"]["path"], "client gets": page(op["response"])})
     columns = ["path", "n1 asks", "origin sends", "client gets"]
     return {"kind": "table", "title": "Requests through the cache", "rows": rows, "notes": notes, "columns": columns}
@@ -191,7 +208,8 @@ def flights(run: Run) -> dict:
             label = f"gets {source}'s page" if is_copy else "waits"
             rows[name].append({"label": label, "from": op["start"], "to": waited_until, "tone": tone})
         if call:
-            rows[name].append({"label": "asks the origin", "from": call["start"], "to": end_of(run, op), "tone": "solid"})
+            label, tone = ("its request is lost", "faded") if call["lost"] else ("asks the origin", "solid")
+            rows[name].append({"label": label, "from": call["start"], "to": end_of(run, op), "tone": tone})
     return waterfall("Flights and their waiters", rows, notes=notes)
 
 
@@ -201,7 +219,9 @@ def attempts(run: Run) -> dict:
     for name, op, call in exchanges(run, 12):
         key = f"{header(op['request'], 'x-user')} {header(op['request'], 'idempotency-key', 'no key')}"
         code, label, tone = result(op, "status"), "…", "dashed"
-        if call and code == 503:
+        if call and call["arrived"] is None:
+            label, tone = ("lost", "faded") if call["lost"] else (label, tone)
+        elif call and code == 503:
             label, tone = "released", None
         elif call:
             label, tone = "printed", "bad" if key in printed else "solid"
@@ -235,12 +255,12 @@ def windows(run: Run) -> dict | str:
         return "No node is running."
     if not ops:
         return "No request has been decided yet."
-    edge, rows = int(run.now) - int(run.wall_clock(list(run.nodes)[0])) % 1000, {}
+    edge, rows = int(run.now) - int(run.wall_clock(min(run.nodes))) % 1000, {}
     for key in sorted(list({header(op["request"], "x-api-key"): True for op in ops})[-2:]):
         own, counts, rows[key] = [op for op in ops if header(op["request"], "x-api-key") == key], [], []
         for begin in [edge - 1000, edge]:
             codes = [result(op, "status") for op in own if begin <= op["start"] < begin + 1000]
-            counts.append(codes.count(200))
+            counts.append(len(codes) - codes.count(429))  # An accepted request can still end with a timeout.
             if codes or begin == edge:
                 label, tone = f"{counts[-1]} accepted, {codes.count(429)} refused", "bad" if counts[-1] > 12 else None
                 rows[key].append({"label": label, "from": max(0, begin), "to": begin + 1000, "tone": tone})

@@ -2,9 +2,9 @@
 import hashlib
 import math
 
-from lib.call_pictures import bar, calls, end_of, is_ok, operations, result, state_of, strip, waterfall
+from lib.call_pictures import bar, calls, end_of, is_ok, operations, result, state_of, strip, unless_lost, waterfall
 from lib.drawing import Run, unless_down
-from lib.run_queries import of_type, variables
+from lib.run_queries import of_type, started_at, variables
 
 TIMEOUT_MS = 500
 
@@ -12,17 +12,18 @@ TIMEOUT_MS = 500
 def waiting_work(run: Run) -> dict[str, list]:
     """The requests that each server still has. It works in order, so the search ends at its last finished one."""
     found: dict = {name: [] for name in sorted([*run.services, *run.crashed]) if name.startswith("s")}
-    started_at = {name: run.now - run.clock(name) - 1 for name in found if name not in run.crashed}
+    starts = {name: started_at(run, name) - 1 for name in found if name not in run.crashed}
     answered, index = set(), len(run.messages)
-    while started_at and index:
+    while starts and index:
         index -= 1
         message = run.messages[index]
         body, server = message["body"], message["dest"]
         if body.get("type") == "work_ok":
             answered.add((server, body.get("in_reply_to")))
-        elif body.get("type") == "work" and server in started_at and not message["lost"]:
-            if (message["src"], body.get("msg_id")) in answered or message["sent"] < started_at[server]:
-                started_at.pop(server)
+        elif body.get("type") == "work" and server in starts and not message["lost"]:
+            # A request that waits at a paused server has no time of arrival yet.
+            if (message["src"], body.get("msg_id")) in answered or message["sent"] < starts[server]:
+                starts.pop(server)
             else:
                 found[server].insert(0, message)
     return found
@@ -45,7 +46,7 @@ def choices(run: Run, count: int = 10) -> dict:
     """Draws the servers that n1 has chosen last."""
     sent = [call for call in calls(run, ["work"], 12 * count) if call["client"] == "n1"]
     items = [{"id": f"choice {call['request'].get('id')}", "label": call["node"], "color": call["node"]} for call in sent]
-    return strip("Last choices of n1", items, count)
+    return strip("Last choices of n1", [unless_lost(call, item) for call, item in zip(sent, items)], count)
 
 
 def turns(run: Run) -> list[dict]:
@@ -64,14 +65,16 @@ def weighted_turns(run: Run) -> list[dict]:
 def probes(run: Run) -> list[dict]:
     """Draws the results of n1's last probes, and where it sends requests."""
     state, rows, notes = state_of(run, "n1"), {}, {}
-    pings = [call for call in calls(run, ["ping"], 240) if call["client"] == "n1"]
+    start = started_at(run, "n1")
+    pings = [call for call in calls(run, ["ping"], 240) if call["client"] == "n1" and call["start"] >= start]
     for server in state.get("servers", []):
-        rows[server], notes[server] = [], "down" if server in state.get("down", []) else "healthy"
+        rows[server], notes[server] = [], "marked down" if server in state.get("down", []) else "healthy"
         for ping in [ping for ping in pings if ping["node"] == server][-8:]:
             is_open = ping["response"] is None and run.now - ping["start"] < 100
             label, tone = ("…", "dashed") if is_open else ("ok", None) if is_ok(ping) else ("failed", "bad")
-            rows[server].append({"id": f"{server} {ping['start']}", "label": label, "tone": tone})
-    picture = {"kind": "cells", "title": "Last probes of n1", "rows": rows, "notes": notes, "slots": 8}
+            item = {"id": f"{server} {ping['start']}", "label": label, "tone": tone}
+            rows[server].append({**item, "note": "lost"} if ping["lost"] else item)
+    picture = {"kind": "cells", "title": "Last probes, and each server as n1 sees it", "rows": rows, "notes": notes, "slots": 8}
     return [picture, choices(run)]
 
 
@@ -156,14 +159,16 @@ def bounded_loads(run: Run) -> dict:
     hot = max(keys, key=lambda key: keys.count(key)) if keys else ""
     servers = sorted(state_of(run, "n1").get("servers", []), key=lambda name: (ring_position(name) - ring_position(hot)) % 65536)
     rows: dict = {server: [] for server in servers}
+    start = started_at(run, "n1")
     for call in calls(run, ["work"], 120):
         op = ops.get(call["request"].get("id"))
-        if op and op["response"] is None and call["end"] is None and call["node"] in rows:
+        if op and op["response"] is None and call["end"] is None and call["node"] in rows and call["start"] >= start:
             key = op["request"]["key"]
-            rows[call["node"]].append({"id": op["request"]["id"], "label": key, "tone": "solid" if key == hot else None})
+            item = {"id": op["request"]["id"], "label": key, "tone": "solid" if key == hot else None}
+            rows[call["node"]].append(unless_lost(call, item))
     limit = math.ceil(1.25 * (sum([len(row) for row in rows.values()]) + 1) / max(1, len(rows)))
     notes = {server: f"owns {hot}" for server in servers[:1] if hot}
-    picture = {"kind": "cells", "title": "Running requests, with the servers in ring order", "rows": rows, "notes": notes}
+    picture = {"kind": "cells", "title": "n1's running requests, with the servers in ring order", "rows": rows, "notes": notes}
     return {**picture, "slots": limit, "note": f"The load limit for the next request is {limit}."}
 
 
@@ -180,7 +185,7 @@ def sessions(run: Run) -> dict:
             rows[server].append({**item, "tone": "solid" if named == server else "marked" if cookie in issued else None})
         issued.append(result(op, "cookie", ""))
     for server in rows:
-        notes[server] = "down" if server not in healthy else "draining" if server in state.get("draining", []) else ""
+        notes[server] = "not in the pool" if server not in healthy else "draining" if server in state.get("draining", []) else ""
     return {"kind": "cells", "title": "Requests that each server got", "rows": rows, "notes": notes, "slots": 3}
 
 
@@ -188,9 +193,11 @@ def token_levels(run: Run) -> dict:
     """Draws the tokens that the accepted requests leave in each bucket. A level below 0 means too many of them."""
     series: dict = {}
     forwarded = {message["body"].get("id") for message in of_type(run, "work")}
+    # A restart fills the buckets of a balancer.
+    starts = {name: started_at(run, name) for name in run.nodes}
     for op in run.operations:
         key = op["request"].get("api_key")
-        if key is not None and op["start"] < run.now:
+        if key is not None and starts.get(op["node"], 0) <= op["start"] < run.now:
             points = series.setdefault(key, [[op["start"], 5]])
             refill(points, op["start"])
             has_arrived = op["response"] is not None or op["request"].get("id") in forwarded
@@ -200,7 +207,8 @@ def token_levels(run: Run) -> dict:
         refill(points, run.now)
     is_overdrawn = any([level < 0 for points in series.values() for _, level in points])
     note = {"label": "Below 0, a request was accepted without a token.", "tone": "bad"} if is_overdrawn else ""
-    return {"kind": "chart", "title": "Tokens in each bucket", "series": series, "x_unit": "ms", "note": note}
+    title = "Tokens in each bucket, after the requests sent to the server"
+    return {"kind": "chart", "title": title, "series": series, "x_unit": "ms", "note": note}
 
 
 def refill(points: list, until: float) -> None:
@@ -221,7 +229,7 @@ def hedges(run: Run) -> dict:
             name = f"hedge of {number}" if index else f"request {number}"
             has_won, has_failed = result(op, "server") == call["node"], result(call, "type") == "error"
             item = bar(run, call, call["node"], "solid" if has_won else "bad" if has_failed else "faded")
-            rows[name], depths[name] = [{**item, "to": min(end_of(run, call), call["start"] + TIMEOUT_MS)}], min(index, 1)
+            rows[name], depths[name] = [{**item, "to": min(item["to"], call["start"] + TIMEOUT_MS)}], min(index, 1)
     return waterfall("Attempts and their servers", rows, depths=depths)
 
 
@@ -247,7 +255,7 @@ def parsed_requests(run: Run) -> list:
         request = call["request"]
         body = str(request.get("body", ""))
         text = body.replace("\r\n", " ").strip()
-        rows[f"{number}. to {call['node']}"] = {
+        rows[f"{number}. to {call['node']}{', lost' if call['lost'] else ''}"] = {
             "method": request.get("method"),
             "path": request.get("path"),
             "content-length": (request.get("headers") or {}).get("content-length", "–"),

@@ -1,6 +1,8 @@
 # Pictures of queues and logs: where each message is, and how far its consumers have come.
-from lib.call_pictures import arrows, bar, calls, end_of, is_ok, numbered, operations, records_of, result, state_of, strip, waterfall
+from lib.call_pictures import arrived_calls, arrows, bar, calls, end_of, is_ok, numbered, operations, records_of, result
+from lib.call_pictures import state_of, strip, waterfall
 from lib.drawing import Run, unless_down
+from lib.run_queries import delivered, last_delivered, of_type, response_to
 
 
 def journal(run: Run) -> list[dict]:
@@ -39,7 +41,7 @@ def deliveries(run: Run) -> dict:
             item = {"label": f"{value}, timed out" if is_over else value, "to": op["start"] + 1000}
             item["tone"] = "faded" if is_over else "dashed"
         rows.setdefault(op["client"], []).append({**item, "from": op["start"]})
-    return waterfall("Deliveries and their timeouts", rows, lines={"now": run.now})
+    return waterfall("Deliveries and timeouts, as the consumers see them", rows, lines={"now": run.now})
 
 
 @unless_down("n1")
@@ -75,12 +77,12 @@ def payment_label(body: dict) -> str | None:
 def payments(run: Run) -> dict:
     """Draws the messages of the last payments, and the database that they leave."""
     stored = {"balance/a": 0}
-    for call in calls(run, ["write"], 600):
+    for call in arrived_calls(run, ["write"], 600):
         request = call["request"]
         expected = (request.get("expect") or {}).items()
         # The writer may crash before the response, so the condition decides whether the write has happened.
         is_accepted = all([stored.get(key, 0 if key.startswith("balance") else None) == value for key, value in expected])
-        if is_ok(call) or call["response"] is None and call["arrived"] is not None and is_accepted:
+        if is_ok(call) or call["response"] is None and is_accepted:
             stored.update(request.get("set", {}))
     balances = [f"{key} = {value}" for key, value in stored.items() if key.startswith("balance")]
     markers = [key for key in stored if not key.startswith("balance")]
@@ -92,7 +94,7 @@ def outbox(run: Run) -> dict:
     """Draws the way of each order's event. An order is wrong if its event is nowhere."""
     state = run.nodes.get("n2") or run.crashed.get("n2") or {}
     pending = [event.get("order_id") for event in state.get("outbox", [])]
-    sent = [call["request"]["value"].get("order_id") for call in calls(run, ["enqueue"], 400) if call["arrived"] is not None]
+    sent = [message["body"]["value"].get("order_id") for message in delivered(run, "enqueue")]
     rows: dict = {"orders": [], "outbox": [{"id": f"event {name}", "label": name, "note": "event"} for name in pending]}
     for order in state.get("orders", []):
         is_lost = order["id"] not in pending + sent
@@ -129,8 +131,18 @@ def partitions(run: Run) -> dict:
 
 def committed_offset(run: Run) -> int:
     """The last offset of p0 that the broker was asked to commit."""
-    commits = [call for call in calls(run, ["commit_offsets"], 600) if call["arrived"] is not None]
-    return commits[-1]["request"]["offsets"].get("p0", -1) if commits else -1
+    return last_delivered(run, "commit_offsets").get("offsets", {}).get("p0", -1)
+
+
+def appended(run: Run) -> list:
+    """The messages that the broker has appended, even if the producer hasn't got the response."""
+    log: list = []
+    for message in delivered(run, "send"):
+        offset = response_to(message).get("offset")
+        if offset is not None:
+            log = log[:offset] if offset < len(log) else log
+            log.append(message["body"]["msg"])
+    return log
 
 
 def commit_note(offset: int) -> str:
@@ -140,10 +152,10 @@ def commit_note(offset: int) -> str:
 
 def emails(run: Run) -> dict:
     """Draws the log up to the committed offset, and how often each message was processed."""
-    values = [op["request"]["msg"] for op in run.operations if op["request"]["type"] == "send" and is_ok(op)]
+    values = appended(run)
     counts: dict = {}
     for message in run.messages:
-        if message["dest"] == "mailer":
+        if message["dest"] == "mailer" and message["arrived"] is not None:
             counts[message["body"]["value"]] = counts.get(message["body"]["value"], 0) + 1
     done = max([offset + 1 for offset, value in enumerate(values) if value in counts], default=0)
     first, committed = max(0, done - 9), committed_offset(run)
@@ -168,14 +180,14 @@ def assignments(run: Run) -> dict:
                 is_shared = owned.count(partition) > 1
                 item = {"id": f"{member if is_shared else name} {partition}", "label": partition}
                 rows[member].append({**item, "tone": "bad"} if is_shared else {**item, "color": partition})
-    return {"kind": "cells", "title": "Partitions of each member", "rows": rows, "notes": notes}
+    return {"kind": "cells", "title": "Partitions that n1 has assigned to each member", "rows": rows, "notes": notes}
 
 
 def long_polls(run: Run) -> dict:
     """Draws how long each request waits at the broker, and when messages arrive."""
     polls, rows = operations(run, "dequeue", 8), {}
     since = polls[0]["start"] if polls else 0
-    arrivals = [op for op in operations(run, "enqueue", 8) if op["start"] >= since]
+    arrivals = [op for op in operations(run, "enqueue", 8) if op["start"] >= since and is_ok(op)]
     rows["new messages"] = [{"label": op["request"]["value"], "from": op["start"]} for op in arrivals]
     for op in polls:
         value = result(op, "value")
@@ -186,20 +198,23 @@ def long_polls(run: Run) -> dict:
 
 def congestion_windows(run: Run) -> dict:
     """Draws the window of each producer over time."""
-    values = {name: round(state["window"], 1) for name, state in run.nodes.items() if "window" in state}
+    values = {name: round(state["window"], 1) for name, state in sorted(run.nodes.items()) if "window" in state}
     return {"kind": "chart", "title": "Congestion window", "values": values, "unit": "messages"}
 
 
 def workers(run: Run) -> list[dict]:
     """Draws the state of each offset, and the updates of each key. Updates of one key must not overlap."""
-    keys = [op["request"]["msg"][0] for op in run.operations if op["request"]["type"] == "send" and is_ok(op)]
+    keys = [msg[0] for msg in appended(run)]
     states, rows, previous = {}, {}, {}
     started_at = run.now - run.clock("n2") - 1 if "n2" in run.nodes else run.now
+    for message in of_type(run, "update"):
+        offset = message["body"]["offset"]
+        if message["arrived"] is not None and states.get(offset) != "finished":
+            states[offset] = "finished" if response_to(message).get("type") == "update_ok" else "running"
     for call in calls(run, ["update"], 600):
         offset, key = call["request"]["offset"], call["request"]["key"]
-        if states.get(offset) != "finished":
-            states[offset] = "finished" if is_ok(call) else "running"
-        earlier, previous[key] = previous.get(key), call
+        earlier = previous.get(key)
+        previous[key] = None if call["lost"] or call["response_lost"] is not None else call
         is_overlapping = earlier and end_of(run, earlier) > call["start"] and earlier["start"] >= started_at
         label = f"{offset} failed" if result(call, "type") == "error" else offset
         if call["start"] >= started_at:

@@ -1,7 +1,7 @@
 # Pictures of a Kafka-style broker: segments, batches, replicas and the owners of partitions.
-from lib.call_pictures import calls, is_ok, lines_of, operations, records_of, result, state_of, strip
+from lib.call_pictures import is_ok, lines_of, operations, records_of, result, state_of, strip
 from lib.drawing import Run, unless_down
-from lib.run_queries import down, running_and_crashed, variables
+from lib.run_queries import delivered, down, last_delivered, running_and_crashed, variables
 
 
 def offset_logs(title: str, rows: dict, notes: dict) -> dict:
@@ -13,8 +13,9 @@ def segment_files(run: Run) -> dict:
     """Draws the records of each segment with their sizes, and fades the expired ones."""
     files, rows, first, notes = sorted(run.files("n1").items()), {}, {}, {}
     expired, appended = 0, 0
+    received = {(message["src"], message["sent"]) for message in delivered(run, "expire")}
     for op in run.operations:
-        if op["request"]["type"] == "expire":
+        if op["request"]["type"] == "expire" and (op["client"], op["start"]) in received:
             expired = max(expired, min(op["request"]["offset"], appended))
         elif result(op, "offset") is not None:
             appended = result(op, "offset") + 1
@@ -56,7 +57,7 @@ def in_sync(run: Run) -> dict:
         roles = {(True, True): "in sync", (True, False): "leaving", (False, True): "joining", (False, False): "out of sync"}
         notes[name] = "leader" if name == "n1" else roles[(name in isr, name in proposed)]
     notes.update(down(run))
-    return {**offset_logs("Replicas of the partition", rows, notes), "note": f"The high watermark is {watermark}."}
+    return {**offset_logs("Replicas, with the ISR as the leader sees it", rows, notes), "note": f"The high watermark is {watermark}."}
 
 
 def leader_epochs(run: Run) -> dict:
@@ -75,8 +76,7 @@ def leader_epochs(run: Run) -> dict:
 
 def lost_records(run: Run) -> dict:
     """Draws the replicas beside the confirmed records. A confirmed record that the leader lacks is lost."""
-    reports = [call["response"] for call in calls(run, ["heartbeat"], 60) if call["response"]]
-    report = reports[-1] if reports else {"leader": "n1", "isr": ["n1", "n2", "n3"]}
+    report = last_delivered(run, "heartbeat_ok") or {"leader": "n1", "isr": ["n1", "n2", "n3"]}
     states, rows, notes = running_and_crashed(run), {}, {}
     confirmed = [op["request"]["value"] for op in run.operations if op["request"]["type"] == "produce" and is_ok(op)]
     kept = states.get(report["leader"], {}).get("log", confirmed)
@@ -88,7 +88,8 @@ def lost_records(run: Run) -> dict:
         notes[name] = f"{role}, down" if name in run.crashed else role
     names = ", ".join([str(value) for value in lost[:8]]) + ", …" * (len(lost) > 8)
     note = {"label": f"Confirmed, but not in the leader's log: {names}", "tone": "bad"} if lost else ""
-    return {**offset_logs("Replicas of the partition", rows, notes), "note": note if report["leader"] else "There is no leader."}
+    title = "Replicas, with the roles that the controller has announced"
+    return {**offset_logs(title, rows, notes), "note": note if report["leader"] else "There is no leader."}
 
 
 @unless_down("n1")

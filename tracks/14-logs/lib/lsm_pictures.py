@@ -3,7 +3,7 @@ import hashlib
 
 from lib.call_pictures import bar, from_json, is_ok, lines_of, numbered, operations, records_of, result, state_of, waterfall
 from lib.drawing import Run, unless_down
-from lib.run_queries import variables
+from lib.run_queries import of_type, started_at, variables
 
 
 def log_and_data(run: Run, records: list, note: str = "") -> list[dict]:
@@ -133,6 +133,8 @@ def loss_window(run: Run) -> dict:
     keys, policy = [record[0] for record in records_of(run.files("n1").get("wal", b""))], variables(run).get("policy", "everysec")
     synced = 0 if policy == "no" else len(keys) - len(state.get("unsynced", []))
     rows: dict = {"log": [], "held back": []}
+    start = started_at(run, "n1")
+    received = [put["body"]["key"] for put in of_type(run, "put")[-40:] if put["arrived"] is not None and put["arrived"] >= start]
     for key, op in puts.items():
         item = {"id": key, "label": f"{op['start']:,.0f} ms"}
         if key in keys:
@@ -140,7 +142,7 @@ def loss_window(run: Run) -> dict:
             note = "waits" if waited is None else f"waited {waited:.0f}" if waited else "at once"
             is_synced = keys.index(key) < synced and waited is not None
             rows["log"].append({**item, "note": note, "tone": "solid" if is_synced else "dashed"})
-        elif op["end"] is None and state:
+        elif op["end"] is None and state and key in received:
             rows["held back"].append({**item, "note": "waits", "tone": "marked"})
     note = "Solid records are synced. A power failure would erase the dashed ones."
     return {"kind": "cells", "title": f"Puts by time of arrival, with the policy {policy}", "rows": rows, "slots": 1, "note": note}

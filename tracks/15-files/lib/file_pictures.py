@@ -2,7 +2,7 @@
 import hashlib
 
 from lib.drawing import Run, sequence, unless_down
-from lib.run_queries import counted, delivered, down, last_body, of_type, running_and_crashed, variables
+from lib.run_queries import counted, delivered, down, last_body, last_delivered, of_type, running_and_crashed, variables
 
 BLOCK_BYTES, PACKET_BYTES, THRESHOLD = 16, 1000, 10
 
@@ -14,7 +14,7 @@ def chunk_servers(run: Run) -> list[str]:
 
 def chunk_copies(run: Run) -> dict:
     """Draws which server stores which chunk of the latest file."""
-    prefix = last_body(run, "write").get("path", "/")[1:] + "-"
+    prefix = last_delivered(run, "write").get("path", "/")[1:] + "-"
     rows: dict = {}
     for server in chunk_servers(run):
         tone = "faded" if server in run.crashed else None
@@ -52,7 +52,8 @@ def placement(run: Run) -> dict:
         rows[name] = {"rack": {"label": rack, "color": rack}, "chunks": state["chunk_counts"][name], "recent": len(state["placed_at"][name])}
         if name in chosen:
             rows[name]["latest chunk"] = {"label": "copy", "tone": tone}
-    return {"kind": "table", "title": "Chunk servers", "rows": rows, "columns": ["rack", "chunks", "recent", "latest chunk"]}
+    title = "Chunk servers, as the master n1 sees them"
+    return {"kind": "table", "title": title, "rows": rows, "columns": ["rack", "chunks", "recent", "latest chunk"]}
 
 
 def reports(run: Run) -> dict:
@@ -80,15 +81,20 @@ def heartbeats(run: Run) -> dict:
 
 @unless_down("n1")
 def repair_queue(run: Run) -> dict:
-    """Draws the chunks by their number of live copies, with those that are being copied solid."""
+    """Draws the chunks by the copies that the master counts. Solid ones are being copied, and dashed ones lack a counted copy."""
     state = variables(run)
     running = {copy["chunk"]: f"{copy['source']} to {copy['target']}" for copy in state.get("running", [])}
     rows: dict = {"lost": [], "1 copy": [], "2 copies": [], "3 copies": []}
+    unnoticed = set()
     for chunk, holders in sorted(state.get("locations", {}).items()):
-        tone = "bad" if len(holders) not in (1, 2, 3) else "solid" if chunk in running else None
+        missing = [server for server in holders if server in run.crashed]
+        unnoticed.update(missing)
+        tone = "bad" if len(holders) not in (1, 2, 3) else "solid" if chunk in running else "dashed" if missing else None
         rows[list(rows)[min(len(holders), 3)]].append({"id": chunk, "label": chunk.split("-")[-1], "tone": tone})
     note = f"Being copied (solid): {', '.join(running.values())}" if running else "No copy is under way."
-    return {"kind": "cells", "title": "Chunks by number of copies", "rows": rows, "note": note}
+    if unnoticed:
+        note = f"Dashed: n1 still counts a copy on {', '.join(sorted(unnoticed))}. {note}"
+    return {"kind": "cells", "title": "Copies of each chunk, as the master n1 sees them", "rows": rows, "note": note}
 
 
 def records(run: Run) -> dict:
@@ -113,13 +119,15 @@ def records(run: Run) -> dict:
 @unless_down("n1")
 def chunk_versions(run: Run) -> dict:
     """Draws the copies of the latest leased chunk, with one that lacks records but looks current in red."""
-    state, chunk = variables(run), last_body(run, "lease").get("chunk", "a")
+    state, chunk = variables(run), last_delivered(run, "lease").get("chunk", "a")
     saved, lease = state.get("versions", {}).get(chunk, 0), state.get("leases", {}).get(chunk) or {}
     holders = list(lease.get("servers", [])) if lease and run.clock("n1") < lease.get("end", 0) else []
-    appended = [message["dest"] for message in of_type(run, "append") if message["body"]["chunk"] == chunk]
+    appends = [message for message in of_type(run, "append") if message["body"]["chunk"] == chunk and not message["lost"]]
+    appended = [message["dest"] for message in appends if message["arrived"] is not None]
     most, rows = max([appended.count(server) for server in appended], default=0), {}
     for server, version in sorted(state.get("copies", {}).get(chunk, {}).items()):
-        tone = "faded" if version < saved else "bad" if appended.count(server) < most else None
+        is_behind = len([message for message in appends if message["dest"] == server]) < most
+        tone = "faded" if version < saved else "bad" if is_behind else None
         rows[server] = {
             "known version": {"label": version, "note": "stale" if version < saved else None, "tone": tone},
             "data": {"label": counted(appended.count(server), "record"), "tone": tone},
@@ -131,7 +139,7 @@ def chunk_versions(run: Run) -> dict:
 
 def pipeline(run: Run) -> dict:
     """Draws when each link carried each packet of the latest chunk."""
-    chunk, rows, busy_until = last_body(run, "write").get("chunk"), {}, {}
+    chunk, rows, busy_until = last_delivered(run, "write").get("chunk"), {}, {}
     for message in delivered(run, "packet"):
         packet, sender = message["body"]["packet"], message["src"]
         if packet["chunk"] == chunk:
@@ -170,8 +178,8 @@ def references(run: Run) -> dict:
         nodes.append({"id": id, "label": path, "note": place, "tone": "solid" if place == "file" else "dashed"})
         edges += [[id, chunk] for chunk in chunks]
     used = {chunk for _, chunk in edges}
-    erased = [chunk for message in of_type(run, "heartbeat_ok") for chunk in message["body"]["garbage"] or []]
-    for chunk in sorted(used | {chunk for message in of_type(run, "begin_upload") for chunk in message["body"]["chunks"]}):
+    erased = [chunk for message in delivered(run, "heartbeat_ok") for chunk in message["body"]["garbage"] or []]
+    for chunk in sorted(used | {chunk for message in delivered(run, "begin_upload") for chunk in message["body"]["chunks"]}):
         if chunk in erased:
             nodes.append({"label": chunk, "layer": 1, "note": "deleted", "tone": "bad" if chunk in used else "faded"})
         else:
@@ -191,4 +199,5 @@ def utilization(run: Run) -> dict:
     short = [chunk for chunk, holders in locations.items() if len(holders) < 3]
     note = f"{counted(len(short), 'chunk')} with fewer than three copies" if short else f"The average is {average:.0f}%."
     lines = {"too empty": max(average - THRESHOLD, 0), "too full": average + THRESHOLD}
-    return {"kind": "chart", "title": "Utilization of each server, in percent", "bars": bars, "unit": "%", "lines": lines, "note": note, "changes": False}
+    title = "Utilization in percent, as the master n1 sees it"
+    return {"kind": "chart", "title": title, "bars": bars, "unit": "%", "lines": lines, "note": note, "changes": False}

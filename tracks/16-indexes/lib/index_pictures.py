@@ -109,7 +109,7 @@ def positions(key: str) -> list[int]:
 
 def counting_filter(run: Run) -> dict:
     """Draws the keys and counters of the shard that was changed last, with a bit that the router lacks in red."""
-    changes = [message for message in of_type(run, "put", "delete")[-4:] if message["arrived"] is not None]
+    changes = [message for message in of_type(run, "put", "delete")[-40:] if message["arrived"] is not None][-4:]
     shard = changes[-1]["dest"] if changes else "n2"
     own, bits = variables(run, shard), variables(run).get("summaries", {}).get(shard)
     recent = list({message["body"]["key"]: None for message in changes if message["dest"] == shard})[-2:]

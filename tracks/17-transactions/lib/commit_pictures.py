@@ -1,20 +1,35 @@
 """Pictures of atomic commit protocols: who has voted, who is in doubt, and who has decided what."""
 from lib.drawing import Run, sequence
-from lib.run_queries import counted, delivered, down, last_body, lines_of, of_type, response_to, variables
+from lib.run_queries import counted, delivered, down, last_delivered, lines_of, of_type, response_to, variables
 
 PARTICIPANTS, ACCEPTORS = ["n2", "n3", "n4"], ["n1", "n5", "n6"]
 DECISIONS = ("commit", "abort")
+ROLES = {"n1": "coordinator", **{name: "participant" for name in PARTICIPANTS}}
 COLORS = {"commit": "green", "abort": "orange", "no": "orange", "read-only": "blue"}
 
 
 def about(messages: list[dict], txn: int) -> list[dict]:
     """Returns those of the latest messages that belong to a payment."""
-    return [message for message in messages[-90:] if message["body"].get("txn") == txn]
+    found, others, index = [], 0, len(messages)
+    # Retries over a cut link don't count, because they would push the payment's first messages out of the search.
+    while index and others < 90:
+        index -= 1
+        if messages[index]["body"].get("txn") == txn:
+            found.append(messages[index])
+        elif not messages[index]["lost"]:
+            others += 1
+    return found[::-1]
 
 
 def votes_on(run: Run, txn: int) -> dict:
     """Returns the vote that each participant has sent."""
     return {vote["src"]: vote["body"]["vote"] for vote in about(of_type(run, "vote"), txn)}
+
+
+def vote_items(run: Run, txn: int) -> dict:
+    """Returns each participant's vote as an item, which says so if no copy of the vote has got through."""
+    heard = [vote["src"] for vote in about(of_type(run, "vote"), txn) if not vote["lost"]]
+    return {name: vote if name in heard else {"label": vote, "note": "lost", "tone": "faded"} for name, vote in votes_on(run, txn).items()}
 
 
 def states_in(run: Run, txn: int) -> dict:
@@ -42,7 +57,7 @@ def accounts(run: Run) -> dict:
     requests = delivered(run, "prepare")
     txn, account = (requests[-1]["body"]["txn"], requests[-1]["body"]["account"]) if requests else (1, "a0")
     rows: dict = {}
-    votes = votes_on(run, txn)
+    votes = vote_items(run, txn)
     for name in [name for name in PARTICIPANTS if "balances" in variables(run, name)]:
         own = variables(run, name)
         bodies = [request["body"] for request in requests if request["dest"] == name]
@@ -76,7 +91,7 @@ def recovery(run: Run) -> list[dict]:
 
 def payment_states(run: Run) -> dict:
     """Draws each participant's state in the latest payments."""
-    numbers = sorted({message["body"]["txn"] for message in of_type(run, "pay")})[-4:]
+    numbers = sorted({message["body"]["txn"] for message in delivered(run, "pay")})[-4:]
     rows = {f"payment {txn}": state_items(states_in(run, txn)) for txn in numbers}
     note = f"Down: {', '.join(sorted(run.crashed))}" if run.crashed else "All nodes are running."
     return {"kind": "table", "title": "What each node knows", "rows": rows, "columns": PARTICIPANTS, "note": note}
@@ -109,25 +124,26 @@ def exchange(run: Run, requests: list[dict], title: str) -> dict:
 
 def protocol(run: Run) -> dict:
     """Draws the messages between the coordinator and the participants in the latest payment."""
-    txn = last_body(run, "pay").get("txn", 1)
-    return exchange(run, about(of_type(run, "prepare", "decide", "commit_one_phase"), txn), f"Messages of payment {txn}")
+    txn = last_delivered(run, "pay").get("txn", 1)
+    picture = exchange(run, about(of_type(run, "prepare", "decide", "commit_one_phase"), txn), f"Messages of payment {txn}")
+    return {**picture, "notes": ROLES}
 
 
 def inquiries(run: Run) -> dict:
     """Draws n3's latest round of inquiries."""
-    return exchange(run, [message for message in of_type(run, "inquire") if message["src"] == "n3"][-3:], "n3 is in doubt")
+    return exchange(run, [message for message in of_type(run, "inquire") if message["src"] == "n3"][-3:], "n3 asks while it is in doubt")
 
 
 def decisions_told(run: Run) -> dict:
     """Draws the coordinator's first decision, and the inquiries with their responses."""
     chosen = of_type(run, "decide")[:1] + of_type(run, "inquire", "inquire_ok")[:4]
-    return sequence(run, chosen, short_label, "n1 crashes after it has told n2")
+    return {**sequence(run, chosen, short_label, "The first decision, and later inquiries"), "notes": ROLES}
 
 
 def phases(run: Run) -> dict:
     """Draws how far each participant has come in the latest payment."""
-    txn = last_body(run, "pay").get("txn", 1)
-    votes, states = votes_on(run, txn), state_items(states_in(run, txn))
+    txn = last_delivered(run, "pay").get("txn", 1)
+    votes, states = vote_items(run, txn), state_items(states_in(run, txn))
     rows: dict = {name: {"vote": votes[name]} if name in votes else {} for name in PARTICIPANTS}
     for message in about(delivered(run, "pre_commit"), txn):
         name = message["dest"]
@@ -146,7 +162,7 @@ def phases(run: Run) -> dict:
 
 def accepted_votes(run: Run) -> dict:
     """Draws the vote that each acceptor holds for each participant, solid where a majority holds it in one ballot."""
-    txn = last_body(run, "prepare", "phase2a", "phase2b", "take_over").get("txn", 1)
+    txn = last_delivered(run, "prepare", "phase2a", "phase2b", "take_over").get("txn", 1)
     rows: dict = {name: {} for name in ACCEPTORS}
     for participant in PARTICIPANTS:
         held = {name: variables(run, name).get("accepted", {}).get((txn, participant)) for name in ACCEPTORS}
@@ -157,13 +173,14 @@ def accepted_votes(run: Run) -> dict:
                 rows[name][participant] = {"label": proposal["vote"], "note": f"ballot {proposal['ballot']}", "color": color, "tone": tone}
     rows["state"] = state_items(states_in(run, txn))
     title = f"Payment {txn}: the votes that each acceptor holds"
-    return {"kind": "table", "title": title, "rows": rows, "columns": PARTICIPANTS, "notes": down(run)}
+    notes = {**{name: "acceptor" for name in ACCEPTORS}, **down(run)}
+    return {"kind": "table", "title": title, "rows": rows, "columns": PARTICIPANTS, "notes": notes}
 
 
 def primary_lock(run: Run) -> dict:
     """Draws the lock and the newest version of each key of the latest transfer."""
     table, rows = variables(run, "n3"), {}
-    changes = [message["body"]["changes"] for message in of_type(run, "transfer")[-2:]] or [{}]
+    changes = [message["body"]["changes"] for message in delivered(run, "transfer")[-2:]] or [{}]
     keys = sorted(changes[0] if set(changes[-1]) < set(changes[0]) else changes[-1])
     committed = {version[1] for key in keys for version in table.get("versions", {}).get(key, [])}
     started = [request["body"] for request in of_type(run, "prewrite")[-6:] if response_to(request).get("ok")]

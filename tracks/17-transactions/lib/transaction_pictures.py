@@ -2,7 +2,7 @@
 import json
 
 from lib.drawing import Run, bars
-from lib.run_queries import delivered, last_body, lines_of, of_type, response_to, variables
+from lib.run_queries import delivered, last_delivered, lines_of, of_type, response_to, variables
 
 UNDONE_BY = {"reserve": "release", "charge": "refund"}
 SERVICES = {"n2": "stock", "n3": "payments", "n4": "shipping"}
@@ -17,7 +17,7 @@ def lock_table(run: Run) -> dict:
     """Draws who holds the lock of each key, and who waits for it."""
     rows: dict = {0: [], 1: []}
     notes = {}
-    for shard in run.nodes.values():
+    for _, shard in sorted(run.nodes.items()):
         for key, locks in shard.get("holders", {}).items():
             rows[key] = [{"id": f"{key} {txn}", "label": f"{owner(txn)} {mode}", "color": owner(txn), "tone": "solid"} for txn, mode in locks.items()]
         for txn, request in sorted(shard.get("waiting", {}).items()):
@@ -48,8 +48,15 @@ def transactions(run: Run) -> dict:
 
 def result_of(request: dict) -> str:
     """Returns how a service has responded to a command."""
+    if request["lost"]:
+        return "lost"
     response = response_to(request)
     return {None: "ok", 14: "refused"}.get(response.get("code"), "unavailable") if response else "pending"
+
+
+def is_done(item: dict) -> bool:
+    """Returns whether the service has carried out this command, even if its response was lost."""
+    return item["note"].startswith("ok")
 
 
 def command_rows(requests: list[dict], count: int) -> dict:
@@ -59,9 +66,12 @@ def command_rows(requests: list[dict], count: int) -> dict:
         name, command, result = f"order {request['body']['order']}", request["body"]["type"], result_of(request)
         row = rows.setdefault(name, [])
         if row and row[-1]["label"] == command:
+            if is_done(row[-1]) and result in ("lost", "pending"):
+                continue  # Only the response was lost, so the step is in effect.
             row.pop()
         tone = {"ok": "solid", "refused": "faded"}.get(result, "dashed")
-        item = {"label": command, "note": result, "color": "orange" if command in UNDONE_BY.values() else "blue", "tone": tone}
+        note = f"{result}, response lost" if request["reply"] and request["reply"]["lost"] else result
+        item = {"label": command, "note": note, "color": "orange" if command in UNDONE_BY.values() else "blue", "tone": tone}
         row.append({**item, "id": f"{name} {len(row)}"})
     return dict(list(rows.items())[-count:])
 
@@ -73,7 +83,7 @@ def sagas(run: Run, count: int = 4) -> dict:
         name, response = f"order {request['body']['order']}", response_to(request)
         if name in rows and "completed" in response:
             notes[name] = "completed" if response["completed"] else "cancelled"
-            done = [item["label"] for item in rows[name] if item["note"] == "ok"]
+            done = [item["label"] for item in rows[name] if is_done(item)]
             for item in [] if response["completed"] else rows[name]:
                 if item["label"] in UNDONE_BY and item["label"] in done and UNDONE_BY[item["label"]] not in done:
                     item["tone"] = "bad"
@@ -96,7 +106,7 @@ def reservations(run: Run) -> dict:
     rows = command_rows(handled, 5)
     for row in rows.values():
         for item in row if row[0]["label"] == "release" else []:
-            if (item["label"], item["note"]) == ("reserve", "ok"):
+            if item["label"] == "reserve" and is_done(item):
                 item["tone"] = "bad"
     free = ", ".join(f"{item} {count}" for item, count in variables(run).get("stock", {}).items())
     return {"kind": "cells", "title": "Requests in the order of arrival", "rows": rows, "note": f"Free pieces: {free}"}
@@ -104,7 +114,7 @@ def reservations(run: Run) -> dict:
 
 def choreography(run: Run) -> dict:
     """Draws the state of each service's step in the latest order, and the events that led to it."""
-    order = last_body(run, "event").get("order", 1)
+    order = last_delivered(run, "event").get("order", 1)
     states = {name: variables(run, name).get("state", {}).get(order, "waiting") for name in SERVICES}
     rows: dict = {}
     for name, service in SERVICES.items():
