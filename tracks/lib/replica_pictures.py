@@ -14,6 +14,16 @@ def having(run: Run, variable: str) -> dict:
     return {name: states[name] for name in names if variable in states[name]}
 
 
+def running(run: Run) -> dict:
+    """The state of each running node, in the order of the names."""
+    return {name: run.nodes[name] for name in sorted(run.nodes, key=lambda name: (len(name), name))}
+
+
+def started_at(run: Run, name: str) -> float:
+    """A time just before a running node's last start, or 0 if it is down."""
+    return run.now - run.clock(name) - 1 if name in run.nodes else 0
+
+
 def run_time(run: Run, name: str, local_ms: float) -> int:
     """Converts a time of a running node's own `now()` to the time of the run."""
     return round(local_ms + int(run.now) - run.clock(name))
@@ -41,7 +51,7 @@ def role_of(run: Run, name: str) -> str:
 
 def newest_leader(run: Run) -> str | None:
     """The running leader with the highest term."""
-    leaders = [name for name, state in run.nodes.items() if state.get("role") == "leader"]
+    leaders = [name for name, state in running(run).items() if state.get("role") == "leader"]
     return max(leaders, key=lambda name: term_of(run.nodes[name])) if leaders else None
 
 
