@@ -29,7 +29,7 @@ def start_up(run: Run) -> dict:
     """Draws the last requests to n1 with their responses, and the members that n1 has last reported."""
     own = [message for message in run.messages[-60:] if {message["src"], message["dest"]} == {"c1", "n1"}][-6:]
     note = silence(own)
-    for body in [message["body"] for message in own if message["body"].get("type") == "who_ok"][-1:]:
+    for body in [message["body"] for message in own if message["body"].get("type") == "who_ok" and not message["lost"]][-1:]:
         note = f"who_ok says: peers {json.dumps(body.get('peers'))}, majority {body.get('majority')}"
     return {**timeline(run, "Requests to n1", own, message_type, ["c1", "n1"]), "note": note}
 
@@ -93,9 +93,11 @@ def comparison(run: Run) -> dict | str:
     rows: dict = {shop: [] for shop in sorted(op["request"]["shops"])}
     for request in of_type(run, "price")[-100:]:
         response = request["reply"]
-        if request["body"].get("article") == op["request"]["article"]:
+        if request["body"].get("article") == op["request"]["article"] and op["start"] <= request["sent"] <= (op["end"] or run.now):
             bar = {"label": "waits", "from": request["sent"], "to": run.now, "tone": "dashed"}
-            if response and response["arrived"] is not None:
+            if request["lost"] or response and response["lost"]:
+                bar = {"label": "request lost" if request["lost"] else "response lost", "from": (response or request)["sent"], "tone": "faded"}
+            elif response and response["arrived"] is not None:
                 price = response["body"].get("price")
                 unused = op["end"] is not None and price not in prices
                 bar["label"], bar["tone"] = ("not used", "faded") if unused else (f"price {price}", "solid")
@@ -136,7 +138,7 @@ def amplification(run: Run) -> dict:
         if message["dest"] in counts and message["body"].get("type") == "work":
             counts[message["dest"]] += 1
     bars = {f"to {name}": count for name, count in counts.items()}
-    return {"kind": "chart", "title": "Recent requests along the chain", "bars": bars, "unit": "requests", "changes": False}
+    return {"kind": "chart", "title": "Recent requests sent along the chain", "bars": bars, "unit": "requests", "changes": False}
 
 
 def journal(run: Run) -> dict | str:
@@ -178,7 +180,7 @@ def charges(run: Run) -> list:
     shops = sorted({request["src"] for request in same})
     # The ledger stands between the first two shops, so that their arrows don't cross.
     names = shops[:1] + [request["dest"] for request in same[:1]] + shops[1:]
-    title = f"Attempts to charge {chosen[0]}" if chosen else "Attempts to charge"
+    title = f"Requests sent to charge {chosen[0]}" if chosen else "Requests sent to the ledger"
     notes = {name: "shop" if name in shops else "ledger" for name in names}
     return [{**timeline(run, title, with_replies(same), describe, names), "notes": notes}, journal(run)]
 
@@ -207,4 +209,4 @@ def load_test(run: Run) -> dict:
     messages = run.messages[-1000:]
     sent = len([message for message in messages if message["dest"] == "n2"])
     received = len([message for message in messages if message["src"] == "n2" and message["arrived"] is not None])
-    return {"kind": "chart", "title": "The load test so far", "values": {"requests": sent, "responses": received}}
+    return {"kind": "chart", "title": "Requests sent and responses received", "values": {"requests": sent, "responses": received}}

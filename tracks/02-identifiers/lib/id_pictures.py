@@ -1,6 +1,7 @@
 # Pictures of IDs, their parts, and the worker IDs and leases behind them.
 from lib.call_pictures import is_ok, waterfall
 from lib.drawing import Run
+from lib.replica_pictures import running
 from lib.run_queries import of_type, response_to, running_and_crashed
 
 EPOCH = 1_704_067_200_000  # 2024-01-01
@@ -131,8 +132,8 @@ def leases(run: Run) -> dict:
         bars[-1]["to"] = write["sent"] + LEASE_MS
     for bars in rows.values():
         mark_overlaps(bars)
-    holders = [f"{name} is down." for name in run.crashed]
-    holders += [f"{name} waits." for name, state in run.nodes.items() if state.get("worker") is None]
+    holders = [f"{name} is down." for name in sorted(run.crashed)]
+    holders += [f"{name} waits." for name, state in running(run).items() if state.get("worker") is None]
     return waterfall("Leases", rows, note=" ".join(holders), lines={"now": run.now})
 
 

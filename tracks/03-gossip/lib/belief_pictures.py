@@ -1,6 +1,7 @@
 # Pictures of what each node believes: about the other members, and about replicated data.
 from lib.call_pictures import is_ok, timeline
 from lib.drawing import Run, message_type
+from lib.replica_pictures import running
 from lib.run_queries import of_type, recent_operations, running_and_crashed, with_replies
 
 
@@ -8,7 +9,7 @@ def suspicions(run: Run) -> dict | str:
     """Draws who suspects each node that is down or suspected, and marks suspicions of a running node."""
     rows = {}
     for name in running_and_crashed(run):
-        accusers = [other for other, state in run.nodes.items() if name in state.get("suspects", [])]
+        accusers = [other for other, state in running(run).items() if name in state.get("suspects", [])]
         if accusers or name in run.crashed:
             rows[name] = [{"label": other, "tone": "solid" if name in run.crashed else "bad"} for other in accusers]
     if not rows:
@@ -39,9 +40,9 @@ def claim(member: dict) -> dict:
 def membership(run: Run) -> dict:
     """Draws the membership list of each running node, with incarnation numbers."""
     rows = {
-        name: {other: claim(member) for other, member in state.get("members", {}).items()} for name, state in run.nodes.items()
+        name: {other: claim(member) for other, member in state.get("members", {}).items()} for name, state in running(run).items()
     }
-    note = "".join([f"{name} is down. " for name in run.crashed]) + "Each state has its incarnation number."
+    note = "".join([f"{name} is down. " for name in sorted(run.crashed)]) + "Each state has its incarnation number."
     return {"kind": "table", "title": "Each row is one server's membership list", "rows": rows, "note": note}
 
 

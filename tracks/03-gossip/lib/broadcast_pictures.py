@@ -1,6 +1,7 @@
 # Pictures of values that spread through a cluster.
-from lib.call_pictures import timeline
+from lib.call_pictures import is_ok, timeline
 from lib.drawing import Run, message_type, unless_down
+from lib.replica_pictures import started_at
 from lib.run_queries import recent_operations, running_and_crashed
 
 
@@ -94,18 +95,18 @@ def first_copies(run: Run) -> dict | str:
     value, origin = last_value(run)
     if origin is None:
         return "No client has posted a value yet."
-    items = {origin: {**node_item(run, origin, True), "children": []}}
+    knowing = [name for name, state in run.nodes.items() if value in state.get("values", [])]
+    items = {origin: {**node_item(run, origin, origin in knowing), "children": []}}
     copies = copies_of(run, value)
     for message in sorted([message for message in copies if message["arrived"] is not None], key=lambda m: m["arrived"]):
         if message["src"] in items and message["dest"] not in items:
-            items[message["dest"]] = {**node_item(run, message["dest"], True), "children": []}
+            items[message["dest"]] = {**node_item(run, message["dest"], message["dest"] in knowing), "children": []}
             items[message["src"]]["children"].append(items[message["dest"]])
     for message in copies:
         if message["src"] in items and message["dest"] in run.crashed and message["dest"] not in items:
-            items[message["dest"]] = {**node_item(run, message["dest"], False), "children": []}
+            items[message["dest"]] = {**node_item(run, message["dest"], False), "note": "down, no copy", "children": []}
             items[message["src"]]["children"].append(items[message["dest"]])
-    knowing = len([name for name, state in run.nodes.items() if value in state.get("values", [])])
-    note = f"{knowing} of {len(run.nodes)} running nodes have the value."
+    note = f"{len(knowing)} of {len(run.nodes)} running nodes have the value."
     return {"kind": "tree", "title": f"From whom each node first got value {value}", "roots": [items[origin]], "note": note}
 
 
@@ -114,16 +115,18 @@ def batches(run: Run) -> dict:
     """Draws the last messages from the root to each child, with the values in them."""
     outbox = run.nodes.get("n1", {}).get("outbox", {})
     rows: dict = {f"to {name}": [] for name in outbox}
-    for message in run.messages[-400:]:
+    start = started_at(run, "n1")
+    for message in [message for message in run.messages[-400:] if message["sent"] >= start]:
         if message["src"] == "n1" and message["dest"] in outbox and message["body"].get("type") == "gossip":
             values = message["body"].get("messages") or []
             label = ", ".join([str(value) for value in values]) if len(values) <= 3 else f"{len(values)} values"
             waits = any([value in outbox[message["dest"]] for value in values])
-            rows[f"to {message['dest']}"].append({"label": label, "tone": "dashed" if waits else "solid"})
+            style = {"note": "lost", "tone": "faded"} if message["lost"] else {"tone": "dashed" if waits else "solid"}
+            rows[f"to {message['dest']}"].append({"label": label, **style})
     rows = {name: cells[-4:] for name, cells in rows.items()}
     return {
         "kind": "cells",
-        "title": "Last messages of n1",
+        "title": "Last messages that n1 has sent",
         "rows": rows,
         "note": "Dashed messages aren't acknowledged yet.",
         "changes": False,
@@ -169,10 +172,11 @@ def buckets(run: Run) -> dict:
 def repair(run: Run) -> dict:
     """Draws the messages since the last digest."""
     own: list = []
+    names = running_and_crashed(run)
     for message in run.messages[-30:]:
         if message["body"].get("type") == "digest":
             own = []
-        if message["src"] in run.nodes and message["dest"] in run.nodes:
+        if message["src"] in names and message["dest"] in names:
             own.append(message)
     return timeline(run, "One exchange", own, message_type, ["n1", "n2"])
 
@@ -206,6 +210,8 @@ def spread_times(run: Run) -> dict | str:
     bars = []
     for op in recent_operations(run, ["put"], 200):
         times = arrivals.get(op["request"]["key"], [])
+        if not times and op["end"] is not None and not is_ok(op):
+            continue  # The write has failed, so it isn't on its way.
         done = len(times) >= len(run.nodes)
         ms = round(max(times) - min(times) if done else run.now - op["start"])
         bars.append((ms, op["request"]["key"], "bad" if ms > 2000 else "solid" if done else "dashed"))

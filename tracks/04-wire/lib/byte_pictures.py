@@ -50,7 +50,8 @@ def framing(run: Run) -> list:
                 for place, byte in enumerate(data[:20])
             ]
         at += len(data)
-    texts = [str(message["body"].get("text")) for message in run.messages[-20:] if message["dest"] == "app"]
+    reports = [message for message in run.messages[-20:] if message["dest"] == "app" and not message["lost"]]
+    texts = [str(message["body"].get("text")) for message in reports]
     return [
         {"kind": "cells", "title": "Bytes that n2 receives, with headers filled", "rows": rows},
         {"kind": "cells", "title": "Texts that n2 delivers", "rows": {"app": [printable(text.encode()) for text in texts[-4:]]}},
@@ -148,17 +149,19 @@ def transfers(run: Run) -> dict:
     """Draws how n1 has sent its last messages, and marks those that compression has made slower."""
     reports = [message["sent"] for message in run.messages[-60:] if message["dest"] == "app"]
     segments = [segment for segment in run.segments[-200:] if segment["kind"] == "data" and segment["src"] == "n1"]
-    rows = {}
-    for number, op in list(enumerate([op for op in recent_operations(run, ["send"]) if op["node"] == "n1"]))[-5:]:
-        body = op["request"]
-        ends = [at for at in reports if at >= op["start"]]
+    ops, rows, notes = [op for op in recent_operations(run, ["send"]) if op["node"] == "n1"], {}, {}
+    for number, op in list(enumerate(ops, 1))[-5:]:
+        body, until = op["request"], min([later["start"] for later in ops if later["start"] > op["start"]], default=run.now)
+        ends = [at for at in reports if op["start"] < at <= until]
         flags = [segment["data"][:1] for segment in segments if segment["arrived"] >= op["start"]]
         if ends and flags:
             took, plain, compressed = ends[0] - op["start"], body["size"] / body["rate"], flags[0] == b"\x01"
-            rows[f"{number + 1}. {body['kind']}"] = {
-                "bytes per ms": f"{body['rate']:,}",
+            # A narrow picture folds columns, but keeps the notes of rows.
+            name = f"{number}. {body['kind']}"
+            notes[name] = f"{body['rate'] / 1000:g} kB/ms"
+            rows[name] = {
                 "size / rate": f"{plain:.1f} ms",
                 "sent as": "compressed" if compressed else "plain",
                 "took": {"label": f"{took:.1f} ms", "tone": "bad" if compressed and took > plain + 1 else "solid"},
             }
-    return {"kind": "table", "title": "Messages from n1 to n2", "rows": rows}
+    return {"kind": "table", "title": "Messages sent to n2, and the link's rate", "rows": rows, "notes": notes}

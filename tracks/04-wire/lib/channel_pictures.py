@@ -3,7 +3,8 @@ import json
 
 from lib.call_pictures import full_response, is_ok, request_bar, response_type, waterfall
 from lib.drawing import Run, unless_down
-from lib.run_queries import recent_operations, running_and_crashed, variables
+from lib.replica_pictures import run_time, started_at
+from lib.run_queries import delivered, recent_operations, running_and_crashed, variables
 
 BYTES_PER_MS = 100  # as in `linked_cluster`
 
@@ -76,7 +77,7 @@ def deadlines(run: Run) -> dict:
     ops = recent_operations(run, ["work"], 40)
     ids, results = {}, {}
     for message in run.messages[-300:]:
-        if message["dest"] == "n3":
+        if message["dest"] == "n3" and not message["lost"]:
             ids[message["body"].get("msg_id")] = message["body"].get("id")
         elif message["src"] == "n3":
             results[ids.get(message["body"].get("in_reply_to"))] = message
@@ -103,14 +104,15 @@ def draining(run: Run) -> dict:
     for frame in frames(run):
         body, answered = frame["body"], f"{frame['dest']}, ID {frame['body'].get('id')}"
         if "method" in body:
-            label, tone = ("no response", "bad") if frame["dest"] in run.crashed else ("runs", "dashed")
+            is_lost = frame["dest"] in run.crashed or frame["arrived"] < started_at(run, frame["dest"])
+            label, tone = ("no response", "bad") if is_lost else ("runs", "dashed")
             rows[f"{frame['src']}, ID {body['id']}"] = [{"label": label, "from": frame["arrived"], "to": run.now, "tone": tone}]
         elif answered in rows:
             label, tone = ("result", "solid") if "result" in body else (f"error {body.get('error')}", None)
             rows[answered][0].update({"label": label, "to": frame["arrived"], "tone": tone})
-    lines = {"shutdown": message["arrived"] for message in run.messages[-1:] if message["arrived"] is not None}
+    lines = {"shutdown": message["arrived"] for message in delivered(run, "shutdown")[-1:]}
     is_drained = lines and all([row[0]["tone"] != "bad" for row in rows.values()])
-    note = " ".join([f"{name} has exited." if is_drained else f"{name} is down." for name in run.crashed])
+    note = " ".join([f"{name} has exited." if is_drained else f"{name} is down." for name in sorted(run.crashed)])
     return waterfall("Requests during a shutdown", {name: rows[name] for name in list(rows)[-6:]}, note=note, lines=lines)
 
 
@@ -174,16 +176,15 @@ def steps(run: Run) -> dict | str:
             message["src"] == op["client"]
             and message["body"].get("type") == "cancel"
             and message["body"]["id"] == op["request"]["id"]
+            and not message["lost"]
         ):
             lines.setdefault("cancel", message["sent"])
     cancel = lines.get("cancel", run.now)
-    rows = {
-        name: [
-            {"label": "", "from": at, "to": at + 20, "tone": "marked" if at > cancel else None}
-            for at in state.get("steps_at", {}).get(op["request"]["text"], [])
-        ]
-        for name, state in running_and_crashed(run).items()
-    }
+    rows = {}
+    for name, state in running_and_crashed(run).items():
+        times = state.get("steps_at", {}).get(op["request"]["text"], [])
+        times = [run_time(run, name, at) for at in times] if name in run.nodes else times
+        rows[name] = [{"label": "", "from": at, "to": at + 20, "tone": "marked" if at > cancel else None} for at in times]
     late = len([bar for bars in rows.values() for bar in bars if bar["from"] > cancel])
     note = f"Steps that began after the cancel: {late}" if lines else ""
     return waterfall("Steps of one search", rows, note=note, lines=lines)

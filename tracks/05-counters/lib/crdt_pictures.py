@@ -1,6 +1,7 @@
 # Pictures of counters in a shared store, and of the replicas of CRDTs.
 from lib.call_pictures import is_ok, response_type, timeline
 from lib.drawing import Run, unless_down
+from lib.replica_pictures import running
 from lib.run_queries import of_type, recent_operations, running_and_crashed, variables, with_replies
 
 
@@ -67,7 +68,7 @@ def entries(run: Run) -> dict:
 
 def numbers(run: Run) -> dict:
     """Draws the number of each node over time."""
-    values = {name: min(state.get("number", 0), 10**9) for name, state in run.nodes.items()}
+    values = {name: min(state.get("number", 0), 10**9) for name, state in running(run).items()}
     chosen = variables(run).get("chosen")
     return {
         "kind": "chart",
@@ -112,7 +113,7 @@ def delta_buffer(run: Run) -> list:
     log = {"kind": "logs", "title": "Deltas of n1, filled once acknowledged", "rows": {peer: cells for peer in acked}}
     return [
         {**log, "first": min(numbers, default=1), "commit": acked, "unit": "number"},
-        {"kind": "chart", "title": "Size of n1's last message", "bars": sizes, "unit": "tags"},
+        {"kind": "chart", "title": "Size of the last message that n1 has sent", "bars": sizes, "unit": "tags"},
     ]
 
 
@@ -120,7 +121,7 @@ def tombstones(run: Run) -> dict:
     """Draws the cards and tombstones of each node, and marks cards that are back where they were removed."""
     removals = [(op["node"], op["request"]["element"]) for op in recent_operations(run, ["remove"]) if is_ok(op)]
     rows = {}
-    for name, state in run.nodes.items():
+    for name, state in running(run).items():
         cards = [
             {"label": card, "tone": "bad" if (name, card) in removals else None}
             for card in sorted(state.get("adds", {}).values())
@@ -136,7 +137,7 @@ def tombstones(run: Run) -> dict:
 def characters(run: Run) -> dict:
     """Draws each node's list of characters, with the counter of each ID and a colour for its node."""
     rows, notes = {}, {}
-    for name, state in run.nodes.items():
+    for name, state in running(run).items():
         rows[name] = [
             {
                 "id": f"{name} {char['id']}",
