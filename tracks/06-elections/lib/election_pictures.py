@@ -1,6 +1,6 @@
 # Pictures of elections: timers, terms, votes, leases and failure detectors.
 from lib.drawing import Run, unless_down
-from lib.replica_pictures import having, newest_leader, recent, role_of, run_time, term_of
+from lib.replica_pictures import having, newest_leader, recent, role_of, run_time, started_at, term_of
 from lib.run_queries import of_type, running_and_crashed
 
 RING = ["n1", "n4", "n2", "n3", "n5"]
@@ -89,18 +89,24 @@ def votes(run: Run) -> dict:
     (term, chosen), states = ballots(run), voters(run)
     names, nodes, edges = sorted(set(running_and_crashed(run)) | set(states)), [], []
     winners = [name for name in states if role_of(run, name) == "leader" and term_of(states[name]) == term]
+    grants = [m for m in of_type(run, "request_vote_response")[-100:] if m["body"].get("granted") and m["body"].get("term") == term]
+    arrived = {(m["src"], m["dest"]) for m in grants if m["arrived"] is not None}
+    not_lost = {(m["src"], m["dest"]) for m in grants if not m["lost"]}
     for name in names:
-        role, count = role_of(run, name), len([voter for voter in chosen if name in chosen[voter]])
+        role, count = role_of(run, name), 1 + len([voter for voter in names if (voter, name) in arrived])
         tone = None if name not in winners else "solid" if len(winners) == 1 else "bad"
         is_running = role in ["candidate", "leader"] and term_of(states[name]) == term
         note = f"{role}, {count} of {len(names)}" if is_running else role
         nodes.append({"label": name, "note": note, "tone": "bad" if len(chosen.get(name, [])) > 1 else tone})
         for candidate in [other for other in names if other != name and other in chosen.get(name, [])]:
-            edges.append(
-                {"from": name, "to": candidate, "label": "vote", "color": "red" if len(chosen[name]) > 1 else None}
-            )
-    picture = {"kind": "graph", "title": f"Votes in term {term}", "nodes": nodes, "edges": edges, "layout": "circle"}
-    return {**picture, "note": "A candidate's count includes its own vote."}
+            edge = {"from": name, "to": candidate, "label": "vote", "color": "red" if len(chosen[name]) > 1 else None}
+            if (name, candidate) not in not_lost:
+                edge.update({"label": "lost vote", "tone": "faded"})
+            elif (name, candidate) not in arrived:
+                edge["tone"] = "dashed"
+            edges.append(edge)
+    picture = {"kind": "graph", "title": f"Votes sent in term {term}", "nodes": nodes, "edges": edges, "layout": "circle"}
+    return {**picture, "note": "A candidate counts its own vote and those that have arrived."}
 
 
 def pre_votes(run: Run) -> dict:
@@ -137,23 +143,38 @@ def saved_votes(run: Run) -> dict:
             tone = "bad" if len(chosen[name]) > 1 else None
             rows[name][f"voted in term {term}"] = {"label": " and ".join(sorted(chosen[name])), "tone": tone}
     columns = ["memory", "file vote.new", "file vote", f"voted in term {term}"]
-    note = '"2, n1" means term 2 and a vote for n1.'
+    note = '"2, n1" means term 2 and a vote for n1. The last column goes by the messages sent.'
     return {"kind": "table", "title": "Each node's term and vote", "rows": rows, "columns": columns, "note": note}
+
+
+def acceptances(run: Run, writes: list[dict]) -> dict[int, bool]:
+    """Whether the storage server has accepted each write that it has responded to, by position in `writes`."""
+    # Leaders send no msg_id, but storage handles writes in turn. A crash empties its queue, so before the
+    # last start, a response goes to the newest write that fits. Since then, it goes to the oldest.
+    start = started_at(run, "storage") if "storage" in run.nodes else run.now
+    responses, found = recent(run, ["write_response"], 600), {}
+    earlier = [response for response in responses if response["sent"] < start]
+    for response in earlier[::-1] + responses[len(earlier) :]:
+        is_earlier, key = response["sent"] < start, (response["dest"], response["body"].get("in_reply_to"))
+        fitting = [
+            position
+            for position, write in enumerate(writes)
+            if position not in found
+            and (write["src"], write["body"].get("msg_id")) == key
+            and (0 if is_earlier else start) <= write["arrived"] <= response["sent"]
+        ]
+        if fitting:
+            found[fitting[-1 if is_earlier else 0]] = response["body"]["accepted"]
+    return found
 
 
 def fenced_writes(run: Run) -> dict:
     """Draws the writes in the order in which they reached the storage server."""
-    writes = [message for message in recent(run, ["write"], 600) if message["arrived"] is not None]
+    writes = [m for m in recent(run, ["write"], 600) if m["dest"] == "storage" and m["arrived"] is not None]
     writes.sort(key=lambda message: message["arrived"])
-    responses = recent(run, ["write_response"], 600)
-    outcomes, highest = {}, None
+    results, outcomes, highest = acceptances(run, writes), {}, None
     for position, write in enumerate(writes):
-        token, until = (
-            write["body"]["token"],
-            writes[position + 1]["arrived"] + 3 if position + 1 < len(writes) else run.now,
-        )
-        found = [m for m in responses if m["dest"] == write["src"] and write["arrived"] <= m["sent"] <= until]
-        accepted = found[0]["body"]["accepted"] if found else None
+        token, accepted = write["body"]["token"], results.get(position)
         is_old = accepted and highest is not None and token < highest
         tone = "dashed" if accepted is None else "bad" if is_old else "solid" if accepted else "faded"
         result = "" if accepted is None else "accepted" if accepted else "refused"
@@ -166,8 +187,9 @@ def fenced_writes(run: Run) -> dict:
         if accepted and not is_old:
             highest = token
     rows = {name: outcomes[name] for name in list(outcomes)[-6:]}
-    value = having(run, "value").get("storage", {}).get("value")
-    note = "" if value is None else f"The storage server holds the value {value}."
+    state = run.nodes.get("storage", {})
+    value, token = state.get("value"), state.get("highest_token")
+    note = "" if value is None else f"The storage server holds the value {value}. Its highest token is {token}."
     columns = ["from", "value", "token", "result"]
     return {
         "kind": "table",
@@ -260,14 +282,10 @@ def ring(run: Run) -> dict:
         nodes.append({"label": name, "tone": tone if name in run.nodes else "faded"})
         if name in last and name in run.nodes and last[name]["dest"] != name:
             body = last[name]["body"]
-            arrows.append(
-                {
-                    "from": name,
-                    "to": last[name]["dest"],
-                    "label": f"{body['type']} {body['name']}",
-                    "color": body["name"],
-                }
-            )
+            label, style = f"{body['type']} {body['name']}", {"color": body["name"]}
+            if last[name]["lost"]:
+                label, style = "lost", {"tone": "faded"}
+            arrows.append({"from": name, "to": last[name]["dest"], "label": label, **style})
     return {"kind": "graph", "title": "Each node's last message", "nodes": nodes, "edges": arrows, "layout": "circle"}
 
 
@@ -278,4 +296,5 @@ def suspicion(run: Run) -> dict:
     body = reports[-1]["body"] if reports else {"phi": {}, "suspected": []}
     values = {peer: min(phi, PHI_MAX) for peer, phi in body["phi"].items()}
     note = f"n1 suspects {', '.join(body['suspected']) or 'nobody'}. Values above {PHI_MAX} are drawn as {PHI_MAX}."
-    return {"kind": "chart", "title": "Phi of each peer", "values": values, "lines": {"threshold": 8}, "note": note}
+    title = "Phi of each peer, as n1 has reported it"
+    return {"kind": "chart", "title": title, "values": values, "lines": {"threshold": 8}, "note": note}

@@ -13,6 +13,15 @@ async def check_timer() -> None:
         await start_election()
 
 
+@node.view
+def view() -> dict:
+    """The storage server runs the same program, but has no term or timer."""
+    if node.id != "storage":
+        return election_view()
+    unused = {"term": None, "votes": None, "deadline": None}
+    return {"role": "storage", "token": highest_token, **unused}
+
+
 @node.on("put")
 def on_put(msg: dict) -> None:
     if role == "leader":
