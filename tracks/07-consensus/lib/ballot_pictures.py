@@ -89,18 +89,16 @@ def quorums(run: Run) -> dict:
                 ("write", votes, is_chosen),
             ]:
                 tone = "solid" if is_done else "dashed"
+                voters = {zone: [voter for voter in ZONES[zone] if voter in names] for zone in ZONES}
                 rows[f"{name}'s {what}"] = {
-                    voter: {"label": zone, "color": zone, "tone": tone}
-                    for zone in ZONES
-                    for voter in ZONES[zone]
-                    if voter in names
+                    zone: {"label": " ".join(voters[zone]), "color": zone, "tone": tone} for zone in ZONES if voters[zone]
                 }
     note = "A row turns solid when its nodes are a quorum."
     return {
         "kind": "table",
         "title": "Who has responded?",
         "rows": rows,
-        "columns": ZONES["east"] + ZONES["west"],
+        "columns": list(ZONES),
         "note": note,
     }
 
@@ -143,10 +141,22 @@ def byzantine(run: Run, honest: dict) -> dict:
     return {name: "Byzantine" for name in running_and_crashed(run) if name not in honest}
 
 
+def pbft_roles(run: Run, honest: dict) -> dict:
+    """The role of each node. A Byzantine node counts as the primary of the newest view that an honest node is in."""
+    names, notes = list(running_and_crashed(run)), byzantine(run, honest)
+    newest = max([state["current_view"] for state in honest.values() if state["active"]], default=None)
+    if newest is not None and names[newest % len(names)] in notes:
+        notes[names[newest % len(names)]] = "Byzantine primary"
+    for name, state in honest.items():
+        view = state["current_view"]
+        role = "backup" if names[view % len(names)] != name else "primary" if view == newest else "old primary"
+        notes[name] = role if state["active"] else "changing view"
+    return {**notes, **down(run)}
+
+
 def certificates(run: Run) -> dict:
     """Draws the request that each node has prepared or run for each number."""
     states, rows = having(run, "executed"), {name: [] for name in running_and_crashed(run)}
-    notes = byzantine(run, states)
     for name, state in states.items():
         executed, prepared, rows[name] = state["executed"], state["certificates"], []
         for number in range(1, max(list(prepared) + [len(executed)]) + 1):
@@ -159,12 +169,11 @@ def certificates(run: Run) -> dict:
             rows[name].append(
                 {"label": label, "note": f"view {first['view']}" if first else None, "color": label, "tone": tone}
             )
-        notes[name] = (
-            f"view {state['current_view']}" if state["active"] else f"changing to view {state['current_view']}"
-        )
-    notes.update(down(run))
+    views = [(state["current_view"], state["active"]) for state in states.values()]
+    view, is_active = max(views, default=(0, True))
+    title = f"Requests, {'in' if is_active else 'changing to'} view {view}"
     note = "A dashed request is prepared, and a solid one has run."
-    return {"kind": "logs", "title": "Requests", "rows": rows, "notes": notes, "unit": "number", "note": note}
+    return {"kind": "logs", "title": title, "rows": rows, "notes": pbft_roles(run, states), "unit": "number", "note": note}
 
 
 def locks(run: Run) -> dict:
@@ -193,7 +202,7 @@ def locks(run: Run) -> dict:
         blocks = {name: block_text(state[variable]) for name, state in honest.items() if state[variable]}
         rows[row] = {name: {"label": block, "color": block, "tone": tone} for name, block in blocks.items()}
     note = f"Byzantine: {', '.join(sorted(byzantine(run, honest))) or 'none'}."
-    return {"kind": "table", "title": "Votes and locks", "rows": rows, "columns": names, "note": note}
+    return {"kind": "table", "title": "Votes sent, and locks", "rows": rows, "columns": names, "note": note}
 
 
 def block_text(block: str | None) -> str:

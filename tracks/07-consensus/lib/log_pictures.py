@@ -2,7 +2,7 @@
 import json
 
 from lib.drawing import Run
-from lib.replica_pictures import commit_of, entry_at, having, newest_leader, raft_logs, role_of, term_of
+from lib.replica_pictures import commit_of, entry_at, having, newest_leader, raft_logs, role_of, running, term_of
 
 
 def describe(command: object) -> str:
@@ -175,18 +175,16 @@ def links(run: Run) -> dict:
         rows[name] = {}
         for other in states:
             found = None if other == name else works.get(" ".join(sorted([name, other])))
-            rows[name][other] = (
-                ""
-                if found is None
-                else {"label": "works", "tone": "solid"}
-                if found and name in run.nodes and other in run.nodes
-                else {"label": "down" if name in run.crashed or other in run.crashed else "cut", "tone": "faded"}
-            )
+            cell = {"label": "works", "tone": "solid"} if found else {"label": "lost", "tone": "faded"}
+            if other != name and (name in run.crashed or other in run.crashed):
+                rows[name][other] = {"label": "down", "tone": "faded"}
+            else:
+                rows[name][other] = "" if found is None else cell
         rows[name]["log length"] = state.get("last_index", len(state.get("accepted", [])))
         notes[name] = role_of(run, name)
     return {
         "kind": "table",
-        "title": "Links that were used recently",
+        "title": "Links, by their last message",
         "rows": rows,
         "columns": list(states) + ["log length"],
         "notes": notes,
@@ -196,7 +194,7 @@ def links(run: Run) -> dict:
 def lies(run: Run) -> dict:
     """Draws all logs, names the Byzantine node, and marks two leaders of one term."""
     picture, leaders = logs(run), {}
-    for name, state in run.nodes.items():
+    for name, state in running(run).items():
         if state.get("role") == "leader" and leaders.setdefault(term_of(state), name) != name:
             text = f"Both {leaders[term_of(state)]} and {name} lead term {term_of(state)}."
             picture["note"] = {"label": text, "tone": "bad"}

@@ -2,7 +2,7 @@
 from typing import Any
 
 from lib.drawing import Run, sequence
-from lib.replica_pictures import having, newest_leader, raft_logs, role_of, run_time, term_of
+from lib.replica_pictures import having, newest_leader, raft_logs, role_of, run_time, running, term_of
 from lib.run_queries import down
 
 KEYS_MAX = 6
@@ -68,7 +68,7 @@ def logs(run: Run) -> dict:
 def pending(run: Run) -> dict:
     """Draws the logs, and names the entries for which requests wait."""
     sentences = []
-    for name, state in run.nodes.items():
+    for name, state in running(run).items():
         if isinstance(state.get("waiting"), dict) and state["waiting"]:
             sentences.append(
                 f"Requests at {name} wait under {', '.join([str(key) for key in list(state['waiting'])[:4]])}."
@@ -182,7 +182,7 @@ def reads(run: Run, since: int) -> dict:
 def leases(run: Run) -> dict:
     """Draws each leader's lease above the recent reads."""
     since, rows = max(0, int(run.now) - 250), {}
-    for name, state in run.nodes.items():
+    for name, state in running(run).items():
         if state.get("lease_end") and state.get("role") == "leader":
             end, is_void = run_time(run, name, state["lease_end"]), state.get("transfer_term") == term_of(state)
             tone = "faded" if is_void or end <= run.now else "solid"

@@ -28,16 +28,18 @@ def transactions(run: Run) -> list:
     return [{"kind": "cells", "title": "The last transactions", "rows": rows, "notes": notes}, values(run)]
 
 
-def most_advanced(run: Run, states: dict) -> dict:
-    """The leader's state, or without a leader the one with the highest commit index. Running nodes come first."""
+def most_advanced(run: Run, states: dict) -> str:
+    """The leader, or without a leader the node with the highest commit index. Running nodes come first."""
     names = [name for name in states if name in run.nodes] or list(states)
-    furthest = max(names, key=lambda name: commit_of(states[name]), default=None)
-    return states.get(newest_leader(run) or furthest, {})
+    furthest = max(names, key=lambda name: commit_of(states[name]), default="n1")
+    return newest_leader(run) or furthest
 
 
 def validation(run: Run) -> dict:
     """Draws the last commits with their read sets, and marks each version that was out of date."""
-    state = most_advanced(run, having(run, "log")) or {"log": []}
+    states = having(run, "log")
+    node = most_advanced(run, states)
+    state = states.get(node, {"log": []})
     versions, rows = {}, {}
     for index, entry in enumerate(state["log"][: commit_of(state)], 1):
         command = entry["command"]
@@ -57,12 +59,14 @@ def validation(run: Run) -> dict:
             rows[f"index {index}"] = items
     rows = {name: rows[name] for name in list(rows)[-5:]}
     note = "v2 is the version written at index 2. Solid writes took effect."
-    return {"kind": "cells", "title": "Commits: first the read set, then the writes", "rows": rows, "note": note}
+    return {"kind": "cells", "title": f"Commits at {node}: the read set, then the writes", "rows": rows, "note": note}
 
 
 def versions(run: Run) -> dict:
     """Draws the indexes at which each version is visible, and the starts of the open transactions."""
-    state = most_advanced(run, having(run, "open_txns"))
+    states = having(run, "open_txns")
+    node = most_advanced(run, states)
+    state = states.get(node, {})
     end, rows = state.get("last_applied", 0) + 2, {}
     for key in sorted(state.get("versions", {}))[:KEYS_MAX]:
         history = state["versions"][key][-8:]
@@ -74,7 +78,7 @@ def versions(run: Run) -> dict:
     note = "An open transaction reads the versions that its line crosses."
     return {
         "kind": "intervals",
-        "title": "Versions by log index",
+        "title": f"Versions at {node}, by log index",
         "rows": rows,
         "unit": "",
         "lines": lines,

@@ -1,7 +1,7 @@
 # Pictures of queries that need several shards: merged results, sketches, indexes and joins.
 from lib.drawing import Run
 from lib.replica_pictures import having, recent
-from lib.run_queries import of_type, recent_operations, response_to
+from lib.run_queries import of_type, recent_operations, response_to, variables
 
 
 def newest(run: Run, kind: str) -> dict:
@@ -35,7 +35,7 @@ def sketches(run: Run) -> dict:
     summaries = {name: state["own"] for name, state in having(run, "own").items() if state["own"]}
     op = newest(run, "report")
     for message in recent(run, ["summarize_ok"], 12) if op else []:
-        if message["sent"] >= op["start"] and run.nodes.get(message["src"], {}).get("children"):
+        if message["sent"] >= op["start"] and not message["lost"] and variables(run, message["src"]).get("children"):
             summaries[f"{message['src']} merged"] = message["body"]["summary"]
     used = sorted(
         {index for summary in summaries.values() for index, rank in enumerate(summary.get("registers", [])) if rank}
@@ -68,7 +68,7 @@ def reported_counts(run: Run) -> dict:
     plays = {name: state["plays"] for name, state in having(run, "plays").items()}
     op, rounds, known, totals = newest(run, "chart"), {}, {}, {}
     for message in recent(run, ["counts_ok"], 40) if op else []:
-        if message["sent"] >= op["start"] and message["dest"] == op["node"]:
+        if message["sent"] >= op["start"] and message["dest"] == op["node"] and message["arrived"] is not None:
             name = message["src"]
             rounds[name] = rounds.get(name, 0) + 1
             for song in message["body"]["counts"]:

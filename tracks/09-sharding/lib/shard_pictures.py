@@ -3,8 +3,8 @@ import hashlib
 
 from lib.call_pictures import timeline
 from lib.drawing import Run, crash_note
-from lib.replica_pictures import having, recent
-from lib.run_queries import delivered, variables
+from lib.replica_pictures import having, recent, started_at
+from lib.run_queries import delivered, of_type, response_to, variables
 
 SHARDS, RING_SIZE = 12, 2**32
 
@@ -98,7 +98,7 @@ def stored_maps(run: Run) -> list[dict]:
     requests, maps = {}, []
     for message in run.messages[-400:]:
         body = message["body"]
-        if message["dest"] == "lin-kv":
+        if message["dest"] == "lin-kv" and not message["lost"]:
             requests[(message["src"], body.get("msg_id"))] = body
         elif message["src"] == "lin-kv":
             request = requests.get((message["dest"], body.get("in_reply_to")), {})
@@ -106,7 +106,10 @@ def stored_maps(run: Run) -> list[dict]:
                 maps.append(request.get("to", request.get("value")))
             elif body["type"] == "read_ok" and not maps:
                 maps.append(body["value"])
-    return maps
+    if maps:
+        return maps
+    # Other traffic has pushed lin-kv's messages out of the recent ones.
+    return [m["body"]["to"] for m in of_type(run, "cas") if m["dest"] == "lin-kv" and response_to(m).get("type") == "cas_ok"]
 
 
 def owner_items(names: list, tone: str | None = None) -> list:
@@ -237,20 +240,21 @@ def scan(run: Run) -> dict:
         body = message["body"]
         if message["sent"] >= scans[-1]["start"]:
             item = {
-                "label": f"limit {body['limit']}",
+                "label": "lost" if message["lost"] else f"limit {body['limit']}",
                 "from": body["start"],
                 "to": body["end"],
                 "color": message["dest"],
-                "tone": "dashed",
+                "tone": "faded" if message["lost"] else "dashed",
             }
             rows.setdefault(f"fetch from {message['dest']}", []).append(item)
-    return {"kind": "ranges", "title": "Ranges, and the fetches of the newest scan", "rows": rows}
+    return {"kind": "ranges", "title": "n1's ranges, and the fetches of the newest scan", "rows": rows}
 
 
 def range_cache(run: Run) -> dict:
     """Draws n1's range cache, and the last descriptors that n1 has received."""
     cached = variables(run).get("cached", [])
-    received = [message["body"]["range"] for message in delivered(run, "locate_ok", "range_changed")]
+    start = started_at(run, "n1")
+    received = [m["body"]["range"] for m in delivered(run, "locate_ok", "range_changed") if m["arrived"] >= start]
     rows = {}
     for number, descriptor in list(enumerate(received, 1))[-3:]:
         rows[f"received {number}"] = [descriptor_item(descriptor, "dashed")]
