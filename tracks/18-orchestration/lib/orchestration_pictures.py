@@ -1,6 +1,6 @@
 """Pictures of instances on machines, and of the calls and jobs that an orchestrator watches."""
 from lib.drawing import Run, sequence
-from lib.run_queries import delivered, last_body, of_type, response_to, variables
+from lib.run_queries import counted, delivered, last_body, of_type, response_to, running_and_crashed, variables
 
 CAPACITIES = {"cpu": 10_000, "memory": 32_000}
 QUOTAS = {"ads": 4, "search": 5, "video": 3}
@@ -18,7 +18,7 @@ def desired_state(run: Run) -> dict:
     """Draws the running instances of each service, with a slot for each desired one."""
     wanted = last_body(run, "read_ok").get("wanted", {})
     rows: dict = {service: [] for service in wanted}
-    for machine, state in run.nodes.items():
+    for machine, state in sorted(run.nodes.items()):
         for name in state.get("instances", []):
             row = rows.setdefault(service_of(name), [])
             tone = "solid" if len(row) < wanted.get(service_of(name), 0) else "bad"
@@ -56,19 +56,23 @@ def stack(row: list[dict], item: dict, size: float, capacity: float) -> None:
 
 
 def bins(run: Run) -> dict:
-    """Draws how the instances fill the machines, in the resource that is scarcer."""
-    state = variables(run)
-    located = state.get("located", {})
-    placed = [instance for instance in state.get("deployed", []) if instance["name"] in located]
-    resource = max(CAPACITIES, key=lambda name: sum(instance[name] for instance in placed) / CAPACITIES[name])
-    rows: dict = {name: [] for name in sorted(set(located.values()), key=lambda name: (len(name), name))}
-    for instance in sorted(placed, key=lambda instance: -instance[resource]):
+    """Draws how the running instances fill the machines, in the resource that is scarcer."""
+    known = {instance["name"]: instance for message in delivered(run, "schedule") for instance in message["body"]["instances"]}
+    running = {machine: state.get("instances", []) for machine, state in run.nodes.items()}
+    placed = [(machine, instance) for name, instance in known.items() for machine in running if name in running[machine]]
+    missing = [machine for name, machine in variables(run).get("located", {}).items() if name not in running.get(machine, [])]
+    resource = max(CAPACITIES, key=lambda name: sum(instance[name] for instance in known.values()) / CAPACITIES[name])
+    used = {machine for machine, _ in placed}
+    rows: dict = {machine: [] for machine in running_and_crashed(run) if machine in used or machine in missing}
+    for machine, instance in sorted(placed, key=lambda pair: -pair[1][resource]):
         size = 100 * instance[resource] / CAPACITIES[resource]
         item = {"id": instance["name"], "label": instance["name"] if size >= 15 else "", "color": size}
-        stack(rows[located[instance["name"]]], item, size, 100)
-    title = f"{'CPU' if resource == 'cpu' else 'Memory'} of the {len(rows)} machines in use, in percent"
-    end = max([100] + [row[-1]["to"] for row in rows.values()])
-    return {"kind": "intervals", "title": title, "rows": rows, "unit": "%", "span": [0, end]}
+        stack(rows[machine], item, size, 100)
+    title = f"{'CPU' if resource == 'cpu' else 'Memory'} of the {counted(len(used), 'machine')} in use, in percent"
+    end = max([100] + [row[-1]["to"] for row in rows.values() if row])
+    picture = {"kind": "intervals", "title": title, "rows": rows, "unit": "%", "span": [0, end]}
+    notes = {machine: f"{missing.count(machine)} missing" for machine in rows if machine in missing}
+    return {**picture, "notes": notes, "note": "n1 has placed the missing instances, but they aren't running."} if notes else picture
 
 
 def bindings(run: Run) -> dict:
@@ -96,7 +100,7 @@ def competing_writes(run: Run) -> dict:
 
 def attempts(run: Run) -> dict:
     """Draws the attempts of the latest calls."""
-    recent = of_type(run, "call")[-20:]
+    recent = [call for call in of_type(run, "call")[-20:] if not call["lost"]]
     # Calls overlap, and the oldest open one shows more than the newest.
     last = min([at + 2 for at, call in enumerate(recent) if not call["reply"]] + [len(recent)])
     calls = {call["body"]["id"]: call for call in recent[:last][-4:]}
@@ -111,12 +115,13 @@ def attempts(run: Run) -> dict:
             rows[f"call {id}"].append({"id": f"{id} {request['sent']}", "label": request["dest"], "from": request["sent"], "to": end, "tone": tone})
     notes = {f"call {id}": "ok" if "served_by" in response_to(call) else "failed" for id, call in calls.items() if call["reply"]}
     note = f"Solid: responded. Faded: timed out. Tokens left: {variables(run).get('tokens', 0):.1f}"
-    return {"kind": "intervals", "title": "Attempts of each call", "rows": rows, "notes": notes, "note": note, "changes": False}
+    return {"kind": "intervals", "title": "Attempts that n1 has sent for each call", "rows": rows, "notes": notes, "note": note, "changes": False}
 
 
 def rollout(run: Run) -> list[dict]:
     """Draws the weight, and the latest report about both releases."""
-    weight, report = last_body(run, "write").get("value"), last_body(run, "report")
+    writes, reports = delivered(run, "write"), delivered(run, "report")
+    weight, report = writes[-1]["body"].get("value") if writes else None, reports[-1]["body"] if reports else {}
     steps = [{"label": f"{step}%", "tone": "solid" if step == weight else "faded"} for step in WEIGHTS]
     rows = {}
     for release in ["old", "new"] if report else []:
@@ -137,7 +142,7 @@ def quotas(run: Run) -> dict:
             row.append({"id": f"{job['name']} {gpu}", "label": job["name"].split("-")[-1], "color": job["name"], "tone": tone})
     notes = {tenant: f"quota {quota}" for tenant, quota in QUOTAS.items()}
     waiting = ", ".join(f"{job['name']} (needs {job['gpus']})" for job in state.get("queue", [])[:3]) or "no job"
-    picture = {"kind": "cells", "title": "GPUs, with the number of the job on each", "rows": rows, "slots": QUOTAS, "notes": notes}
+    picture = {"kind": "cells", "title": "GPUs and their job numbers, as n1 sees them", "rows": rows, "slots": QUOTAS, "notes": notes}
     return {**picture, "note": f"Light GPUs are borrowed. Waiting: {waiting}"}
 
 
@@ -146,14 +151,17 @@ def workflow(run: Run) -> dict:
     state = variables(run)
     nodes = [{"label": task, "note": each, "tone": TASK_TONES.get(each)} for task, each in state.get("states", {}).items()]
     edges = [[other, task] for task, others in state.get("upstream", {}).items() for other in others]
-    return {"kind": "graph", "title": "Workflow", "nodes": nodes, "edges": edges}
+    return {"kind": "graph", "title": "Workflow, as n1 sees it", "nodes": nodes, "edges": edges}
 
 
 def watched_jobs(run: Run) -> dict:
     """Draws how long each job has made progress, has been stuck, and has outlived its SIGTERM."""
     jobs: dict = {}
-    for message in of_type(run, "submit", "run", "progress", "signal", "ended"):
+    for message in of_type(run, "submit", "run", "progress", "signal", "exit", "ended"):
         body = message["body"]
+        # A command counts only if it has arrived. A report tells what has happened, even if it is lost.
+        if message["arrived"] is None and body["type"] in ("submit", "run", "signal"):
+            continue
         job = jobs.setdefault(body["job"], {"done": 0})
         if body["type"] != "progress":
             job.setdefault(body.get("signal", body["type"]), message["sent"])
@@ -162,9 +170,10 @@ def watched_jobs(run: Run) -> dict:
             job.update({"done": body["done"], "progress": message["sent"]})
     rows: dict = {}
     for name, job in jobs.items():
-        end = job.get("ended", run.now)
-        start, killed = job.get("run", end), job.get("SIGKILL", end)
-        stopped = job.get("SIGTERM", killed)
+        end = min(job.get("exit", run.now), job.get("ended", run.now))
+        start = job.get("run", end)
+        killed = min(job.get("SIGKILL", end), end)
+        stopped = min(job.get("SIGTERM", killed), killed)
         # Reports come every 60 ms, so a shorter silence is still progress.
         stuck = job.get("progress", start) if stopped - job.get("progress", start) > 70 else stopped
         parts = [("queued", job["submit"], start, "dashed"), ("works", start, stuck, "solid"), ("no progress", stuck, stopped, None)]
@@ -194,4 +203,4 @@ def service_map(run: Run) -> dict | str:
     names = list({edge[end]: None for edge in edges for end in ("from", "to")})
     nodes = [{"label": name, "tone": "solid" if name in causes else None} for name in names]
     note = f"Likely causes of the alert about {found['service']}: {', '.join(causes) or 'none'}" if "service" in found else None
-    return {"kind": "graph", "title": "Error rates that the callers see", "nodes": nodes, "edges": edges, "note": note}
+    return {"kind": "graph", "title": "Error rates that the callers see, in n1's map", "nodes": nodes, "edges": edges, "note": note}

@@ -1,5 +1,6 @@
 """Pictures of queues, and of which worker runs which job when."""
 from lib.drawing import Run, sequence, unless_down
+from lib.replica_pictures import run_time
 from lib.run_queries import delivered, down, of_type, response_to, variables
 
 AGING_MS, LEASE_MS, MACHINES = 200, 400, 8
@@ -18,7 +19,7 @@ def aging(run: Run) -> dict:
     ranked = [(job["priority"] + (now - job["submitted_at"]) / AGING_MS, job) for job in variables(run).get("queue", [])]
     ranked = sorted(ranked, key=lambda pair: -pair[0])[:6]
     bars = {job["name"]: {"value": round(value, 1), "color": job["priority"]} for value, job in ranked}
-    started = ", ".join(message["body"]["job"] for message in of_type(run, "run")[-3:]) or "nothing"
+    started = ", ".join(message["body"]["job"] for message in delivered(run, "run")[-3:]) or "nothing"
     picture = {"kind": "chart", "title": "Effective priority of the waiting jobs", "bars": bars, "lines": {"urgent": 5}}
     return {**picture, "note": f"Started last: {started}", "changes": False}
 
@@ -29,14 +30,15 @@ def feedback_queues(run: Run) -> dict:
     rows = {"running": [{"label": name, "color": kind_of(name), "tone": "solid"} for name in state.get("running", {})]}
     for level, jobs in enumerate(state.get("queues", [])):
         rows[f"level {level}"] = [{"label": job["name"], "color": kind_of(job["name"])} for job in jobs]
-    return {"kind": "cells", "title": "Queues, with the next job on the left", "rows": rows}
+    return {"kind": "cells", "title": "Queues as n1 sees them, with the next job on the left", "rows": rows}
 
 
 def leases(run: Run) -> dict:
     """Draws the latest leases until their expiry, and the results that workers have reported."""
-    current = {job["token"]: job for job in variables(run).get("leased", {}).values()}
+    # A restart of n1 reuses tokens, so a token counts only together with its job.
+    current = [(name, job["token"]) for name, job in variables(run).get("leased", {}).items()]
     grants, news = of_type(run, "run"), delivered(run, "extend", "ran")
-    accepted = [message["body"].get("token") for message in of_type(run, "done")]
+    accepted = [(message["body"].get("job"), message["body"].get("token")) for message in of_type(run, "done")]
     # A long job stays in the picture while many short ones pass.
     grants = [grant for at, grant in enumerate(grants) if at >= len(grants) - 4 or grant["body"]["work_ms"] > LEASE_MS][-8:]
     rows: dict = {name: [] for name in sorted({grant["dest"] for grant in grants})}
@@ -46,12 +48,12 @@ def leases(run: Run) -> dict:
         for message in [each for each in news if each["src"] == grant["dest"] and (each["body"]["job"], each["body"].get("token")) == (job, token)]:
             if message["arrived"] <= end:
                 end = message["arrived"] + (LEASE_MS if message["body"]["type"] == "extend" else 0)
-            elif message["body"]["type"] == "ran" and token not in accepted:
+            elif message["body"]["type"] == "ran" and (job, token) not in accepted:
                 row.append({"id": f"result {token}", "label": "late result", "from": message["arrived"]})
-        tone = "solid" if token in current and run.now <= end else None if token in accepted else "faded"
+        tone = "solid" if (job, token) in current and run.now <= end else None if (job, token) in accepted else "faded"
         label = f"{job}, token {token}" if end - grant["sent"] > LEASE_MS / 2 else token
         row.append({"id": f"{job} {grant['sent']}", "label": label, "from": grant["sent"], "to": end, "color": kind_of(job), "tone": tone})
-    return {"kind": "intervals", "title": "Leases, with their tokens", "rows": rows, "notes": down(run), "lines": {"now": run.now}}
+    return {"kind": "intervals", "title": "Leases that n1 has sent, with their tokens", "rows": rows, "notes": down(run), "lines": {"now": run.now}}
 
 
 def shares(run: Run) -> dict:
@@ -65,17 +67,17 @@ def shares(run: Run) -> dict:
             if percent:
                 row.append({"id": f"{name} {resource}", "label": f"{name} {percent:.0f}%", "from": start, "to": start + percent, "color": name, "tone": tone})
     end = max([100] + [row[-1]["to"] for row in rows.values() if row])
-    picture = {"kind": "intervals", "title": "Shares of the pool", "rows": rows, "unit": "%", "span": [0, end]}
+    picture = {"kind": "intervals", "title": "Shares of the pool, as n1 sees them", "rows": rows, "unit": "%", "span": [0, end]}
     return {**picture, "note": "Solid: the tenant's dominant share.", "changes": False}
 
 
 def failover(run: Run) -> dict:
     """Draws where each job is recorded, waiting and started, with a second start in red."""
-    rows: dict = {message["body"]["job"]: {} for message in of_type(run, "submit")}
+    rows: dict = {message["body"]["job"]: {} for message in delivered(run, "submit")}
     for message in delivered(run, "save"):
         if response_to(message).get("type") == "save_ok":
             rows.setdefault(message["body"]["key"], {})["store's record"] = str(message["body"]["value"])
-    for name, state in run.nodes.items():
+    for name, state in sorted(run.nodes.items()):
         for job in state.get("waiting", []) if state.get("role") != "follower" else []:
             rows.setdefault(job, {})["waiting on"] = {"label": name, "tone": "dashed"}
     terms: dict = {}
@@ -88,7 +90,7 @@ def failover(run: Run) -> dict:
                 row["fenced on"] = {"label": label, "tone": "faded"}
             else:
                 row["started on"] = {"label": "twice", "tone": "bad"} if "started on" in row else {"label": label, "tone": "solid"}
-    roles = [f"{name}: {own['role']} in term {own['elected_term']}" for name, own in run.nodes.items() if own.get("role", "follower") != "follower"]
+    roles = [f"{name}: {own['role']} in term {own['elected_term']}" for name, own in sorted(run.nodes.items()) if own.get("role", "follower") != "follower"]
     columns = ["store's record", "waiting on", "started on", "fenced on"]
     return {"kind": "table", "title": "Jobs", "rows": dict(list(rows.items())[-5:]), "columns": columns, "note": "; ".join(roles) or "No node leads."}
 
@@ -134,12 +136,12 @@ def claims(run: Run) -> dict:
     free = [(resource, number) for resource in used for number in range(state.get("free", {}).get(resource, 0))]
     rows["free"] = [{"id": f"free {resource} {number}", "label": words[resource], "color": resource} for resource, number in free]
     note = "Deadlock: every job waits." if is_deadlock else "Solid: held. Dashed: the rest of the claim."
-    return {"kind": "cells", "title": "Claims", "rows": rows, "notes": {job: "waits" for job in waiting}, "note": note}
+    return {"kind": "cells", "title": "Claims, as n1 sees them", "rows": rows, "notes": {job: "waits" for job in waiting}, "note": note}
 
 
 def build_schedule(run: Run) -> dict | str:
     """Draws when each worker ran each job of the latest workflow, with jobs that belong to a chain solid."""
-    jobs, since = variables(run).get("jobs", {}), max([0] + [message["sent"] for message in of_type(run, "submit")])
+    jobs, since = variables(run).get("jobs", {}), max([0] + [message["sent"] for message in delivered(run, "submit")])
     chained = {each for name, job in jobs.items() for child in job["children"] for each in (name, child)}
     ends = {message["body"]["job"]: message["sent"] for message in of_type(run, "ran") if message["sent"] > since}
     rows: dict = {"w1": [], "w2": [], "w3": []}
@@ -147,6 +149,10 @@ def build_schedule(run: Run) -> dict | str:
         name = message["body"]["job"]
         if name not in jobs:
             return "n1 no longer knows the workflow whose jobs it has started."
+        if message["arrived"] is None:
+            label, tone = (f"{name}, lost", "faded") if message["lost"] else (name, "dashed")
+            rows[message["dest"]].append({"id": name, "label": label, "from": message["sent"], "tone": tone})
+            continue
         end = ends.get(name, message["sent"] + jobs[name]["estimate_ms"])
         rows[message["dest"]].append({"label": name, "from": message["sent"], "to": end, "tone": "solid" if name in chained else None})
     return {"kind": "intervals", "title": "Jobs on three workers", "rows": rows, "note": "Solid: part of a chain of dependent jobs."}
@@ -166,9 +172,8 @@ def ranks(run: Run) -> dict:
 
 def machine_plan(run: Run) -> dict:
     """Draws the jobs on each machine until their limits, and the head of the queue at its reservation."""
-    sizes = {job["name"]: job for message in of_type(run, "submit") for job in message["body"]["jobs"]}
-    ends = {message["body"]["job"]: message["arrived"] for message in delivered(run, "ran")}
-    starts = [(message["body"]["job"], message["sent"]) for message in of_type(run, "run")]
+    sizes = {job["name"]: job for message in delivered(run, "submit") for job in message["body"]["jobs"]}
+    starts, reports = [message for message in of_type(run, "run") if message["arrived"] is not None], list(of_type(run, "ran"))
     rows: dict = {f"m{number + 1}": [] for number in range(MACHINES)}
 
     def free_from(row: list[dict]) -> float:
@@ -178,22 +183,35 @@ def machine_plan(run: Run) -> dict:
         for machine in [machine for machine in rows if free_from(rows[machine]) <= start][:sizes[name]["machines"]]:
             rows[machine].append({"id": f"{name} {machine}", "label": name, "from": start, "to": end, "color": kind_of(name), "tone": tone})
 
-    for name, start in starts:
-        add(name, start, ends.get(name, start + sizes[name]["limit_ms"]), None if name in ends else "solid")
+    for message in starts:
+        name, start = message["body"]["job"], message["sent"]
+        # The job has ended even if its report is lost. A job that is submitted again gets a report of its own.
+        report = next((report for report in reports if report["body"]["job"] == name), None)
+        if report:
+            reports.remove(report)
+        end = (report["arrived"] or report["sent"]) if report else start + sizes[name]["limit_ms"]
+        add(name, start, end, None if report else "solid")
     for head in [job for job in variables(run).get("queue", [])[:1] if job["machines"] <= MACHINES]:
         start = max(run.now, sorted(free_from(row) for row in rows.values())[head["machines"] - 1])
         add(head["name"], start, start + head["limit_ms"], "dashed")
     rows = {machine: [bar for bar in row if bar["to"] > run.now - 600] for machine, row in rows.items()}
-    return {"kind": "intervals", "title": "Eight machines, with the reservation dashed", "rows": rows, "lines": {"now": run.now}}
+    picture = {"kind": "intervals", "title": "Eight machines, with the reservation dashed", "rows": rows}
+    lost = [message["body"]["job"] for message in of_type(run, "run", "ran") if message["lost"]]
+    stuck = [job["name"] for job in run.nodes.get("n1", {}).get("running", []) if job["name"] in lost]
+    if stuck:
+        picture["note"] = {"label": f"A message was lost, so n1 still counts {', '.join(stuck)} as running.", "tone": "marked"}
+    # A picture is drawn only after events. Without a running job none may follow, and the line would stay behind the clock.
+    is_busy = len([message for message in of_type(run, "run") if not message["lost"]]) > len(of_type(run, "ran"))
+    return {**picture, "lines": {"now": run.now}} if is_busy else picture
 
 
 def deques(run: Run) -> dict:
     """Draws each node's deque, with the jobs that it has stolen last solid."""
-    stolen = {message["dest"]: message["body"]["jobs"] for message in of_type(run, "steal_ok")[-20:] if message["body"]["jobs"]}
+    stolen = {message["dest"]: message["body"]["jobs"] for message in delivered(run, "steal_ok")[-20:] if message["body"]["jobs"]}
     rows = {}
     for name, state in sorted(run.nodes.items()):
         rows[name] = [{"label": job, "tone": "solid" if job in stolen.get(name, []) else None} for job in state.get("jobs", [])]
-    notes = {name: f"{state.get('scanned', 0)} done" for name, state in run.nodes.items()}
+    notes = {name: f"{state.get('scanned', 0)} done" for name, state in sorted(run.nodes.items())}
     picture = {"kind": "cells", "title": "Folders in each deque", "rows": rows, "notes": notes, "slots": 7}
     return {**picture, "heads": ["oldest"], "note": "Solid: stolen from another node."}
 
@@ -204,7 +222,10 @@ def task_attempts(run: Run) -> dict:
     for message in of_type(run, "run", "result", "kill"):
         kind, task = message["body"]["type"], message["body"]["task"]
         key = (message["src"] if kind == "result" else message["dest"], task)
-        if kind == "run":
+        if message["lost"]:
+            if kind == "result" and bars.get(key, {}).get("tone") == "dashed":
+                bars[key].update({"label": f"{task}, result lost", "to": message["sent"], "tone": "faded"})
+        elif kind == "run":
             label = f"{task} backup" if any(other == task for _, other in bars) else task
             bars[key] = {"id": str(key), "label": label, "from": message["sent"], "to": run.now, "tone": "dashed"}
         elif bars.get(key, {}).get("tone") == "dashed":
@@ -222,17 +243,18 @@ def task_attempts(run: Run) -> dict:
 def locality(run: Run) -> dict:
     """Draws how long each job has been skipped, and how close to its data each of its tasks has started."""
     rows: dict = {}
-    workers = {message["body"]["task"]: message["dest"] for message in of_type(run, "run")}
-    for message in of_type(run, "submit"):
-        row = rows.setdefault(message["body"]["job"], [])
+    workers = {message["body"]["task"]: message["dest"] for message in delivered(run, "run")}
+    lost = [message["body"]["task"] for message in of_type(run, "run") if message["lost"]]
+    for message in delivered(run, "submit"):
+        row = rows[message["body"]["job"]] = []
         for task, hosts in message["body"]["tasks"]:
             worker, block = workers.get(task), f"data: {' '.join(hosts)}"
             if worker:
                 level = min(0 if host == worker else 1 if host[0] == worker[0] else 2 for host in hosts)
                 row.append({"id": task, "label": f"on {worker}", "note": block, "tone": ["solid", None, "marked"][level]})
             else:
-                row.append({"id": task, "label": "waits", "note": block, "tone": "dashed"})
-    skipped = [job for job in variables(run).get("jobs", []) if job["skipped_at"] is not None]
-    notes = {job["name"]: f"skipped at {job['skipped_at']}" for job in skipped}
+                row.append({"id": task, "label": "lost" if task in lost else "waits", "note": block, "tone": "faded" if task in lost else "dashed"})
+    skipped = [job for job in run.nodes.get("n1", {}).get("jobs", []) if job["skipped_at"] is not None]
+    notes = {job["name"]: f"skipped at {run_time(run, 'n1', job['skipped_at'])}" for job in skipped}
     note = "Solid: local. Light: same rack. Amber: other rack."
     return {"kind": "cells", "title": "Where each task runs", "rows": rows, "notes": notes, "note": note}

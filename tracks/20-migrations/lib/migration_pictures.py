@@ -1,5 +1,6 @@
 """Pictures of data and servers in the middle of a migration."""
 from lib.drawing import Run
+from lib.replica_pictures import run_time
 from lib.run_queries import counted, delivered, last_body, of_type, response_to, running_and_crashed, variables
 
 STORES = ["old-store", "new-store"]
@@ -8,10 +9,13 @@ MAX_AGE_MS = 1000
 
 
 def call_bar(run: Run, request: dict, label: object = "") -> dict:
-    """Returns a bar from a request until its response, which is dashed while there is none."""
+    """Returns a bar from a request until its response, which is dashed while there is none, and faded if either is lost."""
     reply = request["reply"]
     end = (reply["arrived"] or reply["sent"]) if reply else run.now
     id = f"{request['src']} {request['dest']} {request['body'].get('msg_id')} {request['sent']}"
+    if request["lost"] or (reply and reply["lost"]):
+        loss = "response lost" if reply else "lost"
+        return {"id": id, "label": f"{label}, {loss}" if label else loss, "from": request["sent"], "to": (reply or request)["sent"], "tone": "faded"}
     return {"id": id, "label": label, "from": request["sent"], "to": end, "tone": None if reply else "dashed"}
 
 
@@ -25,7 +29,7 @@ def applied_migrations(run: Run) -> dict:
             item = {"label": "again", "tone": "bad"} if number in applied else {"label": "applied", "tone": "solid"}
             rows[request["src"]][number] = item if result == "ok" else rows[request["src"]].get(number, {"label": result, "tone": "faded"})
             applied += [number] if result == "ok" else []
-    notes = {name: state.get("state", "") for name, state in run.nodes.items()}
+    notes = {name: state.get("state", "") for name, state in sorted(run.nodes.items())}
     return {"kind": "table", "title": "Migrations 1 to 5", "rows": rows, "columns": [1, 2, 3, 4, 5], "notes": notes}
 
 
@@ -104,10 +108,12 @@ def overtaking_copies(run: Run) -> dict:
 def proxy_phases(run: Run) -> dict:
     """Draws each proxy's latest phases, in red while the proxies are more than one phase apart."""
     rows: dict = {proxy: [{"label": "dual", "from": 0}] for proxy in ["n2", "n3"]}
-    for message in delivered(run, "phase"):
-        row = rows[message["dest"]]
-        if row[-1]["label"] != message["body"]["phase"]:
-            row.append({"label": message["body"]["phase"], "from": message["arrived"]})
+    # A proxy begins in the phase "dual" after each start.
+    switches = [(run_time(run, proxy, 0), proxy, "dual") for proxy in rows if proxy in run.nodes]
+    switches += [(message["arrived"], message["dest"], message["body"]["phase"]) for message in delivered(run, "phase")]
+    for at, proxy, phase in sorted(switches, key=lambda switch: switch[0]):
+        if rows[proxy][-1]["label"] != phase:
+            rows[proxy].append({"label": phase, "from": at})
     changes = [bar["from"] for row in rows.values() for bar in row[1:][-3:]]
     current = [at for at, phase in enumerate(PHASE_COLORS) for row in rows.values() if row[-1]["label"] == phase]
     start = max(min(changes) - 15, 0) if changes else 0
@@ -119,7 +125,7 @@ def proxy_phases(run: Run) -> dict:
             if bar is not row[-1] and until - bar["from"] < (end - start) / 8:
                 bar["label"] = ""
     rows = {proxy: [bar for bar in row if bar["to"] >= start] for proxy, row in rows.items()}
-    repaired = [message["body"]["key"] for message in of_type(run, "write") if message["src"] == "n1"]
+    repaired = [message["body"]["key"] for message in delivered(run, "write") if message["src"] == "n1"]
     note = f"Repaired keys: {', '.join(repaired) if 0 < len(repaired) < 7 else len(repaired)}"
     return {"kind": "intervals", "title": "Phase of each proxy", "rows": rows, "span": [start, end], "note": note, "changes": False}
 
@@ -130,13 +136,14 @@ def translations(run: Run) -> dict:
         return [{"label": str(value), "note": name} for name, value in record.items()] if isinstance(record, dict) else []
 
     answered = [request for request in of_type(run, "get", "update")[-2:] if request["reply"]]
+    writes = delivered(run, "write")
     if not answered:
-        return {"kind": "cells", "title": "One record in two versions", "rows": {"stored": fields(last_body(run, "write").get("value"))}}
+        return {"kind": "cells", "title": "One record in two versions", "rows": {"stored": fields(writes[-1]["body"]["value"] if writes else None)}}
     request, response = answered[-1]["body"], response_to(answered[-1])
-    stored = [write["body"]["value"] for write in of_type(run, "write")[-3:] if write["sent"] <= answered[-1]["reply"]["sent"]]
+    stored = [write["body"]["value"] for write in writes[-3:] if write["arrived"] <= answered[-1]["reply"]["sent"]]
     rows = {"request": fields(request["fields"])} if "fields" in request else {}
     rows["stored"] = [{**item, "tone": "solid"} for item in fields(stored[-1] if stored else None)]
-    rows["response"] = fields(response.get("record")) or [{"label": "error", "note": "status 400"}]
+    rows["response"] = fields(response.get("record")) or [{"label": "error", "note": f"status {response['status']}" if "status" in response else None}]
     version = f"version {request['version']}" if request["version"] is not None else f"the pinned version of {request['account']}"
     return {"kind": "cells", "title": f"A client of {version}", "rows": rows}
 
@@ -174,28 +181,29 @@ def releases(run: Run) -> dict:
             rows[name] = {column: {"label": number, "color": number} for column, number in {"release": own["release"], **own["state"]}.items()}
             rows[name]["release"]["tone"] = "bad" if own["release"] < newest else "solid"
     step = last_body(run, "validate", "fence", "activate")
-    note = f'Latest step: "{step["type"]}" for version {step["version"]}' if step else None
+    note = f'Latest step sent: "{step["type"]}" for version {step["version"]}' if step else None
     return {"kind": "table", "title": "Software and data format", "rows": rows, "columns": ["release", "min_release", "cluster_version"], "note": note}
 
 
 def rollback_steps(run: Run) -> dict:
     """Draws the steps of the latest rollback, and the deposits that clients make meanwhile."""
-    since = max([0] + [message["sent"] for message in of_type(run, "roll_back")])
+    orders = delivered(run, "roll_back")
+    since = orders[-1]["sent"] if orders else 0
     requests = [request for request in of_type(run, "migrate_down", "restore", "replay", "freeze", "switch", "deposit") if request["sent"] >= since]
-    times = [request["sent"] for request in requests if request["body"]["type"] == "deposit" and "code" not in response_to(request)]
+    times = [request["sent"] for request in requests if response_to(request).get("type") == "deposit_ok"]
     rows: dict = {"deposits": [{"id": at, "label": f"×{times.count(at)}" if times.count(at) > 1 else "", "from": at} for at in sorted(set(times))]}
     for request in requests:
         kind, bar = request["body"]["type"], call_bar(run, request, request["body"].get("version", ""))
         if kind == "restore":
             rows[kind] = [{**bar, "label": f"backup of version {bar['label']}"}]
-        elif kind == "freeze":
+        elif kind == "freeze" and not request["lost"]:
             switched = [other["reply"]["sent"] for other in requests if other["body"]["type"] == "switch" and other["reply"]]
             rows["frozen"] = [{**bar, "from": bar["to"], "to": max([bar["to"]] + switched) if switched else run.now, "tone": "solid"}]
         elif kind != "deposit":
             rows.setdefault(kind, []).append(bar)
-    authors = [entry["author"] for request in requests for entry in request["body"].get("entries", [])]
+    authors = [entry["author"] for request in requests if request["arrived"] is not None for entry in request["body"].get("entries", [])]
     note = f"Replayed: {counted(authors.count('client'), 'deposit')} and {counted(authors.count('migration'), 'write')} of migrations"
-    title = f"Back to version {last_body(run, 'roll_back').get('target', '…')}"
+    title = f"Back to version {orders[-1]['body'].get('target') if orders else '…'}"
     return {"kind": "intervals", "title": title, "rows": rows, "note": note, "changes": False}
 
 
@@ -206,7 +214,7 @@ def shadow_calls(run: Run) -> list[dict]:
     rows: dict = {"n1": [], "primary": [], "candidate": [], "secondary": []}
     for call in [call for call in calls if call["body"]["id"] == latest]:
         bar = call_bar(run, call, f"{call['body']['method']} {call['body']['path']}" if call["dest"] == "n1" else "")
-        rows[call["dest"]].append({**bar, "tone": "solid"} if call["dest"] == "n1" else {**bar, "to": min(bar["to"], bar["from"] + 300)})
+        rows[call["dest"]].append({**bar, "tone": "solid"} if call["dest"] == "n1" and bar["tone"] != "faded" else {**bar, "to": min(bar["to"], bar["from"] + 300)})
     rows = {"client waits" if name == "n1" else name: row for name, row in rows.items()}
     state = variables(run)
     keys = list({**state.get("noise", {}), **state.get("raw", {})})[-3:]

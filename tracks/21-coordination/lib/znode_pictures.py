@@ -163,7 +163,7 @@ def quoted(data: object) -> str:
 
 def watched(run: Run) -> dict:
     """The path on which each node has set its last watch."""
-    return {m["src"]: m["body"]["path"] for m in recent(run, ["exists"], 200) if m["body"].get("watch")}
+    return {m["src"]: m["body"]["path"] for m in recent(run, ["exists"], 200) if m["body"].get("watch") and not m["lost"]}
 
 
 def number_text(path: str) -> str:
@@ -176,7 +176,7 @@ def lock_queue(run: Run) -> dict:
     states = having(run, "session")
     names = {state["session"]: name for name, state in states.items()}
     queue = {path: owner for path, owner in owners(server(run)).items() if path.startswith("/lock/")}
-    holding = [name for name in run.nodes if run.nodes[name].get("state") == "holding"]
+    holding = [name for name in sorted(run.nodes) if run.nodes[name].get("state") == "holding"]
     nodes, edges, targets = [], [], watched(run)
     for position, path in enumerate(sorted(queue, key=lambda path: path[-10:])):
         name = names.get(queue[path], "nobody")
@@ -257,7 +257,8 @@ def barrier(run: Run) -> dict:
     for name, found in reports.items():
         for (phase, start), end in zip(found, [at for _, at in found[1:]] + [run.now]):
             if phase != "idle" and end > start:
-                tone = "solid" if phase == "computing" else "dashed"
+                is_cut_short = end == run.now and name in run.crashed
+                tone = "faded" if is_cut_short else "solid" if phase == "computing" else "dashed"
                 rows[name].append({"label": "", "from": start, "to": end, "tone": tone, "id": f"{name} {phase}"})
     picture = {
         "kind": "intervals",

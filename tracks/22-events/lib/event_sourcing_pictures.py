@@ -2,24 +2,30 @@
 import json
 
 from lib.drawing import Run, sequence
-from lib.run_queries import counted, last_body, last_exchange, lines_of, of_type, response_to, variables
+from lib.replica_pictures import run_time
+from lib.run_queries import counted, delivered, last_body, last_exchange, lines_of, of_type, response_to, variables
 
 SIGNS = {"Deposited": 1, "Withdrawn": -1, "FeeCharged": -1}
 SERVICES = ["stock", "payment", "shipping"]
 EXPECTED_NAMES = {-1: "NO_STREAM", -2: "ANY", -4: "STREAM_EXISTS"}
-# The events that the store has confirmed so far, by position.
-STORED: dict[int, dict] = {}
 
 
 def event_log(run: Run) -> list[dict]:
     """Returns the events of all streams, in the order of their positions."""
+    stored: dict[int, dict] = {}
     for message in of_type(run, "append"):
         body, response = message["body"], response_to(message)
-        if "position" in response and response["position"] not in STORED:
+        if "position" in response and response["position"] not in stored:
             for back, event in enumerate(reversed(body["events"])):
                 place = {"stream": body["stream"], "revision": response["revision"] - back, "position": response["position"] - back}
-                STORED[place["position"]] = {**event, **place}
-    return [STORED[position] for position in sorted(STORED)]
+                stored[place["position"]] = {**event, **place}
+    return [stored[position] for position in sorted(stored)]
+
+
+def open_requests(run: Run, kind: str) -> list[dict]:
+    """Returns the recent requests of this type on which a node still works. A crash ends that work."""
+    waiting = [request for request in delivered(run, kind)[-20:] if not request["reply"] and request["dest"] in run.nodes]
+    return [request for request in waiting if request["arrived"] >= run_time(run, request["dest"], 0)]
 
 
 def stream_of(run: Run, name: str) -> list[dict]:
@@ -105,7 +111,7 @@ def racing_appends(run: Run) -> dict:
 def streams(run: Run) -> dict:
     """Draws the store's streams, and the revision that each batch expected."""
     state, rows, first, commit = variables(run), {}, {}, {}
-    appends = [message for message in of_type(run, "append")[-60:] if message["body"]["events"]]
+    appends = [message for message in delivered(run, "append")[-60:] if message["body"]["events"]]
     expected = {message["body"]["events"][0]["id"]: message["body"].get("expected", -2) for message in appends}
     for name, events in state.get("streams", {}).items():
         rows[name], first[name] = [], max(len(events) - 20, 0)
@@ -139,10 +145,10 @@ def projection(run: Run) -> dict:
 
 def rebuild(run: Run) -> dict:
     """Draws the positions of the live model, and of the model that a rebuild fills."""
-    live, calls = variables(run).get("live", {}), of_type(run, "rebuild")[-1:]
+    live, calls = variables(run).get("live", {}), delivered(run, "rebuild")[-1:]
     positions = {"log": len(event_log(run)), "live model": live.get("position", 0)}
     notes = {"live model": f"version {live.get('version', 1)}"}
-    if calls and not calls[0]["reply"]:
+    if calls and calls[0] in open_requests(run, "rebuild"):
         reads = [read for read in of_type(run, "read_all")[-20:] if "max_count" in read["body"] and read["sent"] >= calls[0]["sent"]]
         positions["new model"] = reads[-1]["body"]["after"] if reads else 0
         notes["new model"] = f"version {calls[0]['body']['version']}"
@@ -153,18 +159,21 @@ def rebuild(run: Run) -> dict:
 
 def lagging_models(run: Run) -> dict:
     """Draws the events that each read model includes, and the positions for which queries wait."""
-    log, queries = event_log(run), of_type(run, "query")[-20:]
+    log, queries = event_log(run), open_requests(run, "query")
     start, rows, notes, note = max(len(log) - 6, 0), {}, {}, None
     items = [{"label": f"+{event['data'].get('amount')}", "note": event["stream"], "color": event["stream"]} for event in log[start:]]
-    for name, state in run.nodes.items():
+    for name, state in sorted(run.nodes.items()):
         rows[name] = items[: max(state.get("position", 0) - start, 0)]
-        waiting = [query["body"].get("min_position", 0) for query in queries if query["dest"] == name and not query["reply"] and run.now - query["sent"] < 1200]
+        waiting = [query["body"].get("min_position", 0) for query in queries if query["dest"] == name and run.now - query["sent"] < 1200]
         if waiting and max(waiting) > state.get("position", 0):
             notes[name] = f"waits for {max(waiting)}"
     request, response = last_exchange(run, "query")
     if "position" in response:
-        needed = request.get("min_position", 0)
-        note = {"label": f"A query for position {needed} got the balance at position {response['position']}.", "tone": "bad" if response["position"] < needed else None}
+        needed, position, balance = request.get("min_position", 0), response["position"], response.get("balance")
+        right = ([0] + balances_after([event for event in log[:position] if event["stream"] == request["account"]]))[-1]
+        label = f"A query of {request['account']} for position {needed} returned the balance {balance} at position {position}."
+        label += "" if balance == right else f" The balance there is {right}."
+        note = {"label": label, "tone": "bad" if position < needed or balance != right else None}
     rows = {"store": items, **rows}
     return {"kind": "logs", "title": "Deposits in the store and in read models", "rows": rows, "notes": notes, "first": start + 1, "unit": "position", "note": note}
 
@@ -177,7 +186,7 @@ def sagas(run: Run) -> dict:
     for name, history in list(types.items())[-5:]:
         is_wrong = "Completed" in history and "Cancelling" in history
         rows[name] = {"last event": {"label": history[-1], "tone": "bad" if is_wrong else None}}
-    for message in of_type(run, "do", "undo"):
+    for message in [message for message in of_type(run, "do", "undo") if not message["lost"]]:
         row, result = rows.get(message["body"].get("order"), {}), response_to(message).get("type")
         if result is None:
             row.setdefault(message["dest"], {"label": "unknown", "tone": "dashed"})
@@ -220,7 +229,7 @@ def shop(run: Run) -> dict:
 def snapshots(run: Run) -> dict:
     """Draws a stream, its snapshots by version, and the events that the latest load has read."""
     names = {event["stream"] for event in event_log(run)}
-    loads = [load for load in of_type(run, "balance") if load["body"]["stream"] in names][-1:]
+    loads = [load for load in delivered(run, "balance") if load["body"]["stream"] in names][-1:]
     name = loads[0]["body"]["stream"] if loads else "account-1"
     count, version = len(stream_of(run, name)), variables(run).get("version", 1)
     rows = {"stream": [{"id": "stream", "label": counted(count, "event"), "from": 0, "to": count}], f"version {version}": []}
@@ -228,7 +237,8 @@ def snapshots(run: Run) -> dict:
         point = {"label": f"at {snapshot['revision']}", "from": snapshot["revision"], "tone": "solid" if snapshot["version"] == version else "faded"}
         rows.setdefault(f"version {snapshot['version']}", []).append(point)
     notes = {row: "snapshots" for row in rows if row != "stream"}
-    pages = [response_to(read).get("events", []) for read in of_type(run, "read_stream")[-30:] if loads and read["sent"] >= loads[0]["sent"]]
+    reads = [read for read in of_type(run, "read_stream")[-30:] if loads and read["sent"] >= loads[0]["sent"]]
+    pages = [response_to(read).get("events", []) for read in reads if read["reply"] and read["reply"]["arrived"] is not None]
     read = [event["revision"] for page in pages for event in page if event["stream"] == name]
     rows["last load"] = [{"id": "load", "label": f"reads {len(read)}", "from": read[0], "to": read[-1] + 1, "color": "green"}] if read else []
     return {"kind": "intervals", "title": f"Loading {name}", "rows": rows, "notes": notes, "unit": "events"}

@@ -12,8 +12,8 @@ def word_counts(run: Run) -> dict:
         return [{"label": word, "note": value, "color": word, "tone": None if word.isalpha() and word.islower() else "bad"} for word, value in pairs]
 
     rows = {}
-    for job in of_type(run, "run")[-1:]:
-        for message in of_type(run, "map")[-20:]:
+    for job in delivered(run, "run")[-1:]:
+        for message in delivered(run, "map")[-20:]:
             if message["sent"] >= job["sent"]:
                 rows.setdefault(message["dest"], []).extend(items(response_to(message).get("pairs", [])))
         rows = dict(sorted(rows.items()))
@@ -25,7 +25,7 @@ def word_counts(run: Run) -> dict:
 def runs(run: Run) -> dict:
     """Draws the keys in each mapper's runs, where a key that an earlier mapper put elsewhere is wrong."""
     rows, notes, places = {}, {}, {}
-    for message in [message for message in of_type(run, "split") if message["body"]["pairs"]][-4:]:
+    for message in [message for message in of_type(run, "split") if message["body"]["pairs"] and message["arrived"] is not None][-4:]:
         task = message["body"]["task"]
         rows[task], notes[task] = {}, f"on {message['dest']}"
         for number, pairs in enumerate(json.loads(run.files(message["dest"]).get(task, b"[]").decode())):
@@ -48,7 +48,7 @@ def task_states(run: Run) -> dict:
         if task["state"] not in ("idle", "completed") and str(task["worker"]).startswith("n") and task["worker"] not in run.nodes:
             look, note = {"tone": "marked"}, {"label": f"{task['worker']} is down, but {task['name']} is still in progress.", "tone": "marked"}
         rows[phase].append({"id": task["name"], "label": number, "note": "idle" if task["state"] == "idle" else task["worker"], **look})
-    return {"kind": "cells", "title": "Tasks and their workers", "rows": rows, "note": note}
+    return {"kind": "cells", "title": "Tasks and their workers, as the coordinator sees them", "rows": rows, "note": note}
 
 
 def tasks_and_files(run: Run) -> list[dict]:
@@ -70,6 +70,6 @@ def tasks_and_files(run: Run) -> list[dict]:
 
 def partition_sizes(run: Run) -> dict:
     """Draws how many records each reducer has got, and the split points between them."""
-    bars = {name: state.get("size", 0) for name, state in run.nodes.items() if name != "n1"}
+    bars = {name: state.get("size", 0) for name, state in sorted(run.nodes.items()) if name != "n1"}
     points = "  ".join([json.dumps(point) for point in variables(run).get("points", [])])
     return {"kind": "chart", "title": "Records per reducer", "bars": bars, "note": f"Split points: {points or 'none yet'}"}

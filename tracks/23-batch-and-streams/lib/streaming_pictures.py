@@ -2,6 +2,7 @@
 import json
 
 from lib.drawing import Run
+from lib.replica_pictures import run_time
 from lib.run_queries import counted, delivered, of_type, variables
 
 SOURCES = ["s1", "s2", "s3"]
@@ -9,27 +10,33 @@ CREDITS = 10
 WINDOW_MS = 1000
 
 
+def since_restart(run: Run, *types: str) -> list[dict]:
+    """Returns the messages of these types that n1 has sent or received since its last start."""
+    start = run_time(run, "n1", 0) if "n1" in run.nodes else 0
+    received = [message for message in delivered(run, *types) if message["dest"] == "n1" and message["arrived"] >= start]
+    return received + [message for message in of_type(run, *types) if message["src"] == "n1" and message["sent"] >= start]
+
+
 def queues(run: Run) -> dict:
     """Draws the words for which n1 has no ack yet, in one slot per credit."""
     words = {name: [] for name in ["n2", "n3", "n4"]}
-    for number, message in enumerate(of_type(run, "word")):
+    for number, message in enumerate(since_restart(run, "word")):
         words[message["dest"]].append({"id": number, "label": "", "tone": "solid"})
-    acks, rows = [message["src"] for message in delivered(run, "ack")], {}
+    acks, rows = [message["src"] for message in since_restart(run, "ack")], {}
     for name, sent in words.items():
         waiting = sent[acks.count(name) :]
         rows[name] = waiting[:CREDITS] + [{**item, "tone": "bad"} for item in waiting[CREDITS:]]
     notes = {name: counted(count, "credit") for name, count in variables(run).get("credits", {}).items()}
-    return {"kind": "cells", "title": "Unacknowledged words, one per cell", "rows": rows, "notes": notes, "slots": CREDITS}
+    return {"kind": "cells", "title": "Words that n1 has sent without an ack, one per cell", "rows": rows, "notes": notes, "slots": CREDITS}
 
 
 def window_sums(run: Run, source_times: dict[str, int], source_note: str, watermark: int) -> dict:
     """Draws n1's windows in event time under the times of its sources, where a result before the watermark is wrong."""
     sums = {(key, start): (total, "dashed") for start, keys in variables(run).get("windows", {}).items() for key, total in keys.items()}
-    for message in of_type(run, "result")[-30:]:
+    for message in since_restart(run, "result")[-30:]:
         body = message["body"]
-        if message["src"] == "n1":
-            place = (body["key"], body["window"])
-            sums[place] = (body["sum"], "bad" if body["window"] + WINDOW_MS - 1 > watermark else "solid")
+        tone = "bad" if body["window"] + WINDOW_MS - 1 > watermark else "faded" if message["lost"] else "solid"
+        sums[body["key"], body["window"]] = (f"{body['sum']}, lost" if message["lost"] else body["sum"], tone)
     end = max([3 * WINDOW_MS] + list(source_times.values()) + [start + WINDOW_MS for _, start in sums])
     begin = max(0, end - 12 * WINDOW_MS)
     rows = {source: [{"id": source, "label": f"{time:,}", "from": time}] if time > 0 else [] for source, time in source_times.items()}
@@ -45,9 +52,8 @@ def window_sums(run: Run, source_times: dict[str, int], source_note: str, waterm
 def tumbling(run: Run) -> dict:
     """Draws n1's windows, and the latest watermark of each source."""
     times = {source: -1 for source in SOURCES}
-    for message in of_type(run, "watermark"):
-        if message["dest"] == "n1" and message["arrived"] is not None:
-            times[message["src"]] = message["body"]["time"]
+    for message in since_restart(run, "watermark"):
+        times[message["src"]] = message["body"]["time"]
     return window_sums(run, times, "watermark", min(times.values()))
 
 
@@ -73,7 +79,7 @@ def panes(run: Run) -> dict:
     for name, start in [("next window", next_start), ("then", next_start + slide), ("after that", next_start + 2 * slide)]:
         rows[name] = [{"id": start, "label": f"from {start:,}", "from": start, "to": start + size, "tone": "dashed"}]
     results = [message["body"] for message in of_type(run, "result")[-1:]]
-    note = [f"Last result: {body['key']} from {body['window']:,} has the mean {body['mean']:.1f} and the maximum {body['max']}." for body in results]
+    note = [f"Last result sent: {body['key']} from {body['window']:,} has the mean {body['mean']:.1f} and the maximum {body['max']}." for body in results]
     return {"kind": "intervals", "title": "Panes and windows, in event time", "rows": rows, "notes": notes, "note": note[0] if note else None}
 
 
@@ -85,8 +91,7 @@ def listed(counts: dict[str, int]) -> str:
 def alignment(run: Run) -> dict:
     """Draws what n1 has received from each source, where an event that was counted behind an unaligned barrier is wrong."""
     state = variables(run)
-    received = [message for message in of_type(run, "event", "barrier")[-80:] if message["dest"] == "n1" and message["arrived"] is not None]
-    received = [message for message in received if message["body"]["epoch"] == state.get("epoch")]
+    received = [message for message in since_restart(run, "event", "barrier")[-80:] if message["body"]["epoch"] == state.get("epoch")]
     barriers = [(message["src"], message["body"]["id"]) for message in received if message["body"]["type"] == "barrier"]
     last = max([id for _, id in barriers], default=0)
     is_aligning = 0 < len([id for _, id in barriers if id == last]) < len(SOURCES)
@@ -126,5 +131,5 @@ def transactions(run: Run) -> dict:
             elif name in row and body["type"] == "commit" and body["id"] == id and row[name]["note"] == "pending":
                 row[name].update({"note": "visible", "tone": "solid" if id <= complete else "bad"})
     shown = {f"checkpoint {id}": rows[id] for id in sorted(rows)[-4:]}
-    note = f"The coordinator has reported checkpoint {complete} as complete." if complete else "The coordinator has reported no checkpoint as complete."
+    note = f"The coordinator has completed checkpoint {complete}." if complete else "The coordinator has completed no checkpoint."
     return {"kind": "table", "title": "Transactions in the database", "rows": shown, "columns": ["n1", "n2"], "note": note}

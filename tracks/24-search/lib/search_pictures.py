@@ -4,7 +4,8 @@ import math
 from typing import Any
 
 from lib.drawing import Run
-from lib.run_queries import counted, down, last_exchange, lines_of, of_type, response_to, running_and_crashed, variables
+from lib.replica_pictures import run_time
+from lib.run_queries import counted, delivered, down, last_exchange, lines_of, of_type, response_to, running_and_crashed, variables
 
 
 def query_note(run: Run) -> str | None:
@@ -12,7 +13,8 @@ def query_note(run: Run) -> str | None:
     request, response = last_exchange(run, "query")
     ids = [str(hit.get("_id")) for hit in response.get("hits", [])]
     found = ", ".join(ids) if 0 < len(ids) < 7 else counted(len(ids), "document")
-    return f"The last query, \"{request['text']}\", found {found}." if request else None
+    outcome = "failed" if response.get("type") == "error" else f"found {found}"
+    return f"The last query, \"{request['text']}\", {outcome}." if request else None
 
 
 def postings_lists(run: Run) -> dict:
@@ -61,7 +63,7 @@ def shard_names(run: Run) -> list[str]:
 
 def last_search(run: Run, kind: str) -> list[dict]:
     """Returns a list of at most one search, and prefers a finished one because clients send the next at once."""
-    searches = of_type(run, kind)[-2:]
+    searches = [search for search in of_type(run, kind) if not search["lost"]][-2:]
     return ([search for search in searches if search["reply"]] or searches)[-1:]
 
 
@@ -71,16 +73,21 @@ def calls_during(run: Run, search: dict, kind: str) -> list[dict]:
     return [call for call in of_type(run, kind)[-200:] if search["sent"] <= call["sent"] <= end]
 
 
+def is_lost(call: dict) -> bool:
+    """Returns whether a request or its response is lost."""
+    return call["lost"] or bool(call["reply"] and call["reply"]["lost"])
+
+
 def routed(run: Run) -> dict:
     """Draws each shard's documents with their routing values, and the shards that a search has just asked."""
-    routings = {(message["dest"], message["body"]["id"]): message["body"].get("routing") for message in of_type(run, "shard_index")}
+    routings = {(message["dest"], message["body"]["id"]): message["body"].get("routing") for message in delivered(run, "shard_index")}
     rows, notes, note = {}, {}, None
     for shard, name in enumerate(shard_names(run)):
         ids = variables(run, name).get("numbers", {})
         rows[f"shard {shard}"] = [{"label": id, "note": routings.get((name, id)), "color": routings.get((name, id))} for id in ids]
-    written_at = max([message["sent"] for message in of_type(run, "shard_index")[-1:]], default=0)
+    written_at = max([message["sent"] for message in delivered(run, "shard_index")[-1:]], default=0)
     for search in [search for search in last_search(run, "count") if search["sent"] >= written_at]:
-        notes = {f"shard {call['body']['shard']}": "asked" for call in calls_during(run, search, "shard_query")}
+        notes = {f"shard {call['body']['shard']}": "request lost" if call["lost"] else "asked" for call in calls_during(run, search, "shard_query")}
         note = f"The last search, for {', '.join(search['body'].get('routing') or ['all shops'])}, asked {counted(len(notes), 'shard')}."
     return {"kind": "cells", "title": "Documents and their routing values", "rows": rows, "notes": notes, "slots": 3, "note": note}
 
@@ -90,12 +97,14 @@ def phases(run: Run) -> dict:
     rows, notes, note = {}, {}, None
     for search in last_search(run, "query"):
         queries = {call["body"]["shard"]: call for call in calls_during(run, search, "shard_query")}
-        fetches = [call["body"] for call in calls_during(run, search, "shard_fetch")]
+        fetches = [call["body"] for call in calls_during(run, search, "shard_fetch") if not is_lost(call)]
         page, fetched = [hit["_id"] for hit in response_to(search).get("hits", [])], 0
         for shard, query in sorted(queries.items()):
             docs = [doc for fetch in fetches if fetch["shard"] == shard for doc in fetch.get("docs", [])]
             fetched, rows[f"shard {shard}"] = fetched + len(docs), []
-            notes.update({} if query["reply"] else {f"shard {shard}": "no response"})
+            if is_lost(query) or not query["reply"]:
+                notes[f"shard {shard}"] = "request lost" if query["lost"] else "no response"
+                continue
             for hit in response_to(query).get("hits", []):
                 tone = "solid" if hit["_id"] in page else "dashed" if hit["_doc"] in docs else None
                 rows[f"shard {shard}"].append({"label": hit["_id"], "note": hit["_score"], "tone": tone})
@@ -110,7 +119,7 @@ def frequencies(run: Run) -> dict:
     def idf(count: int, containing: int) -> str:
         return f"{math.log(1 + (count - containing + 0.5) / (containing + 0.5)):.2f}"
 
-    queries = {message["dest"]: message["body"] for message in of_type(run, "shard_query")[-3:]}
+    queries = {message["dest"]: message["body"] for message in of_type(run, "shard_query")[-3:] if not message["lost"]}
     word = ([word for body in queries.values() for word in body["text"].lower().split()[:1]] or ["lamp"])[-1].removesuffix("s")
     rows, counts = {}, []
     for name in shard_names(run):
@@ -139,7 +148,7 @@ def mappings(run: Run) -> dict:
     """Draws the master's mapping and each node's copy, where a type that the master doesn't have is wrong."""
     master = master_entry(run)
     rows = {"lin-kv": {field: {"label": kind, "color": kind, "tone": "solid"} for field, kind in master.items()}}
-    for name, state in run.nodes.items():
+    for name, state in sorted(run.nodes.items()):
         known = state.get("mapping", {})
         rows[name] = {field: {"label": kind, "color": kind, "tone": None if master.get(field) == kind else "bad"} for field, kind in known.items()}
     request, response = last_exchange(run, "index")
@@ -176,5 +185,6 @@ def segment_contents(run: Run) -> dict:
             for id, text in segment["texts"].items()
         ]
     rows["buffer"] = [{"label": id, "note": "(delete)" if text is None else text, "tone": "dashed"} for id, text in state.get("buffer", {}).items()]
-    is_merging = any([not message["reply"] for message in of_type(run, "merge")[-1:]])
+    merges = delivered(run, "merge")[-1:] if "n1" in run.nodes else []
+    is_merging = any([not merge["reply"] and merge["arrived"] >= run_time(run, "n1", 0) for merge in merges])
     return {"kind": "cells", "title": "Segments and the buffer", "rows": rows, "note": "A merge is running." if is_merging else query_note(run)}

@@ -2,11 +2,11 @@
 from typing import Any, Callable
 
 from lib.drawing import Run, bars, sequence, unless_down
-from lib.run_queries import down, running_and_crashed
+from lib.replica_pictures import run_time
+from lib.run_queries import delivered, down, of_type, running_and_crashed
 
-# The true time at which each event was first seen, by node, position in its history and ID. A restart reuses positions.
-# The position adds a microsecond each, so that events of one instant stay apart.
-EVENT_TIMES: dict[tuple[str, int, str], float] = {}
+# The type of the message that causes each kind of event.
+CAUSES = {"event": "event", "send": "tell", "receive": "note", "refuse": "note"}
 
 
 def vector_text(vector: Any, names: list[str]) -> str:
@@ -16,23 +16,54 @@ def vector_text(vector: Any, names: list[str]) -> str:
     return "[" + " ".join(str(vector.get(name, 0)) for name in names) + "]"
 
 
+def timed_events(run: Run, name: str, history: list[dict]) -> list[tuple]:
+    """Returns a node's events as (time, message that caused it, entry of the history). A restart leaves None for the entry."""
+    causes: dict[tuple, list[dict]] = {}
+    entries: dict[tuple, list[tuple]] = {}
+    messages = [message for message in delivered(run, "event", "tell", "note") if message["dest"] == name]
+    for message in messages:
+        causes.setdefault((message["body"]["type"], str(message["body"].get("id"))), []).append(message)
+    for index, entry in enumerate(history):
+        entries.setdefault((CAUSES[entry["kind"]], str(entry["id"])), []).append((index, entry))
+    events, start = [], run_time(run, name, 0)
+    for key, arrivals in causes.items():
+        known = entries.get(key, [])
+        forgotten = max(0, len(arrivals) - len(known))
+        events += [(message["arrived"], -1, message, None) for message in arrivals[:forgotten] if message["arrived"] <= start]
+        events += [(message["arrived"], index, message, entry) for message, (index, entry) in zip(arrivals[forgotten:], known)]
+        # `run.messages` has no time for a duplicate, so the wall clock tells how much later it arrived.
+        for index, entry in known[len(arrivals):]:
+            delay = max(0, entry["wall"] - known[len(arrivals) - 1][1]["wall"])
+            events.append((min(run.now, arrivals[-1]["arrived"] + delay), index, arrivals[-1], entry))
+    # The position adds a microsecond each, so that events of one instant stay apart.
+    ordered = enumerate(sorted(events, key=lambda event: event[:2]))
+    return [(round(at + position / 1000, 3), message, entry) for position, (at, _, message, entry) in ordered]
+
+
 def stamped_events(run: Run, title: str, label: Callable[[Any], str], is_later: Callable[[Any, Any], bool]) -> dict:
     """Draws the nodes' events with their timestamps. A receipt is wrong unless it is later than its sending."""
-    events = [
-        (name, EVENT_TIMES.setdefault((name, index, str(event.get("id"))), round(run.now + index / 1000, 3)), index, event)
-        for name, state in running_and_crashed(run).items()
-        for index, event in list(enumerate(state.get("history", [])))[-6:]
-    ]
-    sent = {event["id"]: (name, at, event["stamp"]) for name, at, _, event in events if event["kind"] == "send"}
-    rows, arrows = {name: [] for name in running_and_crashed(run)}, []
-    for name, at, index, event in events:
-        point = {"id": f"{name} {index}", "at": at, "label": "refused" if event["kind"] == "refuse" else label(event["stamp"])}
-        if event["kind"] in ("receive", "refuse") and event["id"] in sent:
-            sender, sent_at, stamp = sent[event["id"]]
-            arrows.append({"id": point["id"], "label": "", "from": [sender, sent_at], "to": [name, at]})
-            if event["kind"] == "receive" and not is_later(event["stamp"], stamp):
-                point["tone"] = "bad"
-        rows[name].append(point)
+    events = {name: list(enumerate(timed_events(run, name, state.get("history", []))))[-6:] for name, state in running_and_crashed(run).items()}
+
+    def sending(note: dict) -> list:
+        """Returns the row and the time of the event that has sent a note, or an empty list if that event isn't drawn."""
+        tells = [(at, cause) for _, (at, cause, _) in events.get(note["src"], []) if cause["body"]["type"] == "tell"]
+        times = [at for at, tell in tells if tell["body"].get("id") == note["body"].get("id") and tell["arrived"] <= note["sent"]]
+        return [note["src"], times[-1]] if times else []
+
+    rows, arrows = {name: [] for name in events}, []
+    for name, row in events.items():
+        for index, (at, cause, entry) in row:
+            point = {"id": f"{name} {index}", "at": at, "label": "forgotten", "tone": "faded"}
+            if entry:
+                point = {"id": point["id"], "at": at, "label": "refused" if entry["kind"] == "refuse" else label(entry["stamp"])}
+            if cause["body"]["type"] == "note" and sending(cause):
+                arrows.append({"id": point["id"], "label": "", "from": sending(cause), "to": [name, at]})
+                if entry and entry["kind"] == "receive" and not is_later(entry["stamp"], cause["body"]["stamp"]):
+                    point["tone"] = "bad"
+            rows[name].append(point)
+    for note in [note for note in of_type(run, "note")[-20:] if note["lost"] and note["dest"] in rows and sending(note)]:
+        start = sending(note)
+        arrows.append({"id": f"lost {start}", "label": "", "from": start, "to": [note["dest"], start[1]], "tone": "bad"})
     return {"kind": "timeline", "title": title, "rows": rows, "arrows": arrows}
 
 
@@ -81,10 +112,10 @@ def job_durations(run: Run) -> dict:
 
 def clock_offsets(run: Run) -> list[dict]:
     """Draws how far each wall clock is ahead of its monotonic clock, and the dates of the stored readings."""
-    offsets = {name: round(run.wall_clock(name) - run.clock(name)) for name in run.nodes}
+    offsets = {name: round(run.wall_clock(name) - run.clock(name)) for name in sorted(run.nodes)}
     rows = {
         name: [{"id": reading["value"], "label": f"{reading['date']:,}"} for reading in state.get("readings", [])]
-        for name, state in run.nodes.items()
+        for name, state in sorted(run.nodes.items())
     }
     return [
         {"kind": "chart", "title": "Offset: clock() - now()", "values": offsets, "unit": "ms", "steps": True},
@@ -162,6 +193,8 @@ def accesses(run: Run) -> dict:
         request, races = operation["request"], (operation["response"] or {}).get("races")
         label = f"{request['type']} {vector_text(request['stamp'], names)}"
         point = {"at": operation["start"], "label": label + (" race" if races else ""), "tone": "marked" if races else None}
+        if operation["response"] is None:
+            point["tone"] = "dashed" if operation["end"] is None else "faded"
         rows.setdefault(operation["client"], []).append(point)
     return {"kind": "timeline", "title": f"Accesses and their timestamps [{' '.join(names)}]", "rows": rows}
 
@@ -170,7 +203,7 @@ def lock_requests(run: Run) -> dict:
     """Draws who asks for the lock, whose replies it lacks, and whom it makes wait."""
     holders = [name for name, state in run.nodes.items() if state.get("holding")]
     rows = {}
-    for name, state in run.nodes.items():
+    for name, state in sorted(run.nodes.items()):
         status = {"label": "holds lock", "tone": "bad" if len(holders) > 1 else "solid"}
         rows[name] = {
             "state": status if name in holders else "idle" if state.get("my_stamp") is None else "waits",

@@ -7,7 +7,7 @@ def chain_versions(run: Run) -> dict:
     """Draws the clean and the dirty versions of the latest key along the chain."""
     key = ([operation["request"]["key"] for operation in run.operations[-10:] if "key" in operation["request"]] or ["a key"])[-1]
     rows, notes = {}, {}
-    for name, state in run.nodes.items():
+    for name, state in sorted(run.nodes.items()):
         version, value = state.get("clean", {}).get(key, (0, None))
         rows[name] = [{"label": value, "note": f"version {version}", "tone": "solid"}] if version else []
         dirty = sorted(state.get("dirty", {}).get(key, {}).items())
@@ -53,19 +53,20 @@ def block_tree(run: Run) -> dict:
 
 def spanning_tree(run: Run) -> dict:
     """Draws an arrow from each node to its parent, and the root that it believes in."""
-    numbers = [int(name[1:]) for name in run.nodes]
+    running = {name: state for name, state in running_and_crashed(run).items() if name in run.nodes}
+    numbers = [int(name[1:]) for name in running]
     nodes = [
         {"label": name, "note": f"root {state.get('root')}, distance {state.get('distance')}", "tone": None if state.get("root") in numbers else "bad"}
-        for name, state in run.nodes.items()
+        for name, state in running.items()
     ]
-    edges = [[name, state["parent"]] for name, state in run.nodes.items() if state.get("parent") in run.nodes]
+    edges = [[name, state["parent"]] for name, state in running.items() if state.get("parent") in run.nodes]
     return {"kind": "graph", "title": "Each node points to its parent", "nodes": nodes, "edges": edges, "layout": "circle"}
 
 
 def key_groups(run: Run) -> dict:
     """Draws which worker holds each key group, and where events wait for one."""
     rows = {}
-    for name, worker in run.nodes.items():
+    for name, worker in sorted(run.nodes.items()):
         rows[name] = [{"id": f"group {group}", "label": group, "color": name} for group in sorted(worker.get("state", {}))]
         waiting = sorted((group, len(events)) for group, events in worker.get("waiting", {}).items() if events)
         rows[name] += [{"label": group, "note": f"{count} waiting", "tone": "dashed"} for group, count in waiting]

@@ -2,7 +2,8 @@
 import hashlib
 
 from lib.drawing import Run, sequence
-from lib.run_queries import variables
+from lib.replica_pictures import run_time
+from lib.run_queries import running_and_crashed, variables
 
 RING_SIZE = 2**16
 
@@ -19,18 +20,33 @@ def recent(run: Run, *types: str) -> list[dict]:
 
 def ring_nodes(run: Run) -> list[dict]:
     """Returns the running nodes at their positions, and the crashed ones faded."""
-    running = [{"label": name, "at": state["here"]} for name, state in run.nodes.items() if "here" in state]
-    return running + [{"label": name, "at": state["here"], "tone": "faded"} for name, state in run.crashed.items() if "here" in state]
+    nodes = [{"label": name, "at": state["here"]} for name, state in running_and_crashed(run).items() if "here" in state]
+    return [{**node, "tone": "faded"} if node["label"] in run.crashed else node for node in nodes]
+
+
+def lookup_id(message: dict) -> tuple:
+    """Returns the client and the message ID of the lookup that a message belongs to."""
+    body = message["body"].get("lookup", message["body"])
+    return (message["src"], body.get("msg_id")) if message["body"]["type"] == "lookup" else (body.get("client"), body.get("id"))
+
+
+def hop_arrow(message: dict) -> list | dict:
+    """Returns the arrow of a forwarded lookup, which is dashed on its way and wrong if it is lost."""
+    if message["arrived"] is not None:
+        return [message["src"], message["dest"]]
+    return {"label": "lost" if message["lost"] else "", "from": message["src"], "to": message["dest"], "tone": "bad" if message["lost"] else "dashed"}
 
 
 def chord_lookup(run: Run) -> dict:
     """Draws the hops of the latest lookup."""
-    bodies = [message["body"].get("lookup", message["body"]) for message in recent(run, "lookup", "forward", "found")]
-    lookup = bodies[-1] if bodies else {}
-    path = lookup.get("path", [])[-12:]
+    messages = recent(run, "lookup", "forward", "found")
+    arrived = [message for message in messages if message["arrived"] is not None]
+    lookup = arrived[-1]["body"].get("lookup", arrived[-1]["body"]) if arrived else {}
+    # The path in a message also names the nodes that didn't respond, so the hops come from the messages themselves.
+    hops = [message for message in messages if arrived and message["body"]["type"] == "forward" and lookup_id(message) == lookup_id(arrived[-1])]
     nodes = [{**node, "tone": "solid"} if node["label"] == lookup.get("owner") else node for node in ring_nodes(run)]
     keys = [{"label": "target", "at": lookup["target"], "tone": "marked"}] if "target" in lookup else []
-    arrows = [[one, other] for one, other in zip(path, path[1:])]
+    arrows = list({(hop["src"], hop["dest"]): hop_arrow(hop) for hop in hops[-11:]}.values())
     return {"kind": "ring", "title": "The hops of a lookup", "size": RING_SIZE, "nodes": nodes, "keys": keys, "arrows": arrows}
 
 
@@ -59,11 +75,12 @@ def kademlia_lookup(run: Run) -> dict | str:
         return {"kind": "cells", "title": "The contacts of n1", "rows": rows, "slots": 4, "ends": ["seen long ago", "just seen"]}
     lookup = lookups[-1]
     target, found = lookup["request"]["target"], (lookup["response"] or {}).get("nodes") or []
-    asked = [message["dest"] for message in recent(run, "find_node") if message["sent"] >= lookup["start"] and message["src"] == lookup["node"]]
+    requests = [message for message in recent(run, "find_node") if message["sent"] >= lookup["start"] and message["src"] == lookup["node"]]
+    asked, lost = [message["dest"] for message in requests], [message["dest"] for message in requests if message["lost"]]
     bars = {}
     for name in ([lookup["node"]] + asked + list(found))[:12]:
-        tone = "faded" if name in run.crashed else "solid" if name in found else None
-        bars[name] = {"value": position(name) ^ target, "tone": tone}
+        tone = "faded" if name in run.crashed else "solid" if name in found else "faded" if name in lost else None
+        bars[f"{name}, not reached" if name in lost else name] = {"value": position(name) ^ target, "tone": tone}
     title = f"{lookup['node']}, and the nodes that it asks: XOR distance to the target"
     return {"kind": "chart", "title": title, "bars": bars, "note": "Solid bars are the result." if found else None}
 
@@ -94,9 +111,12 @@ def quorum_messages(run: Run) -> dict:
 
 def merkle_comparison(run: Run) -> dict:
     """Draws the hashes that the latest repair has compared, and marks those that differ."""
-    requests = recent(run, "hashes")
+    requests = [message for message in recent(run, "hashes") if message["arrived"] is not None]
     starts = [index for index, message in enumerate(requests) if message["body"]["indexes"] == [0]]
     requests = requests[starts[-1] :] if starts else []
+    # A node that has restarted no longer has the tree that was compared.
+    if requests and any([name in run.nodes and run_time(run, name, 0) > requests[0]["sent"] for name in (requests[0]["src"], requests[0]["dest"])]):
+        requests = []
     asked = {index for message in requests for index in message["body"]["indexes"]}
     trees = [variables(run, requests[0][end]).get("cached_tree") for end in ("src", "dest")] if requests else []
 

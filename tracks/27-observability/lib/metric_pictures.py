@@ -3,6 +3,7 @@ from typing import Any
 
 from lib.call_pictures import is_ok, result, strip, waterfall
 from lib.drawing import Run
+from lib.replica_pictures import run_time
 from lib.run_queries import counted, delivered, down, of_type, response_to, running_and_crashed, variables
 
 
@@ -48,7 +49,7 @@ def counter_samples(run: Run) -> list[dict] | str:
 
 def merged_histogram(run: Run) -> dict | str:
     """Draws the collected histograms and their sum, and marks the bucket that holds the rank of the last query."""
-    state, collects = variables(run), of_type(run, "collect")
+    state, collects = variables(run), delivered(run, "collect")
     since = collects[-1]["sent"] if collects else run.now
     # Each response adds one histogram, so the last responses tell whose they are.
     names = [message["src"] for message in delivered(run, "buckets_ok")]
@@ -97,7 +98,8 @@ def alert_states(run: Run) -> dict | str:
     reports = answered(run, "alerts")[-15:]
     if not reports:
         return "n1 hasn't evaluated a rule yet."
-    gauges = {round(message["sent"] / 1000): response_to(message).get("gauges", {}) for message in of_type(run, "gauges")}
+    reads = [message for message in of_type(run, "gauges") if message["reply"] and message["reply"]["arrived"] is not None]
+    gauges = {round(message["sent"] / 1000): response_to(message).get("gauges", {}) for message in reads}
     rows = {}
     for name, rule in variables(run).get("rules", {}).items():
         metric, limit, holds, states = rule["metric"], rule["limit"], [], []
@@ -111,7 +113,7 @@ def alert_states(run: Run) -> dict | str:
         rows[name] = [{**period, "label": "", "tone": "solid" if period["label"] == "firing" else "dashed"} for period in periods(states)]
     span = [int(reports[0]["start"] // 1000), max(8, int(reports[-1]["start"] // 1000) + 1)]
     note = "An alert is dashed while pending, and solid while firing."
-    return waterfall("Conditions and their alerts", rows, unit="s", span=span, note=note)
+    return waterfall("Conditions and their alerts, as n1 sees them", rows, unit="s", span=span, note=note)
 
 
 def burn_rates(run: Run) -> dict | str:
@@ -129,12 +131,13 @@ def burn_rates(run: Run) -> dict | str:
 
     limit, long, short = max(state["PAGE_RULES"], key=lambda rule: rate(newest, rule[1]) / rule[0])
     minutes, decisions, reported, was_paging = range(max(1, newest - 110), newest + 1), [], 0, False
-    # A decision holds until the next report.
-    for op in answered(run, "report"):
-        start, reported = reported, reported + len(op["request"]["minutes"])
+    # A decision holds until the next report. The history begins with n1's last start.
+    began = run_time(run, "n1", 0) if "n1" in run.nodes else 0
+    for report in [report for report in delivered(run, "report") if report["arrived"] >= began]:
+        start, reported = reported, reported + len(report["body"]["minutes"])
         if was_paging and reported > minutes[0]:
             decisions.append((max(start, minutes[0]), reported, "page"))
-        was_paging = result(op, "page")
+        was_paging = response_to(report).get("page")
     series = {f"last {window} min": [[minute, rate(minute, window)] for minute in minutes] for window in [short, long]}
     chart = {"kind": "chart", "title": "Burn rates", "series": series, "x_unit": "min", "lines": {f"limit {limit}": limit}}
     is_due = min(rate(newest, short), rate(newest, long)) >= limit
@@ -173,9 +176,10 @@ def notifications(run: Run) -> dict | str:
         pages.setdefault(name, {}).setdefault(int(message["sent"] // 1000), []).append(message)
     for name, seconds in arrivals.items():
         rows[name] = [{"label": "", "from": second, "tone": "faded"} for second in sorted(seconds)]
-        for second, sent in pages.get(name, {}).items():
-            label = f"{len(sent)} notifications" if len(sent) > 1 else f"{second} s"
-            tone = "bad" if len(sent) > 1 else "solid" if sent[0]["reply"] else "dashed"
+        for second, attempts in pages.get(name, {}).items():
+            sent = [message for message in attempts if not message["lost"]]
+            label = "lost" if not sent else f"{len(sent)} notifications" if len(sent) > 1 else f"{second} s"
+            tone = "faded" if not sent else "bad" if len(sent) > 1 else "solid" if sent[0]["reply"] else "dashed"
             rows[name].append({"label": label, "from": second, "tone": tone})
     if not rows:
         return "No alert has arrived."
@@ -194,8 +198,10 @@ def escalations(run: Run) -> list[dict] | str:
         pages.setdefault((str(message["body"].get("incident")), str(message["body"].get("level"))), []).append(message)
     for (incident, level), sent in sorted(pages.items()):
         name = f"{incident}, level {level}"
-        rows[name] = [{"label": page["src"], "from": page["sent"], "tone": "solid" if page["reply"] else "dashed"} for page in sent]
-        if len(sent) > 2:
+        rows[name] = [{"label": page["src"], "from": page["sent"], "tone": "solid" if page["reply"] else "dashed"} for page in sent if not page["lost"]]
+        is_repeated, lost = len(rows[name]) > 2, [page for page in sent if page["lost"]]
+        rows[name] += [{"label": f"{len(lost)} lost", "from": page["sent"], "tone": "faded"} for page in lost[-1:]]
+        if is_repeated:
             rows[name] = [{"label": "paged again and again", "from": sent[0]["sent"], "to": sent[-1]["sent"], "tone": "bad"}]
     if not rows:
         return "No router has paged anybody."

@@ -1,6 +1,7 @@
 # Pictures of traces: their trees, their spans over time, and the way of each span to its store.
 from lib.call_pictures import calls, end_of, numbered, result, strip, waterfall
 from lib.drawing import Run
+from lib.replica_pictures import run_time
 from lib.run_queries import counted, delivered, last_answered, last_body, of_type, variables
 
 # The service behind each type of request, and its depth in the tree of calls.
@@ -18,10 +19,11 @@ def subtree(span: dict, rest: list[dict]) -> dict:
 
 def trace_tree(run: Run) -> dict | str:
     """Draws the latest order's spans below their parents, with one colour per trace."""
-    order = last_body(run, "span").get("order")
-    spans = [message["body"] for message in of_type(run, "span") if message["body"].get("order") == order]
-    if not spans:
-        return "No service has sent a span to the collector."
+    collected = [message["body"] for message in of_type(run, "span") if message["arrived"] is not None]
+    if not collected:
+        return "No span has reached the collector."
+    order = collected[-1].get("order")
+    spans = [span for span in collected if span.get("order") == order]
     ids, roots, missing = [span.get("span_id") for span in spans], [], []
     for span in spans:
         parent = span.get("parent_id")
@@ -44,21 +46,26 @@ def span_durations(run: Run) -> dict | str:
         return "No order has arrived."
     last = last_body(run, "span") or requests[0]["body"]
     own = {message["body"]["type"]: message for message in requests if message["body"]["order"] == last.get("order")}
-    spans = {message["src"]: message["body"] for message in of_type(run, "span") if message["body"].get("order") == last.get("order")}
+    spans = {message["src"]: message for message in of_type(run, "span") if message["body"].get("order") == last.get("order")}
     rows, notes = {}, {}
     for kind, (service, _) in SERVICES.items():
         if kind not in own:
             continue
         request = own[kind]
-        span, began = spans.get(request["dest"]), request["arrived"]
+        name, began = request["dest"], request["arrived"]
+        span = spans[name]["body"] if name in spans else None
         bar = {"label": "running", "from": began, "to": run.now, "tone": "dashed"}
-        if span:
+        if span and spans[name]["lost"]:
+            bar.update({"label": "span lost", "to": spans[name]["sent"], "tone": "faded"})
+        elif span:
             ms, has_failed = span.get("duration_ms"), span.get("status") == "ERROR"
             bar.update({"label": f"ERROR {span.get('error_type')}" if has_failed else span.get("status")})
             bar.update({"to": began + (max(0, ms) if isinstance(ms, (int, float)) else 0), "tone": "marked" if has_failed else None})
             notes[service] = f"{ms} ms"
         elif request["reply"]:
             bar.update({"label": "no span", "to": request["reply"]["sent"], "tone": "bad"})
+        elif name in run.crashed or run_time(run, name, 0) > began:
+            bar.update({"label": "crashed", "to": began, "tone": "faded"})
         rows[service] = [bar]
     return waterfall(f"Spans of order {last.get('order')}", rows, notes=notes, depths=dict(SERVICES.values()))
 
@@ -66,6 +73,7 @@ def span_durations(run: Run) -> dict | str:
 def export_queue(run: Run) -> list[dict]:
     """Draws the queue of spans, the results of the last batches, and how long the last orders waited."""
     state, batches, sending = variables(run), [], []
+    lost = [message["body"] for message in of_type(run, "export")[-4:] if message["lost"]]
     for call in calls(run, ["export"], 60)[-4:]:
         numbers = [span.get("order") if isinstance(span, dict) else span for span in call["request"].get("spans", [])]
         status, rejected = result(call, "status"), result(call, "rejected_spans")
@@ -73,6 +81,8 @@ def export_queue(run: Run) -> list[dict]:
         sending += numbers if is_open else []
         note = "on its way" if is_open else "timeout" if status is None else f"{rejected} rejected" if rejected else f"status {status}"
         tone = "dashed" if is_open else "solid" if status == 200 else "faded"
+        if call["request"] in lost:
+            note, tone = "lost", "faded"
         batches.append({"id": call["start"], "label": " ".join([str(number) for number in numbers]), "note": note, "tone": tone})
     most, queue = state.get("MAX_QUEUE", 8), []
     for index, span in enumerate(state.get("queue", [])):
@@ -88,22 +98,25 @@ def export_queue(run: Run) -> list[dict]:
 
 def sampled_traces(run: Run) -> dict | str:
     """Draws the spans of the latest traces as waiting, stored or dropped. A stored trace with a hole is wrong."""
-    stored = [span for message in of_type(run, "export") for span in message["body"].get("spans", [])]
+    stored = [span for message in delivered(run, "export") for span in message["body"].get("spans", [])]
+    missing = [message for message in of_type(run, "export") if message["arrived"] is None]
+    lost = [span for message in missing if message["lost"] for span in message["body"].get("spans", [])]
+    sending = [span for message in missing if not message["lost"] for span in message["body"].get("spans", [])]
     traces, rows, notes = {}, {}, {}
     for message in delivered(run, "span"):
         traces.setdefault(message["body"]["span"]["trace_id"], []).append(message)
     for trace_id, messages in list(traces.items())[-8:]:
         is_pending = trace_id in variables(run, messages[0]["dest"]).get("pending", {})
-        is_kept = any([message["body"]["span"] in stored for message in messages])
+        is_kept = any([message["body"]["span"] in spans for spans in (stored, sending, lost) for message in messages])
         rows[trace_id], notes[trace_id] = [], "pending" if is_pending else "kept" if is_kept else "dropped"
         for message in messages:
             span = message["body"]["span"]
-            tone = "solid" if span in stored else "dashed" if is_pending else "bad" if is_kept else "faded"
+            tone = "solid" if span in stored else "dashed" if is_pending or span in sending else "bad" if is_kept else "faded"
             label = span["service"] + (" ERROR" if span["status"] == "ERROR" else "")
-            note = f"at {message['arrived']:,.0f} ms"
+            note = "export lost" if span in lost else f"at {message['arrived']:,.0f} ms"
             rows[trace_id].append({"id": f"{trace_id} {message['sent']}", "label": label, "note": note, "tone": tone})
     picture = {"kind": "cells", "title": "Spans of each trace, in the order of arrival", "rows": rows, "notes": notes}
-    return {**picture, "note": "Solid spans have gone to the backend."} if rows else "No span has arrived."
+    return {**picture, "note": "Solid spans have reached the backend."} if rows else "No span has arrived."
 
 
 def self_times(span: dict, start: int, end: int, spans: list[dict]) -> list[tuple]:
@@ -130,9 +143,11 @@ def path_of_trace(run: Run) -> list[dict] | str:
     """Draws the true critical path of the last analyzed trace, and below it the times that n1 has returned."""
     op = last_answered(run)
     trace_id = op["request"].get("trace_id")
-    spans = [message["body"]["span"] for message in of_type(run, "span") if message["body"]["trace_id"] == trace_id]
-    if not spans:
+    spans = [message["body"]["span"] for message in delivered(run, "span") if message["body"]["trace_id"] == trace_id]
+    if trace_id is None:
         return "n1 hasn't analyzed a trace yet."
+    if all([span["parent_id"] is not None for span in spans]):
+        return f"The root span of trace {trace_id} hasn't reached n1."
     ordered, rows, depths, expected = in_call_order(None, spans), {}, {}, {}
     root = ordered[0][0]
     pieces = self_times(root, root["start"], root["end"], spans)

@@ -3,6 +3,7 @@ import base64
 
 from lib.call_pictures import from_json, is_ok, records_of, result, strip
 from lib.drawing import Run, crash_note, sequence
+from lib.replica_pictures import run_time
 from lib.run_queries import of_type, running_and_crashed, variables
 from lib.security import MEANINGS
 
@@ -12,6 +13,13 @@ ACTIONS = ["docs.list", "docs.read", "docs.write", "docs.read_history"]
 def finished(run: Run, *kinds: str) -> list[dict]:
     """The requests of these types that have a response, in the order of the responses."""
     return sorted([op for op in run.operations if op["response"] and op["request"]["type"] in kinds], key=lambda op: op["end"])
+
+
+def lost_state(run: Run, op: dict) -> str | None:
+    """A sentence if the node no longer has the variables with which it judged this request."""
+    if op["node"] in run.crashed:
+        return crash_note(run)
+    return f"{op['node']} has restarted since it judged the last request." if run_time(run, op["node"], 0) > op["end"] else None
 
 
 def verdict(op: dict, success: str = "accepted") -> str:
@@ -129,8 +137,8 @@ def token_fields(run: Run) -> dict | str:
     ops = finished(run, "userinfo")
     if not ops:
         return "No node has judged a token yet."
-    if ops[-1]["node"] in run.crashed:
-        return crash_note(run)
+    if sentence := lost_state(run, ops[-1]):
+        return sentence
     op = ops[-1]
     state, fields = variables(run, op["node"]), {**token_part(op["request"]["token"], 0), **token_part(op["request"]["token"], 1)}
     accepted = {"alg": state.get("ALGORITHMS", []), "typ": state.get("ACCESS_TYPES", []), "kid": list(state.get("public_keys", {}))}
@@ -159,6 +167,8 @@ def permissions(run: Run) -> list[dict] | str:
     if not ops:
         return "No node has judged a request yet."
     op = ops[-1]
+    if op["node"] in run.nodes and (sentence := lost_state(run, op)):
+        return sentence
     request, state = op["request"], variables(run, op["node"])
     claims, action = token_part(request.get("token", ""), 1), request["action"]
     grants = {"scope": claims.get("scope", "").split()}

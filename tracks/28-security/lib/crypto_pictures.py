@@ -1,19 +1,20 @@
 # Pictures of encrypted records, certificates, channels, keys and Merkle proofs.
-from lib.access_pictures import finished, last_positions, store_records, verdict_note
+from lib.access_pictures import finished, last_positions, lost_state, store_records, verdict_note
 from lib.call_pictures import is_ok
-from lib.drawing import Run, crash_note
-from lib.run_queries import of_type, response_to, variables
+from lib.drawing import Run
+from lib.run_queries import delivered, of_type, response_to, variables
 
 
 def sealed_records(run: Run) -> list[dict] | str:
     """Draws the parts of the latest records, and which record the storage service returned for the last load."""
-    saves, writes, rows, names = finished(run, "save"), of_type(run, "write"), {}, {}
+    writes, rows, names = delivered(run, "write"), {}, {}
+    saves = {(save["dest"], save["body"]["name"], save["arrived"]): save["body"] for save in delivered(run, "save")}
     nonces = [message["body"]["value"][:24] for message in writes]
-    count = min(len(saves), len(writes))
-    for index in range(count):
-        request, data = saves[index]["request"], writes[index]["body"]["value"]
-        names[data] = f"{request['name']}:{request['version']}"
-        if index >= count - 4:
+    for index, write in enumerate(writes):
+        # A node writes a record at the instant at which its request arrives.
+        request, data = saves.get((write["src"], write["body"]["key"], write["sent"]), {}), write["body"]["value"]
+        names[data] = f"{write['body']['key']}:{request.get('version', '?')}"
+        if index >= len(writes) - 4:
             nonce = {"label": data[:6], "tone": "bad" if nonces.count(data[:24]) > 1 else None}
             rows[names[data]] = {"nonce": nonce, "ciphertext": data[24:-32][:12], "tag": data[-32:][:6]}
     if not rows:
@@ -21,6 +22,7 @@ def sealed_records(run: Run) -> list[dict] | str:
     pictures = [{"kind": "table", "title": "Latest records, shortened", "rows": rows, "changes": False}]
     for op in [op for op in finished(run, "save", "load")[-1:] if op["request"]["type"] == "load"]:
         reads = [message for message in of_type(run, "read") if op["start"] <= message["sent"] < op["end"]]
+        reads = [read for read in reads if read["reply"] and read["reply"]["arrived"] is not None]
         wanted = f"{op['request']['name']}:{op['request']['version']}"
         found = names.get(response_to(reads[0]).get("value"), "changed bytes") if reads else "nothing"
         row = {"alice asked for": wanted, "storage returned": {"label": found, "tone": None if found == wanted else "marked"}}
@@ -34,8 +36,8 @@ def certificate_chain(run: Run) -> dict | str:
     ops = finished(run, "certificate")
     if not ops:
         return "No node has judged a chain yet."
-    if ops[-1]["node"] in run.crashed:
-        return crash_note(run)
+    if sentence := lost_state(run, ops[-1]):
+        return sentence
     op, below = ops[-1], []
     chain, second = op["request"]["chain"], (run.wall_clock(op["node"]) - run.now + op["end"]) // 1000
     for position, certificate in enumerate(chain):
@@ -57,12 +59,14 @@ def certificate_chain(run: Run) -> dict | str:
     return {"kind": "tree", "title": title, "roots": below, "note": verdict_note(op, op["client"] == "mallory"), "changes": False}
 
 
-def handshake_arrows(chosen: list[dict], earlier: list[dict]) -> list[dict]:
+def handshake_arrows(chosen: list[dict], earlier: list[dict], has_mallory: bool) -> list[dict]:
     """The arrows of a handshake, with a letter for each share. A message that Mallory has taken counts as lost."""
-    is_diverted, shares, arrows = any([message["lost"] for message in chosen]), [], []
+    is_diverted, shares, arrows = has_mallory and any([message["lost"] for message in chosen]), [], []
     for index, message in enumerate(chosen):
         body, start, end = message["body"], [message["src"], message["sent"]], [message["dest"], message["arrived"]]
-        if message["lost"]:
+        if message["lost"] and not has_mallory:
+            end[1] = message["sent"]
+        elif message["lost"]:
             end = ["mallory", chosen[min(index + 1, len(chosen) - 1)]["sent"]]
         elif is_diverted:
             start[0] = "mallory"
@@ -73,6 +77,8 @@ def handshake_arrows(chosen: list[dict], earlier: list[dict]) -> list[dict]:
         elif "share" in body:
             shares += [] if body["share"] in shares else [body["share"]]
             arrow = {"label": f"share {chr(65 + shares.index(body['share']))}"}
+        if message["lost"] and not has_mallory:
+            arrow["tone"] = "bad"
         arrows.append({**arrow, "from": start, "to": end})
     return arrows
 
@@ -85,11 +91,13 @@ def handshake(run: Run) -> list[dict] | str:
         return "No message of a handshake has arrived."
     connects = [op for op in run.operations if op["request"]["type"] == "connect" and op["start"] <= found[-1]["sent"]]
     began = connects[-1]["start"] if connects else 0
-    arrows = handshake_arrows([message for message in found if message["sent"] >= began][-8:], found)
+    # The nodes know Mallory's identity only in the scenarios in which she takes their messages.
+    has_mallory = any(["mallory" in message["body"].get("identities", {}) for message in of_type(run, "configure")])
+    arrows = handshake_arrows([message for message in found if message["sent"] >= began][-8:], found, has_mallory)
     names = sorted({arrow[end][0] for arrow in arrows for end in ("from", "to")})
     names = ["n1", "mallory", "n2"] if "mallory" in names else names
     order = {"kind": "timeline", "title": "Latest handshake", "rows": {name: [] for name in names}, "arrows": arrows, "changes": False}
-    latest = {name: list(state["channels"].values())[-1] for name, state in run.nodes.items() if state.get("channels")}
+    latest = {name: list(state["channels"].values())[-1] for name, state in sorted(run.nodes.items()) if state.get("channels")}
     rows = {}
     for name, channel in latest.items():
         rows[name], other = {"peer": channel["peer"]}, latest.get(channel["peer"])
@@ -205,7 +213,9 @@ def message_keys(run: Run) -> dict | str:
         for number in chains[sender, share]:
             is_passed = has_turned or (session.get("peer_share") == share and number < session.get("received", 0))
             is_kept = (share, number) in session.get("skipped", {})
-            if (receiver, share, number) in read:
+            if not session:
+                note, tone = "no session", "faded"
+            elif (receiver, share, number) in read:
                 note, tone = ("deleted", "faded") if is_passed and not is_kept else ("not deleted", "bad")
             else:
                 note, tone = ("skipped", "solid") if is_kept else ("lost", "bad") if is_passed else ("to come", "dashed")
