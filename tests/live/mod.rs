@@ -10,5 +10,6 @@ mod pictures;
 mod programs;
 mod replay;
 mod takeover;
+mod true_pictures;
 mod verdicts;
 mod viewer;

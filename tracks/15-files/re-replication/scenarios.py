@@ -2,6 +2,7 @@
 from itertools import combinations
 
 from lib.chunks import holders, start_servers
+from lib.detector import detect_crashes
 from lib.evidence import happened
 from lib.inputs import large, names
 from lib.staged import check_stage
@@ -20,13 +21,19 @@ async def fail(monitor, victims):
     fault.power_cut(victims)
     await sleep(15)
     for victim in victims:
-        live.remove(victim)
-        monitor.send("n1", {"type": "dead", "server": victim})
+        report_dead(monitor, victim)
+
+
+def report_dead(monitor, server):
+    if server in live:
+        live.remove(server)
+        monitor.send("n1", {"type": "dead", "server": server})
 
 
 async def begin(failures):
     """Fills the servers and fails some, just before the plan at 100 ms. The rarest chunks have the last names."""
     monitor, victims = start_servers(SERVERS), random.sample(SERVERS, failures)
+    detect_crashes(SERVERS, 16, lambda server: report_dead(monitor, server))
     groups = sorted(combinations(SERVERS, 3), key=lambda group: len(set(group) & set(victims)))
     for server in SERVERS:
         chunks = {chunk: "data" for chunk, group in zip(CHUNKS, groups) if server in group}

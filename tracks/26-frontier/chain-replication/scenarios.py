@@ -1,4 +1,5 @@
 """Clients read from all nodes of a chain, while slow links hold writes and acknowledgements back, and nodes crash."""
+from lib.detector import detect_crashes
 from lib.evidence import happened
 from lib.inputs import large, names, numbers
 from lib.requests import describe, text
@@ -8,8 +9,17 @@ LINEAR, DONE, READS, WRITES = "linearizable", "completes", "read-cost", "write-c
 chain = []
 
 
-def setup(latency=None):
-    chain.extend(cluster(nodes=4, latency=latency or constant(5)))
+def setup(latency=None, nodes=4):
+    chain.extend(cluster(nodes=nodes, latency=latency or constant(5)))
+    detect_crashes(list(chain), 101, reconfigure)
+
+
+def reconfigure(name):
+    if name in chain:
+        chain.remove(name)
+        coordinator = client()
+        for node in chain:
+            coordinator.send(node, {"type": "configure", "chain": chain})
 
 
 async def put(value, key="price", when="No node had crashed"):
@@ -36,10 +46,7 @@ async def remove(name):
     """Crashes a node. The coordination service tells all others at the same moment, 100 ms later."""
     fault.kill(name)
     await sleep(100)
-    chain.remove(name)
-    coordinator = client()
-    for node in chain:
-        coordinator.send(node, {"type": "configure", "chain": chain})
+    reconfigure(name)
 
 
 @scenario("A write is slow on its way down, and its acknowledgement on its way up", checks=[LINEAR, DONE, READS, WRITES], seeds=1)
@@ -117,7 +124,7 @@ async def overtaking():
 
 @scenario("Nodes crash with writes and acknowledgements on their way", checks=[LINEAR, DONE, READS], seeds=1)
 async def crashes():
-    chain.extend(cluster(nodes=5, latency=constant(5)))
+    setup(nodes=5)
     for value, (source, victim, when) in enumerate([
         ("n3", "n2", "n2 crashed before the acknowledgement reached it, so n1 had to repeat a write that was clean at n3"),
         ("n1", "n3", "n3 crashed before the write reached it, so n1 had to send it to n4"),
