@@ -73,6 +73,7 @@ fn groups(demos: &[DemoCard]) -> Html {
     html! {
         <div class="demo-groups" data-test="demos">
             { for topics.into_iter().map(of_topic) }
+            if demos.iter().any(|demo| !demo.is_third_party) { { group(texts::POSTS, texts::POST_CARDS.map(post_card).into_iter().collect()) } }
             { group(texts::OWN, card(Route::Sandbox, sandbox::TITLE, sandbox::SUMMARY, None)) }
         </div>
     }
@@ -90,6 +91,11 @@ fn matching(demos: &[DemoCard], query: &str) -> Html {
 
 fn demo_card(demo: &DemoCard) -> Html {
     card(Route::demo(&demo.slug), &demo.title, &demo.summary, Some(demo))
+}
+
+/// A post is a plain page of the site, which embeds its figures as any blog would.
+fn post_card((name, title, summary): (&str, &str, &str)) -> Html {
+    html! { <li><a class="demo-card" href={format!("posts/{name}.html")}><h3>{ title }</h3><p>{ summary }</p></a></li> }
 }
 
 fn group(heading: &str, cards: Html) -> Html {
