@@ -1,14 +1,12 @@
 // Formats the program with Ruff, as one undo step that keeps the cursor in its place.
 
 import { isolateHistory } from "@codemirror/commands";
-import { diff } from "@codemirror/merge";
 import { ruffProblems } from "./problems.js";
 import { projectFacet } from "./project.js";
+import { differences } from "./replacement.js";
 import { loadRuff, loadedRuff } from "./ruff.js";
 import { say } from "./tools.js";
 
-// A larger limit finds smaller changes, but takes longer.
-const DIFF_SCAN_MAX = 2_000;
 const KEY_F = 70;
 
 function unavailable() {
@@ -35,8 +33,7 @@ async function format(view) {
   if (view.state.doc !== state.doc) return "You edited the code meanwhile, so it wasn't formatted. Try again.";
   if (after === undefined) return refusal(state, ruff, cause);
   if (after === before) return "Your code is already formatted.";
-  const change = ({ fromA, toA, fromB, toB }) => ({ from: fromA, to: toA, insert: after.slice(fromB, toB) });
-  const changes = diff(before, after, { scanLimit: DIFF_SCAN_MAX }).map(change);
+  const changes = differences(before, after);
   view.dispatch({ changes, userEvent: "input.replace", annotations: isolateHistory.of("full"), scrollIntoView: true });
   return "Formatted. You can undo this.";
 }

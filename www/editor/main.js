@@ -31,7 +31,7 @@ import { closeIfTypedOut, completions } from "./names.js";
 import { navigation, ownText } from "./navigation.js";
 import { Project, projectFacet } from "./project.js";
 import { createReference } from "./reference.js";
-import { isReplacement } from "./replacement.js";
+import { differences, isReplacement } from "./replacement.js";
 import { signatureHelp } from "./signature.js";
 import { tabKey } from "./tab.js";
 import { appearance } from "./theme.js";
@@ -146,9 +146,9 @@ function create(host, config, onEvent, onReplacement) {
   if (!options.readOnly) writableViews.add(view);
   if (options.opensAt) openAt(view, options.opensAt);
   return {
-    // Replaces the whole text as a single undo step.
+    // Replaces the whole text as a single undo step. Forms edit settings in this way, which must not count as a new text.
     replace(text) {
-      const changes = { from: 0, to: view.state.doc.length, insert: text };
+      const changes = options.isToml ? differences(view.state.doc.toString(), text) : { from: 0, to: view.state.doc.length, insert: text };
       view.dispatch({ changes, userEvent: "input.replace" });
     },
     setDark(isDark) {

@@ -67,10 +67,14 @@ impl Player {
         latest.data.clone().filter(|_| self.has_picture_box())
     }
 
-    /// Returns the text whose subjects the scene marks: that of the open step, or else the latest failure.
+    /// Returns the text whose subjects the scene marks: that of the open step, of the caption at this moment, or else of
+    /// the latest failure.
     pub fn named_text(&self) -> Option<String> {
-        Some(self.playback().index.cast().named.clone())
+        let (playback, now) = (self.playback(), self.cursor());
+        let caption = playback.added_moments.iter().find(|moment| moment.cursor == now);
+        Some(playback.index.cast().named.clone())
             .filter(|text| !text.is_empty())
+            .or_else(|| caption.map(|moment| moment.text.clone()))
             .or_else(|| self.failure())
     }
 

@@ -19,6 +19,8 @@ use tracks::{FaultClass, Poster, RunAddress};
 const DRAWN_WITNESS_MAX: usize = 8;
 /// No view has a field of this name, so the nodes show no badges.
 const NO_BADGE: &str = "";
+/// A client of this name only sets a scenario up.
+const OPERATOR: &str = "operator";
 
 /// Everything that is needed to repeat a judged run, to draw it, and to link to it.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -31,8 +33,8 @@ pub struct RunSource {
     pub picture: Option<PictureSpec>,
     /// If there are none, the worker chooses.
     pub badges: Vec<String>,
-    /// The run is drawn after this event, however long it is.
-    pub figure_event: Option<EventId>,
+    /// The event that a lesson's figure shows, and its caption. The run is drawn there, however long it is.
+    pub figure: Option<(EventId, String)>,
     pub route: Route,
     /// The run has no address if its program is too long for a link.
     pub address: Option<RunAddress>,
@@ -108,7 +110,7 @@ impl JudgedStart {
     pub fn badges_request(&self, demo: &Demo) -> Option<Request> {
         let (report, source) = (&self.report, self.source.as_ref().filter(|_| !self.report.was_aborted())?);
         let mut exact = Vec::from_iter(report.exception().and_then(|(_, event)| event));
-        exact.extend(source.figure_event);
+        exact.extend(source.figure.as_ref().map(|(event, _)| *event));
         exact.extend(demo.fixed_events(&report.trace));
         for check in &report.checks {
             if let Outcome::Fail { witness, .. } = &check.outcome {
@@ -144,6 +146,12 @@ impl JudgedStart {
         let exception = report.exception().and_then(|(_, event)| event).filter(|_| opened.is_none());
         let failures = first.into_iter().chain(rest).filter_map(|check| self.failure(check));
         failures.filter(|moment| exception.is_none() || moment.cursor.last_event() > exception).collect()
+    }
+
+    fn figure_moment(&self) -> Option<KeyMoment> {
+        let (event, caption) = self.source.as_ref()?.figure.clone()?;
+        let cursor = RunCursor::after(&self.report.trace, event.index() + 1);
+        Some(KeyMoment { cursor, tone: MomentTone::Info, title: String::new(), text: caption })
     }
 
     fn failure(&self, check: &CheckReport) -> Option<KeyMoment> {
@@ -235,6 +243,9 @@ impl SessionState {
             None if is_first => vec![NO_BADGE.to_owned()],
             None => std::mem::take(&mut badges.names),
         };
+        if is_first || judged.offer.is_some() {
+            self.player.set_hidden([self.demo.cast.hidden.as_slice(), &[OPERATOR.to_owned()]].concat());
+        }
         self.player.set_picture_first(is_first);
         self.player.set_badges(names);
         let views = self.run.adopt_views(std::mem::take(&mut badges.views));
@@ -281,7 +292,7 @@ impl SessionState {
         let Some(judged) = &self.judged else { return };
         let mut moments = [judged.beside.as_slice(), &judged.captions].concat();
         if self.shows_report() {
-            moments.extend(judged.failures());
+            moments.extend(judged.figure_moment().into_iter().chain(judged.failures()));
         } else if let Some(at) = judged.scenario_ended_at {
             let (title, text) = (texts::SCENARIO_OVER.to_owned(), texts::KEEPS_RUNNING.to_owned());
             moments.push(KeyMoment {

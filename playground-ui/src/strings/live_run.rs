@@ -77,11 +77,13 @@ pub fn untested(fault: FaultClass) -> String {
         FaultClass::ServiceCrash => "crashes a service",
         FaultClass::Loss => "loses a message",
     };
-    format!("No scenario of this task {deed}. The program may not be built for that, so it may never recover.")
+    format!(
+        "No scenario of this task {deed}. The program may not be built for that, so it may never recover."
+    )
 }
 
-pub fn at_moment(scenario: &str, ms: u64) -> String {
-    format!("{}. The picture shows this run at {ms} ms.", scenario.trim_end_matches('.'))
+pub fn situation(scenario: &str) -> String {
+    format!("{}.", scenario.trim_end_matches('.'))
 }
 
 pub fn mistake(slug: &str) -> String {

@@ -23,6 +23,8 @@ const SIDES_MAX: usize = 4;
 const SIDE_WIDTH_MIN: f64 = 115.0;
 /// On a low stage, the text of the upper nodes would cover the name of the wall.
 const WALL_NAME_HEIGHT: f64 = 12.0;
+/// In a partition on a lower stage, the text of the clients would leave the nodes no room for their names.
+const SPLIT_TEXT_HEIGHT_MIN: f64 = 150.0;
 const WALL_GAP_MAX: f64 = 70.0;
 
 /// Services stand below the nodes if clients stand above them, and otherwise on the right.
@@ -182,6 +184,7 @@ impl Seating<'_> {
             _ if members.is_empty() => 0.0,
             true if self.size.is_wide() => 104.0,
             true => self.size.width * if self.is_split() { 0.19 } else { 0.24 },
+            false if self.is_split() && self.size.height < SPLIT_TEXT_HEIGHT_MIN => BODY_HEIGHT,
             false => BODY_HEIGHT + rows.min(3) as f64 * ROW_HEIGHT,
         };
         SeatStrip { area: area.take_strip(is_column, at_start, depth), is_column, rows }

@@ -205,10 +205,12 @@ impl ClusterState {
         let is_plain = |process: &&mut ProcessPicture| {
             process.role.is_none() && process.look.role.is_none() && process.status.is_none()
         };
-        self.processes
-            .iter_mut()
-            .filter(is_plain)
-            .for_each(|process| process.role = entry_of(roles, &process.name));
+        for process in self.processes.iter_mut().filter(is_plain) {
+            process.role = entry_of(roles, &process.name);
+            // The role "Byzantine" makes the program "byzantine node" redundant.
+            let role = process.role.as_deref().map(str::to_lowercase);
+            process.program.take_if(|program| role.is_some_and(|role| program.starts_with(&role)));
+        }
     }
 
     fn merge_clients(&mut self, clients_max: usize) {

@@ -10,6 +10,8 @@ use super::text::{Font, number_text, printable, spaced, text_of};
 use trace::Value;
 
 const BUCKETS_MAX: usize = 128;
+/// The lowest chart has room for this many names.
+const LINES_MIN: usize = 3;
 const LINES_MAX: usize = 8;
 const PLOT_MAX: f64 = 210.0;
 
@@ -52,7 +54,7 @@ pub fn chart(canvas: &mut PictureCanvas<'_>, data: &Value) -> Result<(), String>
         return bars(canvas, data, &limits);
     }
     let mut lines = read_lines(canvas, data)?;
-    let count_max = (((canvas.bottom - canvas.top - 56.0) / 15.0) as usize).clamp(1, LINES_MAX);
+    let count_max = (((canvas.bottom - canvas.top - 56.0) / 15.0) as usize).clamp(LINES_MIN, LINES_MAX);
     let kept = most_urgent(&lines.iter().map(|line| line.item.urgency()).collect::<Vec<_>>(), count_max);
     let (hidden, mut indexes) = (lines.len() - kept.len(), 0..);
     lines.retain(|_| indexes.next().is_some_and(|index| kept.contains(&index)));

@@ -281,14 +281,12 @@ impl PictureReader {
     }
 
     /// Stops marking the labels that too many items have, because such marks point at nothing. A picture with a `bad`
-    /// item already shows what is wrong, so there all labels are ignored. Returns whether to draw the picture again.
+    /// item already shows what is wrong, so there a label must be unique. Returns whether to draw the picture again.
     pub fn ignore_vague_names(&mut self) -> bool {
         let (named, has_bad) = (std::mem::take(&mut self.named), self.has_bad);
-        self.ignored = named
-            .into_iter()
-            .filter(|(_, count)| has_bad || *count > NAMED_MAX)
-            .map(|(label, _)| label)
-            .collect();
+        let count_max = if has_bad { 1 } else { NAMED_MAX };
+        self.ignored =
+            named.into_iter().filter(|(_, count)| *count > count_max).map(|(label, _)| label).collect();
         !self.ignored.is_empty()
     }
 

@@ -108,17 +108,17 @@ fn a_failure_marks_whole_words_and_numbers_with_their_unit() {
     let table = r#"{"kind": "table", "rows": {"n1": {"term": 3, "vote": 4}, "n2": {"term": 4}}}"#;
     let drawing = draw_failed(table, Some("Two leaders in term 4 after 3 ms."));
     assert_eq!(with_class(&drawing, "d-named"), ["4"]);
-    assert!(drawing.to_text().contains("n2: term = 4 (named by the failed check)"));
+    assert!(drawing.to_text().contains("n2: term = 4 (named in the text)"));
 }
 
 #[test]
-fn a_failure_marks_no_common_label_and_none_beside_a_bad_item() {
+fn a_failure_marks_no_common_label_and_only_a_unique_one_beside_a_bad_item() {
     let named = |items| {
         let data = format!(r#"{{"kind": "cells", "rows": {{"n1": {items}}}}}"#);
         with_class(&draw_failed(&data, Some("n1 gave tea to g1.")), "d-named").join(" ")
     };
     assert_eq!(named(r#"["g1", "g1", "g1", "g1", "tea"]"#), "n1 tea");
-    assert_eq!(named(r#"[{"label": "rice", "tone": "bad"}, "tea"]"#), "n1");
+    assert_eq!(named(r#"[{"label": "rice", "tone": "bad"}, "g1", "g1", "tea"]"#), "n1 tea");
 }
 
 #[test]

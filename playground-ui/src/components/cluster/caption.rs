@@ -4,7 +4,7 @@ use super::{ClusterViewProps, marked_text};
 use crate::components::protect_code;
 use crate::describe;
 use crate::hooks::use_player;
-use crate::player::{MomentTone, Player};
+use crate::player::Player;
 use crate::strings::cluster as texts;
 use picture::RunCursor;
 use yew::prelude::*;
@@ -18,6 +18,7 @@ pub fn ClusterCaption(props: &ClusterViewProps) -> Html {
     let playback = props.player.playback();
     let moment = subject.and_then(|cursor| playback.moment_at(cursor));
     let class = classes!("cluster-caption", moment.as_ref().map(|moment| moment.tone.class()));
+    let is_marked = |text: &String| props.player.named_text().as_ref() == Some(text);
     let sentence = match (moment, subject.map(RunCursor::last_event)) {
         (Some(_), Some(Some(event))) if props.told_failure == Some(event) => html! {
             <p><strong>{ texts::AT_FAILURE }</strong>{ " " }{ texts::BEFORE_FAILURE }</p>
@@ -29,7 +30,7 @@ pub fn ClusterCaption(props: &ClusterViewProps) -> Html {
                     { texts::at_time(moment.cursor.at.as_ms()) }
                 }
                 <strong>{ protect_code(&moment.title) }</strong>{ " " }
-                if moment.tone == MomentTone::Failure { { marked_text(&props.player, &moment.text) } } else { { protect_code(&moment.text) } }
+                if is_marked(&moment.text) { { marked_text(&props.player, &moment.text) } } else { { protect_code(&moment.text) } }
             </p>
         },
         (None, None) => html! { <p class="quiet">{ texts::WHILE_PLAYING }</p> },

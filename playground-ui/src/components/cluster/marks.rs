@@ -2,6 +2,7 @@
 
 use crate::hooks::use_player;
 use crate::player::Player;
+use crate::view::{fragment, parameter};
 use picture::{DrawingOptions, draw_picture};
 use std::ops::Range;
 use std::rc::Rc;
@@ -26,7 +27,9 @@ pub fn marked_text(player: &Player, text: &str) -> Html {
 #[component]
 pub fn MarkedText(MarkedTextProps { player, text, picture }: &MarkedTextProps) -> Html {
     // While the clock runs, the marks of the picture come and go.
-    let shown = use_player(player, |player| (!player.is_playing()).then(|| player.picture()).flatten());
+    let is_hidden = *use_memo((), |()| parameter(&fragment(), "show") == Some("cluster"));
+    let shown =
+        use_player(player, move |player| player.picture().filter(|_| !is_hidden && !player.is_playing()));
     let options = DrawingOptions { named: Some(text), ..DrawingOptions::default() };
     let names = picture.clone().or(shown).map(|data| draw_picture(&data, &options).names).unwrap_or_default();
     let mut marks: Vec<Range<usize>> = names.into_iter().flat_map(|name| name.places).collect();

@@ -39,7 +39,7 @@ pub fn network(content: &StageContent) -> Html {
             <path class={classes!("stage-cut", (!has_signs).then_some("is-faint"))}
                 d={path(layout, cut_ends.iter().copied())} />
             <g>{ for cuts.iter().filter(|_| has_signs).map(|cut| cut_sign(layout, cut)) }</g>
-            <g>{ for layout.walls.iter().map(wall) }</g>
+            <g>{ for layout.walls.iter().enumerate().map(wall) }</g>
         </g>
     }
 }
@@ -68,11 +68,14 @@ fn cut_sign(layout: &ClusterLayout, cut: &CutLink) -> Html {
     }
 }
 
-fn wall((top, bottom): &(StagePoint, StagePoint)) -> Html {
+/// Only the first wall has a name, because walls can stand closer than the name is wide.
+fn wall((index, (top, bottom)): (usize, &(StagePoint, StagePoint))) -> Html {
     html! {
         <g data-test="wall">
             { line("stage-wall", StagePoint::new(top.x, top.y + 18.0), *bottom) }
-            <text class="stage-wall-name" x={px(top.x)} y={px(top.y + 10.0)}>{ texts::PARTITION }</text>
+            if index == 0 {
+                <text class="stage-wall-name" x={px(top.x)} y={px(top.y + 10.0)}>{ texts::PARTITION }</text>
+            }
         </g>
     }
 }

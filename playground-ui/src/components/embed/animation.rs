@@ -31,20 +31,20 @@ pub async fn record(
     let before =
         SessionCommand::Restore(Box::new(session.state().run.record().clone()), session.state().place());
     frame.set_attribute(RECORDED, "").expect("the name is valid");
-    let mut recorder = StepRecorder { session, goes_on, writer: GifWriter::default() };
+    let mut recorder = AnimationRecorder { session, goes_on, writer: GifWriter::default() };
     let is_complete = recorder.record_steps().await;
     frame.remove_attribute(RECORDED).expect("the name is valid");
     session.send(before);
     Ok(is_complete?.then(|| recorder.writer.finish()))
 }
 
-struct StepRecorder<'a> {
+struct AnimationRecorder<'a> {
     session: &'a LiveSession,
     goes_on: &'a dyn Fn(String) -> bool,
     writer: GifWriter,
 }
 
-impl StepRecorder<'_> {
+impl AnimationRecorder<'_> {
     /// Returns `false` if the viewer has stopped the recording.
     async fn record_steps(&mut self) -> Result<bool, &'static str> {
         let total = self.session.demo.steps.len();

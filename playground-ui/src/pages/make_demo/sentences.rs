@@ -36,12 +36,12 @@ pub fn SentenceEditor(props: &AddButtonsProps) -> Html {
     html! {
         <div class="maker-sentences" data-test="sentences">
             { labelled(texts::DEMO_TITLE, html! { <input class="field" value={settings.title().to_owned()} onchange={on_title} /> }) }
-            <ol>{ for settings.steps().enumerate().map(|(index, step)| step_item(props, index, step)) }</ol>
             <form {onsubmit}>
                 { labelled(texts::NEW_SENTENCE, html! { <textarea ref={sentence} class="field" rows="3" /> }) }
                 if let Some(session) = &props.session { <AddStepButton {session} /> }
                 <p class="form-error" role="alert">{ *refusal }</p>
             </form>
+            <ol>{ for settings.steps().enumerate().map(|(index, step)| step_item(props, index, step)) }</ol>
         </div>
     }
 }

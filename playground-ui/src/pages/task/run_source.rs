@@ -24,7 +24,7 @@ fn source(task: &Task, state: &TaskState) -> Option<RunSource> {
         let (scenario, seed) = (Some(figure.scenario.clone()), Some(figure.seed));
         return Some(RunSource {
             picture: task.picture_spec(Some(&figure.picture)),
-            figure_event: Some(figure.event),
+            figure: task.caption_of(figure).map(|caption| (figure.event, caption.to_owned())),
             address: Some(RunAddress { scenario, seed, ..address(name.clone()) }),
             ..run_source(task, &name, program, plan)
         });

@@ -114,7 +114,7 @@ pub fn run_source(task: &Task, name: &ProgramName, program: TaskProgram, plan: R
         plan,
         picture: task.picture_spec(None),
         badges: task.badges.clone(),
-        figure_event: None,
+        figure: None,
         route: Route::parse(&task.id),
         address: None,
         untested: task.untested.clone(),

@@ -102,7 +102,7 @@ impl<'a> DrawnSide<'a> {
         let sample = frames.iter().rev().step_by(frames.len().div_ceil(FULLEST_SAMPLES));
         let moments = sample.map(|frame| StepMoment::of_events(trace, frame.event.index() + 1));
         let moment = moments.max_by_key(|moment| self.content_at(*moment).map(|text| text.len()))?;
-        Some((moment, texts::at_moment(&self.run.report.title, moment.0.at.as_ms())))
+        Some((moment, texts::situation(&self.run.report.title)))
     }
 
     /// Describes the picture without the marks of changes, which differ if one side is a little earlier.

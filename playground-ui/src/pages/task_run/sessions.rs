@@ -12,9 +12,6 @@ use tracks::RunAddress;
 use tracks::demo::Demo;
 use yew::prelude::*;
 
-/// A client of this name only sets a scenario up.
-const OPERATOR: &str = "operator";
-
 #[derive(Clone, PartialEq)]
 pub struct RunSessions {
     pub first: Rc<LiveSession>,
@@ -58,11 +55,10 @@ fn open_sessions(
     options: &SessionOptions,
     [services, second_services]: [AppServices; 2],
 ) -> RunSessions {
-    let (mut demo, offers) = match file {
+    let (demo, offers) = match file {
         Some(demo) => (demo.clone(), vec![RunOffer::default(); opened.runs.len()]),
         None => script::derive(opened),
     };
-    demo.cast.hidden.push(OPERATOR.to_owned());
     let end = opened.runs.iter().filter_map(|run| run.report.trace.events.last()).map(|event| event.at).max();
     let judged = |side: usize| {
         let run = &opened.runs[side];
