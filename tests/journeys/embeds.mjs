@@ -46,6 +46,12 @@ export const embeds = {
     await fixtures.tab.see(".stage [data-process=n1]", "estimate 30");
   },
 
+  async "a post's first figure shows its result"({ tab, site }) {
+    await tab.open(`${site.url}posts/fencing.html`);
+    await tab.enterFrame("netsplit-demo >>> iframe:not([inert])");
+    await tab.see("[data-phase=reached] .figure-sentence", "has asked for the lock");
+  },
+
   async "presenter mode in a frame returns the focus at its end"(fixtures) {
     const { tab, site } = fixtures;
     const reporter = '<script>setInterval(() => frames[0].postMessage(document.activeElement.tagName, "*"), 50)</script>';

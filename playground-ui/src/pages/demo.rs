@@ -19,7 +19,7 @@ use crate::session::{LiveSession, SessionOptions};
 use crate::store;
 use crate::strings::session::demos as texts;
 use crate::strings::{authoring, common};
-use crate::view::{PageView, fragment, go_to, is_player, parameter, set_parameter};
+use crate::view::{PageView, fragment, go_to, is_framed, is_player, parameter, set_parameter};
 use std::rc::Rc;
 use tracks::demo::{Demo, DemoText};
 use yew::prelude::*;
@@ -83,7 +83,9 @@ fn read_link(link: &str) -> Result<(Rc<Demo>, String), String> {
 }
 
 pub fn demo_heading(Demo { card, .. }: &Demo) -> Html {
-    html! { <h1 id={HEADING_ID} tabindex="-1"><span>{ &card.title }</span>{ third_party_tag(card.is_third_party) }</h1> }
+    // A small figure in an article has no title, and the article's own address says who has made it.
+    let is_figure = is_framed() && PageView::current().figure_control().is_some();
+    html! { <h1 id={HEADING_ID} tabindex="-1"><span>{ &card.title }</span>{ third_party_tag(card.is_third_party && !is_figure) }</h1> }
 }
 
 pub fn demo_view(session: &Rc<LiveSession>, beside: Option<BesideRun>, props: &DemoProps) -> Html {

@@ -19,8 +19,8 @@ use tracks::{FaultClass, Poster, RunAddress};
 const DRAWN_WITNESS_MAX: usize = 8;
 /// No view has a field of this name, so the nodes show no badges.
 const NO_BADGE: &str = "";
-/// A client of this name only sets a scenario up.
-const OPERATOR: &str = "operator";
+/// These clients only set a scenario up.
+const MACHINERY: [&str; 2] = ["operator", "adversary"];
 
 /// Everything that is needed to repeat a judged run, to draw it, and to link to it.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -244,7 +244,8 @@ impl SessionState {
             None => std::mem::take(&mut badges.names),
         };
         if is_first || judged.offer.is_some() {
-            self.player.set_hidden([self.demo.cast.hidden.as_slice(), &[OPERATOR.to_owned()]].concat());
+            self.player
+                .set_hidden([self.demo.cast.hidden.as_slice(), &MACHINERY.map(str::to_owned)].concat());
         }
         self.player.set_picture_first(is_first);
         self.player.set_badges(names);

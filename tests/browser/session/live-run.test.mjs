@@ -2,9 +2,10 @@
 
 import { assertAccessible } from "../support/accessibility.mjs";
 import { mistakes, openTask, program, run, setProgram, showTab } from "../support/course.mjs";
+import { runPicture } from "../support/drawing.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { CLIPBOARD, LAPTOP, RAFT, button, centre, copyLink, digest, keys, node, openSession } from "../support/session.mjs";
-import { part, replayWith, says, seek, settled, type } from "../support/session.mjs";
+import { part, playStep, replayWith, says, seek, settled, type } from "../support/session.mjs";
 
 const FLOOD = "03-gossip/flood";
 const FENCING = "#/06-elections/fencing-token?program=solution&beside=mistake-token-not-compared";
@@ -84,34 +85,33 @@ test("a shrunk failure opens on its own page with the learner's actions", async 
   await expect(page.getByLabel("Program").locator(":checked")).toHaveText("Your code");
 }, DESK);
 
-test.always("two programs share the clock and the actions, and their first difference is marked", async ({ page, open }) => {
+test.always("two programs share the clock and the actions, and stop where their pictures differ", async ({ page, open }) => {
   await openSession({ page, open }, FENCING);
   await expect(page.locator(".side-title b")).toHaveText(["Solution", "Mistake “token not compared”"]);
+  await playStep(page);
+  await expect(runPicture(page).first()).toContainText("refused");
+  await expect(runPicture(page).last()).not.toContainText("refused");
   await part(page, "stage").first().focus();
-  await expect(async () => {
-    await type(page, "PageDown");
-    await expect(part(page, "caption")).toContainText(/first differ here\. Solution: storage sends .*false.* Mistake .* storage sends .*true/, { timeout: 200 });
-  }).toPass({ intervals: [0] });
   await type(page, "Home", "ArrowRight", "ArrowRight", "1", "c");
   await expect(crashed(page, "n1")).toHaveCount(2);
   await type(page, "u");
   await expect(crashed(page, "n1")).toHaveCount(0);
 }, DESK);
 
-test("the viewer's own program runs beside a module, and each node says so", async ({ page, open }) => {
+test("the viewer's own program runs beside a module, and each side says so", async ({ page, open }) => {
   await openTask(page, open, "01-messages/echo");
   await setProgram(page, program("01-messages/echo", "solution"));
   await openSession({ page, open }, "#/01-messages/echo?program=own");
   await page.getByLabel("Beside it").focus();
   await page.getByLabel("Beside it").selectOption("Module echo");
-  await expect(node(page, "n1")).toContainText(["your code", "module echo"]);
+  await expect(page.locator(".side-title b")).toHaveText(["Your code", "Module echo"]);
   await expect(page.getByLabel("Beside it")).toBeFocused();
 }, DESK);
 
 test("a wrong address names its cause and the choices", async ({ page, open }) => {
   for (const [query, cause] of [
-    ["program=solutoin", /no program “solutoin”\. It has: solution, starter/],
-    ["program=solution&scenario=zebra", /no scenario “zebra”\. It has: \w+/],
+    ["program=solutoin", /no program "solutoin"\. It has: solution, starter/],
+    ["program=solution&scenario=zebra", /no scenario "zebra"\. It has: \w+/],
     ["program=own", /no program of yours/],
     ["program=own&failure=1abc", /incomplete or damaged/],
   ]) {

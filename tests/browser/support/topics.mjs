@@ -3,6 +3,7 @@
 // A file belongs to every topic that lists a part of its path.
 export const SOURCES = {
   "embed/embed": "www/embed.js boot/host browser/embedded browser/accent pages/frame styles/embed.css app/src/player_main",
+  "embed/figure": "session/figure session/host styles/figure www/export/ www/posts/ embed/animation embed/gif embed/draft make_demo/sentences demo/editing",
   "embed/guest": "browser/guest boot/host hooks/visibility",
   "embed/links": "browser/links store/carried",
   "embed/markup": "controls/markdown src/highlight sim-wasm/links/src/",
@@ -24,6 +25,7 @@ export const SOURCES = {
   "session/pictures": "picture/src/data/ components/drawing browser/picture styles/picture",
   "session/presenter": "components/presenter/ session/slides strings/presenter styles/presenter",
   "session/recovery": "session/worker hooks/session",
+  "session/run-steps": "task_run/script session/stops demo/derived demo/moment cluster/marks cluster/hurry data/naming describe/caption",
   "session/sandbox": "pages/sandbox/ styles/sandbox",
   "session/scenes": "session/steps session/slider session/guide tracks/src/demo/",
   "session/verdict": "sandbox/verdict styles/verdict",

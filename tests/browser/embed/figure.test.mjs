@@ -1,0 +1,108 @@
+// Tests what a post is made of: small figures, steps that an author types, an animation, and the site's own posts.
+
+import { readFile } from "node:fs/promises";
+import { assertAccessible } from "../support/accessibility.mjs";
+import { expect, test } from "../support/harness.mjs";
+import { ARTICLE, demoFrame, element, frameOf } from "../support/host.mjs";
+import { LAPTOP, PHONE, button, keys, link, openSession, part, phase, playStep, says, seek, settled, type } from "../support/session.mjs";
+
+const PAIR = "#/06-elections/fencing-token?program=solution&beside=mistake-token-not-compared";
+
+async function save(page, label) {
+  const [download] = await Promise.all([page.waitForEvent("download", { timeout: 120_000 }), button(page, label).click()]);
+  return readFile(await download.path());
+}
+
+test.always("a small figure opens at its first result, and has one control", async ({ page, site, openArticle }) => {
+  await openArticle(element(site, 'demo="raft-election" controls="play" steps="2-3" show="cluster"'));
+  const frame = await demoFrame(page);
+  await phase(frame, 2, "reached");
+  await expect(frame.getByRole("button")).toHaveText(["Next (1/2)"]);
+  await expect(part(frame, "run-picture")).toBeHidden();
+  await part(frame, "stage").focus();
+  await type(page, "1", "p");
+  await button(frame, "Undo").click();
+  await phase(frame, 2, "reached");
+}, ARTICLE);
+
+test("the host page sets the step of a figure, and follows it", async ({ page, site, openArticle }) => {
+  await openArticle(element(site, 'demo="raft-election" controls="host" steps="1-4"'));
+  const [frame, figure] = [await demoFrame(page), page.locator("netsplit-demo")];
+  await figure.evaluate((demo) => demo.addEventListener("netsplit-step", ({ detail }) => (demo.dataset.seen = `${detail.step}/${detail.steps}`)));
+  await figure.evaluate((demo) => demo.setAttribute("step", "4"));
+  await phase(frame, 4, "reached");
+  await expect(figure).toHaveAttribute("data-seen", "4/6");
+  await expect(frame.getByRole("button")).toHaveCount(0);
+}, ARTICLE);
+
+test("an author gives a run a step by typing a sentence, and the published link has it", async ({ page, open }) => {
+  await openSession({ page, open }, "#/01-messages/validate?program=solution");
+  await button(page, "Embed").click();
+  await button(page, "Write your own steps").click();
+  await part(page, "sentences").waitFor().then(() => settled(page));
+  const before = await part(page, "sentences").getByRole("listitem").count();
+  await seek(page, 0.2);
+  await page.getByLabel("What should the reader see there?").fill('Here n1 has <b>"zebra"</b>.');
+  await page.getByRole("button", { name: /^Add a step at/ }).click();
+  await expect(part(page, "sentences").getByRole("listitem")).toHaveCount(before + 1);
+  await says(page, "step-result", 'Here n1 has <b>"zebra"</b>.');
+  await expect(page.getByText("Your earlier code is kept")).toHaveCount(0);
+  await assertAccessible(page);
+  await page.reload();
+  await expect(part(page, "sentences").getByRole("listitem")).toHaveCount(before + 1);
+  await button(page, "Publish").click();
+  const address = (await part(page, "snippet").first().textContent()).match(/#\/demo\?file=[\w-]+/)[0];
+  await openSession({ page, open }, address);
+  await playStep(page);
+  await says(page, "step-result", "zebra");
+}, LAPTOP);
+
+test("a saved picture has both sides of a pair and the caption, or the timeline", async ({ page, open }) => {
+  await openSession({ page, open }, PAIR);
+  await playStep(page);
+  const lastWord = (await part(page, "step-result").innerText()).match(/(\w+)\W*$/)[1];
+  await button(page, "Embed").click();
+  const pair = String(await save(page, "Save as SVG"));
+  for (const text of ["Solution", "token not compared", lastWord]) expect(pair).toContain(text);
+  await openSession({ page, open }, "#/demo/raft-election?step=2");
+  await keys(page, "t");
+  await part(page, "timeline").waitFor();
+  await button(page, "Embed").click();
+  expect(String(await save(page, "Save as SVG"))).not.toContain("Votes for a leader");
+}, LAPTOP);
+
+test("the steps are saved as a GIF of 680 pixels", async ({ page, open }) => {
+  await openSession({ page, open }, "#/18-orchestration/resource-quotas?program=solution");
+  await button(page, "Embed").click();
+  const bytes = await save(page, "Save the steps as GIF");
+  const decode = async (base64) => {
+    const data = Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0));
+    const decoder = new ImageDecoder({ data, type: "image/gif" });
+    await Promise.all([decoder.tracks.ready, decoder.completed]);
+    const { image } = await decoder.decode();
+    return { width: image.displayWidth, frames: decoder.tracks.selectedTrack.frameCount };
+  };
+  const { width, frames } = await page.evaluate(decode, bytes.toString("base64"));
+  expect(width).toBe(680);
+  expect(frames).toBeGreaterThan(5);
+}, LAPTOP);
+
+for (const title of ["Why a lock needs fencing tokens", "How Raft elects a leader", "How retries cause an outage"]) {
+  test(`on a phone, each figure of “${title}” shows its whole sentence`, async ({ page, open, allowProblem }) => {
+    // Chromium reports this if downloads overlap in a small cache. The page then asks again.
+    allowProblem(/ERR_CACHE_WRITE_FAILURE/);
+    await open("#/demos");
+    await link(page, title).click();
+    await expect(page.locator("h1")).toHaveText(title);
+    const figures = await page.locator("netsplit-demo[controls]").all();
+    expect(figures.length).toBeGreaterThanOrEqual(6);
+    for (const figure of figures) {
+      await figure.scrollIntoViewIfNeeded();
+      const frame = await frameOf(figure.locator("iframe:not([inert])"));
+      const sentence = frame.locator(":is([data-phase=reached], [data-phase=slider]) .figure-sentence");
+      await expect(sentence).toContainText(/\.$/);
+      expect(await sentence.evaluate((box) => box.scrollHeight - box.clientHeight)).toBeLessThanOrEqual(1);
+    }
+    expect(await page.locator("html").evaluate((root) => root.scrollWidth)).toBe(PHONE.viewport.width);
+  }, PHONE);
+}

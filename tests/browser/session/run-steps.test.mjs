@@ -1,0 +1,75 @@
+// Tests that the run of a task explains itself: its steps, its marks, and what it says about a viewer's faults.
+
+import { assertAccessible } from "../support/accessibility.mjs";
+import { labelProblems, runPicture } from "../support/drawing.mjs";
+import { FRAME_MS, MOVING, advance, takeOverFrames } from "../support/frames.mjs";
+import { expect, test } from "../support/harness.mjs";
+import { button, keys, link, openSession, part, playStep, says, seek, settled } from "../support/session.mjs";
+
+const COLUMN = { viewport: { width: 680, height: 600 } };
+const embed = (task, programs = "solution") => `#/${task}?program=${programs}&view=embed`;
+
+test.always("a run opens with a later moment, stops at the lesson's figure, and ends with what held", async ({ page, open }) => {
+  await openSession({ page, open }, embed("18-orchestration/resource-quotas"));
+  await expect(part(page, "preview")).toBeVisible();
+  await playStep(page);
+  await expect(part(page, "preview")).toHaveCount(0);
+  await expect(part(page, "step-result").locator("mark")).toHaveText(["ads", "video", "search"]);
+  await expect(runPicture(page).locator(".d-named")).toHaveCount(3);
+  expect(await labelProblems(page, runPicture(page))).toEqual([]);
+  await assertAccessible(page);
+  await playStep(page);
+  await says(page, "step-result", "All checks held in this run.");
+}, COLUMN);
+
+test("a solution leads to a program that fails beside it, and Back returns", async ({ page, open }) => {
+  await openSession({ page, open }, "#/01-messages/validate?program=solution");
+  await playStep(page);
+  await link(page, "Watch it beside a program that fails").click();
+  await expect(part(page, "side")).toHaveCount(2);
+  await page.goBack();
+  await expect(part(page, "side")).toHaveCount(0);
+});
+
+test("the run of a mistake says so, and ends at the failed check", async ({ page, open }) => {
+  await openSession({ page, open }, embed("06-elections/fencing-token", "mistake-token-not-compared"));
+  await expect(page.locator("h1")).toContainText("token not compared");
+  await playStep(page);
+  await says(page, "step-result", "A check fails.");
+}, COLUMN);
+
+test("a step of a long and idle run takes at most 15 seconds", async ({ page, open, context }) => {
+  await context.addInitScript(takeOverFrames);
+  await openSession({ page, open }, embed("05-counters/seq-kv-counter"));
+  await part(page, "proceed").click();
+  await settled(page);
+  const result = page.locator("[data-phase=reached]");
+  for (let ms = 0; ms < 15_000 && !(await result.count()); ms += FRAME_MS) await advance(page);
+  expect(await result.count()).toBe(1);
+  await says(page, "step-result", "All checks held");
+}, { ...COLUMN, ...MOVING });
+
+test("a caption is a sentence, and no JSON", async ({ page, open }) => {
+  await openSession({ page, open }, "#/01-messages/echo?program=solution");
+  await keys(page, "ArrowRight", "ArrowRight", "ArrowRight");
+  await expect(part(page, "caption")).toContainText(/echo/);
+  await expect(part(page, "caption")).not.toContainText(/[{}]/);
+});
+
+test("a fault that the task never tests gets one warning", async ({ page, open }) => {
+  await openSession({ page, open }, embed("25-time/lamport-clock"));
+  await seek(page, 0.5);
+  await keys(page, "1", "c");
+  await says(page, "session-problem", "No scenario of this task crashes a node.");
+  await button(page, "Close").click();
+  await keys(page, "2", "c");
+  await settled(page);
+  await expect(part(page, "session-problem")).toHaveCount(0);
+}, COLUMN);
+
+test("a lesson's figure opens with its caption, and shows the entries that it names", async ({ page, open }) => {
+  await open("#/07-consensus/commit-index");
+  await page.getByText("Open this run").first().click();
+  await expect(part(page, "caption").locator("mark")).toHaveText(["index 4", "n1", "entry 5"]);
+  await expect(runPicture(page).locator(".d-named")).toHaveCount(3);
+});
