@@ -84,7 +84,7 @@ fn read_link(link: &str) -> Result<(Rc<Demo>, String), String> {
 
 pub fn demo_heading(Demo { card, .. }: &Demo) -> Html {
     // A small figure in an article has no title, and the article's own address says who has made it.
-    let is_figure = is_framed() && PageView::current().figure_control().is_some();
+    let is_figure = PageView::current().figure_control().is_some() && is_framed();
     html! { <h1 id={HEADING_ID} tabindex="-1"><span>{ &card.title }</span>{ third_party_tag(card.is_third_party && !is_figure) }</h1> }
 }
 
