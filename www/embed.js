@@ -13,7 +13,8 @@ if (!customElements.get("netsplit-demo")) {
   const SITE = new URL("./", ownUrl).href;
   const PARAMETERS = ["file", "project", "program", "scenario", "beside", "stage", "step", "steps", "show", "seed", "speed", "accent", "controls", "session", "failure"];
   const SANDBOX = "allow-scripts allow-same-origin allow-downloads allow-popups allow-popups-to-escape-sandbox";
-  const [HEIGHT_MIN, HEIGHT_FIGURE, HEIGHT_DEFAULT, HEIGHT_MAX] = [240, 420, 600, 1200];
+  const HEIGHTS = { demo: { min: 320, usual: 600 }, figure: { min: 240, usual: 420 } };
+  const HEIGHT_MAX = 1200;
   const FIGURE_CONTROLS = ["play", "slider", "host"];
   const FILE_BYTES_MAX = 65536;
   // The first message of a frame can arrive this long after its `load` event.
@@ -126,8 +127,8 @@ if (!customElements.get("netsplit-demo")) {
       this.dispatchEvent(new CustomEvent("netsplit-step", { bubbles: true, detail: { step: Number(step), steps: Number(steps) } }));
     }
 
-    #usualHeight() {
-      return FIGURE_CONTROLS.includes(this.getAttribute("controls")) ? HEIGHT_FIGURE : HEIGHT_DEFAULT;
+    #heights() {
+      return FIGURE_CONTROLS.includes(this.getAttribute("controls")) ? HEIGHTS.figure : HEIGHTS.demo;
     }
 
     #theme() {
@@ -184,8 +185,8 @@ if (!customElements.get("netsplit-demo")) {
     }
 
     #update() {
-      const height = Number.parseInt(this.getAttribute("height"), 10) || (this.#preferredHeight ?? this.#usualHeight());
-      this.#frame.height = Math.round(Math.min(Math.max(height, HEIGHT_MIN), HEIGHT_MAX));
+      const height = Number.parseInt(this.getAttribute("height"), 10) || (this.#preferredHeight ?? this.#heights().usual);
+      this.#frame.height = Math.round(Math.min(Math.max(height, this.#heights().min), HEIGHT_MAX));
       this.#frame.title = this.title || `Netsplit: ${this.getAttribute("task") ?? this.getAttribute("demo") ?? this.getAttribute("src") ?? "a demo"}`;
       this.#postedTheme = this.#theme();
       this.#post({ type: "netsplit:theme", theme: this.#postedTheme });

@@ -142,6 +142,8 @@ pub struct Task {
     pub card: TaskCard,
     /// The concepts that the task teaches, in a few words each.
     pub concepts: Vec<String>,
+    /// The glossary's definitions of the first concepts, in Markdown. Only a scan of the whole course finds them.
+    pub definitions: Vec<String>,
     /// Hints are ordered from the most general to nearly the solution.
     pub hints: Vec<String>,
     /// The sources of the lesson.

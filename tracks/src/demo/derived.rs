@@ -39,6 +39,12 @@ pub fn derive_steps(task: &Task, runs: &[ProgramRun<'_>], extra: Option<Captione
     let extra = extra.filter(is_new);
     stops.extend(extra);
     stops.sort_by_key(|(moment, _)| *moment);
+    // A right program's picture shows what happens, and the terms say by which rule.
+    if matches!(runs, [run] if !run.has_failed()) && !task.definitions.is_empty() {
+        let ending = stops.len() - 1;
+        let (moment, _) = stops[ending.saturating_sub(1)];
+        stops.insert(ending, (moment, task.definitions.join(" ")));
+    }
     let step = |(moment, result)| DemoStep {
         stop_at: Some(moment),
         result,
