@@ -2,6 +2,7 @@
 import hashlib
 
 from lib.drawing import Run, sequence, unless_down
+from lib.replica_pictures import run_time
 from lib.run_queries import counted, delivered, down, last_body, last_delivered, of_type, running_and_crashed, variables
 
 BLOCK_BYTES, PACKET_BYTES, THRESHOLD = 16, 1000, 10
@@ -24,6 +25,7 @@ def chunk_copies(run: Run) -> dict:
     return {"kind": "table", "title": "Copies of each chunk", "rows": rows, "columns": columns, "notes": down(run)}
 
 
+@unless_down("n1")
 def namespace(run: Run) -> dict:
     """Draws the directory tree, with a path whose directory is missing in red."""
     paths = variables(run).get("tree", {})
@@ -42,10 +44,13 @@ def namespace(run: Run) -> dict:
     return {"kind": "tree", "title": "Namespace", "roots": roots}
 
 
-def placement(run: Run) -> dict:
+@unless_down("n1")
+def placement(run: Run) -> dict | str:
     """Draws the load of each server, and where the latest chunk went."""
     state, chosen = variables(run), last_body(run, "allocate_ok").get("servers") or []
     racks = state.get("racks", {})
+    if not racks:
+        return "n1 knows no chunk servers."
     tone = "solid" if len({racks.get(name) for name in chosen}) > 1 else "bad"
     rows = {}
     for name, rack in racks.items():
@@ -56,6 +61,7 @@ def placement(run: Run) -> dict:
     return {"kind": "table", "title": title, "rows": rows, "columns": ["rack", "chunks", "recent", "latest chunk"]}
 
 
+@unless_down("n1")
 def reports(run: Run) -> dict:
     """Draws each server's chunks beside what the master believes about that server."""
     master, rows = variables(run), {}
@@ -133,7 +139,8 @@ def chunk_versions(run: Run) -> dict:
             "data": {"label": counted(appended.count(server), "record"), "tone": tone},
         }
         if server in holders:
-            rows[server]["lease"] = {"label": "primary", "tone": "solid"} if server == holders[0] else "secondary"
+            until = f"until {run_time(run, 'n1', lease['end']):,} ms"
+            rows[server]["lease"] = {"label": "primary", "note": until, "tone": "solid"} if server == holders[0] else "secondary"
     return {"kind": "table", "title": f"Chunk {chunk}, saved version {saved}", "rows": rows, "columns": ["known version", "data", "lease"]}
 
 
@@ -166,6 +173,7 @@ def blocks(run: Run) -> dict:
     return {"kind": "table", "title": "Blocks on each disk", "rows": rows, "note": "A red block doesn't match its checksum."}
 
 
+@unless_down("n1")
 def references(run: Run) -> dict:
     """Draws which files refer to which chunks, and which chunks the master has declared garbage."""
     state = variables(run)
@@ -178,19 +186,22 @@ def references(run: Run) -> dict:
         nodes.append({"id": id, "label": path, "note": place, "tone": "solid" if place == "file" else "dashed"})
         edges += [[id, chunk] for chunk in chunks]
     used = {chunk for _, chunk in edges}
-    erased = [chunk for message in delivered(run, "heartbeat_ok") for chunk in message["body"]["garbage"] or []]
+    garbage = [chunk for message in delivered(run, "heartbeat_ok") for chunk in message["body"]["garbage"] or []]
     for chunk in sorted(used | {chunk for message in delivered(run, "begin_upload") for chunk in message["body"]["chunks"]}):
-        if chunk in erased:
-            nodes.append({"label": chunk, "layer": 1, "note": "deleted", "tone": "bad" if chunk in used else "faded"})
+        if chunk in garbage:
+            nodes.append({"label": chunk, "layer": 1, "note": "garbage", "tone": "bad" if chunk in used else "faded"})
         else:
             nodes.append({"label": chunk, "layer": 1, "note": None if chunk in used or not state.get("ready") else "orphan"})
     return {"kind": "graph", "title": "Files and their chunks" if state.get("ready") else "Safe mode", "nodes": nodes, "edges": edges}
 
 
-def utilization(run: Run) -> dict:
+@unless_down("n1")
+def utilization(run: Run) -> dict | str:
     """Draws how full each server is, and the threshold on both sides of the average."""
     state = variables(run)
     capacities, locations = state.get("capacities", {}), state.get("locations", {})
+    if not capacities:
+        return "n1 knows no chunk servers."
     used = {server: len([chunk for chunk in locations if server in locations[chunk]]) for server in capacities}
     average = 100 * sum(used.values()) / max(sum(capacities.values()), 1)
     bars = {}

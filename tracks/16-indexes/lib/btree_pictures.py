@@ -1,7 +1,7 @@
 """Pictures of B-trees and their pages on disk."""
 import json
 
-from lib.drawing import Run
+from lib.drawing import Run, unless_down
 from lib.run_queries import last_answered, variables
 
 MIN_KEYS, MAX_KEYS = 2, 4
@@ -45,6 +45,7 @@ def subtree(number: int, pages: dict, seen: list) -> dict:
     return {**item, "children": [subtree(child, pages, seen) for child in page.get("children", [])]}
 
 
+@unless_down("n1")
 def tree(run: Run) -> dict:
     """Draws the tree, with the pages that have too many or too few keys in red."""
     pages = current_pages(run)
@@ -75,7 +76,7 @@ def slots(run: Run) -> dict:
     return {"kind": "table", "title": "On disk", "rows": rows, "columns": columns, "notes": notes}
 
 
-def tree_and_slots(run: Run) -> list[dict]:
+def tree_and_slots(run: Run) -> list[dict | str]:
     """Draws the tree above its files."""
     return [tree(run), slots(run)]
 
@@ -106,6 +107,7 @@ def search_path(run: Run) -> dict | str:
     return {"kind": "tree", "title": f"The pages that {goal} needs", "roots": [root]}
 
 
+@unless_down("n1")
 def row_entries(run: Run) -> dict:
     """Draws the last rows beside their index entries, with those that don't match in red."""
     leaves = [page for page in current_pages(run).values() if page and "values" in page]

@@ -2,8 +2,8 @@
 import hashlib
 import json
 
-from lib.drawing import Run, unless_down
-from lib.run_queries import delivered, last_answered, lines_of, of_type, variables
+from lib.drawing import Run, crash_note, unless_down
+from lib.run_queries import delivered, down, last_answered, lines_of, of_type, variables
 
 STATES = ["ABSENT", "DELETE_ONLY", "WRITE_ONLY", "PUBLIC"]
 FIRST_ROWS = {1: "Oslo", 2: "Lima", 3: "Oslo", 4: "Lima"}  # The store of online-index-build begins with these.
@@ -11,10 +11,10 @@ FIRST_ROWS = {1: "Oslo", 2: "Lima", 3: "Oslo", 4: "Lima"}  # The store of online
 
 def hash_index(run: Run) -> dict:
     """Draws the latest records of the log, each beside the index entry that leads to it."""
-    index, rows, position = variables(run).get("index", {}), [], 0
+    index, rows, position = run.nodes.get("n1", {}).get("index", {}), [], 0
     for line in lines_of(run, "n1", "data"):
         length = len(line.encode()) + 1
-        row: dict = {"record on disk": {"label": line, "tone": "faded"}}
+        row: dict = {"record on disk": {"label": line, "tone": "faded" if "n1" in run.nodes else None}}
         for key, place in index.items():
             if isinstance(place, (tuple, list)) and len(place) == 2 and position <= place[0] < position + length:
                 tone = "solid" if tuple(place) == (position, length) else "bad"
@@ -24,7 +24,7 @@ def hash_index(run: Run) -> dict:
     return {"kind": "table", "title": "The log and its index", "rows": dict(rows[-7:]), "columns": ["record on disk", "index in memory"]}
 
 
-def buffer_pool(run: Run) -> list[dict]:
+def buffer_pool(run: Run) -> list[dict | str]:
     """Draws the frames and the pages on disk, with a page that is ahead of the synced log in red."""
     state, files = variables(run), run.files("n1")
     synced = state.get("synced_lsn", 0)
@@ -42,7 +42,7 @@ def buffer_pool(run: Run) -> list[dict]:
         tone = "bad" if page["lsn"] > synced else None
         stored["coins"][number], stored["LSN"][number] = {"label": page["balance"], "tone": tone}, {"label": page["lsn"], "tone": tone}
     return [
-        {"kind": "table", "title": "In memory", "rows": rows, "columns": list(rows["pins"])},
+        {"kind": "table", "title": "In memory", "rows": rows, "columns": list(rows["pins"])} if "n1" in run.nodes else "n1 is down.",
         {"kind": "table", "title": f"Pages on disk, with the log synced up to LSN {synced}", "rows": stored},
     ]
 
@@ -86,7 +86,7 @@ def stored_index(run: Run) -> tuple[dict, set]:
 
 def index_build(run: Run) -> list[dict]:
     """Draws each server's state, and the newest rows with their index entries."""
-    states = {name: variables(run, name).get("state", "ABSENT") for name in ["n1", "n2"]}
+    states = {name: run.nodes[name].get("state", "ABSENT") if name in run.nodes else None for name in ["n1", "n2"]}
     servers = {name: [{"label": each, "tone": "solid" if each == state else "faded"} for each in STATES] for name, state in states.items()}
     cities, entries = stored_index(run)
     missing = {"label": "missing", "tone": "bad" if set(states.values()) == {"PUBLIC"} else "dashed"}
@@ -97,7 +97,7 @@ def index_build(run: Run) -> list[dict]:
     columns = sorted(rows["entry"], key=lambda name: (len(name), name))[-5:]
     rows = {name: {column: row[column] for column in columns if column in row} for name, row in rows.items()}
     return [
-        {"kind": "cells", "title": "State of the index on each server", "rows": servers},
+        {"kind": "cells", "title": "State of the index on each server", "rows": servers, "notes": down(run)},
         {"kind": "table", "title": "The newest rows in the store", "rows": rows, "columns": columns},
     ]
 
@@ -107,11 +107,13 @@ def positions(key: str) -> list[int]:
     return sorted({byte % 64 for byte in hashlib.sha256(key.encode()).digest()[:3]})
 
 
-def counting_filter(run: Run) -> dict:
+def counting_filter(run: Run) -> dict | str:
     """Draws the keys and counters of the shard that was changed last, with a bit that the router lacks in red."""
     changes = [message for message in of_type(run, "put", "delete")[-40:] if message["arrived"] is not None][-4:]
     shard = changes[-1]["dest"] if changes else "n2"
-    own, bits = variables(run, shard), variables(run).get("summaries", {}).get(shard)
+    if shard in run.crashed:
+        return crash_note(run)
+    own, bits = variables(run, shard), run.nodes.get("n1", {}).get("summaries", {}).get(shard)
     recent = list({message["body"]["key"]: None for message in changes if message["dest"] == shard})[-2:]
     columns = sorted({at for key in recent for at in positions(key)})
     rows: dict = {}

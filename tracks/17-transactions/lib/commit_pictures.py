@@ -1,5 +1,5 @@
 """Pictures of atomic commit protocols: who has voted, who is in doubt, and who has decided what."""
-from lib.drawing import Run, sequence
+from lib.drawing import Run, sequence, unless_down
 from lib.run_queries import counted, delivered, down, last_delivered, lines_of, of_type, response_to, variables
 
 PARTICIPANTS, ACCEPTORS = ["n2", "n3", "n4"], ["n1", "n5", "n6"]
@@ -122,11 +122,13 @@ def exchange(run: Run, requests: list[dict], title: str) -> dict:
     return sequence(run, sorted(chosen, key=lambda message: message["sent"]), short_label, title)
 
 
-def protocol(run: Run) -> dict:
+def protocol(run: Run) -> dict | str:
     """Draws the messages between the coordinator and the participants in the latest payment."""
     txn = last_delivered(run, "pay").get("txn", 1)
-    picture = exchange(run, about(of_type(run, "prepare", "decide", "commit_one_phase"), txn), f"Messages of payment {txn}")
-    return {**picture, "notes": ROLES}
+    requests = about(of_type(run, "prepare", "decide", "commit_one_phase"), txn)
+    if not requests:
+        return f"n1 hasn't asked for votes on payment {txn}."
+    return {**exchange(run, requests, f"Messages of payment {txn}"), "notes": ROLES}
 
 
 def inquiries(run: Run) -> dict:
@@ -177,6 +179,7 @@ def accepted_votes(run: Run) -> dict:
     return {"kind": "table", "title": title, "rows": rows, "columns": PARTICIPANTS, "notes": notes}
 
 
+@unless_down("n3")
 def primary_lock(run: Run) -> dict:
     """Draws the lock and the newest version of each key of the latest transfer."""
     table, rows = variables(run, "n3"), {}

@@ -109,7 +109,7 @@ def reservations(run: Run) -> dict:
             if item["label"] == "reserve" and is_done(item):
                 item["tone"] = "bad"
     free = ", ".join(f"{item} {count}" for item, count in variables(run).get("stock", {}).items())
-    return {"kind": "cells", "title": "Requests in the order of arrival", "rows": rows, "note": f"Free pieces: {free}"}
+    return {"kind": "cells", "title": "Requests in the order of arrival", "rows": rows, "note": f"Free pieces: {free}" if "n1" in run.nodes else None}
 
 
 def choreography(run: Run) -> dict:

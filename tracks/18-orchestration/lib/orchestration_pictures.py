@@ -1,5 +1,5 @@
 """Pictures of instances on machines, and of the calls and jobs that an orchestrator watches."""
-from lib.drawing import Run, sequence
+from lib.drawing import Run, sequence, unless_down
 from lib.run_queries import counted, delivered, last_body, of_type, response_to, running_and_crashed, variables
 
 CAPACITIES = {"cpu": 10_000, "memory": 32_000}
@@ -27,6 +27,7 @@ def desired_state(run: Run) -> dict:
     return {"kind": "cells", "title": "Running instances", "rows": rows, "slots": wanted, "notes": notes}
 
 
+@unless_down("n1")
 def machine_records(run: Run) -> dict:
     """Draws the controller's record of each machine beside what really runs there."""
     def services(names: list[str]) -> str:
@@ -114,7 +115,8 @@ def attempts(run: Run) -> dict:
             tone = "solid" if answered else "dashed" if end == run.now and not calls[id]["reply"] else "faded"
             rows[f"call {id}"].append({"id": f"{id} {request['sent']}", "label": request["dest"], "from": request["sent"], "to": end, "tone": tone})
     notes = {f"call {id}": "ok" if "served_by" in response_to(call) else "failed" for id, call in calls.items() if call["reply"]}
-    note = f"Solid: responded. Faded: timed out. Tokens left: {variables(run).get('tokens', 0):.1f}"
+    note = "Solid: responded. Faded: timed out."
+    note += f" Tokens left: {variables(run).get('tokens', 0):.1f}" if "n1" in run.nodes else ""
     return {"kind": "intervals", "title": "Attempts that n1 has sent for each call", "rows": rows, "notes": notes, "note": note, "changes": False}
 
 
@@ -131,6 +133,7 @@ def rollout(run: Run) -> list[dict]:
     return [picture, {"kind": "table", "title": "Latest report", "rows": rows}] if rows else [picture]
 
 
+@unless_down("n1")
 def quotas(run: Run) -> dict:
     """Draws each tenant's GPUs, with a slot for each GPU of its quota."""
     state = variables(run)
@@ -146,6 +149,7 @@ def quotas(run: Run) -> dict:
     return {**picture, "note": f"Light GPUs are borrowed. Waiting: {waiting}"}
 
 
+@unless_down("n1")
 def workflow(run: Run) -> dict:
     """Draws the tasks with their states, and an arrow from each upstream task."""
     state = variables(run)

@@ -1,7 +1,7 @@
 """Pictures of queues, and of which worker runs which job when."""
 from lib.drawing import Run, sequence, unless_down
 from lib.replica_pictures import run_time
-from lib.run_queries import delivered, down, of_type, response_to, variables
+from lib.run_queries import delivered, down, of_type, response_to, started_at, variables
 
 AGING_MS, LEASE_MS, MACHINES = 200, 400, 8
 POOL = {"cpu": 9, "memory": 18}
@@ -21,9 +21,10 @@ def aging(run: Run) -> dict:
     bars = {job["name"]: {"value": round(value, 1), "color": job["priority"]} for value, job in ranked}
     started = ", ".join(message["body"]["job"] for message in delivered(run, "run")[-3:]) or "nothing"
     picture = {"kind": "chart", "title": "Effective priority of the waiting jobs", "bars": bars, "lines": {"urgent": 5}}
-    return {**picture, "note": f"Started last: {started}", "changes": False}
+    return {**picture, "note": f"Priorities at {run.now:,.0f} ms. Started last: {started}", "changes": False}
 
 
+@unless_down("n1")
 def feedback_queues(run: Run) -> dict:
     """Draws the running jobs and the three queues."""
     state = variables(run)
@@ -36,7 +37,7 @@ def feedback_queues(run: Run) -> dict:
 def leases(run: Run) -> dict:
     """Draws the latest leases until their expiry, and the results that workers have reported."""
     # A restart of n1 reuses tokens, so a token counts only together with its job.
-    current = [(name, job["token"]) for name, job in variables(run).get("leased", {}).items()]
+    current = [(name, job["token"]) for name, job in run.nodes.get("n1", {}).get("leased", {}).items()]
     grants, news = of_type(run, "run"), delivered(run, "extend", "ran")
     accepted = [(message["body"].get("job"), message["body"].get("token")) for message in of_type(run, "done")]
     # A long job stays in the picture while many short ones pass.
@@ -56,6 +57,7 @@ def leases(run: Run) -> dict:
     return {"kind": "intervals", "title": "Leases that n1 has sent, with their tokens", "rows": rows, "notes": down(run), "lines": {"now": run.now}}
 
 
+@unless_down("n1")
 def shares(run: Run) -> dict:
     """Draws each tenant's share of both resources, with its dominant share solid."""
     rows: dict = {"CPU": [], "memory": []}
@@ -120,6 +122,7 @@ def cron_slots(run: Run) -> dict:
     return {"kind": "table", "title": "Runs per slot", "rows": rows, "columns": list(columns.values()), "note": "Solid: saved. Dashed: started, but not saved."}
 
 
+@unless_down("n1")
 def claims(run: Run) -> dict:
     """Draws each job's claim piece by piece, in red if all jobs wait for each other."""
     state = variables(run)
@@ -158,6 +161,7 @@ def build_schedule(run: Run) -> dict | str:
     return {"kind": "intervals", "title": "Jobs on three workers", "rows": rows, "note": "Solid: part of a chain of dependent jobs."}
 
 
+@unless_down("n1")
 def ranks(run: Run) -> dict:
     """Draws compile and the jobs that wait for it, with their estimates and ranks."""
     state = variables(run)
@@ -191,7 +195,7 @@ def machine_plan(run: Run) -> dict:
             reports.remove(report)
         end = (report["arrived"] or report["sent"]) if report else start + sizes[name]["limit_ms"]
         add(name, start, end, None if report else "solid")
-    for head in [job for job in variables(run).get("queue", [])[:1] if job["machines"] <= MACHINES]:
+    for head in [job for job in run.nodes.get("n1", {}).get("queue", [])[:1] if job["machines"] <= MACHINES]:
         start = max(run.now, sorted(free_from(row) for row in rows.values())[head["machines"] - 1])
         add(head["name"], start, start + head["limit_ms"], "dashed")
     rows = {machine: [bar for bar in row if bar["to"] > run.now - 600] for machine, row in rows.items()}
@@ -211,7 +215,7 @@ def deques(run: Run) -> dict:
     rows = {}
     for name, state in sorted(run.nodes.items()):
         rows[name] = [{"label": job, "tone": "solid" if job in stolen.get(name, []) else None} for job in state.get("jobs", [])]
-    notes = {name: f"{state.get('scanned', 0)} done" for name, state in sorted(run.nodes.items())}
+    notes = {name: f"{state.get('scanned', 0)} done" + (" since restart" if started_at(run, name) else "") for name, state in sorted(run.nodes.items())}
     picture = {"kind": "cells", "title": "Folders in each deque", "rows": rows, "notes": notes, "slots": 7}
     return {**picture, "heads": ["oldest"], "note": "Solid: stolen from another node."}
 
@@ -231,7 +235,7 @@ def task_attempts(run: Run) -> dict:
         elif bars.get(key, {}).get("tone") == "dashed":
             bars[key].update({"to": message["sent"], "tone": "solid" if kind == "result" else "faded"})
             bars[key]["label"] += ", killed" if kind == "kill" else ""
-    for task, tries in variables(run).get("running", {}).items():
+    for task, tries in run.nodes.get("n1", {}).get("running", {}).items():
         for attempt in [attempt for attempt in tries if (attempt["worker"], task) in bars and attempt["progress"]]:
             bars[attempt["worker"], task]["label"] += f", {attempt['progress']:.0%}"
     for bar in [bar for bar in bars.values() if bar["tone"] == "dashed" and run.now - bar["from"] < run.now / 4]:
@@ -247,13 +251,15 @@ def locality(run: Run) -> dict:
     lost = [message["body"]["task"] for message in of_type(run, "run") if message["lost"]]
     for message in delivered(run, "submit"):
         row = rows[message["body"]["job"]] = []
+        is_forgotten = "n1" in run.crashed or message["arrived"] < started_at(run, "n1")
         for task, hosts in message["body"]["tasks"]:
             worker, block = workers.get(task), f"data: {' '.join(hosts)}"
             if worker:
                 level = min(0 if host == worker else 1 if host[0] == worker[0] else 2 for host in hosts)
                 row.append({"id": task, "label": f"on {worker}", "note": block, "tone": ["solid", None, "marked"][level]})
             else:
-                row.append({"id": task, "label": "lost" if task in lost else "waits", "note": block, "tone": "faded" if task in lost else "dashed"})
+                label = "lost" if task in lost else "not started" if is_forgotten else "waits"
+                row.append({"id": task, "label": label, "note": block, "tone": "dashed" if label == "waits" else "faded"})
     skipped = [job for job in run.nodes.get("n1", {}).get("jobs", []) if job["skipped_at"] is not None]
     notes = {job["name"]: f"skipped at {run_time(run, 'n1', job['skipped_at'])}" for job in skipped}
     note = "Solid: local. Light: same rack. Amber: other rack."

@@ -1,7 +1,7 @@
 """Pictures of data and servers in the middle of a migration."""
 from lib.drawing import Run
 from lib.replica_pictures import run_time
-from lib.run_queries import counted, delivered, last_body, of_type, response_to, running_and_crashed, variables
+from lib.run_queries import counted, delivered, last_body, of_type, response_to, running_and_crashed, started_at, variables
 
 STORES = ["old-store", "new-store"]
 PHASE_COLORS = {"dual": "blue", "hold": "orange", "hold-new": "purple", "new": "green"}
@@ -119,7 +119,7 @@ def proxy_phases(run: Run) -> dict:
     start = max(min(changes) - 15, 0) if changes else 0
     end = max(changes) + 15 if current == [3, 3] else run.now
     for proxy, row in rows.items():
-        row[-1]["tone"] = "bad" if current and current[-1] - current[0] > 1 else "solid"
+        row[-1]["tone"] = "faded" if proxy in run.crashed else "bad" if current and current[-1] - current[0] > 1 else "solid"
         for bar, until in zip(row, [bar["from"] for bar in row[1:]] + [end]):
             bar.update({"id": f"{proxy} {bar['from']}", "from": max(bar["from"], start), "to": until, "color": PHASE_COLORS.get(bar["label"])})
             if bar is not row[-1] and until - bar["from"] < (end - start) / 8:
@@ -177,7 +177,7 @@ def releases(run: Run) -> dict:
     rows = {}
     for name, own in states.items():
         rows[name] = {"release": {"label": "stopped", "tone": "faded"}}
-        if own.get("release"):
+        if own.get("release") and name in run.nodes:
             rows[name] = {column: {"label": number, "color": number} for column, number in {"release": own["release"], **own["state"]}.items()}
             rows[name]["release"]["tone"] = "bad" if own["release"] < newest else "solid"
     step = last_body(run, "validate", "fence", "activate")
@@ -216,12 +216,13 @@ def shadow_calls(run: Run) -> list[dict]:
         bar = call_bar(run, call, f"{call['body']['method']} {call['body']['path']}" if call["dest"] == "n1" else "")
         rows[call["dest"]].append({**bar, "tone": "solid"} if call["dest"] == "n1" and bar["tone"] != "faded" else {**bar, "to": min(bar["to"], bar["from"] + 300)})
     rows = {"client waits" if name == "n1" else name: row for name, row in rows.items()}
-    state = variables(run)
+    state = run.nodes.get("n1", {})
     keys = list({**state.get("noise", {}), **state.get("raw", {})})[-3:]
     counts = {row: {" ".join(key): state[name].get(key, 0) for key in keys} for row, name in [("candidate", "raw"), ("secondary", "noise")]}
     notes = {name: "not asked" for name, row in rows.items() if calls and not row}
     pictures = [{"kind": "intervals", "title": "The latest request", "rows": rows, "notes": notes, "changes": False}]
-    return pictures + ([{"kind": "table", "title": "Differences from the primary", "rows": counts}] if keys else [])
+    title = "Differences from the primary" + (", since n1's restart" if started_at(run, "n1") else "")
+    return pictures + ([{"kind": "table", "title": title, "rows": counts}] if keys else [])
 
 
 def flag_copies(run: Run) -> dict:

@@ -1,5 +1,5 @@
 # Pictures of the histories of Zab and etcd: state changes, epochs, revisions and leases.
-from lib.drawing import Run
+from lib.drawing import Run, unless_down
 from lib.replica_pictures import having, run_time
 from lib.run_queries import down
 
@@ -21,7 +21,7 @@ def state_changes(run: Run) -> dict:
     items = [change_item(change) for change in states.get("n1", {}).get("outstanding", {}).values()]
     outstanding = ", ".join([f"{item['label']} {item.get('note')}" for item in items]) or "nothing"
     picture = {"kind": "logs", "title": "State changes", "rows": rows, "commit": commit, "notes": notes, "unit": "zxid"}
-    return {**picture, "note": f"Solid changes are delivered. Outstanding on n1: {outstanding}."}
+    return {**picture, "note": "Solid changes are delivered." + (f" Outstanding on n1: {outstanding}." if "n1" in run.nodes else "")}
 
 
 def epochs(run: Run) -> dict:
@@ -45,6 +45,7 @@ def epochs(run: Run) -> dict:
     }
 
 
+@unless_down("n1")
 def revisions(run: Run) -> dict:
     """Draws n1's keys with their three numbers. Keys that changed in one revision share a colour."""
     state, rows = having(run, "revision").get("n1", {"store": {}, "revision": 1}), {}
@@ -71,7 +72,7 @@ def leases(run: Run) -> list:
                 {"label": label, "from": start, "to": end, "color": lease, "tone": tone, "id": lease}
             ]
     rows = {}
-    for name, state in states.items():
+    for name, state in [pair for pair in states.items() if pair[0] in run.nodes]:
         rows[name] = {}
         for key in sorted(state["store"])[:6]:
             lease = state["lease_of"].get(key)
@@ -102,7 +103,7 @@ def stream(run: Run) -> dict:
         "first": first,
         "unit": "revision",
     }
-    if not controller or not servers:
+    if not controller or not servers or "controller" in run.crashed:
         return picture
     newest = max(servers.values(), key=lambda state: state["revision"])
     pods = {key: kv["value"] for key, kv in newest["store"].items() if key.startswith("pods/")}

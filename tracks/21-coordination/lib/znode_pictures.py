@@ -1,6 +1,6 @@
 # Pictures of ZooKeeper and its recipes: znodes, sessions, watches, locks and barriers.
 from lib.call_pictures import timeline
-from lib.drawing import Run
+from lib.drawing import Run, unless_down
 from lib.replica_pictures import having, recent, run_time
 from lib.run_queries import down
 
@@ -98,6 +98,7 @@ def versions(run: Run) -> dict:
     }
 
 
+@unless_down("n1")
 def sessions(run: Run) -> dict:
     """Draws each session's timeout, from its last request on."""
     found, rows = run.nodes.get("n1", {}).get("sessions", {}), {}
@@ -105,7 +106,7 @@ def sessions(run: Run) -> dict:
         session = op["request"].get("session") or (op["response"] or {}).get("session")
         if session and op["response"] and op["response"]["type"] != "error":
             item = {
-                "label": "timeout" if session in found or run.crashed else "ended",
+                "label": "timeout" if session in found else "ended",
                 "from": op["start"],
                 "to": op["start"] + SESSION_MS,
                 "tone": None if session in found else "faded",
@@ -128,7 +129,6 @@ def sessions(run: Run) -> dict:
         "title": "1,000 ms from each session's last request",
         "rows": rows,
         "lines": {"now": int(run.now)},
-        "note": "The server n1 is down." if run.crashed else "",
     }
 
 
@@ -225,7 +225,7 @@ def leadership(run: Run) -> dict:
 def registry(run: Run) -> dict:
     """Draws each instance's session beside the owner of its znode, and what the gateway does with it."""
     states, znodes, rows = having(run, "instances"), owners(server(run)), {}
-    gateway = states.get("gateway")
+    gateway = None if "gateway" in run.crashed else states.get("gateway")
     for name in [name for name in states if name != "gateway"]:
         session, owner = states[name]["session"] if name in run.nodes else None, znodes.get(f"/payments/{name}")
         rows[name] = {

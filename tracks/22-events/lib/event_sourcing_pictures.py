@@ -1,7 +1,7 @@
 """Pictures of event streams, and of the models that nodes compute from them."""
 import json
 
-from lib.drawing import Run, sequence
+from lib.drawing import Run, sequence, unless_down
 from lib.replica_pictures import run_time
 from lib.run_queries import counted, delivered, last_body, last_exchange, lines_of, of_type, response_to, variables
 
@@ -123,7 +123,8 @@ def streams(run: Run) -> dict:
             rows[name].append({**item, "tone": "bad"} if is_stale else item)
     request, response = last_exchange(run, "append")
     is_synced = all([commit[name] + 1 == first[name] + len(rows[name]) for name in rows])
-    note = conflict_note(request, response) or (None if is_synced else "Dashed events aren't synced yet.")
+    unsynced = "Dashed events aren't synced yet." if "n1" in run.nodes else "Dashed events weren't synced before the crash."
+    note = conflict_note(request, response) or (None if is_synced else unsynced)
     return {"kind": "logs", "title": "Events by stream", "rows": rows, "first": first, "commit": commit, "unit": "revision", "note": note}
 
 
@@ -143,6 +144,7 @@ def projection(run: Run) -> dict:
     return {**progress("Positions in the log", positions), "note": note if state else "n1 is down."}
 
 
+@unless_down("n1")
 def rebuild(run: Run) -> dict:
     """Draws the positions of the live model, and of the model that a rebuild fills."""
     live, calls = variables(run).get("live", {}), delivered(run, "rebuild")[-1:]

@@ -1,8 +1,8 @@
 """Pictures of MapReduce jobs: their pairs, partitions, tasks and output files."""
 import json
 
-from lib.drawing import Run
-from lib.run_queries import counted, delivered, of_type, response_to, variables
+from lib.drawing import Run, unless_down
+from lib.run_queries import counted, delivered, of_type, response_to, started_at, variables
 
 
 def word_counts(run: Run) -> dict:
@@ -37,6 +37,7 @@ def runs(run: Run) -> dict:
     return {"kind": "table", "title": "The keys in each mapper's runs", "rows": rows, "notes": notes}
 
 
+@unless_down("n1")
 def task_states(run: Run) -> dict:
     """Draws the coordinator's tasks with their states and workers."""
     rows = {"map": [], "reduce": []}
@@ -51,7 +52,7 @@ def task_states(run: Run) -> dict:
     return {"kind": "cells", "title": "Tasks and their workers, as the coordinator sees them", "rows": rows, "note": note}
 
 
-def tasks_and_files(run: Run) -> list[dict]:
+def tasks_and_files(run: Run) -> list[dict | str]:
     """Draws the tasks, and the number of lines in the output files and the temporary files."""
     lines = {}
     for message in delivered(run, "append", "rename"):
@@ -72,4 +73,6 @@ def partition_sizes(run: Run) -> dict:
     """Draws how many records each reducer has got, and the split points between them."""
     bars = {name: state.get("size", 0) for name, state in sorted(run.nodes.items()) if name != "n1"}
     points = "  ".join([json.dumps(point) for point in variables(run).get("points", [])])
-    return {"kind": "chart", "title": "Records per reducer", "bars": bars, "note": f"Split points: {points or 'none yet'}"}
+    missing = "none since n1's restart" if started_at(run, "n1") else "none yet"
+    note = f"Split points: {points or missing}" if "n1" in run.nodes else None
+    return {"kind": "chart", "title": "Records per reducer", "bars": bars, "note": note}

@@ -1,9 +1,9 @@
 """Pictures of stream jobs: their queues, windows, barriers and transactions."""
 import json
 
-from lib.drawing import Run
+from lib.drawing import Run, unless_down
 from lib.replica_pictures import run_time
-from lib.run_queries import counted, delivered, of_type, variables
+from lib.run_queries import counted, delivered, of_type, started_at, variables
 
 SOURCES = ["s1", "s2", "s3"]
 CREDITS = 10
@@ -17,6 +17,12 @@ def since_restart(run: Run, *types: str) -> list[dict]:
     return received + [message for message in of_type(run, *types) if message["src"] == "n1" and message["sent"] >= start]
 
 
+def restart_words(run: Run) -> str:
+    """Returns the words that limit a statement about n1 to the time since its restart, if it has had one."""
+    return " since its restart" if started_at(run, "n1") else ""
+
+
+@unless_down("n1")
 def queues(run: Run) -> dict:
     """Draws the words for which n1 has no ack yet, in one slot per credit."""
     words = {name: [] for name in ["n2", "n3", "n4"]}
@@ -27,7 +33,8 @@ def queues(run: Run) -> dict:
         waiting = sent[acks.count(name) :]
         rows[name] = waiting[:CREDITS] + [{**item, "tone": "bad"} for item in waiting[CREDITS:]]
     notes = {name: counted(count, "credit") for name, count in variables(run).get("credits", {}).items()}
-    return {"kind": "cells", "title": "Words that n1 has sent without an ack, one per cell", "rows": rows, "notes": notes, "slots": CREDITS}
+    title = f"Words that n1 has sent{restart_words(run)} without an ack, one per cell"
+    return {"kind": "cells", "title": title, "rows": rows, "notes": notes, "slots": CREDITS}
 
 
 def window_sums(run: Run, source_times: dict[str, int], source_note: str, watermark: int) -> dict:
@@ -49,6 +56,7 @@ def window_sums(run: Run, source_times: dict[str, int], source_note: str, waterm
     }
 
 
+@unless_down("n1")
 def tumbling(run: Run) -> dict:
     """Draws n1's windows, and the latest watermark of each source."""
     times = {source: -1 for source in SOURCES}
@@ -57,16 +65,18 @@ def tumbling(run: Run) -> dict:
     return window_sums(run, times, "watermark", min(times.values()))
 
 
+@unless_down("n1")
 def estimated(run: Run) -> dict:
     """Draws n1's windows, the newest event of each source, and the watermark that n1 derives from them."""
     state = variables(run)
     picture = window_sums(run, state.get("newest", {}), "newest", state.get("watermark", -1))
     for source, heard_at in state.get("heard_at", {}).items():
-        if "n1" in run.nodes and run.clock("n1") - heard_at >= 3000:
+        if run.clock("n1") - heard_at >= 3000:
             picture["notes"][source] = "idle"
-    return {**picture, "note": f"Solid windows have fired. n1 has dropped {counted(state.get('dropped', 0), 'event')}."}
+    return {**picture, "note": f"Solid windows have fired. n1 has dropped {counted(state.get('dropped', 0), 'event')}{restart_words(run)}."}
 
 
+@unless_down("n1")
 def panes(run: Run) -> dict:
     """Draws the panes in memory, and under them the next windows that will fire."""
     state, rows = variables(run), {}
@@ -88,6 +98,7 @@ def listed(counts: dict[str, int]) -> str:
     return ", ".join([f"{key} {count}" for key, count in counts.items()]) or "none"
 
 
+@unless_down("n1")
 def alignment(run: Run) -> dict:
     """Draws what n1 has received from each source, where an event that was counted behind an unaligned barrier is wrong."""
     state = variables(run)
@@ -109,7 +120,8 @@ def alignment(run: Run) -> dict:
     if saved:
         note += f" Checkpoint {last} has saved {listed(json.loads(saved.decode()))}."
     return {
-        "kind": "cells", "title": "Messages that n1 has received, by source", "rows": {source: items[-6:] for source, items in rows.items()},
+        "kind": "cells", "title": f"Messages that n1 has received{restart_words(run)}, by source",
+        "rows": {source: items[-6:] for source, items in rows.items()},
         "notes": {source: "blocked" for source in sorted(state.get("blocked", []))}, "note": note,
     }
 

@@ -3,7 +3,7 @@ import json
 import math
 from typing import Any
 
-from lib.drawing import Run
+from lib.drawing import Run, unless_down
 from lib.replica_pictures import run_time
 from lib.run_queries import counted, delivered, down, last_exchange, lines_of, of_type, response_to, running_and_crashed, variables
 
@@ -174,6 +174,7 @@ def copies(run: Run) -> dict:
     return {"kind": "table", "title": "The copies of the shard", "rows": rows, "columns": ["in sync"] + ids, "notes": {**notes, **down(run)}, "note": note}
 
 
+@unless_down("n1")
 def segment_contents(run: Run) -> dict:
     """Draws the segments and the buffer, where a document that is live in two segments is wrong."""
     state, rows = variables(run), {}
@@ -185,6 +186,6 @@ def segment_contents(run: Run) -> dict:
             for id, text in segment["texts"].items()
         ]
     rows["buffer"] = [{"label": id, "note": "(delete)" if text is None else text, "tone": "dashed"} for id, text in state.get("buffer", {}).items()]
-    merges = delivered(run, "merge")[-1:] if "n1" in run.nodes else []
+    merges = delivered(run, "merge")[-1:]
     is_merging = any([not merge["reply"] and merge["arrived"] >= run_time(run, "n1", 0) for merge in merges])
     return {"kind": "cells", "title": "Segments and the buffer", "rows": rows, "note": "A merge is running." if is_merging else query_note(run)}

@@ -3,7 +3,7 @@ from typing import Any, Callable
 
 from lib.drawing import Run, bars, sequence, unless_down
 from lib.replica_pictures import run_time
-from lib.run_queries import delivered, down, of_type, running_and_crashed
+from lib.run_queries import delivered, down, of_type, running_and_crashed, started_at
 
 # The type of the message that causes each kind of event.
 CAUSES = {"event": "event", "send": "tell", "receive": "note", "refuse": "note"}
@@ -173,13 +173,14 @@ def chat(run: Run) -> dict:
         return [{"label": post["text"], "note": post["author"], "color": post["author"], "tone": tone} for post in posts[-5:]]
 
     states = running_and_crashed(run)
-    rows = {name: items(state.get("timeline", []), None) + items(state.get("held", []), "dashed") for name, state in states.items()}
+    held = {name: run.nodes.get(name, {}).get("held", []) for name in states}
+    rows = {name: items(state.get("timeline", []), None) + items(held[name], "dashed") for name, state in states.items()}
     timelines = {name: [(post["author"], str(post["text"])) for post in state.get("timeline", [])] for name, state in states.items()}
     for name, posts in timelines.items():
         for item, place in zip(rows[name], range(max(0, len(posts) - 5), len(posts))):
             if is_misplaced(posts[:place + 1], timelines):
                 item["tone"] = "bad"
-    note = "Dashed posts are held back." if any(state.get("held") for state in states.values()) else None
+    note = "Dashed posts are held back." if any(held.values()) else None
     picture = {"kind": "cells", "title": "Posts in the order of delivery", "rows": rows, "note": note}
     return {**picture, "notes": down(run)} if run.crashed else picture
 
@@ -233,9 +234,12 @@ def markers(run: Run) -> dict:
     for name, state in running_and_crashed(run).items():
         for id, recording in list(state.get("recordings", {}).items())[-1:]:
             sent = [message["sent"] for message in chosen if message["src"] == name and message["body"].get("id") == id]
+            sent = [at for at in sent if at >= started_at(run, name)]
             picture["rows"][name] = [{"label": f"records {recording['balance']}", "at": at, "color": "purple"} for at in sent[:1]]
             in_flight += [f"{amount} to {name}" for amount in recording["in_flight"]]
-    return {**picture, "note": "Recorded in flight: " + (", ".join(in_flight[-6:]) or "nothing")}
+    restarted = [name for name in sorted(run.nodes) if started_at(run, name)]
+    scope = f" (on {', '.join(restarted)} only since the restart)" if restarted else ""
+    return {**picture, "note": f"Recorded in flight{scope}: " + (", ".join(in_flight[-6:]) or "nothing")}
 
 
 def siblings(run: Run) -> dict:
@@ -243,10 +247,10 @@ def siblings(run: Run) -> dict:
     states = running_and_crashed(run)
     key = min([key for state in states.values() for key in state.get("entries", {})], default="")
     rows, notes = {}, {}
-    for name, state in states.items():
-        entry = state.get("entries", {}).get(key, {"siblings": {}, "context": {}})
+    for name in states:
+        entry = run.nodes.get(name, {}).get("entries", {}).get(key, {"siblings": {}, "context": {}})
         rows[name] = [{"label": value, "note": f"({dot[0]}, {dot[1]})", "color": dot[0]} for dot, value in sorted(entry["siblings"].items())]
-        notes[name] = vector_text(entry["context"], list(states))
+        notes[name] = vector_text(entry["context"], list(states)) if name in run.nodes else "down"
     note = f"Beside each replica stands its context [{' '.join(states)}]."
     return {"kind": "cells", "title": f"Siblings of {key or 'a key'}, with their dots", "rows": rows, "notes": notes, "slots": 2, "note": note}
 
@@ -254,10 +258,10 @@ def siblings(run: Run) -> dict:
 def key_versions(run: Run) -> dict:
     """Draws the versions of each key at their timestamps, and the timestamp of the latest snapshot."""
     rows = {}
-    for state in running_and_crashed(run).values():
+    for name, state in running_and_crashed(run).items():
         for key, versions in state.get("versions", {}).items():
             rows[key] = [{"label": value, "from": stamp[0]} for stamp, value in versions[-4:]]
-        for key, stamp in state.get("pending", []):
+        for key, stamp in state.get("pending", []) if name in run.nodes else []:
             rows.setdefault(key, []).append({"label": "saving", "from": stamp[0], "tone": "dashed"})
     reads = [operation["request"]["stamp"] for operation in run.operations[-6:] if operation["request"].get("type") == "read_at"]
     lines = {"snapshot": reads[-1][0]} if reads else {}

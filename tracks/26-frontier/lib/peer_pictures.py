@@ -109,14 +109,14 @@ def quorum_messages(run: Run) -> dict:
     return sequence(run, recent(run, "put", "put_ok", "write", "write_ok")[:8], title="A write with W = 2")
 
 
-def merkle_comparison(run: Run) -> dict:
+def merkle_comparison(run: Run) -> dict | str:
     """Draws the hashes that the latest repair has compared, and marks those that differ."""
     requests = [message for message in recent(run, "hashes") if message["arrived"] is not None]
     starts = [index for index, message in enumerate(requests) if message["body"]["indexes"] == [0]]
     requests = requests[starts[-1] :] if starts else []
     # A node that has restarted no longer has the tree that was compared.
     if requests and any([name in run.nodes and run_time(run, name, 0) > requests[0]["sent"] for name in (requests[0]["src"], requests[0]["dest"])]):
-        requests = []
+        return "A replica has restarted since the last comparison."
     asked = {index for message in requests for index in message["body"]["indexes"]}
     trees = [variables(run, requests[0][end]).get("cached_tree") for end in ("src", "dest")] if requests else []
 

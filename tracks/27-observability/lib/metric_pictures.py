@@ -2,9 +2,9 @@
 from typing import Any
 
 from lib.call_pictures import is_ok, result, strip, waterfall
-from lib.drawing import Run
+from lib.drawing import Run, unless_down
 from lib.replica_pictures import run_time
-from lib.run_queries import counted, delivered, down, of_type, response_to, running_and_crashed, variables
+from lib.run_queries import counted, delivered, down, of_type, response_to, running_and_crashed, started_at, variables
 
 
 def answered(run: Run, kind: str) -> list[dict]:
@@ -28,12 +28,13 @@ def periods(values: list[tuple]) -> list[dict]:
     return found
 
 
+@unless_down("n1")
 def counter_samples(run: Run) -> list[dict] | str:
     """Draws the stored samples with the resets of the queried target, and the results of the last queries."""
     stored = variables(run).get("series", {})
     series = {name: [[sample["at"] / 1000, sample["value"]] for sample in samples] for name, samples in stored.items() if samples}
     if not series:
-        return "n1 has no samples yet."
+        return "n1 has stored no samples since its restart." if started_at(run, "n1") else "n1 has no samples yet."
     queries = answered(run, "query")
     target = queries[-1]["request"]["target"] if queries else list(series)[0]
     points, results = series.get(target, []), []
@@ -47,6 +48,7 @@ def counter_samples(run: Run) -> list[dict] | str:
     return [chart, strip(f"Results for {target}", results)] if results else [chart]
 
 
+@unless_down("n1")
 def merged_histogram(run: Run) -> dict | str:
     """Draws the collected histograms and their sum, and marks the bucket that holds the rank of the last query."""
     state, collects = variables(run), delivered(run, "collect")
@@ -72,6 +74,7 @@ def merged_histogram(run: Run) -> dict | str:
     return picture
 
 
+@unless_down("n1")
 def archive_slots(run: Run) -> dict | str:
     """Draws the ring buffers of the latest metric, with the buckets that the last query has read in solid."""
     done = [op for op in run.operations[-2:] if op["response"]]
@@ -85,7 +88,7 @@ def archive_slots(run: Run) -> dict | str:
             is_read = bucket and archive["step"] == step and bucket["start"] in read
             row.append({"label": bucket["start"], "note": bucket["peak"], "tone": "solid" if is_read else None} if bucket else None)
     if not rows:
-        return "n1 has no points yet."
+        return "n1 has stored no points of the latest metric since its restart." if started_at(run, "n1") else "n1 has no points yet."
     title = f"Buckets of {request['metric']}: the start, and below it the peak"
     picture = {"kind": "cells", "title": title, "rows": rows, "changes": False}
     if step:
@@ -111,11 +114,14 @@ def alert_states(run: Run) -> dict | str:
             states.append((second, second + 1, None if state == "inactive" else state))
         rows[f"no {metric}" if limit is None else f"{metric} > {limit}"] = [{**period, "label": ""} for period in periods(holds)]
         rows[name] = [{**period, "label": "", "tone": "solid" if period["label"] == "firing" else "dashed"} for period in periods(states)]
+    if not rows:
+        return "n1 has no rules."
     span = [int(reports[0]["start"] // 1000), max(8, int(reports[-1]["start"] // 1000) + 1)]
     note = "An alert is dashed while pending, and solid while firing."
     return waterfall("Conditions and their alerts, as n1 sees them", rows, unit="s", span=span, note=note)
 
 
+@unless_down("n1")
 def burn_rates(run: Run) -> dict | str:
     """Draws both windows of the rule that is closest to paging, and the minutes in which n1 paged."""
     state, sums = variables(run), [(0, 0)]
@@ -132,7 +138,7 @@ def burn_rates(run: Run) -> dict | str:
     limit, long, short = max(state["PAGE_RULES"], key=lambda rule: rate(newest, rule[1]) / rule[0])
     minutes, decisions, reported, was_paging = range(max(1, newest - 110), newest + 1), [], 0, False
     # A decision holds until the next report. The history begins with n1's last start.
-    began = run_time(run, "n1", 0) if "n1" in run.nodes else 0
+    began = run_time(run, "n1", 0)
     for report in [report for report in delivered(run, "report") if report["arrived"] >= began]:
         start, reported = reported, reported + len(report["body"]["minutes"])
         if was_paging and reported > minutes[0]:
@@ -145,6 +151,7 @@ def burn_rates(run: Run) -> dict | str:
     return {**chart, "bands": periods(decisions), "note": note if state.get("paging") else f"n1 doesn't page after minute {newest}."}
 
 
+@unless_down("n1")
 def alert_groups(run: Run) -> dict | str:
     """Draws the firing alerts of each group, in solid if the pager has confirmed them."""
     groups, rows, notes = variables(run).get("groups", {}), {}, {}
@@ -155,7 +162,7 @@ def alert_groups(run: Run) -> dict | str:
             tone = "solid" if fingerprint in group["notified"] else "dashed"
             rows[name].append({"id": f"{name} {fingerprint}", "label": labels.get("instance"), "tone": tone})
         is_inhibited = key[0] != "ClusterDown" and cause and cause["alerts"]
-        notes[name] = "inhibited" if is_inhibited else f"flush at {group['flush_at'] / 1000:.0f} s"
+        notes[name] = "inhibited" if is_inhibited else f"flush at {run_time(run, 'n1', group['flush_at']) / 1000:.0f} s"
     if not rows:
         return "n1 has no groups."
     note = f"n1 has {counted(len(groups), 'group')}. The pager has confirmed the solid alerts."
@@ -206,9 +213,9 @@ def escalations(run: Run) -> list[dict] | str:
     if not rows:
         return "No router has paged anybody."
     known = {}
-    for name, state in running_and_crashed(run).items():
+    for name in running_and_crashed(run):
         known[name] = {}
-        for incident, record in state.get("known", {}).items():
+        for incident, record in run.nodes.get(name, {}).get("known", {}).items():
             if isinstance(record, dict):
                 is_open = record.get("state") != "acknowledged"
                 known[name][incident] = {"label": record.get("state"), "note": f"level {record.get('level')}" if is_open else None}

@@ -2,7 +2,7 @@
 from lib.call_pictures import calls, end_of, numbered, result, strip, waterfall
 from lib.drawing import Run
 from lib.replica_pictures import run_time
-from lib.run_queries import counted, delivered, last_answered, last_body, of_type, variables
+from lib.run_queries import counted, delivered, last_answered, last_body, of_type, started_at, variables
 
 # The service behind each type of request, and its depth in the tree of calls.
 SERVICES = {"order": ("gateway", 0), "place": ("orders", 1), "reserve": ("stock", 2), "charge": ("billing", 2), "confirm": ("mail", 2)}
@@ -70,16 +70,19 @@ def span_durations(run: Run) -> dict | str:
     return waterfall(f"Spans of order {last.get('order')}", rows, notes=notes, depths=dict(SERVICES.values()))
 
 
-def export_queue(run: Run) -> list[dict]:
+def export_queue(run: Run) -> list[dict | str]:
     """Draws the queue of spans, the results of the last batches, and how long the last orders waited."""
     state, batches, sending = variables(run), [], []
     lost = [message["body"] for message in of_type(run, "export")[-4:] if message["lost"]]
     for call in calls(run, ["export"], 60)[-4:]:
         numbers = [span.get("order") if isinstance(span, dict) else span for span in call["request"].get("spans", [])]
         status, rejected = result(call, "status"), result(call, "rejected_spans")
-        is_open = status is None and run.now < call["start"] + 100
+        # After a crash, no timeout ends the wait.
+        is_awaited = "n1" in run.nodes and call["start"] >= started_at(run, "n1")
+        is_open = status is None and is_awaited and run.now < call["start"] + 100
         sending += numbers if is_open else []
-        note = "on its way" if is_open else "timeout" if status is None else f"{rejected} rejected" if rejected else f"status {status}"
+        silence = "on its way" if is_open else "timeout" if is_awaited else "no response"
+        note = silence if status is None else f"{rejected} rejected" if rejected else f"status {status}"
         tone = "dashed" if is_open else "solid" if status == 200 else "faded"
         if call["request"] in lost:
             note, tone = "lost", "faded"
@@ -92,8 +95,8 @@ def export_queue(run: Run) -> list[dict]:
         ms = end_of(run, order) - order["start"]
         waits.append({"label": number, "note": f"{ms:.0f} ms", "tone": "bad" if ms >= 1 else None})
     picture = {"kind": "cells", "title": "Queue of spans", "rows": {"n1": queue}, "slots": most, "ends": ["oldest", "newest"]}
-    picture["note"] = f"n1 has dropped {counted(state.get('dropped', 0), 'span')}."
-    return [picture, strip("Last batches", batches), strip("Waits of the last orders", waits)]
+    picture["note"] = f"n1 has dropped {counted(state.get('dropped', 0), 'span')}" + (" since its restart." if started_at(run, "n1") else ".")
+    return [picture if "n1" in run.nodes else "n1 is down.", strip("Last batches", batches), strip("Waits of the last orders", waits)]
 
 
 def sampled_traces(run: Run) -> dict | str:
@@ -106,12 +109,13 @@ def sampled_traces(run: Run) -> dict | str:
     for message in delivered(run, "span"):
         traces.setdefault(message["body"]["span"]["trace_id"], []).append(message)
     for trace_id, messages in list(traces.items())[-8:]:
-        is_pending = trace_id in variables(run, messages[0]["dest"]).get("pending", {})
+        is_pending = trace_id in run.nodes.get(messages[0]["dest"], {}).get("pending", {})
         is_kept = any([message["body"]["span"] in spans for spans in (stored, sending, lost) for message in messages])
         rows[trace_id], notes[trace_id] = [], "pending" if is_pending else "kept" if is_kept else "dropped"
         for message in messages:
             span = message["body"]["span"]
-            tone = "solid" if span in stored else "dashed" if is_pending or span in sending else "bad" if is_kept else "faded"
+            is_waiting = is_pending and message["arrived"] >= started_at(run, message["dest"])
+            tone = "solid" if span in stored else "dashed" if is_waiting or span in sending else "bad" if is_kept else "faded"
             label = span["service"] + (" ERROR" if span["status"] == "ERROR" else "")
             note = "export lost" if span in lost else f"at {message['arrived']:,.0f} ms"
             rows[trace_id].append({"id": f"{trace_id} {message['sent']}", "label": label, "note": note, "tone": tone})

@@ -102,6 +102,8 @@ def sessions(run: Run) -> list[dict] | str:
         outcome = {"label": verdict(op, f"sees {user}" if user else "ok"), "tone": "marked" if user and user != op["client"] else None}
         requests[index] = {"request": op["request"]["type"], "session ID": str(key)[:8], "outcome": outcome}
     table = {"kind": "table", "title": "Latest sessions in the store", "rows": rows, "columns": ["user", "age", "idle"], "changes": False}
+    if any(["age" in row for row in rows.values()]):
+        table["note"] = f"Age and idle time at {run.now / 1000:.1f} s."
     return [table, request_table(requests, ops)] if ops else [table]
 
 
@@ -201,6 +203,8 @@ def token_families(run: Run) -> list[dict] | str:
             has_grace = index == len(tokens) - 2 and time - family.get("rotated", 0) < 5000
             note = "revoked" if family.get("is_deleted") else "newest" if index == len(tokens) - 1 else "grace" if has_grace else "replaced"
             tone = {"newest": "solid", "grace": "dashed"}.get(note, "faded")
+            if note == "grace":
+                note = f"grace until {(run.now - time + family.get('rotated', 0) + 5000) / 1000:.1f} s"
             row.append({"id": str(token), "label": f"r{index + 1}", "note": note, "tone": tone})
         if number > len(families) - 3:
             rows[f"family {number}"] = row

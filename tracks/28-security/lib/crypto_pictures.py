@@ -1,8 +1,8 @@
 # Pictures of encrypted records, certificates, channels, keys and Merkle proofs.
 from lib.access_pictures import finished, last_positions, lost_state, store_records, verdict_note
 from lib.call_pictures import is_ok
-from lib.drawing import Run
-from lib.run_queries import delivered, of_type, response_to, variables
+from lib.drawing import Run, crash_note
+from lib.run_queries import delivered, of_type, response_to, started_at, variables
 
 
 def sealed_records(run: Run) -> list[dict] | str:
@@ -116,6 +116,10 @@ def records_in_order(run: Run) -> list[dict] | str:
     channel_id = messages[-1]["body"]["channel"]
     own = [message for message in messages if message["body"]["channel"] == channel_id]
     sender, receiver = own[0]["src"], own[0]["dest"]
+    if receiver in run.crashed:
+        return crash_note(run)
+    if started_at(run, receiver) > own[0]["sent"]:
+        return f"{receiver} has restarted since the latest channel was opened."
     own = [message for message in own if message["src"] == sender]
     writes = [op["request"] for op in finished(run, "write", "close") if op["node"] == sender and op["request"]["channel"] == channel_id]
     # Mallory delivers her records in the sender's name, but only after the sender has written.
@@ -165,14 +169,40 @@ def proof_tree(first: int, size: int, index: int | None, old_size: int, is_small
     return item
 
 
+def has_proof(fetch: dict) -> bool:
+    """Whether the log's response to this request has reached the auditor."""
+    return bool(fetch["reply"]) and fetch["reply"]["arrived"] is not None
+
+
+def gossip_audit(run: Run, heard: list[dict]) -> dict:
+    """Draws the last proof that an auditor got for these heads of its peers, or else the last head, and counts the alarms."""
+    # An auditor asks for the proof at the instant at which the head arrives.
+    arrivals = {(message["dest"], message["arrived"]) for message in heard}
+    fetches = [fetch for fetch in of_type(run, "get_sth_consistency") if (fetch["src"], fetch["sent"]) in arrivals]
+    proved = [fetch for fetch in fetches if has_proof(fetch) and 0 < fetch["body"]["first"] < fetch["body"]["second"]]
+    old_size, size = 0, heard[-1]["body"]["head"]["size"]
+    title = f"Gossip: {heard[-1]['src']}'s head of size {size}"
+    if proved:
+        last = max(proved, key=lambda fetch: fetch["reply"]["arrived"])
+        old_size, size = last["body"]["first"], last["body"]["second"]
+        title = f"Gossip: {last['src']}'s proof from {old_size} entries (green) to {size}"
+    alarms = {name: state["alarms"] for name, state in sorted(run.nodes.items()) if state.get("alarms")}
+    counts = ", ".join([f"{count} on {name}" for name, count in alarms.items()])
+    note = {"label": f"Alarms: {counts}.", "tone": "marked"} if alarms else "No running auditor counts an alarm."
+    return {"kind": "tree", "title": title, "roots": [proof_tree(0, size, None, old_size, size <= 8)], "note": note, "changes": False}
+
+
 def merkle_proof(run: Run) -> dict | str:
-    """Draws the tree of the last request, with the hashes that a right proof has in solid."""
+    """Draws the tree of the last request or gossip, with the hashes that a right proof has in solid."""
     ops = finished(run, "head", "compare", "included")
     if not ops:
         return "No auditor has judged a head yet."
-    op, index, old_size = ops[-1], None, 0
-    request = op["request"]
-    accepted = [other["request"] for other in ops[:-1] if other["node"] == op["node"] and is_ok(other)]
+    op, index, old_size, is_unproved = ops[-1], None, 0, False
+    request, gossip = op["request"], delivered(run, "gossip")
+    if heard := [message for message in gossip if message["arrived"] > op["end"]]:
+        return gossip_audit(run, heard[-12:])
+    began = started_at(run, op["node"]) if started_at(run, op["node"]) <= op["end"] else 0
+    accepted = [other["request"] for other in ops[:-1] if other["node"] == op["node"] and is_ok(other) and other["end"] >= began]
     trusted = max([other["head"]["size"] for other in accepted if "head" in other], default=0)
     if request["type"] == "included":
         index, size = request["index"], max(trusted, 1)
@@ -180,11 +210,18 @@ def merkle_proof(run: Run) -> dict | str:
     else:
         pair = [request["first"]["size"], request["second"]["size"]] if "first" in request else [trusted, request["head"]["size"]]
         fetches = [message for message in of_type(run, "get_sth_consistency") if message["src"] == op["node"]]
-        fetches = [message["body"] for message in fetches if op["start"] <= message["sent"] < op["end"]]
-        old_size, size = sorted([fetches[0]["first"], fetches[0]["second"]] if fetches and "head" in request else pair)
+        fetches = [message for message in fetches if op["start"] <= message["sent"] < op["end"]]
+        old_size, size = sorted([fetches[0]["body"]["first"], fetches[0]["body"]["second"]] if fetches and "head" in request else pair)
+        # A head that the auditor knows from gossip needs no further proof.
+        is_known = any([message["dest"] == op["node"] and message["body"]["head"] == request.get("head") for message in gossip])
+        is_unproved = bool(fetches) and not any([has_proof(fetch) for fetch in fetches])
+        if is_unproved or (is_known and not fetches):
+            old_size, size = 0, request["head"]["size"] if "head" in request else size
         title = f"Consistency proof from {old_size} entries (green) to {size}" if 0 < old_size < size else f"A head of size {size}"
     note = verdict_note(op, op["client"] in ("mallory", "operator"))
-    if old_size and old_size < size and is_ok(op) and not fetches:
+    if is_unproved:
+        note = {"label": f"The log's proof didn't arrive. {note['label']}", "tone": "bad" if is_ok(op) else None}
+    elif old_size and old_size < size and is_ok(op) and not fetches:
         note = {"label": f"{op['node']} accepted the head without fetching the proof.", "tone": "bad"}
     root = proof_tree(0, size, index, old_size if old_size < size else 0, size <= 8)
     return {"kind": "tree", "title": title, "roots": [root], "note": note, "changes": False}
@@ -207,7 +244,7 @@ def message_keys(run: Run) -> dict | str:
     for position in last_positions(order, 4):
         sender, share = order[position]
         receiver, name = "n2" if sender == "n1" else "n1", f"share {chr(65 + position % 26)}"
-        session = variables(run, receiver).get("session", {})
+        session = run.nodes.get(receiver, {}).get("session", {})
         has_turned = (sender, session.get("peer_share")) in order[position + 1:]
         rows[name], notes[name] = [], f"{sender} to {receiver}"
         for number in chains[sender, share]:
