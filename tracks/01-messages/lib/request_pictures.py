@@ -57,7 +57,7 @@ def sales(run: Run) -> dict:
             item = op["request"]["item"]
             label, tone = f"gets a {item}", "bad" if stock.get(item, 0) < 0 else "solid"
         rows[op["client"]] = [request_bar(run, op, label, tone)]
-    note = ", ".join([f"{item}s in stock: {count}" for item, count in stock.items()])
+    note = ", ".join([f"{item}s in stock: {count}" for item, count in stock.items() if "n1" in run.nodes])
     return waterfall("Customers of n1", rows, note=note)
 
 

@@ -118,6 +118,8 @@ def claims(run: Run) -> dict:
     for key, names in users.items():
         label = " ".join(names) if len(names) <= 3 else f"{len(names)} nodes"
         rows.setdefault(key, {})["used by"] = {"label": label, "tone": "bad" if len(names) > 1 else "solid"}
+        if len(names) == 1 and names[0] in run.crashed:
+            rows[key]["used by"].update({"note": "until its crash", "tone": "faded"})
     rows = {key: rows[key] for key in sorted(rows)}
     return {"kind": "table", "title": "Worker IDs", "rows": rows, "columns": ["owner in lin-kv", "used by"]}
 
@@ -186,6 +188,7 @@ def blocks(run: Run) -> dict:
     rows: dict = {name: {} for name in counts}
     for name, own in counts.items():
         for hi in [hi for hi in columns if hi in own]:
-            tone = "bad" if taken.count(hi) > 1 else None if hi in states[name].get("blocks", []) else "faded"
+            is_held = name in run.nodes and hi in states[name].get("blocks", [])
+            tone = "bad" if taken.count(hi) > 1 else None if is_held else "faded"
             rows[name][columns[hi]] = {"label": f"{own[hi]} used", "tone": tone}
     return {"kind": "table", "title": "Blocks of numbers", "rows": rows, "columns": list(columns.values())}

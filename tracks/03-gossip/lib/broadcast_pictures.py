@@ -64,6 +64,9 @@ def spanning_tree(run: Run) -> dict:
     """Draws the nodes as a tree along their links, and marks nodes with links that the tree doesn't need."""
     states, (value, _) = running_and_crashed(run), last_value(run)
     neighbours = {name: [other for other in state.get("neighbours", []) if other in states] for name, state in states.items()}
+    # A restart makes a node forget its links, which doesn't make them redundant at their other ends.
+    forgetful = [name for name in sorted(run.nodes) if not neighbours[name] and started_at(run, name) > 0]
+    neighbours = {name: [other for other in own if other not in forgetful] for name, own in neighbours.items()}
     items: dict = {}
     roots = []
     for root in sorted(states):
@@ -83,7 +86,9 @@ def spanning_tree(run: Run) -> dict:
             queue += children
     count = len({(min(name, other), max(name, other)) for name in neighbours for other in neighbours[name]})
     note = f"{len(states)} nodes have {count} links."
-    if count >= len(states):
+    if forgetful:
+        note += f" Without neighbours since a restart: {', '.join(forgetful)}."
+    elif count >= len(states):
         note += f" A tree needs {len(states) - 1}."
     elif value is not None:
         note += " Filled nodes have the last price."
@@ -111,9 +116,11 @@ def first_copies(run: Run) -> dict | str:
 
 
 @unless_down("n1")
-def batches(run: Run) -> dict:
+def batches(run: Run) -> dict | str:
     """Draws the last messages from the root to each child, with the values in them."""
     outbox = run.nodes.get("n1", {}).get("outbox", {})
+    if not outbox:
+        return "n1 has no outbox for any neighbour."
     rows: dict = {f"to {name}": [] for name in outbox}
     start = started_at(run, "n1")
     for message in [message for message in run.messages[-400:] if message["sent"] >= start]:
@@ -126,7 +133,7 @@ def batches(run: Run) -> dict:
     rows = {name: cells[-4:] for name, cells in rows.items()}
     return {
         "kind": "cells",
-        "title": "Last messages that n1 has sent",
+        "title": "Last messages that n1 has sent" + (" since its restart" if start > 0 else ""),
         "rows": rows,
         "note": "Dashed messages aren't acknowledged yet.",
         "changes": False,

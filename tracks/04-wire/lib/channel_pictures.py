@@ -187,7 +187,8 @@ def steps(run: Run) -> dict | str:
         rows[name] = [{"label": "", "from": at, "to": at + 20, "tone": "marked" if at > cancel else None} for at in times]
     late = len([bar for bars in rows.values() for bar in bars if bar["from"] > cancel])
     note = f"Steps that began after the cancel: {late}" if lines else ""
-    return waterfall("Steps of one search", rows, note=note, lines=lines)
+    notes = {name: "since its restart" for name in run.nodes if started_at(run, name) > op["start"]}
+    return waterfall("Steps of one search", rows, note=note, lines=lines, **({"notes": notes} if notes else {}))
 
 
 def intercepted(run: Run) -> dict:
@@ -203,5 +204,6 @@ def intercepted(run: Run) -> dict:
             leaks = is_ok(op) and not valid and body["method"] != "health"
             row["status"] = {"label": (full_response(run, op) or {}).get("status", "no response"), "tone": "bad" if leaks else None}
         rows[f"{number + 1}. {body['method']}"] = row
-    note = f"Entries in the access log: {len(state.get('access_log', []))}"
+    when = " at the crash" if "n1" in run.crashed else " since n1's restart" if started_at(run, "n1") > 0 else ""
+    note = f"Entries in the access log{when}: {len(state.get('access_log', []))}"
     return {"kind": "table", "title": "Calls through the chain", "rows": rows, "note": note}

@@ -69,7 +69,7 @@ def entries(run: Run) -> dict:
 def numbers(run: Run) -> dict:
     """Draws the number of each node over time."""
     values = {name: min(state.get("number", 0), 10**9) for name, state in running(run).items()}
-    chosen = variables(run).get("chosen")
+    chosen = next((state["chosen"] for state in running_and_crashed(run).values() if state.get("chosen")), None)
     return {
         "kind": "chart",
         "title": "The number at each node",

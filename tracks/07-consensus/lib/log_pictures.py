@@ -147,7 +147,8 @@ def windows(run: Run) -> dict:
         "notes": notes,
         "unit": "entries",
     }
-    return {**picture, "note": "Solid entries are confirmed. Each dashed bar is a request in flight."}
+    note = "Solid entries are confirmed. Each dashed bar is a request in flight."
+    return {**picture, "note": note if leader else "No node leads."}
 
 
 def configurations(run: Run) -> dict:

@@ -206,7 +206,7 @@ def staleness(run: Run) -> dict:
                 "label": f"{age} ms",
                 "tone": "marked" if limits and age >= limits[-1] else "solid",
             }
-    note = f"The last read allows {limits[-1]:,} ms." if limits else ""
+    note = f"These are the ages at {run.now:,.0f} ms." + (f" The last read allows {limits[-1]:,} ms." if limits else "")
     return {
         **table,
         "columns": table["columns"] + ["time since fresh_at"],
@@ -226,5 +226,5 @@ def regions(run: Run) -> dict:
             rows[name].append(
                 {**item, "from": region["start"] or None, "to": region["end"] or None, "id": f"{name} {region['id']}"}
             )
-    notes = {name: summary(state) for name, state in having(run, "regions").items()}
+    notes = {**{name: summary(state) for name, state in having(run, "regions").items()}, **down(run)}
     return {"kind": "ranges", "title": "Each node's store and regions", "rows": rows, "notes": notes}

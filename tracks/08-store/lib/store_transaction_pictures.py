@@ -1,7 +1,7 @@
 # Pictures of transactions in the replicated store: their steps, read sets, versions and stamps.
 from lib.call_pictures import is_ok, result
 from lib.drawing import Run
-from lib.replica_pictures import commit_of, having, newest_leader
+from lib.replica_pictures import commit_of, having, newest_leader, term_of
 from lib.run_queries import recent_operations
 from lib.store_pictures import KEYS_MAX, response_text, short, values
 
@@ -35,6 +35,18 @@ def most_advanced(run: Run, states: dict) -> str:
     return newest_leader(run) or furthest
 
 
+def unconfirmed_rows(state: dict) -> dict:
+    """Draws the entries past a node's commit index that another leader may have committed without telling it."""
+    rows = {}
+    for index, entry in enumerate(state["log"][commit_of(state) :], commit_of(state) + 1):
+        command, is_own = entry["command"], state.get("role") == "leader" and entry["term"] == term_of(state)
+        if command is not None and not is_own:
+            labels = [f"{key} v{seen}" for key, seen in command["reads"].items()]
+            labels += [f"{key}={short(value)}" for key, value in command["writes"].items()]
+            rows[f"index {index}"] = [{"label": label, "tone": "dashed"} for label in labels]
+    return rows
+
+
 def validation(run: Run) -> dict:
     """Draws the last commits with their read sets, and marks each version that was out of date."""
     states = having(run, "log")
@@ -57,8 +69,12 @@ def validation(run: Run) -> dict:
                 if is_applied:
                     versions[key] = index
             rows[f"index {index}"] = items
+    unconfirmed = unconfirmed_rows(state)
+    rows.update(unconfirmed)
     rows = {name: rows[name] for name in list(rows)[-5:]}
     note = "v2 is the version written at index 2. Solid writes took effect."
+    if unconfirmed:
+        note += f" {node} doesn't know yet whether the dashed entries are committed."
     return {"kind": "cells", "title": f"Commits at {node}: the read set, then the writes", "rows": rows, "note": note}
 
 

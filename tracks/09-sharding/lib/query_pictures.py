@@ -73,6 +73,8 @@ def reported_counts(run: Run) -> dict:
             rounds[name] = rounds.get(name, 0) + 1
             for song in message["body"]["counts"]:
                 known.setdefault((name, song), rounds[name])
+            # A restart erases a node's plays, but not what it has reported.
+            plays[name] = {**message["body"]["counts"], **plays.get(name, {})}
     for counts in plays.values():
         for song, count in counts.items():
             totals[song] = totals.get(song, 0) + count

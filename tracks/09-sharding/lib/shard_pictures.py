@@ -2,7 +2,7 @@
 import hashlib
 
 from lib.call_pictures import timeline
-from lib.drawing import Run, crash_note
+from lib.drawing import Run, crash_note, unless_down
 from lib.replica_pictures import having, recent, started_at
 from lib.run_queries import delivered, of_type, response_to, variables
 
@@ -83,6 +83,8 @@ def rankings(run: Run) -> dict | str:
         return "No keys have been looked up yet."
     keys, replicas = found[-1]["request"]["keys"], found[-1]["response"]["replicas"]
     weights = variables(run, found[-1]["node"]).get("weights", {})
+    if not weights:
+        return f"{found[-1]['node']} has no weights."
     chart = shares([names[0] for names in replicas if names], list(weights), "Share of the keys")
     chart["bars"] = {f"{name}, weight {weights[name]}": bar for name, bar in chart["bars"].items()}
     rows = {
@@ -142,7 +144,7 @@ def maps(run: Run) -> dict:
 
 
 def holders(run: Run) -> list:
-    """Draws the node that serves each shard, and marks a shard that several nodes serve."""
+    """Draws the node that serves each shard, and marks a shard that several nodes serve or whose node is down."""
     items = []
     states = {**having(run, "stored"), **having(run, "shards")}
     for shard in range(SHARDS):
@@ -153,7 +155,10 @@ def holders(run: Run) -> list:
                 (frozen if record.get("frozen") else serving).append(name)
         names = serving or frozen
         tone = "bad" if len(serving) > 1 else "solid" if serving else "dashed"
-        items.append({"label": "+".join(names), "color": names[0] if names else None, "tone": tone})
+        item = {"label": "+".join(names), "color": names[0] if names else None, "tone": tone}
+        if len(names) == 1 and names[0] in run.crashed:
+            item.update({"note": "down", "tone": None if serving else tone})
+        items.append(item)
     return items
 
 
@@ -163,7 +168,7 @@ def cached_maps(run: Run) -> dict:
     for name, state in having(run, "shard_map").items():
         rows[name], notes[name] = owner_items(state["shard_map"]["owners"]), f"map {state['shard_map']['number']}"
         for item, holder in zip(rows[name], rows["served by"]):
-            if holder["tone"] == "solid" and holder["label"] != item["label"]:
+            if holder["tone"] in ["solid", None] and holder["label"] != item["label"]:
                 item["tone"] = "faded"
     return {
         **by_shard("Shards and cached maps", rows),
@@ -185,6 +190,8 @@ def move(run: Run) -> dict:
         if record["state"] is not None:
             tone = "dashed" if record["frozen"] else "solid" if len(serving) == 1 else "bad"
             rows[name]["shard"] = {"label": "frozen" if record["frozen"] else "serving", "tone": tone}
+            if name in run.crashed and tone == "solid":
+                rows[name]["shard"] = {"label": "not frozen", "note": "down"}
             rows[name]["data"] = " ".join([value[-12:] for value in record["state"].get("data", {}).values()])
     return {
         "kind": "table",
@@ -219,6 +226,7 @@ def plan(run: Run) -> dict:
     return {**by_shard(f"Map {current['number']} and the shards", rows), "note": note + "A dashed shard is frozen."}
 
 
+@unless_down("n1")
 def scan(run: Run) -> dict:
     """Draws the router's ranges with their keys, and the fetches of the newest scan."""
     states = having(run, "bounds")
@@ -250,6 +258,7 @@ def scan(run: Run) -> dict:
     return {"kind": "ranges", "title": "n1's ranges, and the fetches of the newest scan", "rows": rows}
 
 
+@unless_down("n1")
 def range_cache(run: Run) -> dict:
     """Draws n1's range cache, and the last descriptors that n1 has received."""
     cached = variables(run).get("cached", [])

@@ -136,7 +136,12 @@ def race(run: Run, server: str, cached: dict, details: dict) -> dict:
 
 def cache_aside(run: Run) -> dict:
     """Draws the race for the entries of a cache server."""
-    return race(run, "cache", server_entries(run).get("cache", {}), {})
+    cached, details = server_entries(run).get("cache", {}), {}
+    last_sets = {str(call["request"].get("key")): call for call in arrived_calls(run, ["cache_set"], 400)}
+    for key, value in cached.items():
+        if last_sets[key]["request"].get("ttl"):
+            details[key] = f"{value}, which expires at {last_sets[key]['arrived'] + last_sets[key]['request']['ttl']:,.0f} ms"
+    return race(run, "cache", cached, details)
 
 
 def lease_race(run: Run) -> dict:
@@ -150,7 +155,8 @@ def lease_race(run: Run) -> dict:
 def version_race(run: Run) -> dict:
     """Draws the race for the cache server's entries, with their versions."""
     live = {key: entry for key, entry in state_of(run, "n3").get("entries", {}).items() if run.clock("n3") < entry[2]}
-    details = {key: f"{entry[0]} with version {entry[1]}" for key, entry in live.items()}
+    start = started_at(run, "n3")
+    details = {key: f"{entry[0]} with version {entry[1]}, which expires at {start + entry[2]:,.0f} ms" for key, entry in live.items()}
     return {**race(run, "n3", {key: entry[0] for key, entry in live.items()}, details), "notes": {"n3": "cache"}}
 
 
@@ -168,6 +174,8 @@ def shared_reads(run: Run) -> dict:
             tone = "bad" if is_second and not earlier["start"] < started_at(run, get["node"]) <= get["start"] else "solid"
             if read["lost"]:
                 label, tone = "its read is lost", "bad" if tone == "bad" else "faded"
+            elif get["response"] is None and (get["node"] in run.crashed or get["start"] < started_at(run, get["node"])):
+                label, tone = "its node has crashed", "bad" if tone == "bad" else "faded"
         rows[f"get {number}"] = [{**bar(run, get, label), "tone": tone}]
         notes[f"get {number}"] = get["request"]["key"]
     return waterfall("Gets and their database reads", rows, notes=notes)
@@ -233,9 +241,11 @@ def dirty_values(run: Run) -> dict:
 @unless_down("n1")
 def hot_keys(run: Run) -> list[dict]:
     """Draws n1's counters, and who has served its last gets."""
-    state, counters = state_of(run, "n1"), []
+    state, counters, expiries = state_of(run, "n1"), [], []
     for key, count in state.get("counters", {}).items():
         is_copied = run.clock("n1") < state.get("copies", {}).get(key, (0, 0))[1]
+        if is_copied:
+            expiries.append(f"The copy of {key} expires at {started_at(run, 'n1') + state['copies'][key][1]:,.0f} ms.")
         tone = "bad" if len(counters) >= state.get("COUNTERS_MAX", 4) else "solid" if is_copied else None
         counters.append({"label": key, "note": f"{count}, copied" if is_copied else count, "tone": tone})
     lookups, served = calls(run, ["cache_get"]), {"local copy": 0, "cache1": 0, "cache2": 0, "cache3": 0}
@@ -245,4 +255,5 @@ def hot_keys(run: Run) -> list[dict]:
             source = lookup["node"] if lookup else "local copy"
             served[source] = served.get(source, 0) + 1
     table = {"kind": "cells", "title": "Counters", "rows": {"n1": counters}, "slots": state.get("COUNTERS_MAX", 4)}
+    table["note"] = " ".join(expiries)
     return [table, {"kind": "chart", "title": "Sources of the last 20 gets", "bars": served, "unit": "gets", "changes": False}]

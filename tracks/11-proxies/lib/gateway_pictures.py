@@ -77,7 +77,7 @@ def instances(run: Run) -> list[dict]:
             notes[name], own_time = state["registry"][name]
             seen_at = started_at(run, "n1") + own_time
             is_live = run.now < seen_at + ttl
-            entry = {"label": "live" if is_live else "expired", "from": seen_at, "to": seen_at + ttl}
+            entry = {"label": f"live until {seen_at + ttl:,.0f} ms" if is_live else "expired", "from": seen_at, "to": seen_at + ttl}
             rows[name].append({**entry, "tone": None if is_live else "faded"})
     for call in calls(run, ["heartbeat", "leave"]):
         row, at = rows.get(call["client"], []), call["arrived"]
@@ -94,9 +94,11 @@ def instances(run: Run) -> list[dict]:
 
 
 @unless_down("n1")
-def outliers(run: Run) -> list:
+def outliers(run: Run) -> list | str:
     """Draws the results of each backend, and its latest ejection."""
     state, start = state_of(run, "n1"), started_at(run, "n1")
+    if not state.get("backends"):
+        return "n1 has no backends."
     sent = [call for call in upstream(run, 240) if call["client"] == "n1" and call["start"] >= start]
     results, times, notes = {}, {}, {}
     for name in state.get("backends", []):
@@ -106,12 +108,12 @@ def outliers(run: Run) -> list:
             item = {**status(run, call), "id": header(call["request"], "request-id")}
             results[name].append({**item, "note": "lost"} if call["lost"] else item)
         until, count = start + state.get("ejected_until", {}).get(name, 0), state.get("ejections", {}).get(name, 0)
-        notes[name] = "ejected" if run.now < until else "in use"
+        notes[name] = f"ejected until {until:,.0f} ms" if run.now < until else "in use"
         if run.now < until:
             ms = count * state.get("EJECTION_MS", 1000)
             times[name] = [{"label": f"ejection {count}: {ms:,} ms", "from": until - ms, "to": until, "tone": "marked"}]
     statuses = {"kind": "cells", "title": "Last statuses at n1", "rows": results, "notes": notes, "slots": 8}
-    ejections = {"kind": "intervals", "title": "Current ejections", "rows": times, "lines": {"now": run.now}}
+    ejections = {"kind": "intervals", "title": "Ejections", "rows": times, "lines": {"now": run.now}}
     return [statuses, ejections if times else "No backend is ejected."]
 
 
@@ -209,6 +211,9 @@ def flights(run: Run) -> dict:
             rows[name].append({"label": label, "from": op["start"], "to": waited_until, "tone": tone})
         if call:
             label, tone = ("its request is lost", "faded") if call["lost"] else ("asks the origin", "solid")
+            has_crashed = op["node"] in run.crashed or call["start"] < started_at(run, op["node"])
+            if has_crashed and op["response"] is None and not call["lost"]:
+                label, tone = "its proxy has crashed", "faded"
             rows[name].append({"label": label, "from": call["start"], "to": end_of(run, op), "tone": tone})
     return waterfall("Flights and their waiters", rows, notes=notes)
 

@@ -62,7 +62,7 @@ def weighted_turns(run: Run) -> list[dict]:
 
 
 @unless_down("n1")
-def probes(run: Run) -> list[dict]:
+def probes(run: Run) -> list:
     """Draws the results of n1's last probes, and where it sends requests."""
     state, rows, notes = state_of(run, "n1"), {}, {}
     start = started_at(run, "n1")
@@ -75,7 +75,7 @@ def probes(run: Run) -> list[dict]:
             item = {"id": f"{server} {ping['start']}", "label": label, "tone": tone}
             rows[server].append({**item, "note": "lost"} if ping["lost"] else item)
     picture = {"kind": "cells", "title": "Last probes, and each server as n1 sees it", "rows": rows, "notes": notes, "slots": 8}
-    return [picture, choices(run)]
+    return [picture if rows else "n1 has no servers.", choices(run)]
 
 
 @unless_down("n1")
@@ -152,12 +152,14 @@ def ring_position(text: str) -> int:
 
 
 @unless_down("n1")
-def bounded_loads(run: Run) -> dict:
+def bounded_loads(run: Run) -> dict | str:
     """Draws n1's running requests at each server, in the ring order of the most wanted key."""
     ops = {op["request"]["id"]: op for op in operations(run, "request", 30) if op["node"] == "n1"}
     keys = [op["request"]["key"] for op in ops.values()]
     hot = max(keys, key=lambda key: keys.count(key)) if keys else ""
     servers = sorted(state_of(run, "n1").get("servers", []), key=lambda name: (ring_position(name) - ring_position(hot)) % 65536)
+    if not servers:
+        return "n1 has no servers."
     rows: dict = {server: [] for server in servers}
     start = started_at(run, "n1")
     for call in calls(run, ["work"], 120):
@@ -166,7 +168,7 @@ def bounded_loads(run: Run) -> dict:
             key = op["request"]["key"]
             item = {"id": op["request"]["id"], "label": key, "tone": "solid" if key == hot else None}
             rows[call["node"]].append(unless_lost(call, item))
-    limit = math.ceil(1.25 * (sum([len(row) for row in rows.values()]) + 1) / max(1, len(rows)))
+    limit = math.ceil(1.25 * (sum([len(row) for row in rows.values()]) + 1) / len(rows))
     notes = {server: f"owns {hot}" for server in servers[:1] if hot}
     picture = {"kind": "cells", "title": "n1's running requests, with the servers in ring order", "rows": rows, "notes": notes}
     return {**picture, "slots": limit, "note": f"The load limit for the next request is {limit}."}

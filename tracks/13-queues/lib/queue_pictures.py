@@ -2,7 +2,7 @@
 from lib.call_pictures import arrived_calls, arrows, bar, calls, end_of, is_ok, numbered, operations, records_of, result
 from lib.call_pictures import state_of, strip, waterfall
 from lib.drawing import Run, unless_down
-from lib.run_queries import delivered, last_delivered, of_type, response_to
+from lib.run_queries import delivered, last_delivered, of_type, response_to, started_at
 
 
 def journal(run: Run) -> list[dict]:
@@ -20,9 +20,10 @@ def journal(run: Run) -> list[dict]:
 
 
 def message_item(run: Run, message: dict) -> dict:
-    """A message of the queue, which is dashed while it is hidden."""
+    """A message of the queue, which is dashed while it is hidden. No event ends that, so its note gives the time."""
     is_hidden = run.clock("n1") < message["visible_at"] and not message["dead"]
-    note = "dead" if message["dead"] else "hidden" if is_hidden else "visible"
+    until = f"until {started_at(run, 'n1') + message['visible_at']:,.0f} ms"
+    note = "dead" if message["dead"] else until if is_hidden else "visible"
     return {"id": message["id"], "label": message["value"], "note": note, "tone": "dashed" if is_hidden else None}
 
 
@@ -48,21 +49,26 @@ def deliveries(run: Run) -> dict:
 def visibility(run: Run) -> list[dict]:
     """Draws the queue with its hidden messages, and the last deliveries."""
     row = [message_item(run, message) for message in state_of(run, "n1").get("messages", {}).values()]
-    return [{"kind": "cells", "title": "Messages at the broker", "rows": {"queue": row}, "slots": 4}, deliveries(run)]
+    queue = {"kind": "cells", "title": "Messages at the broker", "rows": {"queue": row}, "slots": 4}
+    return [{**queue, "note": "A dashed message is hidden until the time in its cell."}, deliveries(run)]
 
 
 @unless_down("n1")
 def dead_letters(run: Run) -> list[dict]:
     """Draws the queue and the dead letters with their counts of deliveries."""
     rows: dict = {"queue": [], "dead letters": []}
+    hidden = []
     for message in state_of(run, "n1").get("messages", {}).values():
-        item = {**message_item(run, message), "note": f"{message['deliveries']} of 5"}
-        rows["dead letters" if message["dead"] else "queue"].append(item)
+        item = message_item(run, message)
+        if item["tone"] == "dashed":
+            hidden.append(f"{item['label']} {item['note']}")
+        rows["dead letters" if message["dead"] else "queue"].append({**item, "note": f"{message['deliveries']} of 5"})
     taken = []
     for number, op in numbered(run, "dequeue", 20):
         if result(op, "value") is not None:
             taken.append({"id": number, "label": result(op, "value"), "note": f"{op['start']:,.0f} ms"})
     queues = {"kind": "cells", "title": "Messages and their counts of deliveries", "rows": rows, "slots": 3}
+    queues["note"] = f"Hidden: {', '.join(hidden)}." if hidden else ""
     return [queues, strip("Last deliveries", taken, 6)]
 
 
@@ -206,7 +212,7 @@ def workers(run: Run) -> list[dict]:
     """Draws the state of each offset, and the updates of each key. Updates of one key must not overlap."""
     keys = [msg[0] for msg in appended(run)]
     states, rows, previous = {}, {}, {}
-    started_at = run.now - run.clock("n2") - 1 if "n2" in run.nodes else run.now
+    start = run.now - run.clock("n2") - 1 if "n2" in run.nodes else run.now
     for message in of_type(run, "update"):
         offset = message["body"]["offset"]
         if message["arrived"] is not None and states.get(offset) != "finished":
@@ -215,9 +221,9 @@ def workers(run: Run) -> list[dict]:
         offset, key = call["request"]["offset"], call["request"]["key"]
         earlier = previous.get(key)
         previous[key] = None if call["lost"] or call["response_lost"] is not None else call
-        is_overlapping = earlier and end_of(run, earlier) > call["start"] and earlier["start"] >= started_at
+        is_overlapping = earlier and end_of(run, earlier) > call["start"] and earlier["start"] >= start
         label = f"{offset} failed" if result(call, "type") == "error" else offset
-        if call["start"] >= started_at:
+        if call["start"] >= start:
             rows.setdefault(key, []).append(bar(run, call, label, "bad" if is_overlapping else None))
     committed, log = committed_offset(run), []
     for offset, key in enumerate(keys):

@@ -57,7 +57,8 @@ def in_sync(run: Run) -> dict:
         roles = {(True, True): "in sync", (True, False): "leaving", (False, True): "joining", (False, False): "out of sync"}
         notes[name] = "leader" if name == "n1" else roles[(name in isr, name in proposed)]
     notes.update(down(run))
-    return {**offset_logs("Replicas, with the ISR as the leader sees it", rows, notes), "note": f"The high watermark is {watermark}."}
+    note = f"The high watermark {'was' if 'n1' in run.crashed else 'is'} {watermark}."
+    return {**offset_logs("Replicas, with the ISR as the leader sees it", rows, notes), "note": note}
 
 
 def leader_epochs(run: Run) -> dict:
