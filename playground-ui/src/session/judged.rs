@@ -43,7 +43,7 @@ pub struct RunSource {
     pub shows_code: bool,
 }
 
-/// What the page of a task's run adds to it.
+/// The page of a task's run adds these to it.
 #[derive(Debug, Clone, Default)]
 pub struct RunOffer {
     /// A later moment of the run, which stands in for the picture until the clock runs.

@@ -33,7 +33,7 @@ test.always("the home page shows its nodes at once, runs after one click, and lo
 }, MOVING);
 
 const inPixels = (box) => Object.values(box).map(Math.round);
-const layout = (page) => Promise.all(["proceed", "stage"].map((name) => part(page, name).boundingBox().then(inPixels)));
+const layout = (page) => Promise.all(["proceed", "stage"].map((name) => part(page, name).first().boundingBox().then(inPixels)));
 const overflow = (page) => page.locator(".guide-body").evaluate((body) => body.scrollHeight - body.clientHeight);
 
 for (const slug of sample(demos, 6, "demos/")) {

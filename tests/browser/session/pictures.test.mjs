@@ -76,8 +76,8 @@ test("a picture that starts alone is saved alone, and the switch leads to the st
   await expect(part(page, "stage")).toHaveCSS("opacity", "0");
   await button(page, "Embed").click();
   const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Save as SVG").click()]);
-  // One element is the file's root, and the other is the picture.
-  expect((await readFile(await download.path(), "utf8")).match(/<svg/g)).toHaveLength(2);
+  // These are the file's root, the scene above the caption, and the picture.
+  expect((await readFile(await download.path(), "utf8")).match(/<svg/g)).toHaveLength(3);
   await page.keyboard.press("Escape");
   await button(page, "Show both").click();
   await expect(part(page, "stage")).toHaveCSS("opacity", "1");

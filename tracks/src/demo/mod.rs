@@ -70,7 +70,7 @@ pub struct DemoCard {
     pub is_third_party: bool,
 }
 
-/// What a demo plays.
+/// The run that a demo plays.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum DemoStart {
     Cluster(LiveSetup),

@@ -7,7 +7,7 @@ const CALM_SHARE: f64 = 0.4;
 pub struct Hurry {
     /// How many times faster than usual the first part plays.
     haste: f64,
-    /// What is left of that part, in real time.
+    /// The real time that this part still takes.
     hurried_ms: f64,
 }
 

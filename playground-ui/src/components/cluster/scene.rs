@@ -19,7 +19,7 @@ use yew::prelude::*;
 const PICTURE_SIZE: (f64, f64) = (520.0, 320.0);
 /// A projector magnifies as far as one of these sizes allows: that beside the cluster, or that of a picture alone.
 const PROJECTED_SIZES: [(f64, f64); 2] = [(375.0, 315.0), (640.0, 250.0)];
-const UPRIGHT_SIZE: (f64, f64) = (342.0, 260.0);
+const UPRIGHT_SIZE: (f64, f64) = (320.0, 260.0);
 /// A smaller box shrinks the picture a little, because folding would leave too little of it. An embed never shrinks it.
 const PICTURE_SIZE_MIN: (f64, f64) = (340.0, 220.0);
 const SCALE_MIN: f64 = 0.75;

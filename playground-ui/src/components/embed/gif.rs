@@ -1,4 +1,4 @@
-//! Writes an animated GIF. Each frame holds only the pixels that have changed, because most of a scene stands still.
+//! Writes an animated GIF. Each frame holds only the pixels that have changed, because most of a scene doesn't move.
 
 use gif::{DisposalMethod, Encoder, Frame, Repeat};
 

@@ -98,8 +98,11 @@ fn SharedClock(SharedClockProps { sessions }: &SharedClockProps) -> Html {
 #[component]
 pub fn SideTitle(SessionProps { session }: &SessionProps) -> Html {
     use_session(session, true);
-    let (state, has_failed) = (session.state(), session.player.failure().is_some());
+    let state = session.state();
     let is_at_end = session.player.cursor().events == state.run.trace.events.len();
+    // The steps of a demo tell the failure themselves, and its title must not answer their questions.
+    let is_directed = state.judged.as_ref().is_some_and(|judged| judged.is_directed);
+    let has_failed = session.player.failure().is_some() && (is_at_end || !is_directed);
     let notes = [
         (has_failed, texts::CHECK_FAILED),
         (state.worker.failure.is_some() || (is_at_end && state.run.end.is_some()), texts::STOPPED),
