@@ -128,7 +128,7 @@ test("an embed shows its cluster before any WebAssembly, and loads only its demo
 }, { ...STILLS, ...ARTICLE });
 
 for (const [task, program, origin] of [
-  ["25-time/causal-broadcast", "mistake-skips-a-post", "the solution"],
+  ["25-time/causal-broadcast", "solution", "the solution"],
   ["projects/broadcast", "solution", "the solution"],
   ["incidents/twin-pods", "solution", "the faulty program"],
 ]) {
@@ -147,12 +147,15 @@ for (const [task, program, origin] of [
   }, { ...STILLS, ...ARTICLE });
 }
 
-test("the page of a live run never shows the lesson, and has its poster until Python arrives", async ({ page, site, open }) => {
+test("the page of a live run never shows the lesson, and only that of the solution has a poster until Python arrives", async ({ page, site, open }) => {
   await page.route(/netsplit-worker_bg/, () => {});
   await page.addInitScript(() => new MutationObserver(() => (globalThis.hadStill ||= document.documentElement.hasAttribute("data-still")))
     .observe(document, { subtree: true, attributeFilter: ["data-still"] }));
-  await open(`${LESSON}/#?program=starter`);
+  await open(`${LESSON}/#?program=solution`);
   await says(page, "poster", "Recorded from a run of the solution");
+  await open(`${LESSON}/#?program=starter`);
+  await expect(page.locator("h1")).toContainText("Starter");
+  await expect(page.locator("[data-test=poster]")).toHaveCount(0);
   expect(await page.evaluate(() => globalThis.hadStill)).toBeFalsy();
   expect(site.requests.filter((path) => path.includes("generated/editor"))).toEqual([]);
 }, STILLS);
