@@ -114,7 +114,9 @@ export function programs(prefixes) {
   const demos = readdirSync("tracks/demos", { recursive: true })
     .filter((name) => name.endsWith(".toml"))
     .map((name) => `tracks/demos/${name}`)
-    .filter(isNamed("demos"));
+    .filter(isNamed("demos"))
+    // A demo that starts from a task's run has no program of its own.
+    .filter((path) => !parse(read(path)).run);
   const others = [...modules.map((path) => [path]), ...demos.map(starterFiles)].map((paths) => program("source", paths));
   return [...tasks, ...others, ...libraryPrograms(prefixes)];
 }

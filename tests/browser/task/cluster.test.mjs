@@ -44,14 +44,12 @@ test("the cluster and the table share the selected event", async ({ page, open }
   const stage = await watch({ page, open }, FLOOD, "solution");
   for (const key of ["Home", "ArrowRight", "ArrowRight"]) await stage.press(key);
   await painted(page);
-  const sentence = await part(page, "caption").innerText();
+  await waitForCaption(page, "c1 sends “topology” (…) to n2.");
   await showTab(page, "Events");
-  await expect(page.locator(".event.is-selected .event-description")).toHaveText(sentence);
-  const row = page.locator(".event-description", { hasText: "c1 → n3" }).first();
-  const other = await row.innerText();
-  await row.click();
+  await expect(page.locator(".event.is-selected .event-description")).toContainText("c1 → n2: topology");
+  await page.locator(".event-description", { hasText: "c1 → n3" }).first().click();
   await showTab(page, "Cluster");
-  await waitForCaption(page, other);
+  await waitForCaption(page, /c1.*n3|n3.*c1/);
 });
 
 test("nodes show their variables, and a grid is no fault", async ({ page, open }) => {

@@ -16,10 +16,11 @@ test("a failed run shows which bytes were synced, and which the crash took", asy
   await assertAccessible(page);
 });
 
-test("Raft nodes show their logs, and the buttons lead from crash to crash", async ({ page, open }) => {
+test("Raft's logs are drawn once, and the buttons lead from crash to crash", async ({ page, open }) => {
   await openTask(page, open, "07-consensus/persistent-log");
   await run(page);
-  await page.locator(".stage .log-cell").first().waitFor();
+  await says(page, "run-picture", /n1 memory.*n1 file/s);
+  await expect(page.locator(".stage .log-cell")).toHaveCount(0);
   await showTab(page, "Disk");
   await says(page, "disk-view", "Crash 3 of 3: n3");
   await expect(button(page, "Next crash")).toBeDisabled();
