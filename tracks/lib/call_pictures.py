@@ -3,6 +3,7 @@ import json
 from typing import Any
 
 from lib.drawing import Run, message_type, sequence
+from lib.run_queries import started_at
 
 
 def calls(run: Run, kinds: list[str], recent: int = 150) -> list[dict]:
@@ -77,8 +78,40 @@ def end_of(run: Run, call: dict) -> float:
     return run.now if call["end"] is None else call["end"]
 
 
+def messages_of(run: Run, op: dict) -> tuple[dict | None, dict | None]:
+    """The messages with an operation's request and its first response. Each is None unless it is among the recent ones."""
+    number, response = op["request"].get("msg_id"), None
+    for message in reversed(run.messages[-400:]):
+        if message["sent"] < op["start"]:
+            break
+        if message["dest"] == op["client"] and message["body"].get("in_reply_to") == number:
+            response = message
+        elif message["src"] == op["client"] and message["body"].get("msg_id") == number:
+            return message, response
+    return None, response
+
+
+def loss(run: Run, op: dict) -> str | None:
+    """Why only the client waits for this operation, or None if it has a response or can still get one."""
+    if op["response"] is not None:
+        return None
+    request, response = messages_of(run, op)
+    if response:
+        return "response lost" if response["lost"] else None
+    if request and request["lost"]:
+        return "request lost"
+    if not request or request["arrived"] is None:
+        return None
+    # A node's clock counts whole ms, so its start can seem up to 1 ms later than it was.
+    has_crashed = op["node"] in run.crashed or request["arrived"] < started_at(run, op["node"]) - 1
+    return "lost in the crash" if has_crashed else None
+
+
 def bar(run: Run, call: dict, label: Any, tone: str | None = None) -> dict:
-    """An interval from a request to its response, which is dashed while the response is missing, and ends with a lost message."""
+    """An interval from a request to its response, which is dashed while the response is missing, and faded after a loss."""
+    # Only `calls` have the field `lost`. An operation lasts as long as its client waits.
+    if "lost" not in call and (reason := loss(run, call)):
+        return {"label": reason, "from": call["start"], "to": end_of(run, call), "tone": "bad" if tone == "bad" else "faded"}
     if call.get("lost"):
         return {"label": f"{label} (lost)", "from": call["start"], "to": call["start"], "tone": "faded"}
     if call["response"] is None and call.get("response_lost") is not None:
@@ -89,7 +122,7 @@ def bar(run: Run, call: dict, label: Any, tone: str | None = None) -> dict:
 
 def request_bar(run: Run, op: dict, label: str, tone: str | None = None) -> dict:
     """A `bar` that gets its label and tone once the client has stopped waiting."""
-    return bar(run, op, "waits") if op["end"] is None else {**bar(run, op, label), "tone": tone}
+    return bar(run, op, "waits") if op["end"] is None else {**bar(run, op, label), "label": label, "tone": tone}
 
 
 def strip(title: str, items: list, count: int = 7) -> dict:

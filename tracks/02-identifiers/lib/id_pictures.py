@@ -136,7 +136,7 @@ def leases(run: Run) -> dict:
         mark_overlaps(bars)
     holders = [f"{name} is down." for name in sorted(run.crashed)]
     holders += [f"{name} waits." for name, state in running(run).items() if state.get("worker") is None]
-    return waterfall("Leases", rows, note=" ".join(holders), lines={"now": run.now})
+    return waterfall("Leases", rows, note=" ".join(holders), lines={"last event": run.now})
 
 
 def reserved_time(run: Run) -> dict:

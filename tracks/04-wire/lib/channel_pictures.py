@@ -40,7 +40,7 @@ def open_calls(run: Run) -> dict:
 def silence(run: Run) -> dict:
     """Draws how long ago n1's newest channel has received a frame."""
     channels = run.nodes.get("n1", {}).get("channels", [])
-    ms, note = 0, "n1 has no open channel."
+    ms, note = None, "n1 has no open channel."
     for channel in channels[-1:]:
         ms, note = run.clock("n1") - channel["heard_at"], f"Pings to {channel['peer']} since then: {channel['pings']}"
     title = "Time since n1 has received a frame"

@@ -46,7 +46,7 @@ def timers(run: Run) -> dict:
     has_dots = any(["" in found.values() for found in labels.values()])
     note = "A bar is the running timeout." + (" A plain dot is a heartbeat." if has_dots else "")
     picture = {"kind": "intervals", "title": "Election timeouts", "rows": rows, "notes": roles(run), "note": note}
-    return {**picture, "span": [since, since + 600], "lines": {"now": int(run.now)}, "changes": False}
+    return {**picture, "span": [since, since + 600], "lines": {"last event": int(run.now)}, "changes": False}
 
 
 def terms(run: Run) -> dict:
@@ -215,7 +215,7 @@ def active_peers(run: Run) -> dict:
         "kind": "intervals",
         "title": "300 ms from each peer's last response",
         "rows": rows,
-        "lines": {"now": int(run.now)},
+        "lines": {"last event": int(run.now)},
     }
     if not name:
         return picture
@@ -249,7 +249,7 @@ def lease(run: Run) -> dict:
         "title": "Lease and promises",
         "rows": rows,
         "notes": roles(run),
-        "lines": {"now": int(run.now)},
+        "lines": {"last event": int(run.now)},
         "note": "" if any(rows.values()) or run.crashed else "No node has made a promise.",
         "changes": False,
     }

@@ -1,5 +1,5 @@
 # Pictures of caches: their entries, the age of each entry, and the races between a cache and its database.
-from lib.call_pictures import arrived_calls, arrows, bar, calls, end_of, is_ok, numbered, operations, records_of, result
+from lib.call_pictures import arrived_calls, arrows, bar, calls, end_of, is_ok, loss, numbered, operations, records_of, result
 from lib.call_pictures import state_of, strip, unless_lost, waterfall
 from lib.drawing import Run, unless_down
 from lib.run_queries import started_at
@@ -68,7 +68,7 @@ def lifetimes(run: Run) -> list:
     for call in arrived_calls(run, ["write"], 400)[-2:]:
         write = {"label": f"{call['request'].get('key')} = {call['request'].get('value')}", "from": call["arrived"]}
         rows.setdefault("writes", []).append(write)
-    ages = {"kind": "intervals", "title": "Time to live of each copy", "rows": rows, "lines": {"now": run.now}}
+    ages = {"kind": "intervals", "title": "Time to live of each copy", "rows": rows, "lines": {"last event": run.now}}
     return [ages if rows else "No node has a cached copy.", last_gets(run, shows_values=True)]
 
 
@@ -174,9 +174,10 @@ def shared_reads(run: Run) -> dict:
             tone = "bad" if is_second and not earlier["start"] < started_at(run, get["node"]) <= get["start"] else "solid"
             if read["lost"]:
                 label, tone = "its read is lost", "bad" if tone == "bad" else "faded"
-            elif get["response"] is None and (get["node"] in run.crashed or get["start"] < started_at(run, get["node"])):
-                label, tone = "its node has crashed", "bad" if tone == "bad" else "faded"
-        rows[f"get {number}"] = [{**bar(run, get, label), "tone": tone}]
+        if tone != "bad" and loss(run, get):
+            tone = "faded"
+        item = bar(run, get, label)
+        rows[f"get {number}"] = [{**item, "label": label if read and read["lost"] else item["label"], "tone": tone}]
         notes[f"get {number}"] = get["request"]["key"]
     return waterfall("Gets and their database reads", rows, notes=notes)
 
@@ -218,9 +219,9 @@ def freshness(run: Run) -> list:
     for number, get in numbered(run, "get", 7):
         waited = end_of(run, get) - get["start"]
         note = "waits" if get["end"] is None else "timeout" if get["response"] is None else f"{waited:.0f} ms" if waited else "at once"
-        tone = "solid" if note == "at once" else None
+        note, tone = ("lost", "faded") if loss(run, get) else (note, "solid" if note == "at once" else None)
         waits.append({"id": number, "label": get["request"]["key"], "note": note, "tone": tone})
-    ages = {"kind": "intervals", "title": "Life of each entry", "rows": rows, "notes": notes, "lines": {"now": run.now}}
+    ages = {"kind": "intervals", "title": "Life of each entry", "rows": rows, "notes": notes, "lines": {"last event": run.now}}
     return [ages if rows else "The cache is empty.", strip("Waits of the last gets", waits)]
 
 
@@ -240,7 +241,7 @@ def dirty_values(run: Run) -> dict:
 
 @unless_down("n1")
 def hot_keys(run: Run) -> list[dict]:
-    """Draws n1's counters, and who has served its last gets."""
+    """Draws n1's counters, and where it has looked up its last gets."""
     state, counters, expiries = state_of(run, "n1"), [], []
     for key, count in state.get("counters", {}).items():
         is_copied = run.clock("n1") < state.get("copies", {}).get(key, (0, 0))[1]
@@ -256,4 +257,4 @@ def hot_keys(run: Run) -> list[dict]:
             served[source] = served.get(source, 0) + 1
     table = {"kind": "cells", "title": "Counters", "rows": {"n1": counters}, "slots": state.get("COUNTERS_MAX", 4)}
     table["note"] = " ".join(expiries)
-    return [table, {"kind": "chart", "title": "Sources of the last 20 gets", "bars": served, "unit": "gets", "changes": False}]
+    return [table, {"kind": "chart", "title": "Where the last 20 gets were looked up", "bars": served, "unit": "gets", "changes": False}]

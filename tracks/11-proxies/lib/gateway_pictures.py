@@ -1,7 +1,7 @@
 # Pictures of a gateway: where its requests go, how long they take, and what it remembers about them.
 import base64
 
-from lib.call_pictures import bar, calls, end_of, from_json, is_ok, operations, result, state_of, strip, unless_lost, waterfall
+from lib.call_pictures import bar, calls, end_of, from_json, is_ok, loss, operations, result, state_of, strip, unless_lost, waterfall
 from lib.drawing import Run, unless_down
 from lib.run_queries import running_and_crashed, started_at
 
@@ -89,7 +89,7 @@ def instances(run: Run) -> list[dict]:
         item = {**status(run, op), "id": name, "label": call["node"] if call else "none", "note": result(op, "status", "…")}
         requests.append(item if op["response"] else unless_lost(call, item))
     title = "Heartbeats at n1, and the TTL of the latest one"
-    listed = {"kind": "intervals", "title": title, "rows": rows, "notes": notes, "lines": {"now": run.now}}
+    listed = {"kind": "intervals", "title": title, "rows": rows, "notes": notes, "lines": {"last event": run.now}}
     return [listed, strip("Instances of the last requests", requests)]
 
 
@@ -113,7 +113,7 @@ def outliers(run: Run) -> list | str:
             ms = count * state.get("EJECTION_MS", 1000)
             times[name] = [{"label": f"ejection {count}: {ms:,} ms", "from": until - ms, "to": until, "tone": "marked"}]
     statuses = {"kind": "cells", "title": "Last statuses at n1", "rows": results, "notes": notes, "slots": 8}
-    ejections = {"kind": "intervals", "title": "Ejections", "rows": times, "lines": {"now": run.now}}
+    ejections = {"kind": "intervals", "title": "Ejections", "rows": times, "lines": {"last event": run.now}}
     return [statuses, ejections if times else "No backend is ejected."]
 
 
@@ -208,6 +208,8 @@ def flights(run: Run) -> dict:
             is_copy = not call and source
             tone = "bad" if is_copy and not is_shareable(op["response"]) else "dashed"
             label = f"gets {source}'s page" if is_copy else "waits"
+            if not call and (reason := loss(run, op)):
+                label, tone = reason, "faded"
             rows[name].append({"label": label, "from": op["start"], "to": waited_until, "tone": tone})
         if call:
             label, tone = ("its request is lost", "faded") if call["lost"] else ("asks the origin", "solid")
@@ -233,6 +235,8 @@ def attempts(run: Run) -> dict:
             printed.append(key)
         elif code:
             label, tone = "replayed" if header(op["response"], "request-id") or code == 504 else "refused", None
+        elif reason := loss(run, op):
+            label, tone = reason, "faded"
         note = f"{op['node']}: {code or '…'}"
         rows.setdefault(key, []).append({"id": name, "label": label, "note": note, "tone": tone})
     return {"kind": "cells", "title": "Attempts per idempotency key, with gateway and status", "rows": rows}
@@ -272,4 +276,4 @@ def windows(run: Run) -> dict | str:
         overlap = 1 - (run.now - edge) / 1000
         label = f"{counts[0]} × {overlap:.2f} + {counts[1]} ≈ {counts[0] * overlap + counts[1]:.1f}"
         rows[f"{key}, sliding"] = [{"label": label, "from": max(0, run.now - 1000), "to": run.now, "tone": "solid"}]
-    return waterfall("Requests per window, with a limit of 12", rows, lines={"now": run.now})
+    return waterfall("Requests per window, with a limit of 12", rows, lines={"last event": run.now})

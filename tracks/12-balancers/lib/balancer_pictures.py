@@ -2,7 +2,8 @@
 import hashlib
 import math
 
-from lib.call_pictures import bar, calls, end_of, is_ok, operations, result, state_of, strip, unless_lost, waterfall
+from lib.call_pictures import bar, calls, end_of, is_ok, loss, messages_of, operations, result, state_of, strip, unless_lost
+from lib.call_pictures import waterfall
 from lib.drawing import Run, unless_down
 from lib.run_queries import of_type, started_at, variables
 
@@ -90,7 +91,8 @@ def breaker(run: Run) -> list[dict]:
     for op in operations(run, "request", 24):
         if op["node"] == "n1" and op["request"].get("service") == "payments":
             label = "…" if op["end"] is None else "ok" if is_ok(op) else "refused" if result(op, "code") == 11 else "failed"
-            tone = {"…": "dashed", "ok": "solid", "failed": "bad"}.get(label)
+            label = "lost" if label == "…" and loss(run, op) else label
+            tone = {"…": "dashed", "lost": "faded", "ok": "solid", "failed": "bad"}.get(label)
             items.append({"id": op["request"]["id"], "label": label, "tone": tone})
     states = {"kind": "graph", "title": f"The breaker for payments is {current}", "nodes": nodes, "edges": edges}
     return [states, strip("Last calls", items, 6)]
@@ -226,10 +228,12 @@ def hedges(run: Run) -> dict:
     """Draws the attempts of the last requests, of which the winning ones are solid."""
     sent, rows, depths = calls(run, ["work"], 80), {}, {}
     for op in operations(run, "request", 6):
-        number = op["request"]["id"]
+        # The winner is in the response that n1 has sent, even if that is lost.
+        number, response = op["request"]["id"], messages_of(run, op)[1]
+        winner = response["body"].get("server") if response else result(op, "server")
         for index, call in enumerate([call for call in sent if call["request"].get("id") == number]):
             name = f"hedge of {number}" if index else f"request {number}"
-            has_won, has_failed = result(op, "server") == call["node"], result(call, "type") == "error"
+            has_won, has_failed = winner == call["node"], result(call, "type") == "error"
             item = bar(run, call, call["node"], "solid" if has_won else "bad" if has_failed else "faded")
             rows[name], depths[name] = [{**item, "to": min(item["to"], call["start"] + TIMEOUT_MS)}], min(index, 1)
     return waterfall("Attempts and their servers", rows, depths=depths)

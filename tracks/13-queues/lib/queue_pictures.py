@@ -42,7 +42,7 @@ def deliveries(run: Run) -> dict:
             item = {"label": f"{value}, timed out" if is_over else value, "to": op["start"] + 1000}
             item["tone"] = "faded" if is_over else "dashed"
         rows.setdefault(op["client"], []).append({**item, "from": op["start"]})
-    return waterfall("Deliveries and timeouts, as the consumers see them", rows, lines={"now": run.now})
+    return waterfall("Deliveries and timeouts, as the consumers see them", rows, lines={"last event": run.now})
 
 
 @unless_down("n1")

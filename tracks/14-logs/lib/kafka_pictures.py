@@ -110,4 +110,5 @@ def handover(run: Run) -> dict:
             elif names and names[0]:
                 rows[row][partition] = {"label": names[0], "color": names[0]}
     note = ", ".join([f"{member} has epoch {epoch}" for member, epoch in state.get("epochs", {}).items()])
-    return {"kind": "table", "title": "Members by partition", "rows": rows, "columns": ["p0", "p1", "p2", "p3"], "note": note}
+    title = "Members by partition, as n1 sees them"
+    return {"kind": "table", "title": title, "rows": rows, "columns": ["p0", "p1", "p2", "p3"], "note": note}

@@ -1,7 +1,7 @@
 # Pictures of a store on disk: its write-ahead log, and the tables of an LSM tree.
 import hashlib
 
-from lib.call_pictures import bar, from_json, is_ok, lines_of, numbered, operations, records_of, result, state_of, waterfall
+from lib.call_pictures import bar, from_json, is_ok, lines_of, loss, numbered, operations, records_of, result, state_of, waterfall
 from lib.drawing import Run, unless_down
 from lib.run_queries import of_type, started_at, variables
 
@@ -117,7 +117,7 @@ def groups(run: Run) -> dict:
     """Draws each put until its confirmation. Puts that are confirmed together have the same colour."""
     alike: dict = {}
     for number, op in numbered(run, "put", 50):
-        alike.setdefault((op["start"], op["end"]), []).append((number, op))
+        alike.setdefault((op["start"], op["end"], loss(run, op)), []).append((number, op))
     rows = {}
     for puts in list(alike.values())[-8:]:
         (first, op), last = puts[0], puts[-1][0]
@@ -139,7 +139,7 @@ def loss_window(run: Run) -> dict:
         item = {"id": key, "label": f"{op['start']:,.0f} ms"}
         if key in keys:
             waited = op["end"] - op["start"] if is_ok(op) else None
-            note = "waits" if waited is None else f"waited {waited:.0f}" if waited else "at once"
+            note = (loss(run, op) or "waits") if waited is None else f"waited {waited:.0f}" if waited else "at once"
             is_synced = keys.index(key) < synced and waited is not None
             rows["log"].append({**item, "note": note, "tone": "solid" if is_synced else "dashed"})
         elif op["end"] is None and state and key in received:

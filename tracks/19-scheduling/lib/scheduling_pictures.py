@@ -54,7 +54,8 @@ def leases(run: Run) -> dict:
         tone = "solid" if (job, token) in current and run.now <= end else None if (job, token) in accepted else "faded"
         label = f"{job}, token {token}" if end - grant["sent"] > LEASE_MS / 2 else token
         row.append({"id": f"{job} {grant['sent']}", "label": label, "from": grant["sent"], "to": end, "color": kind_of(job), "tone": tone})
-    return {"kind": "intervals", "title": "Leases that n1 has sent, with their tokens", "rows": rows, "notes": down(run), "lines": {"now": run.now}}
+    title = "Leases that n1 has sent, with their tokens"
+    return {"kind": "intervals", "title": title, "rows": rows, "notes": down(run), "lines": {"last event": run.now}}
 
 
 @unless_down("n1")
@@ -206,7 +207,7 @@ def machine_plan(run: Run) -> dict:
         picture["note"] = {"label": f"A message was lost, so n1 still counts {', '.join(stuck)} as running.", "tone": "marked"}
     # A picture is drawn only after events. Without a running job none may follow, and the line would stay behind the clock.
     is_busy = len([message for message in of_type(run, "run") if not message["lost"]]) > len(of_type(run, "ran"))
-    return {**picture, "lines": {"now": run.now}} if is_busy else picture
+    return {**picture, "lines": {"last event": run.now}} if is_busy else picture
 
 
 def deques(run: Run) -> dict:

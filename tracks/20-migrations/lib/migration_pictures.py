@@ -239,4 +239,5 @@ def flag_copies(run: Run) -> dict:
         results = response_to(request).get("on")
         if results and request["body"]["flag"] == "new-checkout":
             notes[request["dest"]] = ("was on" if results[0] else "was off") if len(results) == 1 else f"{results.count(True)} on"
-    return {"kind": "intervals", "title": "new-checkout: how long each copy is usable", "rows": rows, "notes": notes, "lines": {"now": run.now}}
+    title = "new-checkout: how long each copy is usable"
+    return {"kind": "intervals", "title": title, "rows": rows, "notes": notes, "lines": {"last event": run.now}}

@@ -77,7 +77,7 @@ def leases(run: Run) -> list:
         for key in sorted(state["store"])[:6]:
             lease = state["lease_of"].get(key)
             rows[name][key] = "no lease" if lease is None else {"label": f"lease {lease}", "color": lease}
-    deadlines = {"kind": "intervals", "title": "The leader's deadlines", "rows": spans, "lines": {"now": int(run.now)}}
+    deadlines = {"kind": "intervals", "title": "The leader's deadlines", "rows": spans, "lines": {"last event": int(run.now)}}
     return [deadlines, {"kind": "table", "title": "Keys", "rows": rows, "differences": True}]
 
 

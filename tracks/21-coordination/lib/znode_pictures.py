@@ -128,7 +128,7 @@ def sessions(run: Run) -> dict:
         "kind": "intervals",
         "title": "1,000 ms from each session's last request",
         "rows": rows,
-        "lines": {"now": int(run.now)},
+        "lines": {"last event": int(run.now)},
     }
 
 
@@ -218,7 +218,7 @@ def leadership(run: Run) -> dict:
         "title": "Who has sent orders?",
         "rows": rows,
         "notes": notes,
-        "lines": {"now": int(run.now)},
+        "lines": {"last event": int(run.now)},
     }
 
 

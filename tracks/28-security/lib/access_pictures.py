@@ -261,4 +261,5 @@ def replay_cache(run: Run) -> list[dict] | str:
         if op["node"] in run.crashed:
             requests[index]["age"] = "unknown"
     windows = {"kind": "intervals", "title": f"Nonces at {name}, and when their requests are fresh", "rows": rows, "unit": "s"}
-    return ([{**windows, "lines": {"now": round(run.now / 1000, 1)}, "changes": False}] if rows else []) + [request_table(requests, ops)]
+    lines = {"last event": round(run.now / 1000, 1)}
+    return ([{**windows, "lines": lines, "changes": False}] if rows else []) + [request_table(requests, ops)]
