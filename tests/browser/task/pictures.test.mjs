@@ -19,7 +19,7 @@ test("after Run, the picture is in view, moves nothing, and marks a failure from
   await run(page);
   await expect(runPicture(page)).toBeInViewport(WHOLE);
   await expect(part(page, "stage")).toBeInViewport(WHOLE);
-  assert.deepEqual(await page.evaluate(() => [...globalThis.layouts]), ["half"]);
+  assert.deepEqual(await page.evaluate(() => [...globalThis.layouts]), ["most"]);
   const marked = runPicture(page).locator(".d-named");
   await expect(marked).not.toHaveCount(0);
   assert.deepEqual(await labelProblems(page, runPicture(page)), []);

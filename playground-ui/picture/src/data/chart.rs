@@ -188,7 +188,15 @@ impl ChartLine<'_> {
     fn draw(&self, canvas: &mut PictureCanvas<'_>, [x, y]: [NumberScale; 2], has_steps: bool, middle: f64) {
         canvas.item_group(&self.item.label, &self.item, "d-series", 0.0, 0.0);
         let mut points: Vec<(f64, f64)> = Vec::new();
+        let mut gaps =
+            list(field(self.item.value, "gaps")).iter().filter_map(number).map(|at| x.at(at)).peekable();
         for (x, y) in self.points.iter().map(|point| (x.at(point.0), y.at(point.1))) {
+            while let Some(end) = gaps.next_if(|gap| *gap < x) {
+                if let Some(&(_, held)) = points.last() {
+                    points.push((end, held));
+                    canvas.line("d-line", &std::mem::take(&mut points));
+                }
+            }
             // A step that is narrower than the line is wide would only make the line look ragged.
             points.extend(points.last().filter(|last| has_steps && x - last.0 > 4.0).map(|last| (x, last.1)));
             points.push((x, y));

@@ -36,6 +36,8 @@ struct ValueTrack {
     name: String,
     source: Option<ProcessId>,
     points: Vec<(EventId, Time, Value)>,
+    /// The moments at which the source stopped giving the value, as it does in a crash.
+    gaps: Vec<(EventId, Time)>,
 }
 
 impl PictureHistory {
@@ -49,13 +51,24 @@ impl PictureHistory {
             self.note_colors(event, picture);
             for name in ["values", "stamps"] {
                 for (key, value) in pairs(picture, name).unwrap_or(&[]) {
-                    let points = &mut self.track(name, field(picture, "title"), key, source).points;
+                    let track = self.track(name, field(picture, "title"), key, source);
                     let is_drawn =
                         if name == "values" { amount(value).is_some() } else { *value != Value::Null };
-                    if is_drawn && points.last().is_none_or(|last| last.2 != *value) {
-                        points.push((event, at, value.clone()));
+                    if is_drawn
+                        && (track.is_in_gap() || track.points.last().is_none_or(|last| last.2 != *value))
+                    {
+                        track.points.push((event, at, value.clone()));
                     }
                 }
+            }
+        }
+        for track in self.tracks.iter_mut().filter(|track| track.field == "values" && track.source == source)
+        {
+            let mut pictures = part.iter().flat_map(list);
+            let is_given =
+                pictures.any(|picture| amount(field(field(picture, "values"), &track.name)).is_some());
+            if !is_given && !track.is_in_gap() {
+                track.gaps.push((event, at));
             }
         }
         self.changes += 1;
@@ -79,6 +92,7 @@ impl PictureHistory {
                 name: name.to_owned(),
                 source,
                 points: Vec::new(),
+                gaps: Vec::new(),
             });
         }
         &mut self.tracks[index]
@@ -105,6 +119,7 @@ impl PictureHistory {
         self.sources.values_mut().for_each(|changes| changes.retain(|change| change.event.index() < events));
         self.sources.retain(|_, changes| !changes.is_empty());
         self.tracks.iter_mut().for_each(|track| track.points.truncate(track.until(events).len()));
+        self.tracks.iter_mut().for_each(|track| track.gaps.retain(|(event, _)| event.index() < events));
         self.tracks.retain(|track| !track.points.is_empty());
         self.colors.retain(|(event, _)| event.index() < events);
     }
@@ -214,6 +229,17 @@ impl ValueTrack {
         self.field == field && self.title == *title && self.source.is_some() == is_own
     }
 
+    fn is_in_gap(&self) -> bool {
+        self.gaps.last().is_some_and(|gap| self.points.last().is_none_or(|point| point.0 < gap.0))
+    }
+
+    /// Returns the times of the gaps that lie between two of the points up to this number of events.
+    fn inner_gaps(&self, events: usize) -> Vec<Value> {
+        let [first, .., last] = self.until(events) else { return Vec::new() };
+        let inner = self.gaps.iter().filter(|(event, _)| (first.0..last.0).contains(event));
+        inner.map(|(_, at)| milliseconds(*at)).collect()
+    }
+
     fn until(&self, events: usize) -> &[(EventId, Time, Value)] {
         &self.points[..self.points.partition_point(|point| point.0.index() < events)]
     }
@@ -265,7 +291,8 @@ fn add_series(
     let now = trace.events[..events.min(trace.events.len())].last().map_or(Time::ZERO, |event| event.at);
     let mut series = Vec::new();
     for (name, value) in values {
-        let all = tracks.iter().find(|track| track.name == name).map_or(&[][..], |track| track.until(events));
+        let track = tracks.iter().find(|track| track.name == name);
+        let all = track.map_or(&[][..], |track| track.until(events));
         let is_running = alive.is_none_or(|alive| field(alive, "values").get(&name).is_some());
         let end = all
             .last()
@@ -279,6 +306,9 @@ fn add_series(
         };
         let mut line = if matches!(value, Value::Map(_)) { value } else { Value::Map(Vec::new()) };
         set(&mut line, "points", Value::List(kept.chain(end).map(point).collect()));
+        if let Some(gaps) = track.map(|track| track.inner_gaps(events)).filter(|gaps| !gaps.is_empty()) {
+            set(&mut line, "gaps", Value::List(gaps));
+        }
         if !is_running {
             flag(&mut line, "down");
         }

@@ -51,10 +51,14 @@ fn steps(instants: &mut BTreeMap<(usize, u64), RowInstant>, arrows: &[TimelineAr
         (step, steps.1)
     };
     let is_instant = |arrow: &TimelineArrow<'_>| arrow.ends[0].1 == arrow.ends[1].1;
-    arrows.iter().filter(|arrow| !is_instant(arrow)).for_each(|arrow| _ = visit(arrow.ends[1], None));
+    // A message that is still under way has caused nothing, so it ends after everything else of its time.
+    let is_under_way = |arrow: &TimelineArrow<'_>| !is_instant(arrow) && arrow.item.tone == ItemTone::Dashed;
+    let arrived = arrows.iter().filter(|arrow| !is_instant(arrow) && !is_under_way(arrow));
+    arrived.for_each(|arrow| _ = visit(arrow.ends[1], None));
     let steps = |arrow: &TimelineArrow<'_>| {
         let start = visit(arrow.ends[0], None).1;
-        [start, if is_instant(arrow) { visit(arrow.ends[1], Some(start)).0 } else { 0 }]
+        let later_end = if is_under_way(arrow) { usize::MAX } else { 0 };
+        [start, if is_instant(arrow) { visit(arrow.ends[1], Some(start)).0 } else { later_end }]
     };
     arrows.iter().map(steps).collect()
 }
@@ -115,6 +119,9 @@ fn gather(marks: &[TimelineMark]) -> Vec<TimelineMoment> {
         moment.arrows.extend(arrow);
         moment.labels.extend(Some(label).filter(|label| label.1 > 0.0));
         moments.push(moment);
+    }
+    for same_time in moments.chunk_by_mut(|one, other| one.at == other.at) {
+        same_time.iter_mut().enumerate().for_each(|(step, moment)| moment.step = step);
     }
     moments
 }

@@ -131,6 +131,19 @@ fn values_become_a_line_that_reaches_the_present() {
 }
 
 #[test]
+fn a_line_breaks_while_its_node_is_down() {
+    let part = r#"{"kind": "chart", "values": {"queue": 5}}"#;
+    let run = PictureRun::of(&[(1, part), (1, ""), (2, r#""other""#), (1, part), (1, part)]);
+    let chart = json(r#"{"queue": {"points": [[0, 5], [30, 5], [40, 5]], "gaps": [10]}}"#);
+    let Value::List(pictures) = run.data(5) else { panic!("there are two pictures") };
+    assert_eq!(pictures[0].get("series"), Some(&chart));
+    let drawing = draw_picture(&pictures[0], &DrawingOptions::default());
+    let shapes = drawing.groups.iter().flat_map(|group| &group.shapes);
+    let lines = shapes.filter(|shape| matches!(shape, picture::DrawnShape::Path { class: "d-line", .. }));
+    assert_eq!(lines.count(), 2);
+}
+
+#[test]
 fn a_stamp_that_a_message_has_caused_gets_an_arrow() {
     let stamp = |node, clock| format!(r#"{{"kind": "timeline", "stamps": {{"n{node}": {clock}}}}}"#);
     let mut run = PictureRun::of(&[(1, &stamp(1, 1)), (2, &stamp(2, 2)), (2, &stamp(2, 3))]);
