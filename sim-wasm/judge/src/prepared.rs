@@ -102,7 +102,7 @@ impl PreparedTask {
         Ok(Self::of(program)?.checking(check, &program.source))
     }
 
-    /// Like [`Self::for_check`], for a task whose nodes run an instrumented copy of `program`.
+    /// Like [`Self::for_check`], for a task that was prepared with an edit.
     pub fn checking(self, check: &str, program: &str) -> Self {
         if BrokenInvariant::is_check_name(check) { self.with_invariants(program) } else { self }
     }

@@ -133,7 +133,7 @@ fn an_infinite_loop_in_a_handler_is_stopped_at_its_line() {
 
 const FIBONACCI: &str = "    def fib(n):\n        return n if n < 2 else fib(n - 1) + fib(n - 2)\n";
 
-/// These programs never end. A fiftieth of the limit is enough for the replay that finds their line.
+/// These programs never end. A fiftieth of the limit is enough to find their line.
 fn run_beside_fibonacci(code: &str) -> ScenarioReport {
     python::with_instruction_percent(2, || run(&with_handler(&format!("{FIBONACCI}{code}"))))
 }

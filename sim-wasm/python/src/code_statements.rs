@@ -10,7 +10,7 @@ use trace::{Diagnostic, Origin};
 /// A simple statement, or the expression in the head of an `if`, `elif`, `while` or `for`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct CodeStatement<'a> {
-    /// The first of these is the line that [`crate::with_line_reports`] reports.
+    /// The first of these is the line that a node reports when it runs the statement.
     pub lines: RangeInclusive<u32>,
     pub text: &'a str,
     /// The text of what it assigns to, or of the object whose method it calls.

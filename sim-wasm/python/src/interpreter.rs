@@ -40,6 +40,9 @@ pub trait Host {
 
     fn print(&mut self, _line: String) {}
 
+    /// Comes just before a call of [`REPORTS_FAILURE`]. `handled` returns the exception with its traceback.
+    fn notice_failure(&mut self, _handled: &dyn Fn() -> Option<MontyException>) {}
+
     /// Counts a function call, name lookup or OS call, and returns whether the program may continue. Each of
     /// them restarts the count of instructions, which therefore can't stop a loop of calls.
     fn admit_call(&mut self) -> bool;
@@ -51,6 +54,9 @@ const HAS_SERIALIZER: bool = !cfg!(target_arch = "wasm32");
 
 /// The exception message when [`Host::admit_call`] stops a program.
 pub const TOO_MANY_CALLS: &str = "too many host calls";
+
+/// An `except` block calls this host function to report its exception.
+pub const REPORTS_FAILURE: &str = "_sim_failed";
 
 const TOP_LEVEL_AWAIT: &str =
     "`await` doesn't work at the top level, which runs before simulated time begins";
@@ -265,6 +271,9 @@ impl Interpreter {
             progress = match request {
                 ReplProgress::FunctionCall(call) if is_host_function(&call.function_name) => {
                     let id = call.call_id;
+                    if call.function_name == REPORTS_FAILURE {
+                        host.notice_failure(&|| call.handled_exception());
+                    }
                     match host.call(id, &call.function_name, &call.args) {
                         HostResponse::Held => break ReplProgress::FunctionCall(call),
                         HostResponse::Pending => call.resume_pending(printer.writer()),

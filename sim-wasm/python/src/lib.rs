@@ -61,6 +61,5 @@ pub use node::{NodeRules, ScriptNodes, ScriptProcess};
 pub use own_files::{join_imported_files, without_invariants};
 pub use program::NodeProgram;
 pub use resource_limits::{allow_other_memory, with_instruction_percent};
-pub use rewrite::with_line_reports;
 pub use source::{PythonScript, function_names};
 pub use variables::readable_variables;

@@ -12,6 +12,7 @@ use crate::debug::ReplayRecorder;
 use crate::given_code::{is_self_contained, omission_note};
 use crate::hidden_state::may_hide_state;
 use crate::imports::Imports;
+use crate::node::ReportedLines;
 use crate::outline::Outline;
 use crate::own_files::OwnFiles;
 use crate::polyfill::{ProgramFacts, ProgramFeatures, is_for_maelstrom};
@@ -36,13 +37,20 @@ pub struct NodeProgram {
     omission: Option<Diagnostic>,
     /// This is set for a replay of the debugger.
     pub(crate) recorder: Option<ReplayRecorder>,
-    /// Whether an exception gets the replay that finds its line.
+    /// Whether an exception gets its lines and its advice. That takes a parse of the program.
     pub locates_errors: bool,
+    /// This is set if nodes report the lines that they run.
+    pub(crate) reported_lines: Option<ReportedLines>,
     /// Whether the top-level variables are the view, unless the program defines one.
     pub has_default_view: bool,
 }
 
 impl NodeProgram {
+    /// Makes nodes report the lines that they run. `source` is the learner's text of this program.
+    pub fn report_lines(&mut self, source: &str) {
+        self.reported_lines = Some(ReportedLines::new(source, &self.files));
+    }
+
     /// Parses a program that has no given files.
     pub fn single(source: &str) -> Result<Self, Diagnostic> {
         Self::new(&[], &[], source)
@@ -84,6 +92,7 @@ impl NodeProgram {
             omission,
             recorder: None,
             locates_errors: true,
+            reported_lines: None,
             has_default_view: false,
         };
         program.full_names = crate::own_files::full_names(&program.variables());

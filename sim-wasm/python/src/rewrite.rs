@@ -1,12 +1,8 @@
 //! Rewrites a source before it runs. No edit moves a line, so every error points at the line that the author
 //! wrote.
 
-mod lines;
-mod loops;
 mod workarounds;
 
-pub use lines::with_line_reports;
-pub use loops::{LoopInstrumenter, may_follow_semicolon};
 pub use workarounds::{Workarounds, awaitable_names};
 
 use crate::scan::line_breaks;
@@ -49,6 +45,23 @@ pub fn blank_out(text: &str, ranges: &[TextRange], mut edits: Vec<TextEdit>) -> 
 
 pub fn insert(edits: &mut Vec<TextEdit>, at: TextSize, text: String) {
     edits.push((TextRange::empty(at), text));
+}
+
+pub const fn may_follow_semicolon(stmt: &Stmt) -> bool {
+    matches!(
+        stmt,
+        Stmt::Expr(_)
+            | Stmt::Assign(_)
+            | Stmt::AugAssign(_)
+            | Stmt::AnnAssign(_)
+            | Stmt::Return(_)
+            | Stmt::Delete(_)
+            | Stmt::Pass(_)
+            | Stmt::Break(_)
+            | Stmt::Continue(_)
+            | Stmt::Raise(_)
+            | Stmt::Assert(_)
+    )
 }
 
 /// Formats a location as arguments of a host call: the line, counted from 1, and the name of a given file.

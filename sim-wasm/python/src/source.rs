@@ -6,9 +6,8 @@ use crate::api::{self, Export};
 use crate::imports::Imports;
 use crate::outline::assigned_names;
 use crate::polyfill::{self, LibraryFiles, ProgramFacts, ProgramFeatures};
-use crate::rewrite::{LoopInstrumenter, TextEdit, Workarounds, apply, awaitable_names, blank_out};
+use crate::rewrite::{TextEdit, Workarounds, apply, awaitable_names, blank_out};
 use crate::scan::without_comments;
-use ruff_python_ast::visitor::Visitor;
 use ruff_python_ast::{ModModule, Stmt};
 use ruff_python_parser::{Parsed, parse_module};
 use ruff_text_size::TextRange;
@@ -120,8 +119,6 @@ pub struct PythonScript {
     pub(crate) file: Option<Arc<str>>,
     /// The rewritten text that the interpreter runs.
     pub(crate) text: Arc<str>,
-    /// `text` with `_sim_tick(line)` in every loop iteration, for locating an endless loop.
-    pub(crate) instrumented_text: Arc<str>,
     pub(crate) original: Arc<str>,
     /// The variables assigned at the top level, sorted by name.
     pub(crate) variables: Vec<String>,
@@ -180,16 +177,12 @@ impl PythonScript {
         variables.retain(|name| !imported.contains(name.as_str()));
         let (polyfill_edits, notes) = polyfill::collect(source, module, facts);
         edits.extend(polyfill_edits);
-        let mut instrumenter = LoopInstrumenter::new(source);
-        instrumenter.visit_body(&module.body);
-        instrumenter.edits.extend(edits.iter().cloned());
         let text = apply(source.text, blank_out(source.text, omitted, edits));
         Self {
             file: source.file.map(Into::into),
             polyfills: LibraryFiles::used_by(&without_comments(&text), facts),
             notes,
             text: text.into(),
-            instrumented_text: apply(source.text, blank_out(source.text, omitted, instrumenter.edits)).into(),
             original: source.text.into(),
             variables,
             imports: imports.names,

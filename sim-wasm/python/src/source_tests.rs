@@ -47,20 +47,6 @@ fn deep_nesting_is_reported_at_its_own_line() {
 }
 
 #[test]
-fn every_loop_is_instrumented_without_moving_a_line() {
-    let script = program("while (a and\n  b):\n    for x in y:\n        x()\n").unwrap();
-    assert_eq!(
-        &*script.instrumented_text,
-        "while (_sim_tick(1) or (a and\n  b)):\n    for x in y:\n        _sim_tick(3);x()\n"
-    );
-    let script = program("for x in y:\n    try:\n        if x: pass\n    finally: pass\n").unwrap();
-    assert_eq!(
-        &*script.instrumented_text,
-        "for x in y:\n    try:\n        if _sim_tick(1) or (x): pass\n    finally: pass\n"
-    );
-}
-
-#[test]
 fn an_import_over_several_lines_may_be_followed_by_a_statement() {
     let script = program("from sim import (node,\n  send); x = 1\n").unwrap();
     assert_eq!(&*script.text, "node=_sim_node;send=(_sim_send\n); x = 1\n");

@@ -164,11 +164,7 @@ impl<'a> ExplainedRun<'a> {
 
     fn cause_text(&self, cause: Option<&StoryCause>) -> String {
         let unknown = if self.is_about_invariant { INVARIANT_CAUSE } else { UNKNOWN_CAUSE };
-        let text = cause.map_or(unknown, |cause| &cause.text);
-        match &self.run.details_problem {
-            Some(problem) => format!("{text} The story couldn't record which lines ran: {problem}."),
-            None => text.to_owned(),
-        }
+        cause.map_or(unknown, |cause| &cause.text).to_owned()
     }
 
     fn tell(

@@ -204,7 +204,6 @@ impl<'a> StepRecorder<'a> {
             steps: self.steps.into_values().map(|step| RunStep { at: at(step.event), ..step }).collect(),
             variable_names: self.variable_names,
             changes_until: self.first_unread.map_or(Time(u64::MAX), at),
-            details_problem: None,
             report,
         }
     }

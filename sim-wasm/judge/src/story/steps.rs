@@ -77,8 +77,6 @@ pub struct SteppedRun {
     pub variable_names: BTreeSet<String>,
     /// Steps from this time on have no changes, because the budget was spent.
     pub changes_until: Time,
-    /// The reason why [`Self::add_details`] couldn't add anything.
-    pub details_problem: Option<String>,
 }
 
 impl SteppedRun {
@@ -108,29 +106,27 @@ impl SteppedRun {
         recorder.finish(run.into_report())
     }
 
-    /// Adds lines and sightings. They come from a second run, because reporting lines changes the columns in error
-    /// messages. It can also take a program past a limit, and then the steps are still worth telling.
+    /// Adds lines and sightings. They come from a second run, because the value to follow is known only after the first.
     pub fn add_details(
         &mut self,
         program: &TaskProgram,
         failing: &FailingRun,
         value: Option<&FollowedValue>,
     ) -> Result<(), Vec<Diagnostic>> {
-        let reporting = match PreparedTask::new(&program.spec, &python::with_line_reports(&program.source)) {
-            Ok(task) => task.checking(&failing.check, &program.source),
-            Err(errors) => {
-                let error = errors.into_iter().next().expect("a refused program has a diagnostic");
-                self.details_problem = Some(error.message);
-                return Ok(());
+        // The nodes of a fault schedule run given code. And reporting lines makes an endless loop take several times as long.
+        let has_lines =
+            program.spec.submission == protocol::Submission::Node && self.report.fatal_error().is_none();
+        let report_lines = |parsed: &mut python::NodeProgram| {
+            if has_lines {
+                parsed.report_lines(&program.source);
             }
         };
+        let reporting = PreparedTask::with_edit(&program.spec, &program.source, report_lines)?;
+        let reporting = reporting.checking(&failing.check, &program.source);
         let detail = value.map_or(StepDetail::Lines, StepDetail::SightingsOf);
         let planned = PlannedRun::new(&reporting, &failing.plan, Limits::default())?;
         let second = Self::record_with(planned, RunEnd::AtFailureOf(&failing.check), detail);
-        if second.steps.len() != self.steps.len() {
-            self.details_problem = Some("recording them changes the run".to_owned());
-            return Ok(());
-        }
+        // The second run has the same steps, unless the limit on real time ends one of the runs early.
         for (step, same) in self.steps.iter_mut().zip(second.steps) {
             step.lines = same.lines;
             step.sightings = same.sightings;

@@ -3,6 +3,7 @@
 mod contexts;
 mod missing;
 mod table;
+mod tracebacks;
 
 use protocol::{GivenFile, TaskSpec};
 use trace::Diagnostic;

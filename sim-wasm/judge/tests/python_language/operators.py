@@ -23,6 +23,8 @@ frozen |= {2}
 keys = {1: 0, 2: 0}.keys()
 keys -= {1}
 print(before, len(frozen), keys, attempt(lambda: merge({1}, [2])), attempt(lambda: merge(1, {2})))
+few, many = {1: 0}, {1: 0, 2: 0}
+print(few.keys() <= many.keys(), many.keys() <= few.keys(), many.keys() > few.keys(), few.items() < many.items(), attempt(lambda: few.keys() < [1]))
 def mask(a, b):
     a |= b
     a -= b
@@ -39,6 +41,7 @@ print(mask(5, 3), shadowed(same, {8}) is same, sorted(same))
 #> once
 #> [2, 4, 9] {5}
 #> frozenset({1}) 2 {2} TypeError TypeError
+#> True False True True TypeError
 #> 4 True [7, 8]
 
 ## a list grows in place from any iterable

@@ -22,7 +22,8 @@ pub use copies::{copy_lost_variables, copy_variables};
 pub use flow::recorder::FlowRecorder;
 pub use flow::run::RunFlow;
 pub use recorder::{LineRecorder, RecordingScope};
-pub use show::{fields, is_constant, show};
+pub use show::{fields, is_constant, show, show_text};
+pub use sites::MODULE_BODY;
 
 #[derive(Debug, Clone)]
 pub enum ReplayRecorder {

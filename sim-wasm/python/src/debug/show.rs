@@ -154,7 +154,7 @@ fn show_special(object: ObjectRef<'_>, chars: usize, depth: usize) -> Option<Str
     }
 }
 
-fn show_text(text: &str, chars: usize) -> String {
+pub fn show_text(text: &str, chars: usize) -> String {
     match text.char_indices().nth(chars) {
         Some((end, _)) => format!("{:?}…", &text[..end]),
         None => format!("{text:?}"),

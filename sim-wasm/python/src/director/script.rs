@@ -333,7 +333,7 @@ pub(super) fn explain_exception(
     sources: &[(&PythonScript, &str)],
     exports: &'static [Export],
 ) -> Diagnostic {
-    let mut diagnostic = explain::diagnostic(exception, sources, exports, &|| None);
+    let mut diagnostic = explain::diagnostic(exception, sources, exports);
     let message = exception.message().unwrap_or_default();
     if let Some(missing) = explain_missing_method(message) {
         (diagnostic.message, diagnostic.advice) = missing;

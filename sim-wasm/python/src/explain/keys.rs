@@ -1,22 +1,23 @@
-//! Completes the advice for a `KeyError` with what a replay has seen in the dict.
+//! Completes the advice for a `KeyError` with what the dict had at that moment.
 
-use super::format_exception;
 use super::names::similar;
-use crate::debug::show;
-use crate::values::to_text;
-use monty_types::CallArgs;
+use crate::debug::show_text;
+use monty::{PeekedKind, PeekedValue};
 use trace::{Diagnostic, join_with_and};
 
 /// Advice begins like this as long as the dict is unknown.
 pub const NO_SUCH_KEY: &str = "The dict has no such key.";
 
 const KEYS_SHOWN_MAX: usize = 8;
+const KEYS_READ_MAX: usize = 100;
 const KEY_CHARS_MAX: usize = 40;
+/// The search for the key in nested dicts goes this deep, through this many entries of each dict.
+const NESTING_MAX: usize = 3;
+const BRANCHES_MAX: usize = 8;
 
 /// A lookup that failed. All keys are written as in a program.
 #[derive(Debug, Clone)]
 pub struct MissedLookup {
-    message: String,
     key: String,
     size: usize,
     first_keys: Vec<String>,
@@ -25,25 +26,20 @@ pub struct MissedLookup {
 }
 
 impl MissedLookup {
-    /// Reads a report of `prelude/lookups.py`.
-    pub fn read(report: &CallArgs) -> Option<Self> {
-        let keys = |index: usize| -> Option<Vec<String>> {
-            Some(report.arg(index)?.items()?.into_iter().map(|key| show(key, KEY_CHARS_MAX)).collect())
-        };
-        Some(Self {
-            message: format_exception("KeyError", &to_text(report.arg(0)?, 10 * KEY_CHARS_MAX)),
-            key: show(report.arg(0)?, KEY_CHARS_MAX),
-            size: report.arg(1)?.as_int()?.try_into().ok()?,
-            first_keys: keys(2)?,
-            path: keys(3)?,
-        })
+    pub fn read(dict: PeekedValue<'_>, key: PeekedValue<'_>) -> Self {
+        let key = key_text(key);
+        Self {
+            size: dict.entries().count(),
+            first_keys: dict.entries().take(KEYS_READ_MAX).map(|(key, _)| key_text(key)).collect(),
+            path: path_to(&key, dict, NESTING_MAX).unwrap_or_default(),
+            key,
+        }
     }
 
-    /// Returns `None` if the error is about another key.
+    /// Returns `None` if the error isn't that of a lookup in a dict.
     pub fn advice(&self, error: &Diagnostic) -> Option<String> {
         let general = error.advice.as_ref()?.strip_prefix(NO_SUCH_KEY)?.trim_start();
-        let is_same = error.message.replace('\'', "") == self.message.replace('\'', "");
-        is_same.then(|| format!("{} {}", self.content(), self.suggestion().as_deref().unwrap_or(general)))
+        Some(format!("{} {}", self.content(), self.suggestion().as_deref().unwrap_or(general)))
     }
 
     fn content(&self) -> String {
@@ -73,5 +69,39 @@ impl MissedLookup {
             self.first_keys.iter().filter_map(|key| key.strip_prefix('"')?.strip_suffix('"')).collect();
         let name = similar(bare, &names).filter(|_| !bare.contains(char::is_numeric))?;
         Some(format!("Did you mean `\"{name}\"`?"))
+    }
+}
+
+fn path_to(key: &str, dict: PeekedValue<'_>, depth: usize) -> Option<Vec<String>> {
+    let mut branches = dict.entries().take(BRANCHES_MAX).filter(|_| depth > 0);
+    branches.find_map(|(name, inner)| {
+        let has_key = inner.entries().take(KEYS_READ_MAX).any(|(other, _)| key_text(other) == key);
+        let rest = if has_key { vec![key.to_owned()] } else { path_to(key, inner, depth - 1)? };
+        Some([vec![key_text(name)], rest].concat())
+    })
+}
+
+fn key_text(key: PeekedValue<'_>) -> String {
+    match key.kind() {
+        PeekedKind::Str(text) => show_text(text, KEY_CHARS_MAX),
+        PeekedKind::Int(number) => number.to_string(),
+        PeekedKind::BigInt(digits) => digits,
+        PeekedKind::Float(number) => format!("{number:?}"),
+        PeekedKind::Bool(flag) => if flag { "True" } else { "False" }.to_owned(),
+        PeekedKind::None => "None".to_owned(),
+        PeekedKind::Bytes(bytes) => format!("b'{}'", bytes[..bytes.len().min(KEY_CHARS_MAX)].escape_ascii()),
+        PeekedKind::Tuple => {
+            let mut items = Vec::new();
+            key.for_each_item(|item| {
+                items.push(if matches!(item.kind(), PeekedKind::Tuple) {
+                    "(…)".to_owned()
+                } else {
+                    key_text(item)
+                })
+            });
+            format!("({}{})", items.join(", "), if items.len() == 1 { "," } else { "" })
+        }
+        PeekedKind::NamedTuple(class) | PeekedKind::Instance(class) => format!("{class}(…)"),
+        _ => "…".to_owned(),
     }
 }

@@ -45,7 +45,18 @@ pub fn limit_topic(exception: &MontyException) -> Option<DiagnosticTopic> {
     depends_on_machine.then_some(DiagnosticTopic::Limit)
 }
 
-/// Adds the loop around the call that exceeded the limit on calls to the traceback.
+/// A limit strikes at any instruction. So the traceback ends at the innermost `while` loop, or else shows a `for` loop.
+pub(super) fn mark_endless_code(error: &mut RaisedError<'_>) -> Option<()> {
+    let found = error.spans.iter().enumerate().rev().find_map(|(index, span)| {
+        Some((index, span.file.span(span.statements().find(|stmt| stmt.is_while_stmt())?.range())))
+    });
+    let Some((index, header)) = found else { return mark_loop(error) };
+    error.spans.truncate(index);
+    error.spans.push(header);
+    Some(())
+}
+
+/// Adds the loop around the statement that exceeded a limit to the traceback.
 pub(super) fn mark_loop(error: &mut RaisedError<'_>) -> Option<()> {
     let (index, header) = error.spans.iter().enumerate().rev().find_map(|(index, span)| {
         let block = span.statements().find(|stmt| stmt.is_for_stmt() || stmt.is_while_stmt())?;

@@ -45,8 +45,8 @@ use trace::{Diagnostic, DiagnosticTopic, Origin, Severity};
 /// Longer tracebacks lose their middle, because both ends are enough to understand a deep recursion.
 const FRAMES_MAX: usize = 12;
 
-/// The statements that an exception left, innermost first, each as the index of a file and a line.
-pub type UnwindPath = Vec<(usize, u32)>;
+/// The active calls, innermost first, each as the index of a file and a line.
+pub type CallPath = Vec<(usize, u32)>;
 
 /// An exception together with the program that raised it.
 struct RaisedError<'a> {
@@ -84,29 +84,23 @@ impl<'a> RaisedError<'a> {
 }
 
 /// Converts an exception to a fatal diagnostic. `sources` pairs each script with its name in tracebacks.
-/// `unwind_path` is called only if a `try` or `with` statement may have replaced the traceback.
 pub fn diagnostic(
     exception: &MontyException,
     sources: &[(&PythonScript, &str)],
     exports: &'static [Export],
-    unwind_path: &dyn Fn() -> Option<UnwindPath>,
 ) -> Diagnostic {
     with_syntax(sources.iter().map(|(script, _)| *script).collect(), |files| {
         let (kind, text) = message::public_exception(exception);
         let origin = sources.last().map_or(Origin::Program, |(script, _)| script.origin);
         let spans = traceback::spans(exception, sources, files);
         let mut error = RaisedError { kind, text, origin, exports, files, spans };
-        traceback::correct(&mut error, exception, unwind_path);
+        traceback::correct(&mut error);
         error.into_diagnostic()
     })
 }
 
 /// Returns a note if CPython wouldn't have raised this exception of a node. `path` has the calls that led to it.
-pub fn refusal(
-    exception: &MontyException,
-    path: &UnwindPath,
-    scripts: &[PythonScript],
-) -> Option<Diagnostic> {
+pub fn refusal(exception: &MontyException, path: &CallPath, scripts: &[PythonScript]) -> Option<Diagnostic> {
     with_syntax(scripts.iter().collect(), |files| {
         let (kind, text) = message::public_exception(exception);
         let lines = path.iter().rev().map(|(file, line)| files[*file].line(*line));

@@ -1,13 +1,14 @@
 //! Maps the interpreter's traceback to the author's text, and corrects it where it names the wrong code.
 
 use super::index::{CodeSpan, SyntaxIndex};
-use super::{RaisedError, UnwindPath, calls, limits};
+use super::{RaisedError, calls, limits};
 use crate::director::demangle;
 use crate::interpreter::TOO_MANY_CALLS;
 use crate::own_files::without_namespaces;
+use crate::resource_limits::{TOO_MANY_INSTRUCTIONS, TOO_SLOW};
 use crate::source::PythonScript;
 use monty_types::{ExcType, MontyException, StackFrame};
-use ruff_python_ast::{ExprName, Stmt};
+use ruff_python_ast::ExprName;
 use ruff_text_size::{Ranged, TextLen, TextRange};
 
 /// Returns the frames that are in the author's files, innermost last.
@@ -44,32 +45,14 @@ fn find_in_line<'a>(frame: &StackFrame, script: &PythonScript, line: CodeSpan<'a
 }
 
 /// Makes the innermost span the code that raised the exception.
-pub fn correct(
-    error: &mut RaisedError<'_>,
-    exception: &MontyException,
-    unwind_path: &dyn Fn() -> Option<UnwindPath>,
-) {
-    // An exception that passes through `try` or `with` is raised again there, in a frame without a caret.
-    // The import of a module is such a `try`, and `wait_for` and `async for` have one inside.
-    let is_guarded = |span: CodeSpan<'_>| {
-        span.statements().any(|stmt| {
-            stmt.is_try_stmt() || stmt.is_with_stmt() || stmt.is_import_stmt() || stmt.is_import_from_stmt()
-        }) || ["wait_for(", "async for"]
-            .iter()
-            .any(|words| span.file.line(span.line()).text().contains(words))
-    };
-    if exception.traceback().last().is_some_and(|frame| frame.hide_caret)
-        && error.span().is_some_and(is_guarded)
-    {
-        match unwind_path() {
-            Some(path) => follow_path(error, &path),
-            None => _ = mark_try_block(error),
-        }
-    }
+pub fn correct(error: &mut RaisedError<'_>) {
     match error.kind {
         ExcType::UnboundLocalError => _ = mark_unbound_local(error),
         ExcType::TypeError if error.text.starts_with("a view cannot hold") => _ = mark_view(error),
         ExcType::TimeoutError if error.text == TOO_MANY_CALLS => _ = limits::mark_loop(error),
+        ExcType::TimeoutError if [TOO_MANY_INSTRUCTIONS, TOO_SLOW].contains(&&*error.text) => {
+            _ = limits::mark_endless_code(error);
+        }
         ExcType::TypeError => _ = calls::mark_call(error),
         ExcType::NameError => _ = mark_name(error),
         _ => {}
@@ -82,40 +65,6 @@ fn mark_name(error: &mut RaisedError<'_>) -> Option<()> {
     let range = span.with_continuation().range;
     let used = span.file.names().find(|used| used.id == name && range.contains_range(used.range))?;
     *error.spans.last_mut()? = span.file.span(used.range);
-    Some(())
-}
-
-fn follow_path(error: &mut RaisedError<'_>, path: &[(usize, u32)]) {
-    let files = error.files;
-    let mut spans: Vec<_> = path
-        .iter()
-        .filter_map(|(file, line)| Some(files.get(*file)?.line(*line).with_continuation()))
-        .collect();
-    spans.dedup_by_key(|span| {
-        (std::ptr::from_ref(span.file), span.functions().next().map(std::ptr::from_ref))
-    });
-    spans.reverse();
-    // The interpreter's frame has exact columns, so it stays if it is in the right statement.
-    let statement =
-        |span: &CodeSpan<'_>| span.statements().next().map(|stmt| std::ptr::from_ref(stmt).addr());
-    if !spans.is_empty() && spans.last().and_then(statement) != error.spans.last().and_then(statement) {
-        error.spans = spans;
-    }
-}
-
-/// Without a replay, only the block that raised is known. This marks its `try`, or its only statement.
-fn mark_try_block(error: &mut RaisedError<'_>) -> Option<()> {
-    let span = error.span()?;
-    let raised_here = match span.statements().next()? {
-        Stmt::Raise(raise) => {
-            raise.exc.is_some() && span.file.span(raise.range).text().contains(&error.kind.to_string())
-        }
-        Stmt::Assert(_) => error.kind == ExcType::AssertionError,
-        stmt => error.quoted(1).is_some_and(|name| span.file.span(stmt.range()).text().contains(name)),
-    };
-    let block = span.statements().find_map(Stmt::as_try_stmt).filter(|_| !raised_here)?;
-    let range = if let [only] = &block.body[..] { only.range() } else { block.range };
-    *error.spans.last_mut()? = span.file.span(range);
     Some(())
 }
 

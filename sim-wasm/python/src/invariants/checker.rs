@@ -83,8 +83,7 @@ impl InvariantChecker {
     }
 
     fn explain(&self, exception: &MontyException, file: &InvariantFile) -> Diagnostic {
-        let mut error =
-            explain::diagnostic(exception, &[(&file.script, &self.script_name)], EXPORTS, &|| None);
+        let mut error = explain::diagnostic(exception, &[(&file.script, &self.script_name)], EXPORTS);
         if explain::limit_explanation(exception, "an invariant").is_some() {
             error.message = "they need too much time or memory".to_owned();
             error.advice =

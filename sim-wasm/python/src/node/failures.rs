@@ -1,85 +1,79 @@
-//! Decides which of a node's exceptions get a replay. A replay takes as long as the node has run, so a handler
-//! that keeps failing in the same way reuses the line of an earlier failure. It also decides what each exception causes.
+//! Explains the exceptions of a node, and decides what each one causes.
 
 use super::NodeRules;
 use super::state::HandlerFailure;
-use crate::explain::{exception_topic, format_exception};
+use crate::api::NODE;
+use crate::explain::{self, MissedLookup, exception_topic, format_exception};
+use crate::program::NodeProgram;
 use engine::Effect;
-use monty_types::MontyException;
+use monty_types::{ExcType, MontyException};
 use trace::{Diagnostic, Origin, Severity};
 
-/// The number of different failures per node that get a replay.
-const KNOWN_MAX: usize = 24;
+/// An explanation takes a parse of the program, so a node gets at most this many.
+const EXPLAINED_MAX: usize = 64;
 
-/// A text may contain data, so one line can fail in endless ways. This many get a replay per handler and type.
+/// A text may contain data, so one line can fail in endless ways. This many of them get their own advice.
 const TEXTS_MAX: usize = 6;
 
-/// A failure that seems known may come from another line. It is replayed this many times, and then whenever
-/// its count has doubled.
-const FIRST_REPLAYS: u32 = 4;
-
-/// All replays of a node's known failures together handle at most this many inputs.
-const REPEATED_INPUTS_MAX: usize = 200;
+/// A task's exception is reported some steps after it was raised, so this many failed lookups are kept.
+const LOOKUPS_MAX: usize = 64;
 
 #[derive(Debug, Clone, Default)]
-pub struct KnownFailures {
-    failures: Vec<KnownFailure>,
-    repeated_inputs: usize,
+pub struct FailureExplainer {
+    explained: Vec<(MontyException, Diagnostic)>,
+    /// The latest failed lookups, each with the text of its `KeyError`.
+    lookups: Vec<(String, MissedLookup)>,
 }
 
-#[derive(Debug, Clone)]
-struct KnownFailure {
-    failure: HandlerFailure,
-    count: u32,
-    diagnostic: Diagnostic,
-}
+impl FailureExplainer {
+    pub fn add_lookups(&mut self, lookups: Vec<(String, MissedLookup)>) {
+        self.lookups.extend(lookups);
+        self.lookups.drain(..self.lookups.len().saturating_sub(LOOKUPS_MAX));
+    }
 
-impl KnownFailures {
-    /// Explains a failure that came after this many inputs.
-    pub fn explain(
+    /// Explains an exception that a worker has caught. `script_names` are the traceback names of the program's files.
+    pub fn caught(
         &mut self,
         failure: &HandlerFailure,
-        inputs: usize,
-        replay: impl FnOnce() -> Option<Diagnostic>,
+        program: &NodeProgram,
+        script_names: &[String],
     ) -> Diagnostic {
-        let is_similar = |known: &KnownFailure| {
-            known.failure.handler == failure.handler
-                && known.failure.exception_type() == failure.exception_type()
-        };
-        let is_same =
-            |known: &KnownFailure| is_similar(known) && known.failure.exception == failure.exception;
-        if let Some(known) = self.failures.iter_mut().find(|known| is_same(known)) {
-            known.count = known.count.saturating_add(1);
-            let is_due = known.count <= FIRST_REPLAYS || known.count.is_power_of_two();
-            if is_due && self.repeated_inputs + inputs <= REPEATED_INPUTS_MAX {
-                self.repeated_inputs += inputs;
-                if let Some(diagnostic) = replay() {
-                    known.diagnostic = diagnostic.clone();
-                    return diagnostic;
-                }
-            }
-            if failure.exception_type() == "AssertionError" {
-                // Only a replay sees the compared values, and this time they may be others.
-                return Diagnostic {
-                    message: without_traceback(failure).message,
-                    ..known.diagnostic.clone()
-                };
-            }
-            return known.diagnostic.clone();
+        let Some(exception) = &failure.raised else { return without_traceback(failure) };
+        let at_same_place: Vec<_> =
+            self.explained.iter().filter(|(known, _)| known.traceback() == exception.traceback()).collect();
+        if let Some((_, known)) = at_same_place.iter().find(|(known, _)| known == exception) {
+            return self.with_keys(exception, known.clone());
         }
-        let similar: Vec<_> = self.failures.iter().filter(|known| is_similar(known)).collect();
-        if similar.len() >= TEXTS_MAX || self.failures.len() >= KNOWN_MAX {
-            let frames = similar.last().map(|known| known.diagnostic.frames.clone()).unwrap_or_default();
+        if at_same_place.len() >= TEXTS_MAX || self.explained.len() >= EXPLAINED_MAX {
+            let frames = at_same_place.last().map(|(_, known)| known.frames.clone()).unwrap_or_default();
             return Diagnostic { frames, ..without_traceback(failure) };
         }
-        let diagnostic = replay().unwrap_or_else(|| without_traceback(failure));
-        self.failures.push(KnownFailure {
-            failure: failure.clone(),
-            count: 1,
-            diagnostic: diagnostic.clone(),
-        });
-        diagnostic
+        let explained = diagnostic(exception, program, script_names);
+        self.explained.push((exception.clone(), explained.clone()));
+        self.with_keys(exception, explained)
     }
+
+    /// Explains the exception that has ended a program.
+    pub fn uncaught(
+        &self,
+        exception: &MontyException,
+        program: &NodeProgram,
+        script_names: &[String],
+    ) -> Diagnostic {
+        self.with_keys(exception, diagnostic(exception, program, script_names))
+    }
+
+    fn with_keys(&self, exception: &MontyException, error: Diagnostic) -> Diagnostic {
+        let is_cause =
+            |text: &str| exception.exc_type() == ExcType::KeyError && exception.message() == Some(text);
+        let lookup = self.lookups.iter().rev().find(|(text, _)| is_cause(text));
+        Diagnostic { advice: lookup.and_then(|(_, lookup)| lookup.advice(&error)).or(error.advice), ..error }
+    }
+}
+
+fn diagnostic(exception: &MontyException, program: &NodeProgram, script_names: &[String]) -> Diagnostic {
+    let sources: Vec<_> = program.files.iter().zip(script_names.iter().map(String::as_str)).collect();
+    Diagnostic { severity: Severity::Error, ..explain::diagnostic(exception, &sources, NODE) }
 }
 
 pub fn has_type_of(exception: &MontyException, failure: &HandlerFailure) -> bool {

@@ -1,22 +1,17 @@
-//! Implements the engine's [`Process`] for a learner's program, and explains the program's errors.
-//!
-//! An exception loses its traceback when a worker catches it. So each new exception triggers a replay of the
-//! incarnation, in which the failing job runs uncaught. Programs without errors are never replayed.
+//! Implements the engine's [`Process`] for a learner's program, and turns the program's errors into effects.
 
 use super::NodeRules;
-use super::failures::{KnownFailures, failure_effect, has_type_of};
-use super::input_log::InputLog;
+use super::failures::{FailureExplainer, failure_effect, has_type_of};
 use super::refusals::RefusalLog;
-use super::replay::{NodeRecording, ReplayTarget};
 use super::runtime::NodeRuntime;
 use super::state::HandlerFailure;
-use crate::api::NODE;
-use crate::explain::{self, UnwindPath};
+use super::watcher::StepWatcher;
+use crate::explain;
 use crate::program::NodeProgram;
 use engine::{Context, Effect, FieldChange, Input, Process, ViewUpdate};
 use monty_types::MontyException;
 use std::sync::Arc;
-use trace::{Diagnostic, Severity, TracebackFrame, Value, Variable};
+use trace::{Diagnostic, Severity, Value, Variable};
 
 /// Creates the nodes that run one Python program.
 #[derive(Debug)]
@@ -44,10 +39,11 @@ impl ScriptNodes {
 pub struct ScriptProcess {
     program: Arc<NodeProgram>,
     rules: NodeRules,
-    known_failures: KnownFailures,
+    explainer: FailureExplainer,
     refusals: RefusalLog,
     runtime: Option<NodeRuntime>,
-    input_log: Option<InputLog>,
+    /// The lines that have run since the engine last took them.
+    executed_lines: Vec<u32>,
     reads_text: bool,
     accepts_connections: bool,
 }
@@ -57,10 +53,10 @@ impl ScriptProcess {
         Self {
             program,
             rules,
-            known_failures: KnownFailures::default(),
+            explainer: FailureExplainer::default(),
             refusals: RefusalLog::default(),
             runtime: None,
-            input_log: None,
+            executed_lines: Vec::new(),
             reads_text: false,
             accepts_connections: false,
         }
@@ -71,30 +67,35 @@ impl ScriptProcess {
         Some((&self.program, self.runtime.as_mut()?.interpreter.peek()?))
     }
 
-    fn start(&mut self, context: &mut Context<'_>) {
-        self.input_log = self.program.locates_errors.then(|| InputLog::new(context));
-        let runtime = self.runtime.insert(NodeRuntime::new(context, &self.rules, None));
-        runtime.state.recorder.clone_from(&self.program.recorder);
-        let result = self.refusals.watch(&self.program, runtime, context, |runtime, context| {
-            runtime.start(&self.program, false, context)
+    /// Lets the running program take a step under a watcher.
+    fn step(
+        &mut self,
+        context: &mut Context<'_>,
+        step: impl FnOnce(&mut NodeRuntime, &NodeProgram, &mut Context<'_>) -> Result<(), MontyException>,
+    ) -> Result<(), MontyException> {
+        let (program, Some(runtime)) = (&*self.program, &mut self.runtime) else { return Ok(()) };
+        let (result, watcher) = monty::watch(StepWatcher::new(program), || {
+            runtime.recorded(context, |runtime, context| step(runtime, program, context))
         });
-        self.finish(result, ReplayTarget::Nothing, context);
+        self.refusals.add_step((program, &runtime.script_names), &watcher, result.as_ref().err(), context);
+        for line in watcher.lines(program, &runtime.script_names) {
+            if !self.executed_lines.contains(&line) {
+                self.executed_lines.push(line);
+            }
+        }
+        self.explainer.add_lookups(watcher.lookups);
+        result
     }
 
     /// Appends the errors and the exit of a handler call. They must fit within the limit on effects, so they
     /// displace earlier effects if necessary.
-    fn finish(
-        &mut self,
-        result: Result<(), MontyException>,
-        target: ReplayTarget,
-        context: &mut Context<'_>,
-    ) {
+    fn finish(&mut self, result: Result<(), MontyException>, context: &mut Context<'_>) {
         if let Some(runtime) = &self.runtime {
             (self.reads_text, self.accepts_connections) =
                 (runtime.state.reads_text, runtime.state.accepts_connections);
         }
         context.effects.iter_mut().for_each(|effect| self.fill_source_lines(effect));
-        let effects = self.final_effects(result, target, context);
+        let effects = self.final_effects(result, context);
         let remaining = context.limits.effects_per_handler_max.saturating_sub(effects.len());
         context.effects.truncate(remaining);
         context.effects.extend(effects);
@@ -109,78 +110,45 @@ impl ScriptProcess {
         }
     }
 
-    fn final_effects(
-        &mut self,
-        result: Result<(), MontyException>,
-        target: ReplayTarget,
-        context: &Context<'_>,
-    ) -> Vec<Effect> {
+    fn final_effects(&mut self, result: Result<(), MontyException>, context: &Context<'_>) -> Vec<Effect> {
         let mut effects = Vec::new();
         let Some(runtime) = &mut self.runtime else { return effects };
-        let failures = std::mem::take(&mut runtime.state.failures);
-        let (has_dropped_output, has_exited) =
-            (std::mem::take(&mut runtime.state.has_dropped_output), runtime.state.has_exited);
+        for failure in std::mem::take(&mut runtime.state.failures) {
+            let diagnostic = self.explainer.caught(&failure, &self.program, &runtime.script_names);
+            effects.push(failure_effect(&failure, diagnostic, &self.rules));
+        }
+        if std::mem::take(&mut runtime.state.has_dropped_output) {
+            let error = explain::too_many_effects(context.limits.effects_per_handler_max);
+            effects.push(Effect::ProgramError(Box::new(error)));
+        }
         let top_level_failure = runtime.state.top_level_failure.take();
-        for failure in &failures {
-            effects.push(failure_effect(failure, self.explain(failure, context), &self.rules));
-        }
-        if has_dropped_output {
-            effects.push(Effect::ProgramError(Box::new(explain::too_many_effects(
-                context.limits.effects_per_handler_max,
-            ))));
-        }
-        match result {
-            // `node.exit()` aborts the interpreter, which is not an error.
-            Err(_) if has_exited => {
-                self.runtime = None;
-                effects.push(Effect::Exit);
+        let Err(exception) = result else { return effects };
+        let NodeRuntime { state, script_names, .. } = self.runtime.take().expect("the program was running");
+        // `node.exit()` aborts the interpreter, which is not an error.
+        effects.push(match top_level_failure.filter(|failure| has_type_of(&exception, failure)) {
+            _ if state.has_exited => Effect::Exit,
+            Some(HandlerFailure { raised: Some(in_task), .. }) => {
+                self.termination_effect(&in_task, &script_names)
             }
-            Err(exception) => {
-                let in_task = top_level_failure.filter(|failure| has_type_of(&exception, failure));
-                let crash = in_task.and_then(|failure| self.replay_failure(&failure, context));
-                let effect = self.termination_effect(&exception, target, context);
-                effects.push(crash.map_or(effect, |diagnostic| Effect::Crash(Box::new(diagnostic))));
-            }
-            Ok(()) => {}
-        }
+            _ => self.termination_effect(&exception, &script_names),
+        });
         effects
     }
 
     /// Returns a crash if the program raised the exception, or aborts the run if a limit caused it.
-    fn termination_effect(
-        &mut self,
-        exception: &MontyException,
-        target: ReplayTarget,
-        context: &Context<'_>,
-    ) -> Effect {
-        // The interpreter is dropped first, because the replay may need its memory.
-        let (script_names, last_job, io_logs) =
-            self.runtime.take().map_or_else(Default::default, |runtime| {
-                (
-                    runtime.script_names.clone(),
-                    runtime.job_count(),
-                    (runtime.state.io_log, runtime.state.inspection_io_log),
-                )
-            });
-        let target = if target == ReplayTarget::Nothing { ReplayTarget::Job(last_job) } else { target };
-        let (program, rules, io_logs) = (&*self.program, &self.rules, (&io_logs.0, &io_logs.1));
-        let recording =
-            self.input_log.as_ref().map(|input_log| NodeRecording { program, rules, input_log, io_logs });
+    fn termination_effect(&self, exception: &MontyException, script_names: &[String]) -> Effect {
+        let error = self.explainer.uncaught(exception, &self.program, script_names);
         let Some((message, advice)) = explain::limit_explanation(exception, "a handler") else {
-            let unwind_path = || recording.as_ref()?.unwind_path(exception, target, context);
-            let mut error = self.diagnostic(exception, &script_names, &unwind_path);
-            error.advice =
-                recording.and_then(|node| node.key_advice(&error, target, context)).or(error.advice);
             return Effect::Crash(Box::new(error));
         };
-        let mut diagnostic = self.diagnostic(exception, &script_names, &|| None);
-        (diagnostic.severity, diagnostic.message, diagnostic.advice) =
-            (Severity::Fatal, message, Some(advice));
-        diagnostic.topic = explain::limit_topic(exception);
-        if let Some(recording) = recording.filter(|_| diagnostic.frames.is_empty()) {
-            self.locate_endless_loop(&mut diagnostic, &recording, target, context);
-        }
-        Effect::Abort(Box::new(diagnostic))
+        let topic = explain::limit_topic(exception);
+        Effect::Abort(Box::new(Diagnostic {
+            severity: Severity::Fatal,
+            message,
+            advice: Some(advice),
+            topic,
+            ..error
+        }))
     }
 
     /// Evaluates the program's view with `inspect`.
@@ -191,73 +159,13 @@ impl ScriptProcess {
     ) -> Option<Value> {
         let runtime = self.runtime.as_mut()?;
         runtime.state.view = None;
-        let result = inspect(runtime, context);
+        let (result, watcher) = monty::watch(StepWatcher::new(&self.program), || inspect(runtime, context));
         let view = runtime.state.view.take();
-        self.finish(result, ReplayTarget::View, context);
+        self.explainer.add_lookups(watcher.lookups);
+        self.finish(result, context);
         let effects = std::mem::take(context.effects);
         context.effects.extend(effects.into_iter().map(downgrade_to_error));
         view
-    }
-
-    fn explain(&mut self, failure: &HandlerFailure, context: &Context<'_>) -> Diagnostic {
-        let inputs = self.input_log.as_ref().map_or(0, |log| log.entries().len());
-        let mut known = std::mem::take(&mut self.known_failures);
-        let diagnostic = known.explain(failure, inputs, || self.replay_failure(failure, context));
-        self.known_failures = known;
-        diagnostic
-    }
-
-    /// Replays the incarnation until the failing job raises, and explains that exception.
-    fn replay_failure(&self, failure: &HandlerFailure, context: &Context<'_>) -> Option<Diagnostic> {
-        let target = if failure.is_in_view() { ReplayTarget::View } else { ReplayTarget::Job(failure.job) };
-        let state = &self.runtime.as_ref()?.state;
-        let io_logs = (&state.io_log, &state.inspection_io_log);
-        let recording = NodeRecording {
-            program: &self.program,
-            rules: &self.rules,
-            input_log: self.input_log.as_ref()?,
-            io_logs,
-        };
-        let (runtime, replayed) = recording.replay(false, target, context)?;
-        let exception = replayed.err().filter(|exception| has_type_of(exception, failure))?;
-        let unwind_path = || recording.unwind_path(&exception, target, context);
-        let mut error = self.diagnostic(&exception, &runtime.script_names, &unwind_path);
-        // The next replay may need this one's memory.
-        drop(runtime);
-        error.advice = recording.key_advice(&error, target, context).or(error.advice);
-        Some(error)
-    }
-
-    /// Replays the incarnation with instrumented loops, and adds the loop that hit the limit to the
-    /// diagnostic.
-    fn locate_endless_loop(
-        &self,
-        diagnostic: &mut Diagnostic,
-        recording: &NodeRecording<'_>,
-        target: ReplayTarget,
-        context: &Context<'_>,
-    ) {
-        let Some((runtime, Err(exception))) = recording.replay(true, target, context) else { return };
-        diagnostic.frames = self.diagnostic(&exception, &runtime.script_names, &|| None).frames;
-        if let Some(location) = runtime.state.last_loop.filter(|_| diagnostic.frames.is_empty()) {
-            let code = explain::shorten_line(self.program.line(location.file.as_deref(), location.line));
-            diagnostic.frames.push(TracebackFrame { code, ..location.frame() });
-        }
-    }
-
-    /// Converts an exception to a diagnostic. `script_names` are the traceback names of the program's files.
-    fn diagnostic(
-        &self,
-        exception: &MontyException,
-        script_names: &[String],
-        unwind_path: &dyn Fn() -> Option<UnwindPath>,
-    ) -> Diagnostic {
-        let sources: Vec<_> =
-            self.program.files.iter().zip(script_names.iter().map(String::as_str)).collect();
-        Diagnostic {
-            severity: Severity::Error,
-            ..explain::diagnostic(exception, &sources, NODE, unwind_path)
-        }
     }
 }
 
@@ -295,22 +203,19 @@ fn parse_view_changes(view: Option<Value>) -> ViewUpdate {
 
 impl Process for ScriptProcess {
     fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>) {
-        if matches!(input, Input::Start) {
-            return self.start(context);
-        }
-        if let Some(input_log) = &mut self.input_log {
-            input_log.record(input, context);
-        }
-        let Some(runtime) = &mut self.runtime else { return };
-        let result = self
-            .refusals
-            .watch(&self.program, runtime, context, |runtime, context| runtime.handle(input, context));
-        self.finish(result, ReplayTarget::Nothing, context);
+        let result = if matches!(input, Input::Start) {
+            let runtime = self.runtime.insert(NodeRuntime::new(context, &self.rules));
+            runtime.state.recorder.clone_from(&self.program.recorder);
+            self.step(context, NodeRuntime::start)
+        } else {
+            self.step(context, |runtime, _, context| runtime.handle(input, context))
+        };
+        self.finish(result, context);
     }
 
     fn on_crash(&mut self) {
         self.runtime = None;
-        self.input_log = None;
+        self.executed_lines.clear();
     }
 
     fn fork(&self) -> Option<Box<dyn Process>> {
@@ -321,10 +226,10 @@ impl Process for ScriptProcess {
         Some(Box::new(Self {
             program: Arc::clone(&self.program),
             rules: self.rules.clone(),
-            known_failures: self.known_failures.clone(),
+            explainer: self.explainer.clone(),
             refusals: self.refusals.clone(),
             runtime,
-            input_log: self.input_log.clone(),
+            executed_lines: self.executed_lines.clone(),
             reads_text: self.reads_text,
             accepts_connections: self.accepts_connections,
         }))
@@ -361,13 +266,8 @@ impl Process for ScriptProcess {
         self.runtime.as_mut().filter(|_| !self.program.may_hide_state)?.state_key(context)
     }
 
-    fn take_executed_lines(&mut self, context: &mut Context<'_>) -> Vec<u32> {
-        match self.runtime.as_mut().and_then(|runtime| runtime.report("lines", context)) {
-            Some(Value::List(lines)) => {
-                lines.iter().filter_map(|line| line.as_int()?.try_into().ok()).collect()
-            }
-            _ => Vec::new(),
-        }
+    fn take_executed_lines(&mut self, _: &mut Context<'_>) -> Vec<u32> {
+        std::mem::take(&mut self.executed_lines)
     }
 
     fn take_timed_out_request(&mut self) -> Option<i64> {

@@ -2,8 +2,8 @@
 //!
 //! Telling them from mistakes needs the parsed program, so it waits until a run hasn't passed. Nothing here reaches the trace.
 
-use super::runtime::NodeRuntime;
-use crate::explain::{self, UnwindPath, may_be_refusal};
+use super::watcher::{StepWatcher, place};
+use crate::explain::{self, CallPath};
 use crate::program::NodeProgram;
 use engine::Context;
 use monty_types::{MontyException, SourceRange, StackFrame};
@@ -18,37 +18,30 @@ pub struct RefusalLog(Vec<RefusalCandidate>);
 #[derive(Debug, Clone)]
 struct RefusalCandidate {
     exception: MontyException,
-    path: UnwindPath,
+    path: CallPath,
     process: ProcessId,
     event: Option<EventId>,
 }
 
 impl RefusalLog {
-    /// Lets the runtime take a step, and keeps the candidates of that step.
-    pub fn watch(
+    /// Keeps the candidates of one step. `fatal` is the exception that has ended the program.
+    pub fn add_step(
         &mut self,
-        program: &NodeProgram,
-        runtime: &mut NodeRuntime,
-        context: &mut Context<'_>,
-        step: impl FnOnce(&mut NodeRuntime, &mut Context<'_>) -> Result<(), MontyException>,
-    ) -> Result<(), MontyException> {
-        let (result, watched) = monty::watch_exceptions(may_be_refusal, || runtime.recorded(context, step));
-        let file_of = |name: &str| runtime.script_names.iter().position(|known| known == name);
-        for raised in watched {
-            let place = |range: &SourceRange| {
-                let file = file_of(&range.filename)?;
-                let before = program.files[file].text.get(..range.start as usize)?;
-                Some((file, before.split('\n').count() as u32))
-            };
-            let exception = MontyException::new(raised.kind, Some(raised.text));
-            self.add(exception, raised.stack.iter().rev().filter_map(place), context);
+        (program, script_names): (&NodeProgram, &[String]),
+        watcher: &StepWatcher,
+        fatal: Option<&MontyException>,
+        context: &Context<'_>,
+    ) {
+        for (exception, stack) in &watcher.refusals {
+            let place = |range: &SourceRange| place(program, script_names, &range.filename, range.start);
+            self.add(exception.clone(), stack.iter().rev().filter_map(place), context);
         }
         // The compiler refuses some features before any code runs.
-        if let Err(exception) = &result {
+        if let Some(exception) = fatal {
+            let file_of = |name: &str| script_names.iter().position(|known| known == name);
             let place = |frame: &StackFrame| Some((file_of(&frame.filename)?, frame.start.line));
             self.add(exception.clone(), exception.traceback().iter().rev().filter_map(place), context);
         }
-        result
     }
 
     fn add(

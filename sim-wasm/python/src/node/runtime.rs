@@ -6,7 +6,6 @@ mod recording;
 
 use super::NodeRules;
 use super::host::{NodeHost, connect_timeout, connection_refused, socket_handle};
-use super::io_log::IoLog;
 use super::state::{HandlerJob, IncarnationState, SocketInterest, TimerPurpose};
 use crate::interpreter::{HostResponse, Interpreter, PyError};
 use crate::resource_limits::LEARNER_LIMIT;
@@ -31,27 +30,17 @@ pub struct NodeRuntime {
     job_count: u64,
     /// The number of timers and syncs that were created during the start.
     start_tokens: u64,
-    uncaught_job: Option<u64>,
     /// The traceback names of the program's files, in load order.
     pub script_names: Vec<String>,
 }
 
 impl NodeRuntime {
-    /// Creates a runtime that has not started. The worker doesn't catch exceptions of `uncaught_job`, so they
-    /// keep their traceback.
-    pub fn new(context: &Context<'_>, rules: &NodeRules, uncaught_job: Option<u64>) -> Self {
+    /// Creates a runtime that has not started.
+    pub fn new(context: &Context<'_>, rules: &NodeRules) -> Self {
         let interpreter = Interpreter::new(context.seed, LEARNER_LIMIT);
         let state = IncarnationState::new(context.incarnation, context.seed, rules);
         let workers = rules.workers.clamp(1, NodeRules::WORKERS_MAX);
-        Self {
-            interpreter,
-            state,
-            workers,
-            job_count: 0,
-            start_tokens: 0,
-            uncaught_job,
-            script_names: Vec::new(),
-        }
+        Self { interpreter, state, workers, job_count: 0, start_tokens: 0, script_names: Vec::new() }
     }
 
     /// Handles one input. An error means that the interpreter has terminated.
@@ -209,7 +198,6 @@ impl NodeRuntime {
                 }
                 return Ok(());
             };
-            (self.state.iterations, self.state.recursive_calls, self.state.last_loop) = (0, 0, None);
             self.interpreter.resolve(call, response, &mut host(&mut self.state, context))?;
         }
     }
@@ -230,7 +218,6 @@ impl NodeRuntime {
             job.key,
             job.argument,
             Value::Int(i64::try_from(self.job_count).unwrap_or_default()),
-            Value::Bool(self.uncaught_job == Some(self.job_count)),
         ]))
     }
 
@@ -242,25 +229,12 @@ impl NodeRuntime {
             workers: self.workers,
             job_count: self.job_count,
             start_tokens: self.start_tokens,
-            uncaught_job: self.uncaught_job,
             script_names: self.script_names.clone(),
         })
     }
 
-    /// Returns the number of assigned jobs, which is also the number of the latest job.
-    pub const fn job_count(&self) -> u64 {
-        self.job_count
-    }
-
-    /// Resumes the inspector coroutine. The request "variables" reports all variables, "view" evaluates the
-    /// view, and "uncaught_view" evaluates it without catching exceptions.
+    /// Resumes the inspector coroutine. The request "variables" reports all variables, and "view" evaluates the view.
     pub fn inspect(&mut self, request: &str, context: &mut Context<'_>) -> Result<(), MontyException> {
-        if request == "uncaught_view" {
-            // With an event loop, the exception reaches the top level when the loop resumes.
-            self.resume_inspector(MontyObject::string(request), context)?;
-            return self.run_until_blocked(context);
-        }
-        self.state.inspection_io_log = IoLog::default();
         self.resume_inspector(MontyObject::string(request), context)
     }
 
@@ -268,11 +242,6 @@ impl NodeRuntime {
         // A failed inspection still returns the variables collected so far.
         let _ = self.inspect("variables", context);
         std::mem::take(&mut self.state.variables)
-    }
-
-    /// Returns what the inspector reports for the request "state" or "lines".
-    pub fn report(&mut self, request: &str, context: &mut Context<'_>) -> Option<Value> {
-        self.inspect(request, context).ok().and(self.state.view.take())
     }
 
     /// Returns the variables and the random state as text, unless more than these determine the node's future: the
@@ -286,7 +255,8 @@ impl NodeRuntime {
             return None;
         }
         let counters = (state.next_msg_id, state.random.1, state.connect_count);
-        let variables = self.report("state", context)?;
+        self.inspect("state", context).ok()?;
+        let variables = self.state.view.take()?;
         variables.as_text().filter(|text| !text.contains('<')).map(|text| format!("{counters:?}{text}"))
     }
 
@@ -296,7 +266,6 @@ impl NodeRuntime {
         fields: &[String],
         context: &mut Context<'_>,
     ) -> Result<(), MontyException> {
-        self.state.inspection_io_log = IoLog::default();
         let fields = fields.iter().map(|field| MontyObject::string(field.as_str()));
         self.resume_inspector(MontyObject::list(fields), context)
     }

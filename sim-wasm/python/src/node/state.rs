@@ -2,12 +2,11 @@
 //! errors.
 
 use super::NodeRules;
-use super::io_log::IoLog;
 use crate::api::aliases::contains_name;
 use crate::debug::ReplayRecorder;
-use crate::explain::MissedLookup;
 use crate::interpreter::HostResponse;
 use crate::variables::PythonVariables;
+use monty_types::MontyException;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use trace::{Time, TracebackFrame, Value};
 
@@ -72,19 +71,19 @@ pub struct HandlerJob {
 }
 
 /// An exception that a handler raised and its worker caught.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone)]
 pub struct HandlerFailure {
-    /// The job's number, counted from 1 in each incarnation. The view has number 0, and tasks have numbers far above.
-    pub job: u64,
-    /// Identifies the handler, such as `message read`. It is empty for the view.
+    /// Identifies the handler, such as `message read` or `view`.
     pub handler: String,
+    /// The exception with its traceback, unless the run needs no lines.
+    pub raised: Option<MontyException>,
     /// The exception's type and text.
     pub exception: (String, String),
 }
 
 impl HandlerFailure {
-    pub const fn is_in_view(&self) -> bool {
-        self.job == 0
+    pub fn is_in_view(&self) -> bool {
+        self.handler == "view"
     }
 
     /// Returns whether a task raised the exception, and the program may still await that task.
@@ -119,12 +118,10 @@ pub struct IncarnationState {
     pub has_loaded: bool,
     /// How long the top level has slept. Python's own clocks are this far ahead of `now()` and `clock()`.
     pub slept: Time,
-    /// The reports of [`super::unwinding`]: the number of an exception, the index of a file, and a line.
-    pub unwound: Vec<(i64, usize, u32)>,
-    /// Whether the exception of a replay has left its task. The top level raises it again, which isn't reported.
-    pub is_unwound: bool,
-    /// The latest report of [`super::lookups`].
-    pub missed_lookup: Option<MissedLookup>,
+    /// Whether failures need their tracebacks.
+    pub locates_errors: bool,
+    /// The exception that the program is just reporting.
+    pub handled: Option<MontyException>,
     /// The pending call of the event loop, while it is idle.
     pub idle_event_loop: Option<u32>,
     /// The time and the token of the event loop's first timer.
@@ -148,10 +145,6 @@ pub struct IncarnationState {
     pub ready: VecDeque<(u32, HostResponse)>,
     /// The jobs that wait for a free worker.
     pub backlog: VecDeque<HandlerJob>,
-    /// The results of the handlers' disk and socket calls.
-    pub io_log: IoLog,
-    /// The results of such calls during the last inspection.
-    pub inspection_io_log: IoLog,
     /// Whether a `@node.raw` handler receives messages as undecoded text.
     pub reads_text: bool,
     /// This is set once a program reads `sys.stdin` under Maelstrom's rules.
@@ -165,12 +158,6 @@ pub struct IncarnationState {
     pub failures: Vec<HandlerFailure>,
     /// The variables that the last inspection reported.
     pub variables: PythonVariables,
-    /// The loop iterations since a handler last resumed. Only instrumented sources count them.
-    pub iterations: u32,
-    /// The calls of recursive functions since the latest loop iteration. They count as iterations, too.
-    pub recursive_calls: u32,
-    /// The loop that counted the latest iteration.
-    pub last_loop: Option<SourceLine>,
     /// The recorder of a debugger's replay, and the number of its reports since the last input.
     pub recorder: Option<ReplayRecorder>,
     pub report_count: usize,

@@ -149,9 +149,7 @@ impl OwnFiles {
             script.variables.retain(|name| !name.starts_with("__"));
             script.variables.iter_mut().for_each(|name| *name = format!("{}.{name}", file.name));
             let hidden_builtins = shared_names | &self.assigned_attributes();
-            for text in [&mut script.text, &mut script.instrumented_text] {
-                *text = namespace::enclose(text, file, &hidden_builtins)?.into();
-            }
+            script.text = namespace::enclose(&script.text, file, &hidden_builtins)?.into();
         }
         Ok(())
     }

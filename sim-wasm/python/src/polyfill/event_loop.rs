@@ -30,14 +30,11 @@ impl PolyfillFile {
     }
 }
 
-/// Returns the statements that connect the prelude to the event loop. `uncaught` is the number of the handler call or task
-/// whose exception ends the program.
-pub fn event_loop_setup(uncaught: Option<u64>) -> String {
-    let uncaught = uncaught.map_or_else(|| "None".to_owned(), |number| number.to_string());
+/// Returns the statements that connect the prelude to the event loop.
+pub fn event_loop_setup() -> String {
     format!(
         "_sim_awaitable = {PREFIX}{TASKS}._awaitable\n\
-         {PREFIX}scheduler.state.serve = lambda: _sim_main({PREFIX}{TASKS}._worker)\n\
-         {PREFIX}scheduler.state.uncaught = {uncaught}\n"
+         {PREFIX}scheduler.state.serve = lambda: _sim_main({PREFIX}{TASKS}._worker)\n"
     )
 }
 

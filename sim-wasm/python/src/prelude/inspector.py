@@ -44,20 +44,14 @@ async def _sim_inspector():
             _sim_view(_sim_state())
         elif request == "trace":
             _sim_start_tracing()
-        elif request == "lines":
-            _sim_view(_sim_list(_sim_lines))
-            _sim_lines.clear()
         elif _sim_node._view is not None:
-            if request == "uncaught_view":
-                _sim_view(_sim_node._view())
-                continue
             try:
                 view = _sim_node._view()
                 is_watched = _sim_isinstance(request, _sim_list) and _sim_isinstance(view, _sim_dict)
                 _sim_view(_sim_changes(view, request) if is_watched else view)
             except _sim_BaseException as error:
                 _sim_last_view.clear()
-                _sim_failed(0, _sim_type(error).__name__, _sim_str(error))
+                _sim_failed(_sim_type(error).__name__, _sim_str(error), "view")
 
 
 def _sim_variable(record, name, read):
@@ -73,11 +67,3 @@ def _sim_state():
     parts = [generator.getstate()]
     _sim_variables(lambda name, value: parts.append((name, value)))
     return _sim_repr(parts)
-
-
-# The keys are the lines that have run. Only a source from ../rewrite/lines.rs reports them.
-_sim_lines = {}
-
-
-def _sim_ran(line):
-    _sim_lines[line] = None

@@ -297,12 +297,7 @@ async def _sim_worker():
     handlers, result = _sim_node._handlers, True
     while True:
         job = _sim_next_at_once() if result is None else _sim_next()
-        kind, key, argument, number, is_uncaught = job if _sim_isinstance(job, _sim_tuple) else await job
-        if is_uncaught:
-            is_plain = kind == "message" and key in handlers
-            result = handlers[key](argument) if is_plain else _sim_call_handler(kind, key, argument)
-            await _sim_finish(kind, key, result)
-            continue
+        kind, key, argument, _ = job if _sim_isinstance(job, _sim_tuple) else await job
         try:
             is_plain = kind == "message" and key in handlers
             result = handlers[key](argument) if is_plain else _sim_call_handler(kind, key, argument)
@@ -310,7 +305,7 @@ async def _sim_worker():
                 await _sim_finish(kind, key, result)
         except _sim_BaseException as error:
             handler = kind if kind == "after" else f"{kind} {key}"
-            _sim_failed(number, _sim_type(error).__name__, _sim_str(error), handler)
+            _sim_failed(_sim_type(error).__name__, _sim_str(error), handler)
 
 
 async def _sim_add_workers(worker):

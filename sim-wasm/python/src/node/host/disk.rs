@@ -11,16 +11,14 @@ impl NodeHost<'_> {
     pub(super) fn disk(&mut self, operation: &str, id: u32, arguments: &Arguments<'_>) -> HostResult {
         match operation {
             "sync" => self.sync(id, arguments),
-            "list" | "exists" | "size" => {
-                self.record_or_replay(|host| host.read_metadata(operation, arguments))
-            }
+            "list" | "exists" | "size" => self.read_metadata(operation, arguments),
             "read" | "read_bytes" | "read_lines" => {
                 self.check_effect_limit(1)?;
-                self.record_or_replay(|host| host.read(operation, arguments))
+                self.read(operation, arguments)
             }
             _ => {
                 self.check_effect_limit(1)?;
-                self.record_or_replay(|host| host.modify(operation, arguments))
+                self.modify(operation, arguments)
             }
         }
     }
@@ -101,9 +99,7 @@ impl NodeHost<'_> {
     fn sync(&mut self, id: u32, arguments: &Arguments<'_>) -> HostResult {
         let name = file_name(arguments)?;
         self.check_wait_limit(1)?;
-        if let abort @ HostResponse::Abort = self.record_or_replay(|host| check_exists(host.disk, name))? {
-            return Ok(abort);
-        }
+        check_exists(self.disk, name)?;
         let token = self.register_token(TimerPurpose::Synced { call: id, file: name.to_owned() });
         self.disk.sync(name, token, self.effects);
         Ok(HostResponse::Pending)

@@ -32,10 +32,7 @@ impl NodeHost<'_> {
             "_sim_set_running" => {
                 self.state.has_loaded = raw_args.arg(0).is_some_and(|flag| flag.is_truthy())
             }
-            "_sim_end_loop" => {
-                self.state.is_unwound = true;
-                self.state.wake_event_loop();
-            }
+            "_sim_end_loop" => self.state.wake_event_loop(),
             other => return self.call_stdout(other, raw_args),
         }
         Ok(HostResponse::none())

@@ -14,15 +14,14 @@ mod time;
 
 pub use streams::{connect_timeout, connection_refused, socket_handle};
 
-use super::io_log::IoLog;
 use super::state::{HandlerJob, IncarnationState};
 use crate::api::{NODE_PAGE, host_function_name};
 use crate::arguments::{Arguments, PySignature, integer_at};
-use crate::interpreter::{Host, HostResponse, HostResult, PyError};
+use crate::interpreter::{Host, HostResponse, HostResult, PyError, REPORTS_FAILURE};
 use crate::values::data_of;
 use engine::{Directory, Drive, Effect, Limits, Signer, Streams};
 use indexmap::IndexMap;
-use monty_types::{CallArgs, ExcType, MontyObject};
+use monty_types::{CallArgs, ExcType, MontyException, MontyObject};
 use rustc_hash::FxBuildHasher;
 use std::sync::LazyLock;
 use std::time::Duration;
@@ -103,6 +102,10 @@ impl Host for NodeHost<'_> {
         }
     }
 
+    fn notice_failure(&mut self, handled: &dyn Fn() -> Option<MontyException>) {
+        self.state.handled = self.state.locates_errors.then(handled).flatten();
+    }
+
     fn admit_call(&mut self) -> bool {
         self.state.call_count = self.state.call_count.saturating_add(1);
         self.state.call_count <= CALLS_PER_INPUT_MAX
@@ -173,16 +176,12 @@ impl NodeHost<'_> {
             "_sim_peer" => self.peer(raw_args),
             "_sim_wait_for_socket" => self.wait_for_socket(id, raw_args),
             "_sim_hash_salt" => Ok(self.hash_salt()),
-            "_sim_tick" => self.count_iteration(raw_args),
-            "_sim_recurse" => Ok(self.count_recursive_call()),
             "_sim_starts" => self.enqueue_start_handlers(raw_args),
             "_sim_reject_unhandled" => self.reject_unhandled(raw_args),
             "_sim_returned" => Ok(self.report_ignored_return(raw_args)),
             "_sim_unawaited" => Ok(self.report_missing_await(raw_args)),
-            "_sim_unwind" => Ok(self.record_unwind(raw_args)),
-            "_sim_missing_key" => Ok(self.record_missed_lookup(raw_args)),
             "_sim_trace" => Ok(self.record_lines(raw_args)),
-            "_sim_failed" => Ok(self.record_failure(raw_args)),
+            REPORTS_FAILURE => Ok(self.record_failure(raw_args)),
             "_sim_record_variable" => Ok(self.record_variable(raw_args)),
             "_sim_view" => self.record_view(raw_args),
             other => self.call_event_loop(id, other, raw_args),
@@ -265,24 +264,6 @@ impl NodeHost<'_> {
     fn charge_bytes(&mut self, bytes: usize) {
         let calls = u32::try_from(bytes / BYTES_PER_CALL).unwrap_or(u32::MAX);
         self.state.call_count = self.state.call_count.saturating_add(calls);
-    }
-
-    /// Performs I/O and records its result. A replay skips the I/O and returns the recorded result.
-    fn record_or_replay(&mut self, io: impl FnOnce(&mut Self) -> HostResult) -> HostResult {
-        if let Some((recorded, effects)) = self.io_log().next_replayed() {
-            // Placeholders make the replay reach the limit on effects at the same point.
-            self.effects.extend((0..effects).map(|_| Effect::Log(String::new())));
-            return recorded;
-        }
-        let before = self.effects.len();
-        let result = io(self);
-        let effects = self.effects.len() - before;
-        self.io_log().record(&result, effects);
-        result
-    }
-
-    fn io_log(&mut self) -> &mut IoLog {
-        if self.state.is_inspecting { &mut self.state.inspection_io_log } else { &mut self.state.io_log }
     }
 }
 

@@ -2,7 +2,6 @@
 
 use super::NodeHost;
 use crate::arguments::Arguments;
-use crate::explain::MissedLookup;
 use crate::interpreter::{HostResponse, HostResult};
 use crate::node::state::{HandlerFailure, SourceLine};
 use crate::values::{self, describe_value, from_python, view_from_python};
@@ -17,11 +16,8 @@ const FAILURE_CHARS_MAX: usize = 500;
 
 const NAME_CHARS_MAX: usize = 80;
 
-/// The replay of a timed-out handler stops after this many iterations, and reports the current loop.
-const ITERATIONS_MAX: u32 = 100_000;
-
-/// The replay also stops after this many recursive calls without a loop iteration between them.
-const RECURSIVE_CALLS_MAX: u32 = 50_000;
+/// The debugger's replay of an endless loop at the top level stops after this many reports.
+const REPORTS_MAX: usize = 100_000;
 
 impl NodeHost<'_> {
     /// Keyword arguments are ignored, so a call that was written for `print` still works.
@@ -89,27 +85,15 @@ impl NodeHost<'_> {
         let text = |index: usize| {
             raw_args.arg(index).map(|text| values::to_text(text, FAILURE_CHARS_MAX)).unwrap_or_default()
         };
-        let job =
-            raw_args.arg(0).and_then(|job| job.as_int()).and_then(|job| u64::try_from(job).ok()).unwrap_or(0);
-        let failure = HandlerFailure { job, handler: text(3), exception: (text(1), text(2)) };
+        let failure = HandlerFailure {
+            handler: text(2),
+            raised: self.state.handled.take(),
+            exception: (text(0), text(1)),
+        };
         if failure.handler == "top level" {
             self.state.top_level_failure = Some(failure);
         } else {
             self.state.failures.push(failure);
-        }
-        HostResponse::none()
-    }
-
-    pub(super) fn record_unwind(&mut self, raw_args: &CallArgs) -> HostResponse {
-        let number = |index: usize| raw_args.arg(index)?.as_int();
-        let report = || Some((number(0)?, number(1)?.try_into().ok()?, number(2)?.try_into().ok()?));
-        self.state.unwound.extend(report().filter(|_| !self.state.is_unwound));
-        HostResponse::none()
-    }
-
-    pub(super) fn record_missed_lookup(&mut self, raw_args: &CallArgs) -> HostResponse {
-        if !self.state.is_unwound {
-            self.state.missed_lookup = MissedLookup::read(raw_args);
         }
         HostResponse::none()
     }
@@ -121,8 +105,7 @@ impl NodeHost<'_> {
         state.report_count += 1;
         let continues = state.recorder.as_ref().zip(raw_args.arg(0)).is_some_and(|(recorder, reports)| {
             let has_inspector = state.inspector.is_some() || state.is_inspecting;
-            recorder.record(reports, self.effects)
-                || (!has_inspector && state.report_count < ITERATIONS_MAX as usize)
+            recorder.record(reports, self.effects) || (!has_inspector && state.report_count < REPORTS_MAX)
         });
         HostResponse::Value(MontyObject::bool(continues))
     }
@@ -142,24 +125,6 @@ impl NodeHost<'_> {
             None => {}
         }
         Ok(HostResponse::none())
-    }
-
-    pub(super) fn count_iteration(&mut self, raw_args: &CallArgs) -> HostResult {
-        self.state.iterations += 1;
-        self.state.recursive_calls = 0;
-        self.state.last_loop = read_location(raw_args, 0);
-        Ok(if self.state.iterations < ITERATIONS_MAX { HostResponse::none() } else { HostResponse::Abort })
-    }
-
-    /// Stops only a long recursion, because an endless loop may call a harmless one.
-    pub(super) fn count_recursive_call(&mut self) -> HostResponse {
-        self.state.iterations += 1;
-        self.state.recursive_calls += 1;
-        if self.state.recursive_calls < RECURSIVE_CALLS_MAX {
-            HostResponse::none()
-        } else {
-            HostResponse::Abort
-        }
     }
 
     pub(super) fn report(&mut self, severity: Severity, message: String, advice: Option<String>) {

@@ -27,22 +27,18 @@ impl NodeHost<'_> {
                 format!("this node has asked for more than {CONNECTS_PER_INCARNATION_MAX} connections");
             return Err((ExcType::RuntimeError, message));
         }
-        let response = self.record_or_replay(|host| {
-            if host.streams.open_count(host.me) >= OPEN_CONNECTIONS_MAX {
-                let message = format!(
-                    "this node has {OPEN_CONNECTIONS_MAX} connections open: end or reset some of them"
-                );
-                return Err((ExcType::OSError, message));
-            }
-            let socket = host.streams.connect(host.me, to, StreamRules::default());
-            Ok(HostResponse::Value(MontyObject::int(socket_handle(socket))))
-        })?;
-        if let HostResponse::Value(handle) = &response {
-            let handle = handle.as_ref().as_int().unwrap_or_default();
-            self.state.socket_waiters.entry(handle).or_default().push((id, SocketInterest::Opened));
-            return Ok(HostResponse::Pending);
+        if self.streams.open_count(self.me) >= OPEN_CONNECTIONS_MAX {
+            let message =
+                format!("this node has {OPEN_CONNECTIONS_MAX} connections open: end or reset some of them");
+            return Err((ExcType::OSError, message));
         }
-        Ok(response)
+        let socket = self.streams.connect(self.me, to, StreamRules::default());
+        self.state
+            .socket_waiters
+            .entry(socket_handle(socket))
+            .or_default()
+            .push((id, SocketInterest::Opened));
+        Ok(HostResponse::Pending)
     }
 
     pub(super) fn connection(&mut self, operation: &str, arguments: &Arguments<'_>) -> HostResult {
@@ -56,17 +52,15 @@ impl NodeHost<'_> {
                 let limit =
                     arguments.integer_in("limit", "limit, a number of bytes,", 1..=i64::MAX, Some(65_536))?;
                 let limit = usize::try_from(limit).unwrap_or(usize::MAX);
-                self.record_or_replay(|host| host.read_socket(socket, limit))
+                self.read_socket(socket, limit)
             }
             "write" => {
                 let data = arguments.data("data", "what is written", None)?;
-                self.record_or_replay(|host| {
-                    host.check_owner(socket)?;
-                    let written = host.streams.write(socket, data).map_err(stream_error)?;
-                    Ok(HostResponse::Value(MontyObject::int(written as i64)))
-                })
+                self.check_owner(socket)?;
+                let written = self.streams.write(socket, data).map_err(stream_error)?;
+                Ok(HostResponse::Value(MontyObject::int(written as i64)))
             }
-            "writable" => self.record_or_replay(|host| host.poll_writable(socket)),
+            "writable" => self.poll_writable(socket),
             "end" => self.close_socket(socket, Streams::shutdown),
             "reset" => self.close_socket(socket, Streams::reset),
             other => Err(unknown_function(other)),
@@ -80,13 +74,11 @@ impl NodeHost<'_> {
         socket: Socket,
         close: fn(&mut Streams, Socket) -> Result<(), StreamError>,
     ) -> HostResult {
-        let response = self.record_or_replay(|host| {
-            host.check_owner(socket)?;
-            close(host.streams, socket).map(|()| HostResponse::none()).map_err(stream_error)
-        })?;
+        self.check_owner(socket)?;
+        close(self.streams, socket).map_err(stream_error)?;
         let waiters = self.state.socket_waiters.remove(&socket_handle(socket)).unwrap_or_default();
         self.state.ready.extend(waiters.into_iter().map(|(call, _)| (call, HostResponse::none())));
-        Ok(response)
+        Ok(HostResponse::none())
     }
 
     /// Resets a connection that its task no longer waits for.
@@ -131,10 +123,8 @@ impl NodeHost<'_> {
         if self.state.is_withheld("conn.peer") {
             return Ok(HostResponse::none());
         }
-        self.record_or_replay(|host| {
-            let peer = host.streams.peer(socket).ok_or_else(unknown_connection)?;
-            Ok(HostResponse::Value(MontyObject::string(host.directory.name(peer))))
-        })
+        let peer = self.streams.peer(socket).ok_or_else(unknown_connection)?;
+        Ok(HostResponse::Value(MontyObject::string(self.directory.name(peer))))
     }
 
     /// Suspends the caller until the socket is readable or writable.

@@ -16,15 +16,10 @@ static PRELUDE: LazyLock<String> = LazyLock::new(|| {
 });
 
 impl NodeRuntime {
-    /// Loads the program and runs its start handlers. `count_iterations` loads the version with instrumented
-    /// loops.
-    pub fn start(
-        &mut self,
-        program: &NodeProgram,
-        count_iterations: bool,
-        context: &mut Context<'_>,
-    ) -> Result<(), MontyException> {
+    /// Loads the program and runs its start handlers.
+    pub fn start(&mut self, program: &NodeProgram, context: &mut Context<'_>) -> Result<(), MontyException> {
         self.state.is_unbuffered = program.is_unbuffered();
+        self.state.locates_errors = program.locates_errors;
         self.feed(&PRELUDE, context)?;
         if program.has_default_view {
             self.feed(include_str!("../../prelude/default_view.py"), context)?;
@@ -33,15 +28,11 @@ impl NodeRuntime {
             self.feed(&recorder.tracer(), context)?;
         }
         polyfill::load(&program.files, &mut self.interpreter, &mut host(&mut self.state, context))?;
-        let texts: Vec<&str> = program
-            .files
-            .iter()
-            .map(|file| if count_iterations { &*file.instrumented_text } else { &*file.text })
-            .collect();
+        let texts: Vec<&str> = program.files.iter().map(|file| &*file.text).collect();
         let variables = variables_source(program);
         if let Some((last, earlier)) = texts.split_last().filter(|_| program.has_event_loop()) {
             // The interpreter ends all coroutines with their source, so the last file has to keep the node running.
-            self.feed(&(variables + &event_loop_setup(self.uncaught_job)), context)?;
+            self.feed(&(variables + &event_loop_setup()), context)?;
             earlier.iter().try_for_each(|text| self.run_file_to_end(text, context))?;
             self.script_names.push(self.interpreter.next_script_name());
             self.feed(&format!("{last}{RUN_FOREVER}"), context)?;

@@ -108,16 +108,21 @@ def carry(error: object, *cause: object) -> object:
     if (context := _current()) not in (None, error):
         object.__setattr__(error, "__context__", context)
     text = str(error)
+    is_unchanged = hasattr(error, "_sim_raised") and error._sim_message == text
     object.__setattr__(error, "_sim_message", text)
     if hasattr(error, "_sim_original"):
         return error._sim_original
-    if error._sim_public is error._sim_carrier and not cause and [type(arg) for arg in error.args] in ([], [str]):
+    if is_unchanged and not cause:
+        # The earlier carrier has the traceback.
+        carrier = error._sim_raised
+    elif error._sim_public is error._sim_carrier and not cause and [type(arg) for arg in error.args] in ([], [str]):
         carrier = error._sim_carrier(*error.args)
     else:
         number = _last_number[0] = _last_number[0] + 1
         _carried[number] = error
         _carried.pop(number - _CARRIED_MAX, None)
         carrier = error._sim_carrier(f"{_MARK}{number} {type(error).__name__}>{text}")
+    object.__setattr__(error, "_sim_raised", carrier)
     _remember(carrier, error)
     return carrier
 

@@ -23,8 +23,6 @@ class State:
         self.is_idle = False
         # This function returns the coroutine that runs the node's handlers. It is None once they run.
         self.serve: Callable | None = None
-        # A replay lets the exception of the task, callback or handler call with this number end the program.
-        self.uncaught: int | None = None
         self.fatal: Awaitable | None = None
 
 
@@ -109,13 +107,10 @@ def detach(coroutine: Awaitable) -> None:
         block_on(_sim_asyncio.gather(coroutine, fail()))
     except StopIteration:
         pass
-    if state.uncaught is not None:
-        # `leave_uncaught` starts one more coroutine, which must also have its turn.
-        resume(None)
 
 
 async def leave_uncaught(awaitable: Awaitable) -> None:
-    """Passes an exception to the top level. `gather` keeps it with its traceback."""
+    """Passes an exception to the top level."""
     gathered = _sim_asyncio.gather(awaitable)
     try:
         await gathered
@@ -125,22 +120,16 @@ async def leave_uncaught(awaitable: Awaitable) -> None:
     await _sim_park()
 
 
-async def call(handle: Handle) -> None:
-    handle._callback(*handle._arguments)
-
-
-def call_or_report(number: int, label: str, function: Callable, *arguments: object) -> None:
+def call_or_report(label: str, function: Callable, *arguments: object) -> None:
     try:
         function(*arguments)
     except BaseException as error:
-        _sim_failed(number, type(error).__name__, str(error), label)
+        _sim_failed(type(error).__name__, str(error), label)
 
 
 def run_callback(handle: Handle) -> None:
     state.task = None
-    if handle._number == state.uncaught:
-        return detach(leave_uncaught(call(handle)))
-    call_or_report(handle._number, "callback", handle._callback, *handle._arguments)
+    call_or_report("callback", handle._callback, *handle._arguments)
 
 
 def wait_for_work() -> None:

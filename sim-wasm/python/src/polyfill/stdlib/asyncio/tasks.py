@@ -41,7 +41,7 @@ class Future:
         self._message: str | None = None
         self._callbacks: list[Callable] = []
         # The number of the task that first raised the error, and its exception. A replay finds the line from these.
-        self._origin: tuple[int, BaseException] | None = None
+        self._origin: BaseException | None = None
         self._needs_report = False
         self._creator: Task | None = _state.task
 
@@ -77,7 +77,7 @@ class Future:
         self._result = result
 
     def set_exception(self, exception: BaseException | type) -> None:
-        self._fail(exception() if isinstance(exception, type) else exception, None)
+        self._fail(exception() if isinstance(exception, type) else exception, False)
 
     def cancel(self, msg: str | None = None) -> bool:
         self._needs_report = False
@@ -117,14 +117,14 @@ class Future:
         if not self._is_done:
             self.set_result(None)
 
-    def _fail(self, error: BaseException, number: int | None) -> None:
+    def _fail(self, error: BaseException, is_raised: bool) -> None:
         self._finish()
         self._error = error
         earlier = _registry.last_failed
         if earlier is not None and earlier._error is error and earlier._origin is not None:
             self._origin = earlier._origin
-        elif number is not None:
-            self._origin = (number, error)
+        elif is_raised:
+            self._origin = error
         self._needs_report = self._origin is not None
         if self._needs_report:
             _scheduler.wake()
@@ -150,7 +150,7 @@ class Future:
     def _report(self, label: str) -> None:
         if self._needs_report and self._origin is not None:
             self._needs_report = False
-            _scheduler.call_or_report(self._origin[0], label, _raise, self._origin[1])
+            _scheduler.call_or_report(label, _raise, self._origin)
 
     async def _wait(self) -> object:
         if not self._is_done:
@@ -214,8 +214,6 @@ class Task(Future):
 
     async def _run(self, coroutine: Awaitable) -> None:
         _state.task = self
-        if self._number == _state.uncaught:
-            await _scheduler.leave_uncaught(_awaitable(coroutine))
         try:
             self._deliver_cancellation()
             self._result = await _awaitable(coroutine)
@@ -227,7 +225,7 @@ class Task(Future):
             Future.cancel(self)
             self._error = error
         except BaseException as error:
-            self._fail(error, self._number)
+            self._fail(error, True)
             if not isinstance(error, Exception):
                 self._report("task")
         if self._error is None or self._is_cancelled:
@@ -326,18 +324,18 @@ async def _worker() -> None:
     receiver = _HandlerTask(0, "message")
     receiver._is_done = True
     while True:
-        kind, key, argument, number, is_uncaught = await _sim_next()
-        if kind == "message" and _sim_node._fallback is not None and not _sim_node._handlers and not is_uncaught:
+        kind, key, argument, number = await _sim_next()
+        if kind == "message" and _sim_node._fallback is not None and not _sim_node._handlers:
             # Maelstrom's library starts a task of its own for each request, so one finished task can stand for all calls.
             _state.task = receiver
-            _scheduler.call_or_report(number, f"{kind} {key}", _sim_node._fallback, argument)
+            _scheduler.call_or_report(f"{kind} {key}", _sim_node._fallback, argument)
             _state.task = None
             continue
         task = _HandlerTask(number, kind if kind == "after" else f"{kind} {key}")
         await task._run(_call_handler(kind, key, argument))
         if task._is_cancelled and task._error is not None and task._cancel_count == 0:
             # The handler has awaited something that was cancelled, and its request would silently get no response.
-            task._origin, task._needs_report = (number, task._error), True
+            task._origin, task._needs_report = task._error, True
         task._report(task._name)
 
 
