@@ -169,9 +169,9 @@ def shared_reads(run: Run) -> dict:
         source, tone = (get["node"], get["request"]["key"]), "dashed"
         if read:
             earlier, previous[source] = previous.get(source), get
-            is_second = earlier and get["start"] < end_of(run, earlier)
             # A restart ends the node's reads, although their clients still wait.
-            tone = "bad" if is_second and not earlier["start"] < started_at(run, get["node"]) <= get["start"] else "solid"
+            has_restarted = earlier and earlier["start"] < started_at(run, get["node"]) <= get["start"]
+            tone = "bad" if earlier and get["start"] < end_of(run, earlier) and not has_restarted else "solid"
             if read["lost"]:
                 label, tone = "its read is lost", "bad" if tone == "bad" else "faded"
         if tone != "bad" and loss(run, get):

@@ -66,7 +66,8 @@ def tasks_and_files(run: Run) -> list[dict | str]:
         is_hidden = name.startswith("_")
         item = {"id": name, "label": name.split("/")[-1], "note": counted(count, "line"), "tone": "dashed" if is_hidden else None}
         rows["temporary" if is_hidden else "output"].append(item)
-    return [task_states(run)] + ([{"kind": "cells", "title": "Shared files", "rows": rows}] if lines else [])
+    files = {"kind": "cells", "title": "Shared files", "rows": rows}
+    return [task_states(run), files] if lines else [task_states(run)]
 
 
 def partition_sizes(run: Run) -> dict:

@@ -31,6 +31,7 @@ mod symbol;
 mod text;
 mod timeline;
 mod tree;
+mod value_track;
 
 use canvas::{MARGIN, PaintLayer, PictureCanvas};
 pub use drawing::{Drawing, DrawnShape, ShapeGroup};
