@@ -8,7 +8,9 @@ import { buildSync } from "esbuild";
 
 const HEADER_BYTES = 8;
 const CUSTOM_SECTION = 0;
-const PART_URL = /new URL\("\.\/(\w+)\.wasm", import\.meta\.url\)/g;
+const PART_FETCH = /fetch\(new URL\("\.\/(\w+)\.wasm", import\.meta\.url\)\)/g;
+// The splitter writes a chunk for each set of parts that share code. Dozens of them are tiny, so those share one file.
+const SMALL_BYTES_MAX = 5_000;
 const STREAMING = "WebAssembly.instantiateStreaming(src, imports)";
 // Streaming fails on a host that sends the wrong content type.
 const BUFFERED = "WebAssembly.instantiate(await (await src).arrayBuffer(), imports)";
@@ -43,19 +45,39 @@ function usersOf(name, loader) {
   return comment[1].split(", ");
 }
 
-/** Returns the code for the part's address. The crate `publish` selects files by the parts in their names. */
-function writePart(name, loader) {
-  const module = withoutNames(readFileSync(join(dirname(glue), `${name}.wasm`)));
-  const file = `${folder}/${usersOf(name, loader).join("-")}-${createHash("sha256").update(module).digest("hex").slice(0, 12)}.wasm`;
-  writeFileSync(join(site, file), module);
-  return `netsplitAddress.fileUrl("${file}")`;
+/** Returns the code that fetches the file. The crate `publish` selects files by the parts in their names. */
+function writeFile(name, extension, content) {
+  const file = `${folder}/${name}-${createHash("sha256").update(content).digest("hex").slice(0, 12)}.${extension}`;
+  writeFileSync(join(site, file), content);
+  return `fetch(netsplitAddress.fileUrl("${file}"))`;
+}
+
+/** Writes all parts, and returns a loader that fetches them from the site. */
+function writeParts(loader) {
+  let smallChunks = Buffer.alloc(0);
+  const code = loader.replace(PART_FETCH, (_, name) => {
+    const module = withoutNames(readFileSync(join(dirname(glue), `${name}.wasm`)));
+    if (module.length > SMALL_BYTES_MAX) return writeFile(usersOf(name, loader).join("-"), "wasm", module);
+    const start = smallChunks.length;
+    smallChunks = Buffer.concat([smallChunks, module]);
+    return `fetchSmallChunk(${start}, ${smallChunks.length})`;
+  });
+  // Chunks share only a download that is under way, so that a retry never reuses a bad response.
+  return `${code}
+    let smallChunks;
+    async function fetchSmallChunk(start, end) {
+      smallChunks ??= ${writeFile("session_chunks", "pack", smallChunks)}
+        .then((response) => response.arrayBuffer())
+        .finally(() => (smallChunks = undefined));
+      return new Response((await smallChunks).slice(start, end));
+    }`;
 }
 
 mkdirSync(join(site, folder), { recursive: true });
 const loaderFile = join(dirname(glue), "__wasm_split.js");
 const loader = readFileSync(loaderFile, "utf8");
-if (!loader.includes(STREAMING) || loader.search(PART_URL) < 0) throw new Error("the splitter's loader has changed");
-writeFileSync(loaderFile, loader.replace(PART_URL, (_, name) => writePart(name, loader)).replaceAll(STREAMING, BUFFERED));
+if (!loader.includes(STREAMING) || loader.search(PART_FETCH) < 0) throw new Error("the splitter's loader has changed");
+writeFileSync(loaderFile, writeParts(loader).replaceAll(STREAMING, BUFFERED));
 // The glue names the loader once per part.
 const logOverride = { "duplicate-object-key": "silent" };
 buildSync({ entryPoints: [glue], outdir: site, bundle: true, format: "esm", minifyWhitespace: true, logOverride });

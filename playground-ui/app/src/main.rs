@@ -12,19 +12,23 @@ part!(demo_editor in demo_editor);
 part!(linearizable in linearizable);
 part!(manual in manual);
 part!(sandbox in sandbox);
+part!(task_run in session_run);
 
 async fn load(part: AppPart) -> LoadedPart {
     match part {
         AppPart::Assign => assign().await,
+        // Saving your work must not depend on the network.
+        AppPart::BackupForm => Ok(lazy::backup_form()),
         AppPart::DemoEditor => demo_editor().await,
         // Lessons need the same code, so a file of its own would save nothing.
         AppPart::DemoText => Ok(lazy::demo_text()),
-        // The page of a task's run needs the same code.
-        AppPart::DirectedRun => Ok(lazy::directed_run()),
         AppPart::Grading => grading().await,
         AppPart::Linearizable => linearizable().await,
         AppPart::Manual => manual().await,
         AppPart::Sandbox => sandbox().await,
+        // The page of a task needs most of the same code.
+        AppPart::SessionEditor => Ok(lazy::session_editor()),
+        AppPart::TaskRun => task_run().await,
         AppPart::Teach => teach().await,
         _ => parts::load(part).await,
     }

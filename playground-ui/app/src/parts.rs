@@ -23,6 +23,7 @@ macro_rules! part {
 
 // The crate `publish` copies the files whose names begin with `session_` into a demo's folder or file.
 part!(debugger in session_debugger);
+part!(directed_run in session_run);
 part!(embed_form in session_embed);
 part!(shared_demo in session_file);
 part!(timeline in session_timeline);
@@ -30,6 +31,7 @@ part!(timeline in session_timeline);
 pub async fn load(part: AppPart) -> LoadedPart {
     match part {
         AppPart::Debugger => debugger().await,
+        AppPart::DirectedRun => directed_run().await,
         AppPart::EmbedForm => embed_form().await,
         AppPart::SharedDemo => shared_demo().await,
         AppPart::Timeline => timeline().await,

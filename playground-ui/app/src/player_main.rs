@@ -5,13 +5,15 @@ mod parts;
 
 use playground_ui::lazy::{self, AppPart, LoadedPart};
 
+part!(backup_form in session_editor);
 part!(demo_text in session_text);
-part!(directed_run in session_run);
+part!(session_editor in session_editor);
 
 async fn load(part: AppPart) -> LoadedPart {
     match part {
+        AppPart::BackupForm => backup_form().await,
         AppPart::DemoText => demo_text().await,
-        AppPart::DirectedRun => directed_run().await,
+        AppPart::SessionEditor => session_editor().await,
         _ => parts::load(part).await,
     }
 }

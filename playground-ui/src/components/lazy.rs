@@ -1,19 +1,21 @@
 //! Shows a part of the app that loads when it is first used. `pages::lazy` has the views of the parts.
 
 use super::loading::{status_page, when_loaded};
-use super::{DebuggerProps, EmbedFormProps, SessionToolProps};
+use super::{DebuggerProps, EmbedFormProps, SessionEditorProps, SessionToolProps};
 use crate::content::ContentError;
-use crate::hooks::use_load;
+use crate::hooks::{FetchState, use_load};
 use crate::strings::common;
 use std::cell::Cell;
 use std::pin::Pin;
 use std::rc::Rc;
+use tracks::Task;
 use tracks::demo::Demo;
 use yew::prelude::*;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum AppPart {
     Assign,
+    BackupForm,
     Debugger,
     DemoEditor,
     /// The text under a demo needs the parser of Markdown, and no embed shows it.
@@ -26,8 +28,11 @@ pub enum AppPart {
     Linearizable,
     Manual,
     Sandbox,
+    /// Few readers of an embed edit its code.
+    SessionEditor,
     /// An author's demo needs the parser of TOML.
     SharedDemo,
+    TaskRun,
     Teach,
     Timeline,
 }
@@ -36,7 +41,14 @@ impl AppPart {
     const fn is_page(self) -> bool {
         !matches!(
             self,
-            Self::Debugger | Self::DemoText | Self::DirectedRun | Self::EmbedForm | Self::Timeline
+            Self::BackupForm
+                | Self::Debugger
+                | Self::DemoText
+                | Self::DirectedRun
+                | Self::EmbedForm
+                | Self::SessionEditor
+                | Self::TaskRun
+                | Self::Timeline
         )
     }
 }
@@ -53,6 +65,9 @@ pub struct DemoProps {
 #[derive(Properties, PartialEq, Clone)]
 pub struct LazyProps {
     pub part: AppPart,
+    /// Stands in for the part during its download.
+    #[prop_or_default]
+    pub placeholder: Option<Html>,
     /// The chapter of the manual.
     #[prop_or_default]
     pub slug: String,
@@ -63,7 +78,11 @@ pub struct LazyProps {
     #[prop_or_default]
     pub directed: Option<DemoProps>,
     #[prop_or_default]
+    pub editor: Option<SessionEditorProps>,
+    #[prop_or_default]
     pub embed: Option<EmbedFormProps>,
+    #[prop_or_default]
+    pub task: Option<Rc<Task>>,
     #[prop_or_default]
     pub tool: Option<SessionToolProps>,
 }
@@ -87,6 +106,9 @@ async fn load(part: AppPart) -> Result<Rc<PartView>, ContentError> {
 pub fn Lazy(props: &LazyProps) -> Html {
     let part = props.part;
     let view = use_load((part as u8).to_string(), move |_| load(part));
+    if let (FetchState::Loading, Some(placeholder)) = (&view.0, &props.placeholder) {
+        return placeholder.clone();
+    }
     let content = when_loaded(&view, |view| view.emit(props.clone()));
     if view.0.ready().is_none() && part.is_page() { status_page(content) } else { content }
 }

@@ -48,6 +48,7 @@ pub use failures::{
     FocusPane, SearchList, StorySteps, ToolContext, find_notice, hunt_progress, story_reason,
 };
 pub use header::Header;
+pub use header::backup::BackupForm;
 pub use header::footer::Footer;
 pub use header::hunts::{HuntEntry, HuntNews};
 pub use lesson::Lesson;
@@ -69,8 +70,8 @@ pub use results::run_options::RunOptions;
 pub use results::scenario::ScenarioRow;
 pub use run_view::RunView;
 pub use session::{
-    BesideRun, GuidePanel, PrintedLines, ScenePair, SessionDebugger, SessionProps, SessionTimeline,
-    SessionToolProps, SessionView, latency_fields,
+    BesideRun, GuidePanel, PrintedLines, ScenePair, SessionDebugger, SessionEditor, SessionEditorProps,
+    SessionProps, SessionTimeline, SessionToolProps, SessionView, latency_fields,
 };
 pub use standing::{
     achievement, open_bug_notice, standing_bar, standing_counts, standing_icon, standing_label,

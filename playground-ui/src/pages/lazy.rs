@@ -5,13 +5,17 @@
 pub use crate::components::lazy::{AppPart, LOADER, LazyProps, LoadedPart, PartLoader, PartView};
 
 use super::demo::{SharedDemoPage, explanation};
-use super::task_run::DirectedRun;
+use super::task_run::{DirectedRun, TaskRun};
 use super::{AssignPage, GradePage, LinearizablePage, MakeDemoPage, ManualPage, SandboxPage, TeachPage};
-use crate::components::{Debugger, EmbedForm, SessionDebugger, SessionTimeline};
+use crate::components::{BackupForm, Debugger, EmbedForm, SessionDebugger, SessionEditor, SessionTimeline};
 use yew::prelude::*;
 
 pub fn assign() -> PartView {
     PartView::from(|_| html! { <AssignPage /> })
+}
+
+pub fn backup_form() -> PartView {
+    PartView::from(|_| html! { <BackupForm /> })
 }
 
 pub fn debugger() -> PartView {
@@ -55,8 +59,18 @@ pub fn sandbox() -> PartView {
     PartView::from(|_| html! { <SandboxPage /> })
 }
 
+pub fn session_editor() -> PartView {
+    PartView::from(
+        |LazyProps { editor, .. }| html! { if let Some(props) = editor { <SessionEditor ..props /> } },
+    )
+}
+
 pub fn shared_demo() -> PartView {
     PartView::from(|_| html! { <SharedDemoPage /> })
+}
+
+pub fn task_run() -> PartView {
+    PartView::from(|LazyProps { task, .. }| html! { if let Some(task) = task { <TaskRun {task} /> } })
 }
 
 pub fn teach() -> PartView {
@@ -74,6 +88,7 @@ pub fn timeline() -> PartView {
 pub async fn linked(part: AppPart) -> LoadedPart {
     Ok(match part {
         AppPart::Assign => assign(),
+        AppPart::BackupForm => backup_form(),
         AppPart::Debugger => debugger(),
         AppPart::DemoEditor => demo_editor(),
         AppPart::DemoText => demo_text(),
@@ -83,7 +98,9 @@ pub async fn linked(part: AppPart) -> LoadedPart {
         AppPart::Linearizable => linearizable(),
         AppPart::Manual => manual(),
         AppPart::Sandbox => sandbox(),
+        AppPart::SessionEditor => session_editor(),
         AppPart::SharedDemo => shared_demo(),
+        AppPart::TaskRun => task_run(),
         AppPart::Teach => teach(),
         AppPart::Timeline => timeline(),
     })

@@ -41,4 +41,15 @@ if (existsSync(join(dist, "parts"))) {
     await page.locator("[data-test=load-failed] button").click();
     await expect(page.locator("[data-test=debugger]")).toBeVisible();
   });
+
+  test("an embed loads its editor on demand, and can try that again", async ({ page, open, allowProblem }) => {
+    await page.route("**/netsplit-player-parts/*", (route) => route.abort());
+    allowProblem(/parts\/|Failed to fetch/);
+    await open("#/demo/gossip?view=embed&controls=full");
+    await page.getByRole("button", { name: "Edit the code" }).click();
+    await expect(page.locator(".session-code [data-test=load-failed]")).toBeVisible();
+    await page.unroute("**/netsplit-player-parts/*");
+    await page.locator("[data-test=load-failed] button").click();
+    await page.locator("[data-test=editor][data-state=ready]").waitFor();
+  });
 }

@@ -6,6 +6,7 @@ use crate::components::controls::download::save_or_alert;
 use crate::components::controls::file_button::FileButton;
 use crate::components::controls::more::{InMenu, MenuGroup};
 use crate::components::controls::notice::{Notice, NoticeLevel};
+use crate::components::lazy::{AppPart, Lazy};
 use crate::hooks::{announce_choice, announce_import};
 use crate::store::{self, Backup, BackupError, ImportSummary};
 use crate::strings::saving::backup as texts;
@@ -31,7 +32,7 @@ pub fn BackupMenu() -> Html {
             </InMenu>
             <Dialog title={texts::TITLE} open={*is_open} on_close={set_open.reform(|()| false)} test_id="backup">
                 if *is_open {
-                    <BackupForm />
+                    <Lazy part={AppPart::BackupForm} />
                 }
             </Dialog>
         </>
@@ -46,7 +47,7 @@ pub fn BackupLink() -> Html {
 }
 
 #[component]
-fn BackupForm() -> Html {
+pub fn BackupForm() -> Html {
     let result = use_state(|| None);
     let on_files = use_callback(result.setter(), |files: FileList, result| {
         let (Some(file), result) = (files.get(0), result.clone()) else { return };

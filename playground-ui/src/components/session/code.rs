@@ -10,6 +10,7 @@ use crate::components::controls::notice::{Notice, NoticeLevel};
 use crate::components::editor::Editor;
 use crate::components::editor::module::{ModuleButtons, module_card};
 use crate::components::editor::versions::SavedVersions;
+use crate::components::lazy::{AppPart, Lazy};
 use crate::components::results::diagnostics::Diagnostics;
 use crate::describe::actions::action_phrase;
 use crate::describe::cluster::shorten;
@@ -38,19 +39,39 @@ pub struct CodePanelState {
     pub is_open: bool,
 }
 
-#[derive(Properties, PartialEq)]
+#[derive(Properties, PartialEq, Clone)]
 pub struct CodePanelProps {
     pub controls: Rc<SessionControls>,
     pub editor: CodePanelState,
     pub traced: Vec<TracedLine>,
 }
 
+#[derive(Properties, PartialEq, Clone)]
+pub struct SessionEditorProps {
+    panel: CodePanelProps,
+    editor: EditorHandle,
+}
+
+/// The head needs no download, so the viewer can close a panel whose editor fails to load.
 #[component]
 pub fn CodePanel(props: &CodePanelProps) -> Html {
-    let (controls, session) = (&props.controls, &props.controls.session);
+    let session = &props.controls.session;
     use_session(session, false);
     use_opening(props);
     let editor = (*use_memo((), |()| EditorHandle::default())).clone();
+    let class = classes!("session-code", session.state().module().is_some().then_some("has-module"));
+    html! {
+        <section {class} aria-label={editor_texts::TITLE} hidden={!props.editor.is_open}>
+            { head(props, &editor) }
+            <Lazy part={AppPart::SessionEditor} editor={SessionEditorProps { panel: props.clone(), editor }} />
+        </section>
+    }
+}
+
+#[component]
+pub fn SessionEditor(SessionEditorProps { panel: props, editor }: &SessionEditorProps) -> Html {
+    let (controls, session) = (&props.controls, &props.controls.session);
+    use_session(session, false);
     let slot = ProgramSlot::of_demo(&session.demo);
     let (program, is_saved) = (use_state(|| first_text(session, &slot)), use_state_eq(|| true));
     let (state, replay, module) = (session.state(), replay_intent(props, &program), session.state().module());
@@ -60,8 +81,8 @@ pub fn CodePanel(props: &CodePanelProps) -> Html {
     let diagnostics = state.run.diagnostics.iter().filter(|_| is_running);
     let (marks, set_saved) = (diagnostics.filter_map(EditorMark::from_diagnostic), is_saved.setter());
     html! {
-        <section class={classes!("session-code", module.is_some().then_some("has-module"))} aria-label={editor_texts::TITLE} hidden={!props.editor.is_open}>
-            { head(props, &editor) }{ module_card(module.as_ref()) }
+        <>
+            { module_card(module.as_ref()) }
             <Editor trace={if is_running { props.traced.clone() } else { Vec::new() }} text={&*program} label={editor_texts::LABEL} marks={marks.collect::<Vec<_>>()}
                 editor={editor.clone()} on_event={&on_event} />
             <div class="printed-program" data-title={editor_texts::TITLE} data-text={&*program} />
@@ -70,14 +91,14 @@ pub fn CodePanel(props: &CodePanelProps) -> Html {
                 { skipped_actions(&state.run) }
                 <PrintedLines {session} />
             </div>
-            <SavedVersions {slot} program={&*program} {editor} on_switch={on_event.reform(EditorEvent::Edited)}
+            <SavedVersions {slot} program={&*program} editor={editor.clone()} on_switch={on_event.reform(EditorEvent::Edited)}
                 on_saved={move |is_saved| set_saved.set(is_saved)} />
             <div class="session-code-bar">
                 { controls.button("is-primary", texts::RUN, Some(replay)) }
                 if !session.demo.starter.is_empty() { { controls.button("is-quiet", texts::BUILT_IN, built_in_intent(session)) } }
             </div>
             { status_line(*is_saved, module.is_some()) }
-        </section>
+        </>
     }
 }
 

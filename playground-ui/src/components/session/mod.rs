@@ -19,7 +19,7 @@ mod slider;
 mod slides;
 mod status;
 
-pub use code::PrintedLines;
+pub use code::{PrintedLines, SessionEditor, SessionEditorProps};
 pub use controls::{SessionControls, ViewerIntent, prevent_ghost_click, use_session_controls};
 pub use dialogs::latency_fields;
 pub use guide::GuidePanel;

@@ -13,9 +13,9 @@ pub use address::{label, run_source};
 pub use directed::{DirectedRun, run_failure};
 pub use sessions::{RunSessions, use_opened_runs, use_run_sessions};
 
-use super::NotFound;
 use super::demo::{StepInAddress, loading, session_page, use_session_options};
 use super::task::{TaskPage, TaskPageProps};
+use super::{AppPart, Lazy, NotFound};
 use crate::components::{GuidePanel, RunPoster, SessionView, load_failure, third_party_tag};
 use crate::hooks::{FetchState, HEADING_ID, use_page, use_track, use_view};
 use crate::route::use_fragment;
@@ -42,25 +42,31 @@ fn TaskRunPage(props: &TaskPageProps) -> Html {
     let task = use_memo(track.ready(), |track| {
         track.as_ref()?.tasks.iter().find(|task| task.card.slug == props.task).cloned().map(Rc::new)
     });
+    let fragment = use_fragment();
     session_page(match (&*task, track) {
-        // The build of the site has no Python.
-        (Some(task), _) if crate::prerender::IS_ACTIVE => {
-            poster(task, &address_of(task, &crate::view::fragment()))
-        }
-        (Some(task), _) => html! { <TaskRun {task} /> },
+        (Some(task), _) => run_or_poster(task, &fragment),
         (_, FetchState::Loading) => loading(),
         (_, FetchState::Failed(reason)) => load_failure(task::FAILED, &reason, &retry),
         _ => return html! { <NotFound message={not_found::task(&props.track, &props.task)} /> },
     })
 }
 
+fn run_or_poster(task: &Rc<Task>, fragment: &str) -> Html {
+    let placeholder = poster(task, &address_of(task, fragment));
+    // The build of the site has no Python.
+    if crate::prerender::IS_ACTIVE {
+        return placeholder;
+    }
+    html! { <Lazy part={AppPart::TaskRun} {task} placeholder={Some(placeholder)} /> }
+}
+
 #[derive(Properties, PartialEq)]
-struct TaskRunProps {
-    task: Rc<Task>,
+pub struct TaskRunProps {
+    pub task: Rc<Task>,
 }
 
 #[component]
-fn TaskRun(TaskRunProps { task }: &TaskRunProps) -> Html {
+pub fn TaskRun(TaskRunProps { task }: &TaskRunProps) -> Html {
     let address = address_of(task, &use_fragment());
     let (runs, retry) = use_opened_runs(Some(address.clone()), None);
     use_page(&task.card.title);
