@@ -3,7 +3,9 @@
 use super::EventDescriber;
 use crate::strings::cluster as texts;
 use picture::{ClientCall, CutShape, Flight, MomentKind, TraceIndex, classify_cut};
-use trace::{EventId, EventKind, FaultKind, OpOutcome, Payload, ProcessId, StreamEvent, Trace, Value};
+use trace::{
+    EventId, EventKind, FaultKind, OpOutcome, Payload, ProcessId, ProcessKind, StreamEvent, Trace, Value,
+};
 
 /// These fields say nothing about what a request or a response means.
 const ENVELOPE_FIELDS: [&str; 3] = ["type", "msg_id", "in_reply_to"];
@@ -99,12 +101,24 @@ fn cut_sentences(trace: &Trace, links: &[(ProcessId, ProcessId)]) -> (String, St
     match (links, classify_cut(links)) {
         ([(from, to)], _) => texts::cut_one_way(name(from), name(to)),
         ([(from, to), _], CutShape::Groups(_)) => texts::cut_link(name(from), name(to)),
-        (_, CutShape::Groups(groups)) => {
+        (_, CutShape::Groups(groups)) if is_partition(trace, &groups) => {
             let smallest = groups.iter().min_by_key(|group| group.len()).into_iter().flatten();
             texts::partitioned(&smallest.map(name).collect::<Vec<_>>(), groups.len())
         }
-        (_, CutShape::Links(_)) => texts::cut_links(),
+        (_, CutShape::Groups(_) | CutShape::Links(_)) => texts::cut_links(),
     }
+}
+
+/// A server outside the groups still connects them. Services count only if the cut affects one of them.
+fn is_partition(trace: &Trace, groups: &[Vec<ProcessId>]) -> bool {
+    let members = groups.concat();
+    let has_service = members.iter().any(|id| trace.processes[id.index()].kind == ProcessKind::Service);
+    let mut outside = (0..).map(ProcessId).zip(&trace.processes).filter(|(id, _)| !members.contains(id));
+    outside.all(|(_, info)| match info.kind {
+        ProcessKind::Node => false,
+        ProcessKind::Service => !has_service,
+        ProcessKind::Client => true,
+    })
 }
 
 fn kind_of(trace: &Trace, event: EventId) -> Option<&EventKind> {

@@ -12,6 +12,8 @@ pub enum PictureBox {
     IfNeeded,
     /// The box is there before the picture arrives, so that the cluster doesn't move then.
     Reserved,
+    /// Like `Reserved`, while a worker draws a run that can already be played.
+    Pending,
     Hidden,
 }
 
@@ -41,11 +43,15 @@ impl Player {
         });
     }
 
+    pub fn is_picture_pending(&self) -> bool {
+        self.playback().picture_box == PictureBox::Pending
+    }
+
     pub fn has_picture_box(&self) -> bool {
         let playback = self.playback();
         match playback.picture_box {
             PictureBox::IfNeeded => !playback.index.pictures.is_empty(),
-            PictureBox::Reserved => true,
+            PictureBox::Reserved | PictureBox::Pending => true,
             PictureBox::Hidden => false,
         }
     }

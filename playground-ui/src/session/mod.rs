@@ -69,7 +69,7 @@ impl LiveSession {
         player.set_stops_at_moments(demo.steps.is_empty());
         player.hurry_to_stops();
         if request.is_some() && judged.source.as_ref().is_some_and(|source| source.picture.is_some()) {
-            player.set_picture_box(PictureBox::Reserved);
+            player.set_picture_box(PictureBox::Pending);
         }
         let mut state = SessionState::new(demo, player, options, Some(judged));
         match state.judged.as_ref().and_then(|judged| judged.badges.clone()) {

@@ -2,6 +2,7 @@
 //! needs no recovery: its successor gets the next request.
 
 use super::LiveSession;
+use crate::player::PictureBox;
 use crate::supervisor::{JobId, JobOutcome, JobUpdate, Supervisor};
 use protocol::live::RunStart;
 use protocol::{Request, Response};
@@ -101,6 +102,10 @@ impl LiveSession {
         let session = Rc::downgrade(self);
         let on_update = Callback::from(move |update| {
             let Some(session) = session.upgrade() else { return };
+            // A worker that has failed sends no pictures.
+            if matches!(update, JobUpdate::Finished(_)) && session.player.is_picture_pending() {
+                session.player.set_picture_box(PictureBox::IfNeeded);
+            }
             if let JobUpdate::Response(response) = update
                 && let Response::Badges(badges) = *response
             {

@@ -23,6 +23,7 @@ pub const WHILE_PLAYING: &str = "Each dot is a message: filled for a request, ho
 pub const AT_FAILURE: &str = "The check fails at this moment.";
 pub const BEFORE_FAILURE: &str = "Go back to see what led to it.";
 pub const AT_END: &str = "The run is over.";
+pub const DRAWING: &str = "Drawing the picture…";
 pub const NO_DATA: &str = "The data appears here as the run plays.";
 pub const PROCESS: &str = "Process";
 pub const STATE: &str = "State";
@@ -214,7 +215,7 @@ pub fn cut_link(one: &str, other: &str) -> (String, String) {
 }
 
 pub fn cut_links() -> (String, String) {
-    ("Several links are cut.".to_owned(), "Messages on the dashed links are lost.".to_owned())
+    ("Several links are cut.".to_owned(), "Messages on these links are lost.".to_owned())
 }
 
 pub fn partitioned(smallest_side: &[&str], sides: usize) -> (String, String) {

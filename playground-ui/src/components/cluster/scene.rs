@@ -148,6 +148,7 @@ fn RunPicture(
     let (width, height) = use_size(&node, (0.0, 0.0));
     let (own, named, is_playing) =
         use_player(player, |player| (player.picture(), player.named_text(), player.is_playing()));
+    let is_pending = use_player(player, Player::is_picture_pending);
     let data = poster.as_ref().map(|poster| Rc::new(poster.data.clone())).or(own);
     let beside =
         use_player(colors_of.as_ref().unwrap_or(player), Player::picture).filter(|_| colors_of.is_some());
@@ -165,7 +166,7 @@ fn RunPicture(
                 <DataDrawing {data} {named} {beside} shrinks_for_names={!is_playing} width={(width / scale).round()} height_max={height_max.round()}
                     is_centred={snug_in.is_none()} reserve={PageView::current().is_embed().then_some(reserve)} />
             } else {
-                <p>{ texts::NO_DATA }</p>
+                <p>{ if is_pending { texts::DRAWING } else { texts::NO_DATA } }</p>
             }
             if poster.is_some() { <small class="picture-preview" data-test="preview">{ live_run::PREVIEW }</small> }
         </div>

@@ -68,7 +68,7 @@ impl AnimationRecorder<'_> {
 
     async fn perform(&self, command: SessionCommand) -> Result<(), &'static str> {
         self.session.send(command);
-        while !self.session.state().is_settled() {
+        while !self.session.state().is_settled() || self.session.player.is_picture_pending() {
             if self.session.state().worker.failure.is_some() {
                 return Err(texts::GIF_FAILED);
             }
