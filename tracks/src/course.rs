@@ -142,8 +142,8 @@ pub struct Task {
     pub card: TaskCard,
     /// The concepts that the task teaches, in a few words each.
     pub concepts: Vec<String>,
-    /// The glossary's definitions of the first concepts, in Markdown. Only a scan of the whole course finds them.
-    pub definitions: Vec<String>,
+    /// The problem and the rule that solves it, for a viewer who hasn't read the lesson.
+    pub idea: Option<String>,
     /// Hints are ordered from the most general to nearly the solution.
     pub hints: Vec<String>,
     /// The sources of the lesson.

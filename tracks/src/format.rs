@@ -37,6 +37,7 @@ pub struct TrackFile {
 #[serde(deny_unknown_fields)]
 pub struct TaskFile {
     pub title: String,
+    pub idea: Option<String>,
     pub level: u8,
     pub minutes: u16,
     pub achievement: Option<String>,

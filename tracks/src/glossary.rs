@@ -26,27 +26,6 @@ pub struct GlossaryTerm {
     pub only_in: Vec<String>,
 }
 
-impl Glossary {
-    /// Returns the definitions of a task's first concepts, as many as fit into one step of its run.
-    #[must_use]
-    pub fn definitions(&self, task: &str, concepts: &[String]) -> Vec<String> {
-        const CHARS_MAX: usize = 340;
-        let (finder, mut definitions) = (TermFinder::new(self, task), Vec::<String>::new());
-        for concept in concepts {
-            let Some((_, term)) = finder.find(concept).filter(|(place, _)| place.len() == concept.len())
-            else {
-                continue;
-            };
-            let definition = format!("**{}:** {}", trace::capitalize(&term.name), term.text);
-            let length: usize = definitions.iter().chain([&definition]).map(String::len).sum();
-            if length <= CHARS_MAX && !definitions.contains(&definition) {
-                definitions.push(definition);
-            }
-        }
-        definitions
-    }
-}
-
 /// The forms of the terms that one lesson can use, sorted by their first letter and then by priority.
 #[derive(Debug, Default)]
 pub struct TermFinder<'a>(Vec<(&'a str, &'a GlossaryTerm)>);

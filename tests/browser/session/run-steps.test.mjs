@@ -4,12 +4,12 @@ import { assertAccessible } from "../support/accessibility.mjs";
 import { labelProblems, runPicture } from "../support/drawing.mjs";
 import { FRAME_MS, MOVING, advance, takeOverFrames } from "../support/frames.mjs";
 import { expect, test } from "../support/harness.mjs";
-import { button, keys, link, openSession, part, playStep, says, seek, settled } from "../support/session.mjs";
+import { button, clock, keys, link, openSession, part, playStep, says, seek, settled } from "../support/session.mjs";
 
 const COLUMN = { viewport: { width: 680, height: 600 } };
 const embed = (task, programs = "solution") => `#/${task}?program=${programs}&view=embed`;
 
-test.always("a run opens with a later moment, stops at the lesson's figure, and ends with what held", async ({ page, open }) => {
+test.always("a run opens with a later moment, stops at the lesson's figure, states its idea, and ends with what held", async ({ page, open }) => {
   await openSession({ page, open }, embed("18-orchestration/resource-quotas"));
   await expect(part(page, "preview")).toBeVisible();
   await playStep(page);
@@ -19,12 +19,14 @@ test.always("a run opens with a later moment, stops at the lesson's figure, and 
   expect(await labelProblems(page, runPicture(page))).toEqual([]);
   await assertAccessible(page);
   await playStep(page);
+  await expect(part(page, "step-result")).toHaveText(/^The idea: .*quota/);
+  await playStep(page);
   await says(page, "step-result", "All checks held in this run.");
 }, COLUMN);
 
 test("a solution leads to a program that fails beside it, and Back returns", async ({ page, open }) => {
   await openSession({ page, open }, "#/01-messages/validate?program=solution");
-  await playStep(page);
+  while (!(await link(page, "Watch it beside").count())) await playStep(page).then(() => settled(page));
   await link(page, "Watch it beside a program that fails").click();
   await expect(part(page, "side")).toHaveCount(2);
   await page.goBack();
@@ -46,7 +48,7 @@ test("a step of a long and idle run takes at most 15 seconds", async ({ page, op
   const result = page.locator("[data-phase=reached]");
   for (let ms = 0; ms < 15_000 && !(await result.count()); ms += FRAME_MS) await advance(page);
   expect(await result.count()).toBe(1);
-  await says(page, "step-result", "All checks held");
+  expect(await clock(page)).toBeGreaterThan(1_000);
 }, { ...COLUMN, ...MOVING });
 
 test("a caption is a sentence, and no JSON", async ({ page, open }) => {
@@ -65,6 +67,17 @@ test("a fault that the task never tests gets one warning", async ({ page, open }
   await keys(page, "2", "c");
   await settled(page);
   await expect(part(page, "session-problem")).toHaveCount(0);
+}, COLUMN);
+
+test("cut links count as a partition only once no node connects its sides", async ({ page, open }) => {
+  await openSession({ page, open }, embed("26-frontier/self-stabilization"));
+  const cut = (other) => keys(page, "1", "l", other).then(() => settled(page));
+  await seek(page, 0.5);
+  for (const other of ["2", "3"]) await cut(other);
+  await says(page, "guide", "Several links are cut.");
+  await expect(part(page, "guide")).not.toContainText("partitioned");
+  for (const other of ["4", "5"]) await cut(other);
+  await says(page, "guide", "The network is partitioned.");
 }, COLUMN);
 
 test("a lesson's figure opens with its caption, and shows the entries that it names", async ({ page, open }) => {

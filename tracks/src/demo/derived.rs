@@ -39,11 +39,11 @@ pub fn derive_steps(task: &Task, runs: &[ProgramRun<'_>], extra: Option<Captione
     let extra = extra.filter(is_new);
     stops.extend(extra);
     stops.sort_by_key(|(moment, _)| *moment);
-    // A right program's picture shows what happens, and the terms say by which rule.
-    if matches!(runs, [run] if !run.has_failed()) && !task.definitions.is_empty() {
+    // The picture shows what happens, and the idea says by which rule. Another program may not follow that rule.
+    if let ([ProgramRun { program: ProgramName::Solution, .. }], Some(idea)) = (runs, &task.idea) {
         let ending = stops.len() - 1;
         let (moment, _) = stops[ending.saturating_sub(1)];
-        stops.insert(ending, (moment, task.definitions.join(" ")));
+        stops.insert(ending, (moment, format!("**The idea:** {idea}")));
     }
     let step = |(moment, result)| DemoStep {
         stop_at: Some(moment),

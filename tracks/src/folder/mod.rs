@@ -85,9 +85,6 @@ impl CourseSource {
         let mut tracks = reader.read_tracks();
         crate::earlier::link_tasks(&mut tracks);
         let (paths, glossary) = (reader.read_paths(&tracks), reader.read_glossary());
-        for task in tracks.iter_mut().flat_map(|track| &mut track.tasks) {
-            task.definitions = glossary.definitions(&task.id, &task.concepts);
-        }
         let syllabi = reader.read_syllabi(&tracks);
         CourseScan { paths, glossary, syllabi, ..reader.into_scan(tracks) }
     }

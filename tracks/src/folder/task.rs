@@ -53,6 +53,7 @@ impl CourseReader {
             modules: file.modules,
             badges: file.badges,
             opens: file.opens,
+            idea: file.idea,
             untested: file.untested,
             picture: file.picture,
             lesson: lesson?,
