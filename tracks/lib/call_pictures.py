@@ -3,13 +3,13 @@ import json
 from typing import Any
 
 from lib.drawing import Run, message_type, sequence
-from lib.run_queries import started_at
+from lib.run_queries import has_crashed_since
 
 
 def calls(run: Run, kinds: list[str], recent: int = 150) -> list[dict]:
     """The requests of these types among the recent messages, in the form of `run.operations`.
 
-    Each also has the request's `arrived` and `lost`, and `response_lost`: when a lost response was sent, or None.
+    Each also has the request's `arrived`, `lost` and `lost_at`, and `response_lost`: when its response was lost, or None.
     """
     found, waiting = [], {}
     for message in run.messages[-recent:]:
@@ -19,11 +19,11 @@ def calls(run: Run, kinds: list[str], recent: int = 150) -> list[dict]:
             if call and message["arrived"] is not None:
                 call.update({"response": body, "end": message["arrived"]})
             elif call and message["lost"]:
-                call["response_lost"] = message["sent"]
+                call["response_lost"] = message["lost_at"]
         elif body.get("type") in kinds:
             call = {"client": message["src"], "node": message["dest"], "request": body, "response": None}
             call.update({"start": message["sent"], "arrived": message["arrived"], "end": None})
-            call.update({"lost": message["lost"], "response_lost": None})
+            call.update({"lost": message["lost"], "lost_at": message["lost_at"], "response_lost": None})
             waiting[(message["src"], body.get("msg_id"))] = call
             found.append(call)
     return found
@@ -100,10 +100,7 @@ def loss(run: Run, op: dict) -> str | None:
         return "response lost" if response["lost"] else None
     if request and request["lost"]:
         return "request lost"
-    if not request or request["arrived"] is None:
-        return None
-    # A node's clock counts whole ms, so its start can seem up to 1 ms later than it was.
-    has_crashed = op["node"] in run.crashed or request["arrived"] < started_at(run, op["node"]) - 1
+    has_crashed = request and has_crashed_since(run, op["node"], request["arrived"])
     return "lost in the crash" if has_crashed else None
 
 
@@ -113,9 +110,11 @@ def bar(run: Run, call: dict, label: Any, tone: str | None = None) -> dict:
     if "lost" not in call and (reason := loss(run, call)):
         return {"label": reason, "from": call["start"], "to": end_of(run, call), "tone": "bad" if tone == "bad" else "faded"}
     if call.get("lost"):
-        return {"label": f"{label} (lost)", "from": call["start"], "to": call["start"], "tone": "faded"}
+        return {"label": f"{label} (lost)", "from": call["start"], "to": call["lost_at"], "tone": "faded"}
     if call["response"] is None and call.get("response_lost") is not None:
         return {"label": f"{label} (response lost)", "from": call["start"], "to": call["response_lost"], "tone": "faded"}
+    if call["response"] is None and has_crashed_since(run, call["node"], call.get("arrived")):
+        return {"label": f"{label} (no response)", "from": call["start"], "to": end_of(run, call), "tone": "faded"}
     tone = "dashed" if call["response"] is None and tone != "bad" else tone
     return {"label": label, "from": call["start"], "to": end_of(run, call), "tone": tone}
 

@@ -55,7 +55,7 @@ def sequence(run: Run, chosen: list[dict], label: Callable[[dict], Any] = messag
         arrow = {"id": f"{message['src']} {message['dest']} {message['sent']} {item['label']}", **item}
         end = message["arrived"]
         if end is None:
-            arrow["tone"], end = ("bad", message["sent"]) if message["lost"] else ("dashed", run.now)
+            arrow["tone"], end = ("bad", message["lost_at"]) if message["lost"] else ("dashed", run.now)
         arrows.append({**arrow, "from": [message["src"], message["sent"]], "to": [message["dest"], end]})
     # Clients come first, then numbered nodes, and then services.
     rows = {name: [] for name in sorted(names, key=lambda name: (not name[-1].isdigit(), name[0], len(name), name))}

@@ -26,7 +26,8 @@ def started_at(run: Run, name: str) -> float:
 
 def run_time(run: Run, name: str, local_ms: float) -> int:
     """Converts a time of a running node's own `now()` to the time of the run."""
-    return round(local_ms + int(run.now) - run.clock(name))
+    start = round(run.now - run.clock(name), 3)
+    return round(start + local_ms)
 
 
 def recent(run: Run, kinds: list[str], count: int) -> list[dict]:

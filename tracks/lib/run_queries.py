@@ -85,7 +85,15 @@ def last_answered(run: Run) -> dict:
 
 def started_at(run: Run, name: str) -> float:
     """Returns when a process last started, which is when its `now()` was 0. Returns 0 while it is down."""
-    return 0 if name in run.crashed else round(run.now - run.clock(name), 3)
+    # Both clocks always read 0 for a service that the scenario plays. It keeps its memory, so it never starts anew.
+    has_clock = run.clock(name) > 0 or run.wall_clock(name) > 0
+    return round(run.now - run.clock(name), 3) if has_clock and name not in run.crashed else 0
+
+
+def has_crashed_since(run: Run, name: str, at: float | None) -> bool:
+    """Returns whether a process has crashed since this time, which is None for a message that hasn't arrived."""
+    # The margin of 1 ms allows for rounding between the clocks.
+    return at is not None and (name in run.crashed or at < started_at(run, name) - 1)
 
 
 def down(run: Run) -> dict:

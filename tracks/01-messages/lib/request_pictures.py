@@ -1,7 +1,7 @@
 # Pictures of requests, responses and retries.
 import json
 
-from lib.call_pictures import from_json, full_response, is_ok, request_bar, response_type, timeline, waterfall
+from lib.call_pictures import from_json, full_response, is_ok, loss, request_bar, response_type, timeline, waterfall
 from lib.drawing import Run, message_type, unless_down
 from lib.run_queries import down, lines_of, of_type, recent_operations, running_and_crashed, variables, with_replies
 
@@ -91,17 +91,21 @@ def comparison(run: Run) -> dict | str:
     answers = (op["response"] or {}).get("answers")
     prices = [answer.get("price") for answer in answers if isinstance(answer, dict)] if isinstance(answers, list) else []
     rows: dict = {shop: [] for shop in sorted(op["request"]["shops"])}
+    reason = loss(run, op)
     for request in of_type(run, "price")[-100:]:
         response = request["reply"]
         if request["body"].get("article") == op["request"]["article"] and op["start"] <= request["sent"] <= (op["end"] or run.now):
             bar = {"label": "waits", "from": request["sent"], "to": run.now, "tone": "dashed"}
             if request["lost"] or response and response["lost"]:
-                bar = {"label": "request lost" if request["lost"] else "response lost", "from": (response or request)["sent"], "tone": "faded"}
+                lost_at = request["lost_at"] if request["lost"] else response["lost_at"]
+                bar = {"label": "request lost" if request["lost"] else "response lost", "from": lost_at, "tone": "faded"}
             elif response and response["arrived"] is not None:
                 price = response["body"].get("price")
-                unused = op["end"] is not None and price not in prices
-                bar["label"], bar["tone"] = ("not used", "faded") if unused else (f"price {price}", "solid")
+                unused = op["end"] is not None and not reason and price not in prices
+                bar["label"], bar["tone"] = ("not used", "faded") if unused else (f"price {price}", "faded" if reason else "solid")
                 bar["to"] = response["arrived"]
+            elif reason:
+                bar["label"], bar["tone"] = "sent", "faded"
             rows[request["dest"]] = [bar]
     lines = {"deadline": op["start"] + op["request"]["deadline"]}
     if op["response"]:

@@ -19,6 +19,14 @@ def issued(run: Run, count: int, id_type: type) -> list[tuple[dict, list]]:
     return found
 
 
+def with_loss_note(run: Run, picture: dict) -> dict:
+    """Adds a note to a picture of `issued` IDs if a node has recently issued others that no client got."""
+    lost = [message["body"] for message in run.messages[-400:] if message["lost"]]
+    if any(["id" in body or "ids" in body for body in lost]):
+        return {**picture, "note": "IDs in lost responses are left out."}
+    return picture
+
+
 def timestamp(id: int) -> int:
     """The time in a Snowflake ID, in ms since the start of the run."""
     return (id >> 22) + EPOCH - START
@@ -51,7 +59,8 @@ def last_ids(run: Run) -> dict:
         rows[name] = [
             {"label": id if len(id) <= 12 else "…" + id[-11:], "tone": "bad" if counts[id] > 1 else None} for id in shown
         ]
-    return {"kind": "cells", "title": "Last IDs of each node", "rows": rows}
+    picture = {"kind": "cells", "title": "Last IDs of each node", "rows": rows}
+    return with_loss_note(run, picture)
 
 
 def bits(run: Run) -> dict:
@@ -91,7 +100,8 @@ def sequence_numbers(run: Run) -> dict:
         for bar in bars:
             bar["label"] += f": {bar['from']}" if bar["from"] == bar["to"] else f": {bar['from']}–{bar['to']}"
         rows[f"{ms} ms"] = bars
-    return waterfall("Sequence numbers of the requests A, B, …", rows, span=[0, 4096], unit="")
+    picture = waterfall("Sequence numbers of the requests A, B, …", rows, span=[0, 4096], unit="")
+    return with_loss_note(run, picture)
 
 
 def high_water_mark(run: Run) -> dict:
@@ -103,7 +113,8 @@ def high_water_mark(run: Run) -> dict:
     mark = run.nodes.get("n1", {}).get("reserved_until")
     if mark:
         values["mark"] = mark - START
-    return {"kind": "chart", "title": "Timestamps of n1", "values": values, "unit": "ms"}
+    picture = {"kind": "chart", "title": "Timestamps of n1", "values": values, "unit": "ms"}
+    return with_loss_note(run, picture)
 
 
 def claims(run: Run) -> dict:
@@ -161,7 +172,8 @@ def reserved_time(run: Run) -> dict:
         last = bars[-1]
         if name in marks and marks[name] > last["to"]:
             bars.append({"label": "reserved", "color": last["color"], "tone": "dashed", "from": last["to"], "to": marks[name]})
-    return waterfall("Timestamps in IDs", rows)
+    picture = waterfall("Timestamps in IDs", rows)
+    return with_loss_note(run, picture)
 
 
 def uuids(run: Run) -> dict:
@@ -173,7 +185,8 @@ def uuids(run: Run) -> dict:
         tone = "bad" if place > 0 and ids[place] <= ids[place - 1] else None
         time = {"label": digits[:12], "tone": tone}
         rows[f"UUID {place + 1}"] = {"time": time, "version": digits[12:13], "counter": digits[13:16], "rest": digits[16:22] + "…"}
-    return {"kind": "table", "title": "Last UUIDs of n1", "rows": rows, "changes": False}
+    picture = {"kind": "table", "title": "Last UUIDs of n1", "rows": rows, "changes": False}
+    return with_loss_note(run, picture)
 
 
 def blocks(run: Run) -> dict:
@@ -191,4 +204,5 @@ def blocks(run: Run) -> dict:
             is_held = name in run.nodes and hi in states[name].get("blocks", [])
             tone = "bad" if taken.count(hi) > 1 else None if is_held else "faded"
             rows[name][columns[hi]] = {"label": f"{own[hi]} used", "tone": tone}
-    return {"kind": "table", "title": "Blocks of numbers", "rows": rows, "columns": list(columns.values())}
+    picture = {"kind": "table", "title": "Blocks of numbers", "rows": rows, "columns": list(columns.values())}
+    return with_loss_note(run, picture)

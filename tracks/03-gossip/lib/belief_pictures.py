@@ -2,7 +2,7 @@
 from lib.call_pictures import is_ok, timeline
 from lib.drawing import Run, message_type
 from lib.replica_pictures import running
-from lib.run_queries import of_type, recent_operations, running_and_crashed, with_replies
+from lib.run_queries import down, of_type, recent_operations, running_and_crashed, with_replies
 
 
 def suspicions(run: Run) -> dict | str:
@@ -60,6 +60,7 @@ def tokens(run: Run) -> dict:
         "title": "Tokens at each server",
         "rows": rows,
         "columns": [f"token {token}" for token in sorted(known)],
+        "notes": down(run),
     }
 
 
@@ -77,21 +78,25 @@ def settings(run: Run) -> dict:
         change = f"{body['key']} = {body['value']}" if body["type"] == "put" else f"remove {body['key']}"
         note = f"Last confirmed change: {change}, at {op['node']}."
         columns.add(body["key"])
-    return {"kind": "table", "title": "Values and their timestamps", "rows": rows, "columns": sorted(columns), "note": note}
+    title = "Values and their timestamps"
+    return {"kind": "table", "title": title, "rows": rows, "columns": sorted(columns), "note": note, "notes": down(run)}
 
 
 def versions(run: Run) -> dict | str:
     """Draws the last writes of a key, with an arrow from each value to the writes of clients that had read it."""
-    ops = [op for op in recent_operations(run, ["get", "put"], 200) if is_ok(op)]
-    puts = [op for op in ops if op["request"]["type"] == "put"]
+    ops = [op for op in recent_operations(run, ["get", "put"], 200) if is_ok(op) or op["request"]["type"] == "put"]
+    puts = [op for op in ops if op["request"]["type"] == "put" and is_ok(op)]
     if not puts:
         return "No write is confirmed yet."
     key = puts[-1]["request"]["key"]
     read: dict = {}
-    writes = []
+    writes, replaced = [], []
     for op in [op for op in ops if op["request"]["key"] == key]:
         if op["request"]["type"] == "get":
             read[op["client"]] = op["response"]["values"]
+        elif not is_ok(op):
+            # A write can replace the values that its client had read, even if its response never arrives.
+            replaced += read.get(op["client"], [])
         else:
             writes.append((op["request"]["value"], op["node"], read.get(op["client"], [])))
     stored = [version for state in running_and_crashed(run).values() for version in state.get("table", {}).get(key, [])]
@@ -101,6 +106,8 @@ def versions(run: Run) -> dict | str:
         later = [f"{other} {at}" for other, at, seen in writes[-6:] if value in seen]
         edges += [[f"{value} {name}", id] for id in later]
         tone = "faded" if later else "solid" if (value, name) in kept else "bad"
+        if tone == "bad" and value in replaced:
+            tone = "faded"
         nodes.append({"id": f"{value} {name}", "label": value, "note": "lost" if tone == "bad" else f"at {name}", "tone": tone})
     note = "An arrow leads to a write whose client had read the value."
     return {"kind": "graph", "title": f"Last writes of {key}", "nodes": nodes, "edges": edges, "note": note, "changes": False}

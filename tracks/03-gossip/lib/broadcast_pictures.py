@@ -1,8 +1,8 @@
 # Pictures of values that spread through a cluster.
-from lib.call_pictures import is_ok, timeline
+from lib.call_pictures import loss, timeline
 from lib.drawing import Run, message_type, unless_down
 from lib.replica_pictures import started_at
-from lib.run_queries import recent_operations, running_and_crashed
+from lib.run_queries import down, of_type, recent_operations, running_and_crashed
 
 
 def last_value(run: Run) -> tuple:
@@ -45,10 +45,17 @@ def around_the_circle(neighbours: dict) -> list[str]:
 def links(run: Run) -> dict:
     """Draws the links between neighbours, with an arrow where the last value was sent."""
     states, (value, _) = running_and_crashed(run), last_value(run)
-    sent = {(message["src"], message["dest"]): message for message in copies_of(run, value)}
+    sent: dict = {}
+    for message in copies_of(run, value):
+        link = (message["src"], message["dest"])
+        # A copy that follows a lost acknowledgement doesn't change when the value arrived.
+        if link not in sent or sent[link]["arrived"] is None:
+            sent[link] = message
     edges = []
     for name, state in states.items():
-        for other in state.get("neighbours", []):
+        # A restart makes a node forget its neighbours, but its earlier messages stay in the picture.
+        receivers = [dest for src, dest in sent if src == name and dest in states]
+        for other in state.get("neighbours") or receivers:
             if (name, other) in sent:
                 edges.append({"from": name, "to": other, **delivery(sent[name, other])})
             elif (other, name) not in sent:
@@ -66,7 +73,9 @@ def spanning_tree(run: Run) -> dict:
     neighbours = {name: [other for other in state.get("neighbours", []) if other in states] for name, state in states.items()}
     # A restart makes a node forget its links, which doesn't make them redundant at their other ends.
     forgetful = [name for name in sorted(run.nodes) if not neighbours[name] and started_at(run, name) > 0]
-    neighbours = {name: [other for other in own if other not in forgetful] for name, own in neighbours.items()}
+    uninformed = [message["dest"] for message in of_type(run, "topology") if message["lost"]]
+    unlinked = forgetful + [name for name in uninformed + list(run.crashed) if not neighbours.get(name)]
+    neighbours = {name: [other for other in own if other not in unlinked] for name, own in neighbours.items()}
     items: dict = {}
     roots = []
     for root in sorted(states):
@@ -173,7 +182,7 @@ def buckets(run: Run) -> dict:
         for name, own in counts.items()
     }
     note = f"The counts differ in {len(differing)} of 64 buckets."
-    return {"kind": "table", "title": "Reviews in each bucket", "rows": rows, "note": note}
+    return {"kind": "table", "title": "Reviews in each bucket", "rows": rows, "note": note, "notes": down(run)}
 
 
 def repair(run: Run) -> dict:
@@ -200,6 +209,9 @@ def eager_links(run: Run) -> dict:
         for name, other in sorted(pairs)
         if other in states
     ]
+    for edge in edges:
+        if edge["from"] in run.crashed:
+            edge["tone"] = "faded"
     order = around_the_circle({name: [other for first, other in pairs if first == name] for name in states})
     nodes = [node_item(run, name, value in states[name].get("values", {}).values()) for name in order]
     note = "Dashed links are lazy. Filled nodes have the last message."
@@ -217,19 +229,22 @@ def spread_times(run: Run) -> dict | str:
     bars = []
     for op in recent_operations(run, ["put"], 200):
         times = arrivals.get(op["request"]["key"], [])
-        if not times and op["end"] is not None and not is_ok(op):
-            continue  # The write has failed, so it isn't on its way.
+        if not times and (op["end"] is not None or loss(run, op)):
+            continue  # The write has failed or a crash has erased it, so it isn't on its way.
         done = len(times) >= len(run.nodes)
         ms = round(max(times) - min(times) if done else run.now - op["start"])
         bars.append((ms, op["request"]["key"], "bad" if ms > 2000 else "solid" if done else "dashed"))
     slowest = {key: {"value": ms, "tone": tone} for ms, key, tone in sorted(bars, reverse=True)[:6]}
-    return {
+    picture = {
         "kind": "chart",
         "title": f"Slowest writes: time to reach all {'running nodes' if run.crashed else 'nodes'}",
         "bars": slowest,
         "unit": "ms",
         "lines": {"goal": 2000},
     }
+    if any([started_at(run, name) > 0 for name in run.nodes]):
+        picture["note"] = "A restarted node must get each write again."
+    return picture
 
 
 def places(run: Run) -> dict:

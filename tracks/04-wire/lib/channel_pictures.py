@@ -7,6 +7,7 @@ from lib.replica_pictures import run_time, started_at
 from lib.run_queries import delivered, recent_operations, running_and_crashed, variables
 
 BYTES_PER_MS = 100  # as in `linked_cluster`
+RESPONSE_MAX_MS = 100  # a response needs less than this over a working link
 
 
 def frames(run: Run) -> list[dict]:
@@ -106,6 +107,9 @@ def draining(run: Run) -> dict:
         if "method" in body:
             is_lost = frame["dest"] in run.crashed or frame["arrived"] < started_at(run, frame["dest"])
             label, tone = ("no response", "bad") if is_lost else ("runs", "dashed")
+            done_at = frame["arrived"] + body.get("args", {}).get("ms", 0)
+            if not is_lost and run.now > done_at + RESPONSE_MAX_MS:
+                label, tone = "no response", "faded"
             rows[f"{frame['src']}, ID {body['id']}"] = [{"label": label, "from": frame["arrived"], "to": run.now, "tone": tone}]
         elif answered in rows:
             label, tone = ("result", "solid") if "result" in body else (f"error {body.get('error')}", None)
@@ -127,6 +131,8 @@ def versions(run: Run) -> dict | str:
     sent = [frame["body"] for frame in frames(run) if frame["src"] == "n1" and frame["arrived"] >= ops[-1]["start"]]
     used = [body.get("version") for body in sent if body.get("api") == api]
     tone = "solid" if all([version in range(theirs[0], theirs[1] + 1) for version in used]) else "bad"
+    if started_at(run, broker) > ops[-1]["start"]:
+        tone = "solid"  # The broker has forgotten which versions it supported at the time of the call.
     rows = {
         name: [{"label": version, "tone": tone if version in used else None} for version in range(lowest, highest + 1)]
         for name, (lowest, highest) in [("n1", ours), (broker, theirs)]
@@ -158,10 +164,25 @@ def pool(run: Run) -> dict:
                     "tone": "dashed",
                 }
             )
+            if any([name in run.crashed or frame["arrived"] < started_at(run, name) for name in ["n1", "n2"]]):
+                bars[-1]["tone"] = "faded"
+                if frame["connection"] not in closed:
+                    bars[-1]["to"] = frame["arrived"]
         for bar in bars if frame["src"] == "n2" else []:
             if bar["label"] == value:
                 bar["to"], bar["tone"] = frame["arrived"], "solid"
     return waterfall("Queries on each connection", {name: rows[name] for name in list(rows)[-7:]})
+
+
+def step_times(run: Run, name: str, text: str) -> list[int]:
+    """When a node began each step of the search for this text, in the time of the run."""
+    times = variables(run, name).get("steps_at", {}).get(text, [])
+    if name in run.nodes:
+        return [run_time(run, name, at) for at in times]
+    # A node that is down has no clock, but its first step began when the request arrived.
+    requests = [m for m in delivered(run, "search") if m["dest"] == name and m["body"].get("text") == text]
+    start = max(0, int(requests[-1]["arrived"]) - times[0]) if requests and times else 0
+    return [start + at for at in times]
 
 
 def steps(run: Run) -> dict | str:
@@ -181,9 +202,8 @@ def steps(run: Run) -> dict | str:
             lines.setdefault("cancel", message["sent"])
     cancel = lines.get("cancel", run.now)
     rows = {}
-    for name, state in running_and_crashed(run).items():
-        times = state.get("steps_at", {}).get(op["request"]["text"], [])
-        times = [run_time(run, name, at) for at in times] if name in run.nodes else times
+    for name in running_and_crashed(run):
+        times = step_times(run, name, op["request"]["text"])
         rows[name] = [{"label": "", "from": at, "to": at + 20, "tone": "marked" if at > cancel else None} for at in times]
     late = len([bar for bars in rows.values() for bar in bars if bar["from"] > cancel])
     note = f"Steps that began after the cancel: {late}" if lines else ""

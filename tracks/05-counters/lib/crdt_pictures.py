@@ -1,8 +1,8 @@
 # Pictures of counters in a shared store, and of the replicas of CRDTs.
 from lib.call_pictures import is_ok, response_type, timeline
 from lib.drawing import Run, unless_down
-from lib.replica_pictures import running
-from lib.run_queries import of_type, recent_operations, running_and_crashed, variables, with_replies
+from lib.replica_pictures import running, started_at
+from lib.run_queries import down, of_type, recent_operations, response_to, running_and_crashed, variables, with_replies
 
 
 def store_label(message: dict) -> str:
@@ -63,6 +63,7 @@ def entries(run: Run) -> dict:
         "rows": rows,
         "columns": sorted(columns) + ["value"],
         "note": note,
+        "notes": down(run),
     }
 
 
@@ -96,7 +97,8 @@ def tags(run: Run) -> dict:
     for op in recent_operations(run, ["add", "remove", "put_in", "take_out"], 30)[-1:]:
         body = op["request"]
         note = f"Last request: {body['type']} {body.get('element', body.get('item'))}, at {op['node']}."
-    return {"kind": "table", "title": "Tags at each replica", "rows": rows, "columns": list(columns), "note": note}
+    title = "Tags at each replica"
+    return {"kind": "table", "title": title, "rows": rows, "columns": list(columns), "note": note, "notes": down(run)}
 
 
 @unless_down("n1")
@@ -156,16 +158,20 @@ def characters(run: Run) -> dict:
 
 def rights(run: Run) -> dict:
     """Draws each node's rights as that node knows them, and marks a node that has sold more than it may."""
-    rows, total, states = {}, 0, running_and_crashed(run)
-    for name, state in states.items():
+    rows = {}
+    for name, state in running_and_crashed(run).items():
         granted, sold = state.get("granted", {}), state.get("sold", {}).get(name, 0)
         received, given = sum([row.get(name, 0) for row in granted.values()]), sum(granted.get(name, {}).values())
         left = 10 + received - given - sold
         rows[name] = {"share": 10, "received": received, "given": given, "sold": sold}
         rows[name]["rights"] = {"label": left, "tone": "bad" if left < 0 else "solid"}
-        # After a restart, only the other offices know what this one has sold.
-        total += max([other.get("sold", {}).get(name, 0) for other in states.values()])
-    return {"kind": "table", "title": "Rights of each ticket office", "rows": rows, "note": f"{total} of 30 tickets are sold."}
+    # A restart makes an office forget its sales, so the total comes from the responses.
+    sales = [request for request in of_type(run, "buy") if response_to(request).get("type") == "buy_ok"]
+    total = sum([request["body"]["count"] for request in sales])
+    note = f"{total} of 30 tickets are sold."
+    if any([started_at(run, name) > 0 for name in run.nodes]):
+        note += " Each row is what that office knows."
+    return {"kind": "table", "title": "Rights of each ticket office", "rows": rows, "note": note, "notes": down(run)}
 
 
 def features(run: Run) -> dict:

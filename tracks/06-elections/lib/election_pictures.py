@@ -1,7 +1,7 @@
 # Pictures of elections: timers, terms, votes, leases and failure detectors.
 from lib.drawing import Run, unless_down
 from lib.replica_pictures import having, newest_leader, recent, role_of, run_time, started_at, term_of
-from lib.run_queries import of_type, running_and_crashed
+from lib.run_queries import delivered, of_type, running_and_crashed
 
 RING = ["n1", "n4", "n2", "n3", "n5"]
 PHI_MAX, TIMEOUT_MAX_MS = 12, 300
@@ -68,7 +68,7 @@ def leaders(run: Run) -> dict:
             "role": {"label": role, "tone": tone},
             "term": {"label": term, "color": term},
             "voted for": state.get("voted_for", state.get("vote")),
-            "follows": None if role == "leader" else state.get("leader_id", state.get("leader")),
+            "follows": None if role in ["leader", "down"] else state.get("leader_id", state.get("leader")),
         }
     return {"kind": "table", "title": "Who leads?", "rows": rows, "columns": ["role", "term", "voted for", "follows"]}
 
@@ -173,12 +173,16 @@ def fenced_writes(run: Run) -> dict:
     writes = [m for m in recent(run, ["write"], 600) if m["dest"] == "storage" and m["arrived"] is not None]
     writes.sort(key=lambda message: message["arrived"])
     results, outcomes, highest = acceptances(run, writes), {}, None
+    total = len([message for message in delivered(run, "write") if message["dest"] == "storage"])
+    first = total - len(writes) + 1
     for position, write in enumerate(writes):
         token, accepted = write["body"]["token"], results.get(position)
         is_old = accepted and highest is not None and token < highest
         tone = "dashed" if accepted is None else "bad" if is_old else "solid" if accepted else "faded"
         result = "" if accepted is None else "accepted" if accepted else "refused"
-        outcomes[f"write {position + 1}"] = {
+        if accepted is None and ("storage" in run.crashed or write["arrived"] < started_at(run, "storage")):
+            result, tone = "no response", "faded"
+        outcomes[f"write {first + position}"] = {
             "from": write["src"],
             "value": write["body"]["value"],
             "token": {"label": token, "color": token},
@@ -292,9 +296,15 @@ def ring(run: Run) -> dict:
 @unless_down("n1")
 def suspicion(run: Run) -> dict:
     """Draws each peer's phi over time, as n1 has reported it."""
-    reports = recent(run, ["status_ok"], 40)
+    start = started_at(run, "n1")
+    reports = [report for report in recent(run, ["status_ok"], 40) if report["sent"] >= start]
     body = reports[-1]["body"] if reports else {"phi": {}, "suspected": []}
     values = {peer: min(phi, PHI_MAX) for peer, phi in body["phi"].items()}
     note = f"n1 suspects {', '.join(body['suspected']) or 'nobody'}. Values above {PHI_MAX} are drawn as {PHI_MAX}."
+    lost = [request for request in recent(run, ["status"], 40) if request["lost"]]
+    if not reports:
+        note = "n1 has sent no recent report."
+    elif lost and lost[-1]["sent"] > reports[-1]["sent"]:
+        note = f"n1 sent its last report at {reports[-1]['sent']:,.0f} ms."
     title = "Phi of each peer, as n1 has reported it"
     return {"kind": "chart", "title": title, "values": values, "lines": {"threshold": 8}, "note": note}

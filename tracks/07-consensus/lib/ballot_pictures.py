@@ -30,6 +30,7 @@ def acceptors(run: Run) -> dict:
         "title": "Acceptors",
         "rows": rows,
         "columns": ["promised", "accepted", "in ballot", "chosen"],
+        "notes": down(run),
     }
 
 
@@ -81,7 +82,7 @@ def quorums(run: Run) -> dict:
     """Draws whose promises and whose votes for the last command each leader or candidate has counted."""
     rows = {}
     for name, state in having(run, "promised").items():
-        if state["role"] != "follower":
+        if name in run.nodes and state["role"] != "follower":
             votes = state["votes"][max(state["votes"])] if state["votes"] and state["role"] == "leader" else []
             is_chosen = bool(votes) and max(state["votes"]) in state["chosen"]
             for what, names, is_done in [
@@ -127,7 +128,8 @@ def broadcast_steps(run: Run) -> dict:
             rows[name]["delivered"] = {**text_item(delivered[name]), "tone": "solid" if agree else "bad"}
     title = f"Broadcast {key[1]} of {key[0]}" if key else "Broadcast"
     columns = ["got initial", "sent echo", "sent ready", "delivered"]
-    return {"kind": "table", "title": title, "rows": rows, "columns": columns, "notes": byzantine(run, honest)}
+    notes = {**byzantine(run, honest), **down(run)}
+    return {"kind": "table", "title": title, "rows": rows, "columns": columns, "notes": notes}
 
 
 def text_item(texts: set) -> dict:
@@ -201,6 +203,9 @@ def locks(run: Run) -> dict:
     ]:
         blocks = {name: block_text(state[variable]) for name, state in honest.items() if state[variable]}
         rows[row] = {name: {"label": block, "color": block, "tone": tone} for name, block in blocks.items()}
+    for name, item in rows["locked"].items():
+        if name in run.crashed:
+            item["tone"] = "faded"
     note = f"Byzantine: {', '.join(sorted(byzantine(run, honest))) or 'none'}."
     return {"kind": "table", "title": "Votes sent, and locks", "rows": rows, "columns": names, "note": note}
 

@@ -140,6 +140,8 @@ def windows(run: Run) -> dict:
                 )
                 match = last
             notes[peer] = "probing" if peer in state.get("probing", []) else ""
+            if peer in run.crashed:
+                notes[peer] = "down"
     picture = {
         "kind": "intervals",
         "title": "What the leader has sent",
@@ -148,6 +150,8 @@ def windows(run: Run) -> dict:
         "unit": "entries",
     }
     note = "Solid entries are confirmed. Each dashed bar is a request in flight."
+    if any([message["lost"] for message in run.messages[-100:]]):
+        note = "Solid entries are confirmed. Each dashed bar is an unconfirmed request."
     return {**picture, "note": note if leader else "No node leads."}
 
 

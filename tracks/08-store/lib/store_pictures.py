@@ -172,6 +172,8 @@ def reads(run: Run, since: int) -> dict:
                 else f"got {response_text(response)}"
             )
             item = {"label": label, "from": op["start"], "id": f"{op['client']} {op['start']}"}
+            if response is None:
+                item.update({"label": f"{label}: timeout", "tone": "faded"})
             # A request that needs no other node takes less than one trip between nodes.
             rows.setdefault(f"{kind}s at {op['node']}", []).append(
                 item if op["end"] - op["start"] < 5 else {**item, "to": op["end"]}

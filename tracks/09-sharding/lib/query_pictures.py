@@ -1,7 +1,7 @@
 # Pictures of queries that need several shards: merged results, sketches, indexes and joins.
 from lib.drawing import Run
 from lib.replica_pictures import having, recent
-from lib.run_queries import of_type, recent_operations, response_to, variables
+from lib.run_queries import down, of_type, recent_operations, response_to, variables
 
 
 def newest(run: Run, kind: str) -> dict:
@@ -27,7 +27,7 @@ def gathered(run: Run) -> dict:
         {"label": row["amount"], "color": homes.get(row["id"]), "tone": "solid", "id": f"result {row['id']}"}
         for row in result
     ]
-    return {"kind": "cells", "title": "The largest amounts", "rows": rows, "notes": notes}
+    return {"kind": "cells", "title": "The largest amounts", "rows": rows, "notes": {**notes, **down(run)}}
 
 
 def sketches(run: Run) -> dict:
@@ -59,6 +59,7 @@ def sketches(run: Run) -> dict:
         "title": "Ranks in the first registers that are in use",
         "rows": rows,
         "columns": columns,
+        "notes": down(run),
         "note": note,
     }
 
@@ -162,4 +163,6 @@ def joined_rows(run: Run) -> dict:
         "rows": {name: rows[name] for name in sorted(rows, key=lambda name: name[-2:])},
     }
     plan = ", ".join([f"{table} {move}" for table, move in moves.items()])
+    if run.crashed:
+        picture["notes"] = {row: "down" for (name, _), row in tables.items() if name in run.crashed}
     return {**picture, "note": f"Plan: {plan}. Solid rows have travelled." if plan else ""}

@@ -4,7 +4,7 @@ import hashlib
 from lib.call_pictures import timeline
 from lib.drawing import Run, crash_note, unless_down
 from lib.replica_pictures import having, recent, started_at
-from lib.run_queries import delivered, of_type, response_to, variables
+from lib.run_queries import delivered, down, of_type, response_to, variables
 
 SHARDS, RING_SIZE = 12, 2**32
 
@@ -39,7 +39,7 @@ def owners(run: Run) -> dict:
     rows = {
         name: [{"label": key, "color": name} for key in state["data"]] for name, state in having(run, "data").items()
     }
-    return {"kind": "cells", "title": "The keys that each node stores", "rows": rows, "slots": 3}
+    return {"kind": "cells", "title": "The keys that each node stores", "rows": rows, "slots": 3, "notes": down(run)}
 
 
 def ring_of(points: list, keys: list[str], found: list[str], title: str) -> dict:
@@ -59,7 +59,7 @@ def ring_of(points: list, keys: list[str], found: list[str], title: str) -> dict
     }
 
 
-def ring(run: Run) -> dict:
+def ring(run: Run) -> dict | str:
     """Draws n1's ring and the keys that were looked up last, or the ring that a request has brought."""
     found = lookups(run, "owners")
     if found and "ring" in found[-1]["request"]:
@@ -71,6 +71,8 @@ def ring(run: Run) -> dict:
             "Photos on the ring",
         )
     name = found[-1]["node"] if found else "n1"
+    if name in run.crashed:
+        return f"{name} is down."
     points = variables(run, name).get("current_ring", [])
     keys, names = (found[-1]["request"]["keys"][:20], found[-1]["response"]["owners"]) if found else ([], [])
     return ring_of(points, keys, names, f"{name}'s ring has {len(points)} points")
@@ -172,7 +174,7 @@ def cached_maps(run: Run) -> dict:
                 item["tone"] = "faded"
     return {
         **by_shard("Shards and cached maps", rows),
-        "notes": notes,
+        "notes": {**notes, **down(run)},
         "note": "A dashed shard is frozen. A faded owner is stale.",
     }
 
@@ -255,7 +257,7 @@ def scan(run: Run) -> dict:
                 "tone": "faded" if message["lost"] else "dashed",
             }
             rows.setdefault(f"fetch from {message['dest']}", []).append(item)
-    return {"kind": "ranges", "title": "n1's ranges, and the fetches of the newest scan", "rows": rows}
+    return {"kind": "ranges", "title": "n1's ranges, and the fetches of the newest scan", "rows": rows, "notes": down(run)}
 
 
 @unless_down("n1")

@@ -1,8 +1,8 @@
 # Pictures of caches: their entries, the age of each entry, and the races between a cache and its database.
 from lib.call_pictures import arrived_calls, arrows, bar, calls, end_of, is_ok, loss, numbered, operations, records_of, result
-from lib.call_pictures import state_of, strip, unless_lost, waterfall
+from lib.call_pictures import messages_of, state_of, strip, unless_lost, waterfall
 from lib.drawing import Run, unless_down
-from lib.run_queries import started_at
+from lib.run_queries import of_type, response_to, started_at
 
 
 def own_read(get: dict, reads: list[dict]) -> dict | None:
@@ -37,9 +37,11 @@ def last_gets(run: Run, shows_values: bool = False) -> dict:
 def database(run: Run) -> dict:
     """The value of each key in the database, as far as its messages show it."""
     values = {}
+    # A refused write has no effect, even if the refusal is lost.
+    refused = [(write["sent"], write["body"]) for write in of_type(run, "write") if response_to(write).get("type") == "error"]
     for call in arrived_calls(run, ["read", "write"], 400):
         key = str(call["request"].get("key"))
-        if call["request"]["type"] == "write" and result(call, "type") != "error":
+        if call["request"]["type"] == "write" and (call["start"], call["request"]) not in refused:
             values[key] = call["request"].get("value")
         elif is_ok(call):
             values.setdefault(key, result(call, "value"))
@@ -160,6 +162,12 @@ def version_race(run: Run) -> dict:
     return {**race(run, "n3", {key: entry[0] for key, entry in live.items()}, details), "notes": {"n3": "cache"}}
 
 
+def handled_until(run: Run, get: dict) -> float:
+    """When the node stopped working on a get. The client waits longer if the response is lost."""
+    response = messages_of(run, get)[1] if get["response"] is None else None
+    return response["sent"] if response else end_of(run, get)
+
+
 def shared_reads(run: Run) -> dict:
     """Draws which gets read the database, and which ones wait. A second read during the first is wrong."""
     reads, rows, notes, previous = calls(run, ["read"], 120), {}, {}, {}
@@ -169,11 +177,13 @@ def shared_reads(run: Run) -> dict:
         source, tone = (get["node"], get["request"]["key"]), "dashed"
         if read:
             earlier, previous[source] = previous.get(source), get
-            # A restart ends the node's reads, although their clients still wait.
-            has_restarted = earlier and earlier["start"] < started_at(run, get["node"]) <= get["start"]
-            tone = "bad" if earlier and get["start"] < end_of(run, earlier) and not has_restarted else "solid"
+            # A crash ends the node's reads, although their clients still wait.
+            has_crashed = earlier and loss(run, earlier) == "lost in the crash"
+            tone = "bad" if earlier and get["start"] < handled_until(run, earlier) and not has_crashed else "solid"
             if read["lost"]:
                 label, tone = "its read is lost", "bad" if tone == "bad" else "faded"
+            elif read["response"] is None and read["response_lost"] is not None:
+                label, tone = "db's response is lost", "bad" if tone == "bad" else "faded"
         if tone != "bad" and loss(run, get):
             tone = "faded"
         item = bar(run, get, label)

@@ -1,7 +1,8 @@
 # Pictures of a gateway: where its requests go, how long they take, and what it remembers about them.
 import base64
 
-from lib.call_pictures import bar, calls, end_of, from_json, is_ok, loss, operations, result, state_of, strip, unless_lost, waterfall
+from lib.call_pictures import bar, calls, end_of, from_json, is_ok, loss, messages_of, operations, result, state_of, strip
+from lib.call_pictures import unless_lost, waterfall
 from lib.drawing import Run, unless_down
 from lib.run_queries import running_and_crashed, started_at
 
@@ -29,6 +30,16 @@ def exchanges(run: Run, count: int) -> list[tuple]:
         forwarded[name] = [call for call in forwarded.get(name, []) if call["start"] < op["start"]]
         found.insert(0, (name, op, own[0] if own else None))
     return found
+
+
+def with_lost_response(run: Run, call: dict) -> dict:
+    """A call or an operation with the response that its server has sent, even if that is lost."""
+    if call["response"] is not None:
+        return call
+    request, response = messages_of(run, call)
+    if request and request["sent"] == call["start"] and response and response["lost"]:
+        return {**call, "response": response["body"]}
+    return call
 
 
 def status(run: Run, call: dict) -> dict:
@@ -87,6 +98,8 @@ def instances(run: Run) -> list[dict]:
     requests = []
     for name, op, call in exchanges(run, 7):
         item = {**status(run, op), "id": name, "label": call["node"] if call else "none", "note": result(op, "status", "…")}
+        if loss(run, op):
+            item.update({"note": "lost", "tone": "faded"})
         requests.append(item if op["response"] else unless_lost(call, item))
     title = "Heartbeats at n1, and the TTL of the latest one"
     listed = {"kind": "intervals", "title": title, "rows": rows, "notes": notes, "lines": {"last event": run.now}}
@@ -106,7 +119,8 @@ def outliers(run: Run) -> list | str:
         results[name] = []
         for call in own[-8:]:
             item = {**status(run, call), "id": header(call["request"], "request-id")}
-            results[name].append({**item, "note": "lost"} if call["lost"] else item)
+            is_lost = call["lost"] or call["response_lost"] is not None
+            results[name].append({**item, "note": "lost"} if is_lost else item)
         until, count = start + state.get("ejected_until", {}).get(name, 0), state.get("ejections", {}).get(name, 0)
         notes[name] = f"ejected until {until:,.0f} ms" if run.now < until else "in use"
         if run.now < until:
@@ -194,6 +208,8 @@ def revalidations(run: Run) -> dict:
             elif call["response_lost"] is not None:
                 rows[name]["origin sends"] = {"label": "lost", "tone": "faded"}
         rows[name].update({"path": op["request"]["path"], "client gets": page(op["response"])})
+        if loss(run, op):
+            rows[name]["client gets"] = {"label": "nothing", "tone": "faded"}
     columns = ["path", "n1 asks", "origin sends", "client gets"]
     return {"kind": "table", "title": "Requests through the cache", "rows": rows, "notes": notes, "columns": columns}
 
@@ -213,6 +229,8 @@ def flights(run: Run) -> dict:
             rows[name].append({"label": label, "from": op["start"], "to": waited_until, "tone": tone})
         if call:
             label, tone = ("its request is lost", "faded") if call["lost"] else ("asks the origin", "solid")
+            if call["response_lost"] is not None or loss(run, op) == "response lost":
+                label, tone = "response lost", "faded"
             has_crashed = op["node"] in run.crashed or call["start"] < started_at(run, op["node"])
             if has_crashed and op["response"] is None and not call["lost"]:
                 label, tone = "its proxy has crashed", "faded"
@@ -230,6 +248,8 @@ def attempts(run: Run) -> dict:
             label, tone = ("lost", "faded") if call["lost"] else (label, tone)
         elif call and code == 503:
             label, tone = "released", None
+        elif call and result(with_lost_response(run, call), "status") == 503:
+            label, tone = "not printed", None
         elif call:
             label, tone = "printed", "bad" if key in printed else "solid"
             printed.append(key)
@@ -237,7 +257,8 @@ def attempts(run: Run) -> dict:
             label, tone = "replayed" if header(op["response"], "request-id") or code == 504 else "refused", None
         elif reason := loss(run, op):
             label, tone = reason, "faded"
-        note = f"{op['node']}: {code or '…'}"
+        missing = "lost" if loss(run, op) else "…"
+        note = f"{op['node']}: {code or missing}"
         rows.setdefault(key, []).append({"id": name, "label": label, "note": note, "tone": tone})
     return {"kind": "cells", "title": "Attempts per idempotency key, with gateway and status", "rows": rows}
 
@@ -259,7 +280,8 @@ def fan_out(run: Run) -> dict:
 
 def windows(run: Run) -> dict | str:
     """Draws the requests of the last two API keys in their fixed windows, and the sliding window over them."""
-    ops = [op for op in operations(run, "request", 60) if is_ok(op)]
+    requests = [with_lost_response(run, op) for op in operations(run, "request", 60)]
+    ops = [op for op in requests if is_ok(op)]
     if not run.nodes:
         return "No node is running."
     if not ops:

@@ -52,7 +52,10 @@ def choices(run: Run, count: int = 10) -> dict:
 
 def turns(run: Run) -> list[dict]:
     """Draws the queues, and the choices that led to them."""
-    notes = {name: f"{state.get('served', 0)} served" for name, state in run.services.items()}
+    notes = {}
+    for name, state in run.services.items():
+        words = "since restart" if started_at(run, name) > 1 else "served"
+        notes[name] = f"{state.get('served', 0)} {words}"
     return [queues(run, notes), choices(run)]
 
 
@@ -74,7 +77,8 @@ def probes(run: Run) -> list:
             is_open = ping["response"] is None and run.now - ping["start"] < 100
             label, tone = ("…", "dashed") if is_open else ("ok", None) if is_ok(ping) else ("failed", "bad")
             item = {"id": f"{server} {ping['start']}", "label": label, "tone": tone}
-            rows[server].append({**item, "note": "lost"} if ping["lost"] else item)
+            is_lost = ping["lost"] or ping["response_lost"] is not None
+            rows[server].append({**item, "note": "lost"} if is_lost else item)
     picture = {"kind": "cells", "title": "Last probes, and each server as n1 sees it", "rows": rows, "notes": notes, "slots": 8}
     return [picture if rows else "n1 has no servers.", choices(run)]
 
@@ -91,7 +95,7 @@ def breaker(run: Run) -> list[dict]:
     for op in operations(run, "request", 24):
         if op["node"] == "n1" and op["request"].get("service") == "payments":
             label = "…" if op["end"] is None else "ok" if is_ok(op) else "refused" if result(op, "code") == 11 else "failed"
-            label = "lost" if label == "…" and loss(run, op) else label
+            label = "lost" if loss(run, op) else label
             tone = {"…": "dashed", "lost": "faded", "ok": "solid", "failed": "bad"}.get(label)
             items.append({"id": op["request"]["id"], "label": label, "tone": tone})
     states = {"kind": "graph", "title": f"The breaker for payments is {current}", "nodes": nodes, "edges": edges}
@@ -111,8 +115,12 @@ def shedding(run: Run) -> list[dict]:
     state, rows, outcomes = state_of(run, "n1"), {}, {"served in time": 0, "refused": 0, "too late": 0}
     for name in ["orders", "pages"]:
         rows[name] = [{"label": msg["body"]["id"], "color": msg["body"]["method"]} for msg in state.get(name, [])]
+    # Searching for each request's loss is slow, so a run without faults skips it.
+    has_faults = started_at(run, "n1") > 1 or any([message["lost"] for message in run.messages[-400:]])
     for op in operations(run, "request", 100):
-        if op["response"] and op["end"] - op["start"] <= 300:
+        if has_faults and loss(run, op):
+            outcomes["lost"] = outcomes.get("lost", 0) + 1
+        elif op["response"] and op["end"] - op["start"] <= 300:
             outcomes["served in time" if is_ok(op) else "refused"] += 1
         elif run.now - op["start"] >= 300:
             outcomes["too late"] += 1
@@ -140,7 +148,7 @@ def warm_up(run: Run) -> list[dict]:
 def herds(run: Run) -> dict:
     """Draws the queues beside the loads in the stale table, or the result of a dry run."""
     for op in run.operations[-1:]:
-        if op["request"]["type"] == "dry_run" and op["response"]:
+        if op["request"]["type"] == "dry_run" and op["response"] and variables(run, op["node"]).get("servers"):
             state = variables(run, op["node"])
             loads = sorted([(state.get("loads", {}).get(server, 0), server) for server in state.get("servers", [])])
             bars = {f"{server}, load {load}": result(op, "picks", {}).get(server, 0) for load, server in loads}
@@ -166,9 +174,12 @@ def bounded_loads(run: Run) -> dict | str:
     start = started_at(run, "n1")
     for call in calls(run, ["work"], 120):
         op = ops.get(call["request"].get("id"))
-        if op and op["response"] is None and call["end"] is None and call["node"] in rows and call["start"] >= start:
+        is_running = call["end"] is None and round(run.now - call["start"], 3) < TIMEOUT_MS
+        if op and op["end"] is None and is_running and call["node"] in rows and call["start"] >= start:
             key = op["request"]["key"]
             item = {"id": op["request"]["id"], "label": key, "tone": "solid" if key == hot else None}
+            if call["response_lost"] is not None:
+                item.update({"note": "lost", "tone": "faded"})
             rows[call["node"]].append(unless_lost(call, item))
     limit = math.ceil(1.25 * (sum([len(row) for row in rows.values()]) + 1) / len(rows))
     notes = {server: f"owns {hot}" for server in servers[:1] if hot}
@@ -189,7 +200,7 @@ def sessions(run: Run) -> dict:
             rows[server].append({**item, "tone": "solid" if named == server else "marked" if cookie in issued else None})
         issued.append(result(op, "cookie", ""))
     for server in rows:
-        notes[server] = "not in the pool" if server not in healthy else "draining" if server in state.get("draining", []) else ""
+        notes[server] = "not in n1's pool" if server not in healthy else "draining" if server in state.get("draining", []) else ""
     return {"kind": "cells", "title": "Requests that each server got", "rows": rows, "notes": notes, "slots": 3}
 
 
@@ -201,7 +212,7 @@ def token_levels(run: Run) -> dict:
     starts = {name: started_at(run, name) for name in run.nodes}
     for op in run.operations:
         key = op["request"].get("api_key")
-        if key is not None and starts.get(op["node"], 0) <= op["start"] < run.now:
+        if key is not None and op["node"] in starts and starts[op["node"]] <= op["start"] < run.now:
             points = series.setdefault(key, [[op["start"], 5]])
             refill(points, op["start"])
             has_arrived = op["response"] is not None or op["request"].get("id") in forwarded

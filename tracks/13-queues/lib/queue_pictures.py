@@ -2,7 +2,7 @@
 from lib.call_pictures import arrived_calls, arrows, bar, calls, end_of, is_ok, numbered, operations, records_of, result
 from lib.call_pictures import state_of, strip, waterfall
 from lib.drawing import Run, unless_down
-from lib.run_queries import delivered, last_delivered, of_type, response_to, started_at
+from lib.run_queries import delivered, has_crashed_since, last_delivered, of_type, response_to, started_at
 
 
 def journal(run: Run) -> list[dict]:
@@ -208,6 +208,16 @@ def congestion_windows(run: Run) -> dict:
     return {"kind": "chart", "title": "Congestion window", "values": values, "unit": "messages"}
 
 
+def update_state(run: Run, update: dict) -> str:
+    """The state of an update that has arrived. A failed one counts as running if n2 can retry it."""
+    reply = update["reply"]
+    if not reply:
+        return "unknown" if has_crashed_since(run, update["dest"], update["arrived"]) else "running"
+    if reply["body"].get("type") == "update_ok":
+        return "finished"
+    return "failed" if reply["lost"] or has_crashed_since(run, "n2", update["sent"]) else "running"
+
+
 def workers(run: Run) -> list[dict]:
     """Draws the state of each offset, and the updates of each key. Updates of one key must not overlap."""
     keys = [msg[0] for msg in appended(run)]
@@ -216,11 +226,14 @@ def workers(run: Run) -> list[dict]:
     for message in of_type(run, "update"):
         offset = message["body"]["offset"]
         if message["arrived"] is not None and states.get(offset) != "finished":
-            states[offset] = "finished" if response_to(message).get("type") == "update_ok" else "running"
+            states[offset] = update_state(run, message)
+        elif message["lost"] and states.get(offset) != "finished":
+            states[offset] = "lost"
     for call in calls(run, ["update"], 600):
         offset, key = call["request"]["offset"], call["request"]["key"]
         earlier = previous.get(key)
-        previous[key] = None if call["lost"] or call["response_lost"] is not None else call
+        is_interrupted = call["end"] is None and has_crashed_since(run, call["node"], call["arrived"])
+        previous[key] = None if is_interrupted or call["lost"] or call["response_lost"] is not None else call
         is_overlapping = earlier and end_of(run, earlier) > call["start"] and earlier["start"] >= start
         label = f"{offset} failed" if result(call, "type") == "error" else offset
         if call["start"] >= start:

@@ -1,5 +1,5 @@
 # Pictures of a Kafka-style broker: segments, batches, replicas and the owners of partitions.
-from lib.call_pictures import is_ok, lines_of, operations, records_of, result, state_of, strip
+from lib.call_pictures import is_ok, lines_of, loss, operations, records_of, result, state_of, strip
 from lib.drawing import Run, unless_down
 from lib.run_queries import delivered, down, last_delivered, running_and_crashed, variables
 
@@ -42,6 +42,8 @@ def batches(run: Run) -> list[dict]:
     for op in operations(run, "produce", 5):
         note = f"offset {result(op, 'offset')}" if is_ok(op) else "refused" if op["response"] else "…"
         tone = None if is_ok(op) else "marked" if op["response"] else "dashed"
+        if loss(run, op):
+            note, tone = "no response", "faded"
         responses.append({"label": f"seq {op['request']['sequence']}", "note": note, "tone": tone})
     return [offset_logs("Stored records", rows, {}), strip("Last batches", responses, 5)]
 
@@ -58,7 +60,8 @@ def in_sync(run: Run) -> dict:
         notes[name] = "leader" if name == "n1" else roles[(name in isr, name in proposed)]
     notes.update(down(run))
     note = f"The high watermark {'was' if 'n1' in run.crashed else 'is'} {watermark}."
-    return {**offset_logs("Replicas, with the ISR as the leader sees it", rows, notes), "note": note}
+    title = f"Replicas, with the ISR as the leader {'last saw' if 'n1' in run.crashed else 'sees'} it"
+    return {**offset_logs(title, rows, notes), "note": note}
 
 
 def leader_epochs(run: Run) -> dict:

@@ -60,7 +60,7 @@ def layers(run: Run) -> dict:
     for name, entries in sources.items():
         rows[name], notes[name] = {}, "on disk" if name in installed else "in memory"
         if name in others:
-            notes[name] = "being written" if name > max(installed, default="") else "not in use"
+            notes[name] = "being written" if "n1" in run.nodes and name > max(installed, default="") else "not in use"
         for key, value in entries.items():
             tone = "dashed" if name in others else "faded" if key in seen else "marked" if value is None else "solid"
             rows[name][key] = {"label": "†" if value is None else value, "tone": tone}
@@ -140,7 +140,8 @@ def loss_window(run: Run) -> dict:
         if key in keys:
             waited = op["end"] - op["start"] if is_ok(op) else None
             note = (loss(run, op) or "waits") if waited is None else f"waited {waited:.0f}" if waited else "at once"
-            is_synced = keys.index(key) < synced and waited is not None
+            is_over = waited is not None or loss(run, op) is not None
+            is_synced = keys.index(key) < synced and is_over
             rows["log"].append({**item, "note": note, "tone": "solid" if is_synced else "dashed"})
         elif op["end"] is None and state and key in received:
             rows["held back"].append({**item, "note": "waits", "tone": "marked"})

@@ -135,13 +135,14 @@ def chunk_versions(run: Run) -> dict:
         is_behind = len([message for message in appends if message["dest"] == server]) < most
         tone = "faded" if version < saved else "bad" if is_behind else None
         rows[server] = {
-            "known version": {"label": version, "note": "stale" if version < saved else None, "tone": tone},
+            "known to n1": {"label": f"version {version}", "note": "stale" if version < saved else None, "tone": tone},
             "data": {"label": counted(appended.count(server), "record"), "tone": tone},
         }
         if server in holders:
             until = f"until {run_time(run, 'n1', lease['end']):,} ms"
             rows[server]["lease"] = {"label": "primary", "note": until, "tone": "solid"} if server == holders[0] else "secondary"
-    return {"kind": "table", "title": f"Chunk {chunk}, saved version {saved}", "rows": rows, "columns": ["known version", "data", "lease"]}
+    title = f"Chunk {chunk}: the master n1 has saved version {saved}"
+    return {"kind": "table", "title": title, "rows": rows, "columns": ["known to n1", "data", "lease"]}
 
 
 def pipeline(run: Run) -> dict:

@@ -114,11 +114,13 @@ def counting_filter(run: Run) -> dict | str:
     if shard in run.crashed:
         return crash_note(run)
     own, bits = variables(run, shard), run.nodes.get("n1", {}).get("summaries", {}).get(shard)
-    recent = list({message["body"]["key"]: None for message in changes if message["dest"] == shard})[-2:]
+    last_change = {message["body"]["key"]: message["body"]["type"] for message in changes if message["dest"] == shard}
+    recent = list(last_change)[-2:]
     columns = sorted({at for key in recent for at in positions(key)})
     rows: dict = {}
     for key in recent:
-        item = {"label": "+1", "color": key} if key in own.get("keys", []) else {"label": "deleted", "tone": "faded"}
+        absence = "deleted" if last_change[key] == "delete" else "absent"
+        item = {"label": "+1", "color": key} if key in own.get("keys", []) else {"label": absence, "tone": "faded"}
         rows[key] = {at: item for at in positions(key)}
     rows["counters"], rows["bits"] = {at: own["counters"][at] for at in columns if own}, {}
     needed = [at for key in own.get("keys", []) for at in positions(key)]

@@ -157,7 +157,8 @@ def phases(run: Run) -> dict:
         rows[name]["state"] = item
     backups = [message["src"] for message in about(of_type(run, "get_state"), txn)]
     note = f"The coordinator n1 is {'down' if 'n1' in run.crashed else 'running'}."
-    note += f" {backups[-1]} has taken over." if backups else ""
+    if backups:
+        note += f" {backups[-1]} took over, and then crashed." if backups[-1] in run.crashed else f" {backups[-1]} has taken over."
     columns = ["vote", "pre-commit", "state"]
     return {"kind": "table", "title": f"Payment {txn}", "rows": rows, "columns": columns, "notes": down(run), "note": note}
 

@@ -116,6 +116,11 @@ def choreography(run: Run) -> dict:
     """Draws the state of each service's step in the latest order, and the events that led to it."""
     order = last_delivered(run, "event").get("order", 1)
     states = {name: variables(run, name).get("state", {}).get(order, "waiting") for name in SERVICES}
+    # A restarted service has forgotten its step, but the step is still in effect.
+    for message in of_type(run, "publish"):
+        if message["src"] in SERVICES and message["body"]["order"] == order:
+            states[message["src"]] = message["body"]["event"].split(".")[-1]
+    notes = {service: "down" for name, service in SERVICES.items() if name in run.crashed}
     rows: dict = {}
     for name, service in SERVICES.items():
         is_wrong = service == "shipping" and states[name] == "done" and [states["n2"], states["n3"]] != ["done", "done"]
@@ -126,4 +131,5 @@ def choreography(run: Run) -> dict:
         if message["body"]["order"] == order and message["dest"] in SERVICES and source != SERVICES[message["dest"]]:
             rows[SERVICES[message["dest"]]][source] = result
     columns = ["orders", *SERVICES.values(), "its step"]
-    return {"kind": "table", "title": f"Order {order}: what each service has heard from the others", "rows": rows, "columns": columns}
+    picture = {"kind": "table", "title": f"Order {order}: what each service has heard from the others", "rows": rows, "columns": columns}
+    return {**picture, "notes": notes} if notes else picture

@@ -1,6 +1,6 @@
 """Pictures of instances on machines, and of the calls and jobs that an orchestrator watches."""
 from lib.drawing import Run, sequence, unless_down
-from lib.run_queries import counted, delivered, last_body, of_type, response_to, running_and_crashed, variables
+from lib.run_queries import counted, delivered, has_crashed_since, last_body, of_type, response_to, running_and_crashed, variables
 
 CAPACITIES = {"cpu": 10_000, "memory": 32_000}
 QUOTAS = {"ads": 4, "search": 5, "video": 3}
@@ -102,8 +102,9 @@ def competing_writes(run: Run) -> dict:
 def attempts(run: Run) -> dict:
     """Draws the attempts of the latest calls."""
     recent = [call for call in of_type(run, "call")[-20:] if not call["lost"]]
+    dropped = [call["body"]["id"] for call in recent if not call["reply"] and has_crashed_since(run, "n1", call["arrived"])]
     # Calls overlap, and the oldest open one shows more than the newest.
-    last = min([at + 2 for at, call in enumerate(recent) if not call["reply"]] + [len(recent)])
+    last = min([at + 2 for at, call in enumerate(recent) if not call["reply"] and call["body"]["id"] not in dropped] + [len(recent)])
     calls = {call["body"]["id"]: call for call in recent[:last][-4:]}
     rows: dict = {f"call {id}": [] for id in calls}
     for request in of_type(run, "request")[-60:]:
@@ -112,10 +113,12 @@ def attempts(run: Run) -> dict:
             given_up = calls[id]["reply"]["sent"] if calls[id]["reply"] else run.now
             answered = reply["arrived"] if reply else None
             end = answered or min(request["sent"] + ATTEMPT_MS, given_up)
-            tone = "solid" if answered else "dashed" if end == run.now and not calls[id]["reply"] else "faded"
+            is_open = not calls[id]["reply"] and id not in dropped
+            tone = "solid" if answered else "dashed" if end == run.now and is_open else "faded"
             rows[f"call {id}"].append({"id": f"{id} {request['sent']}", "label": request["dest"], "from": request["sent"], "to": end, "tone": tone})
     notes = {f"call {id}": "ok" if "served_by" in response_to(call) else "failed" for id, call in calls.items() if call["reply"]}
-    note = "Solid: responded. Faded: timed out."
+    notes.update({f"call {id}": "dropped" for id in calls if id in dropped})
+    note = f"Solid: responded. Faded: {'no response' if dropped else 'timed out'}."
     note += f" Tokens left: {variables(run).get('tokens', 0):.1f}" if "n1" in run.nodes else ""
     return {"kind": "intervals", "title": "Attempts that n1 has sent for each call", "rows": rows, "notes": notes, "note": note, "changes": False}
 
@@ -173,7 +176,12 @@ def watched_jobs(run: Run) -> dict:
         elif body["done"] > job["done"] and "SIGTERM" not in job:
             job.update({"done": body["done"], "progress": message["sent"]})
     rows: dict = {}
+    lost = [message["body"]["job"] for message in of_type(run, "run") if message["lost"]]
+    forgotten = [message["body"]["job"] for message in of_type(run, "submit") if has_crashed_since(run, "n1", message["arrived"])]
     for name, job in jobs.items():
+        if "run" not in job and name in lost + forgotten:
+            rows[name] = [{"id": f"{name} queued", "label": "not started", "from": job["submit"], "tone": "faded"}]
+            continue
         end = min(job.get("exit", run.now), job.get("ended", run.now))
         start = job.get("run", end)
         killed = min(job.get("SIGKILL", end), end)

@@ -1,7 +1,7 @@
 """Pictures of queues, and of which worker runs which job when."""
 from lib.drawing import Run, sequence, unless_down
 from lib.replica_pictures import run_time
-from lib.run_queries import delivered, down, of_type, response_to, started_at, variables
+from lib.run_queries import delivered, down, has_crashed_since, of_type, response_to, started_at, variables
 
 AGING_MS, LEASE_MS, MACHINES = 200, 400, 8
 POOL = {"cpu": 9, "memory": 18}
@@ -157,6 +157,9 @@ def build_schedule(run: Run) -> dict | str:
             label, tone = (f"{name}, lost", "faded") if message["lost"] else (name, "dashed")
             rows[message["dest"]].append({"id": name, "label": label, "from": message["sent"], "tone": tone})
             continue
+        if name not in ends and has_crashed_since(run, message["dest"], message["arrived"]):
+            rows[message["dest"]].append({"id": name, "label": f"{name}, no result", "from": message["sent"], "tone": "faded"})
+            continue
         end = ends.get(name, message["sent"] + jobs[name]["estimate_ms"])
         rows[message["dest"]].append({"label": name, "from": message["sent"], "to": end, "tone": "solid" if name in chained else None})
     return {"kind": "intervals", "title": "Jobs on three workers", "rows": rows, "note": "Solid: part of a chain of dependent jobs."}
@@ -195,7 +198,8 @@ def machine_plan(run: Run) -> dict:
         if report:
             reports.remove(report)
         end = (report["arrived"] or report["sent"]) if report else start + sizes[name]["limit_ms"]
-        add(name, start, end, None if report else "solid")
+        is_interrupted = has_crashed_since(run, message["dest"], message["arrived"])
+        add(name, start, end, None if report else "faded" if is_interrupted else "solid")
     for head in [job for job in run.nodes.get("n1", {}).get("queue", [])[:1] if job["machines"] <= MACHINES]:
         start = max(run.now, sorted(free_from(row) for row in rows.values())[head["machines"] - 1])
         add(head["name"], start, start + head["limit_ms"], "dashed")
@@ -236,6 +240,11 @@ def task_attempts(run: Run) -> dict:
         elif bars.get(key, {}).get("tone") == "dashed":
             bars[key].update({"to": message["sent"], "tone": "solid" if kind == "result" else "faded"})
             bars[key]["label"] += ", killed" if kind == "kill" else ""
+    reported = {(message["src"], message["body"]["task"]): message["sent"] for message in of_type(run, "progress")}
+    for key, bar in bars.items():
+        last_active = max(bar["from"], reported.get(key, 0))
+        if bar["tone"] == "dashed" and has_crashed_since(run, key[0], last_active):
+            bar.update({"label": f"{key[1]}, crashed", "to": last_active, "tone": "faded"})
     for task, tries in run.nodes.get("n1", {}).get("running", {}).items():
         for attempt in [attempt for attempt in tries if (attempt["worker"], task) in bars and attempt["progress"]]:
             bars[attempt["worker"], task]["label"] += f", {attempt['progress']:.0%}"

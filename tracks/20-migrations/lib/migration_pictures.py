@@ -1,7 +1,7 @@
 """Pictures of data and servers in the middle of a migration."""
 from lib.drawing import Run
 from lib.replica_pictures import run_time
-from lib.run_queries import counted, delivered, last_body, of_type, response_to, running_and_crashed, started_at, variables
+from lib.run_queries import counted, delivered, has_crashed_since, last_body, of_type, response_to, running_and_crashed, started_at, variables
 
 STORES = ["old-store", "new-store"]
 PHASE_COLORS = {"dual": "blue", "hold": "orange", "hold-new": "purple", "new": "green"}
@@ -9,13 +9,16 @@ MAX_AGE_MS = 1000
 
 
 def call_bar(run: Run, request: dict, label: object = "") -> dict:
-    """Returns a bar from a request until its response, which is dashed while there is none, and faded if either is lost."""
+    """Returns a bar from a request until its response, which is dashed while there is none, and faded after a loss or a crash."""
     reply = request["reply"]
     end = (reply["arrived"] or reply["sent"]) if reply else run.now
     id = f"{request['src']} {request['dest']} {request['body'].get('msg_id')} {request['sent']}"
     if request["lost"] or (reply and reply["lost"]):
         loss = "response lost" if reply else "lost"
         return {"id": id, "label": f"{label}, {loss}" if label else loss, "from": request["sent"], "to": (reply or request)["sent"], "tone": "faded"}
+    if not reply and has_crashed_since(run, request["dest"], request["arrived"]):
+        text = f"{label}, no response" if label else "no response"
+        return {"id": id, "label": text, "from": request["sent"], "to": request["arrived"], "tone": "faded"}
     return {"id": id, "label": label, "from": request["sent"], "to": end, "tone": None if reply else "dashed"}
 
 

@@ -77,7 +77,8 @@ def leases(run: Run) -> list:
         for key in sorted(state["store"])[:6]:
             lease = state["lease_of"].get(key)
             rows[name][key] = "no lease" if lease is None else {"label": f"lease {lease}", "color": lease}
-    deadlines = {"kind": "intervals", "title": "The leader's deadlines", "rows": spans, "lines": {"last event": int(run.now)}}
+    title = f"Deadlines of {leaders[-1]}, which believes it leads" if len(leaders) > 1 else "The leader's deadlines"
+    deadlines = {"kind": "intervals", "title": title, "rows": spans, "lines": {"last event": int(run.now)}}
     return [deadlines, {"kind": "table", "title": "Keys", "rows": rows, "differences": True}]
 
 

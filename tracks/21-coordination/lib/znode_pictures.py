@@ -1,8 +1,8 @@
 # Pictures of ZooKeeper and its recipes: znodes, sessions, watches, locks and barriers.
-from lib.call_pictures import timeline
+from lib.call_pictures import messages_of, timeline
 from lib.drawing import Run, unless_down
 from lib.replica_pictures import having, recent, run_time
-from lib.run_queries import down
+from lib.run_queries import down, started_at
 
 SESSION_MS = 1000
 
@@ -11,6 +11,13 @@ def server(run: Run) -> dict:
     """The state of the prebuilt server zk, or else that of the learner's server n1."""
     states = {**run.crashed, **run.services, **run.nodes}
     return states.get("zk", states.get("n1", {}))
+
+
+def crash_words(run: Run) -> str:
+    """The words that put a statement about the `server` in the past while it is down."""
+    has_zk = "zk" in run.nodes or "zk" in run.services or "zk" in run.crashed
+    name = "zk" if has_zk else "n1"
+    return f" when {name} crashed" if name in run.crashed else ""
 
 
 def owners(state: dict) -> dict:
@@ -52,7 +59,7 @@ def children(run: Run) -> dict:
         for path in [f"{parent.rstrip('/')}/{name}" for name in names]:
             if path in items:
                 items[path]["tone"] = "solid"
-    return {**tree_of(items, "Znodes"), "note": note}
+    return {**tree_of(items, f"Znodes{crash_words(run)}"), "note": note}
 
 
 def ephemerals(run: Run) -> dict:
@@ -64,7 +71,7 @@ def ephemerals(run: Run) -> dict:
             tone = "dashed" if owner in state.get("sessions", []) else "bad"
             items[path].update({"note": f"session {owner}", "color": owner, "tone": tone})
     names = ", ".join([f"session {session}" for session in sorted(state.get("sessions", []))])
-    return {**tree_of(items, "Znodes"), "note": f"Still open: {names or 'no session'}."}
+    return {**tree_of(items, "Znodes"), "note": f"Still open{crash_words(run)}: {names or 'no session'}."}
 
 
 def version_label(message: dict) -> dict:
@@ -98,13 +105,22 @@ def versions(run: Run) -> dict:
     }
 
 
+def server_response(run: Run, op: dict) -> dict:
+    """The response to an operation that has arrived or is lost, or else an empty dict."""
+    if op["response"]:
+        return op["response"]
+    _, response = messages_of(run, op)
+    return response["body"] if response and response["lost"] else {}
+
+
 @unless_down("n1")
 def sessions(run: Run) -> dict:
     """Draws each session's timeout, from its last request on."""
     found, rows = run.nodes.get("n1", {}).get("sessions", {}), {}
     for op in run.operations[-30:]:
-        session = op["request"].get("session") or (op["response"] or {}).get("session")
-        if session and op["response"] and op["response"]["type"] != "error":
+        response = server_response(run, op)
+        session = op["request"].get("session") or response.get("session")
+        if session and response and response.get("type") != "error":
             item = {
                 "label": "timeout" if session in found else "ended",
                 "from": op["start"],
@@ -187,7 +203,7 @@ def lock_queue(run: Run) -> dict:
             edges.append({"from": number_text(path), "to": number_text(targets[name]), "label": "watches"})
     for name in [name for name in holding if states[name]["session"] not in queue.values()]:
         nodes.append({"label": "no znode", "note": f"{name}, holding", "tone": "bad", "id": name})
-    return {"kind": "graph", "title": "The queue below /lock", "nodes": nodes, "edges": edges}
+    return {"kind": "graph", "title": f"The queue below /lock{crash_words(run)}", "nodes": nodes, "edges": edges}
 
 
 def leadership(run: Run) -> dict:
@@ -258,6 +274,9 @@ def barrier(run: Run) -> dict:
         for (phase, start), end in zip(found, [at for _, at in found[1:]] + [run.now]):
             if phase != "idle" and end > start:
                 is_cut_short = end == run.now and name in run.crashed
+                if name in run.nodes and start + 1 < started_at(run, name) <= end:
+                    is_cut_short = True
+                    end = run_time(run, name, 0)
                 tone = "faded" if is_cut_short else "solid" if phase == "computing" else "dashed"
                 rows[name].append({"label": "", "from": start, "to": end, "tone": tone, "id": f"{name} {phase}"})
     picture = {

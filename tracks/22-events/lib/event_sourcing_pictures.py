@@ -3,7 +3,7 @@ import json
 
 from lib.drawing import Run, sequence, unless_down
 from lib.replica_pictures import run_time
-from lib.run_queries import counted, delivered, last_body, last_exchange, lines_of, of_type, response_to, variables
+from lib.run_queries import counted, delivered, has_crashed_since, last_body, last_exchange, lines_of, of_type, response_to, variables
 
 SIGNS = {"Deposited": 1, "Withdrawn": -1, "FeeCharged": -1}
 SERVICES = ["stock", "payment", "shipping"]
@@ -79,6 +79,8 @@ def pending_note(run: Run) -> str | None:
     pending = [message for message in of_type(run, "append")[-2:] if message["src"][0] == "n" and not message["reply"] and not message["lost"]]
     parts = []
     for message in pending:
+        if any([has_crashed_since(run, message[end], message["sent"]) for end in ("src", "dest")]):
+            continue
         body, expected = message["body"], message["body"].get("expected", -2)
         parts += [f"{message['src']} appends {event['type']}, expected {EXPECTED_NAMES.get(expected, expected)}." for event in body["events"][:1]]
     return " ".join(parts) or None

@@ -63,7 +63,8 @@ def stamped_events(run: Run, title: str, label: Callable[[Any], str], is_later: 
             rows[name].append(point)
     for note in [note for note in of_type(run, "note")[-20:] if note["lost"] and note["dest"] in rows and sending(note)]:
         start = sending(note)
-        arrows.append({"id": f"lost {start}", "label": "", "from": start, "to": [note["dest"], start[1]], "tone": "bad"})
+        lost_at = max(start[1], note["lost_at"])
+        arrows.append({"id": f"lost {start}", "label": "", "from": start, "to": [note["dest"], lost_at], "tone": "bad"})
     return {"kind": "timeline", "title": title, "rows": rows, "arrows": arrows}
 
 

@@ -75,8 +75,8 @@ def key_groups(run: Run) -> dict:
 
 def counterexample(run: Run) -> dict | str:
     """Draws the actions of the latest counterexample."""
-    results = [operation["response"] for operation in run.operations[-2:] if "states" in (operation["response"] or {})]
+    results = [operation["response"] for operation in run.operations if "states" in (operation["response"] or {})]
     if not results or not isinstance(results[-1]["path"], list):
-        return f"The search has visited {results[-1]['states']} states, and found no counterexample." if results else "No search has ended yet."
+        return f"The search has visited {results[-1]['states']} states, and found no counterexample." if results else "No result of a search has arrived yet."
     rows = {f"action {number}": {"": action} for number, action in enumerate(results[-1]["path"], 1)}
     return {"kind": "table", "title": "A counterexample", "rows": rows, "changes": False}

@@ -44,7 +44,7 @@ def chord_lookup(run: Run) -> dict:
     lookup = arrived[-1]["body"].get("lookup", arrived[-1]["body"]) if arrived else {}
     # The path in a message also names the nodes that didn't respond, so the hops come from the messages themselves.
     hops = [message for message in messages if arrived and message["body"]["type"] == "forward" and lookup_id(message) == lookup_id(arrived[-1])]
-    nodes = [{**node, "tone": "solid"} if node["label"] == lookup.get("owner") else node for node in ring_nodes(run)]
+    nodes = [{"tone": "solid", **node} if node["label"] == lookup.get("owner") else node for node in ring_nodes(run)]
     keys = [{"label": "target", "at": lookup["target"], "tone": "marked"}] if "target" in lookup else []
     arrows = list({(hop["src"], hop["dest"]): hop_arrow(hop) for hop in hops[-11:]}.values())
     return {"kind": "ring", "title": "The hops of a lookup", "size": RING_SIZE, "nodes": nodes, "keys": keys, "arrows": arrows}
@@ -99,7 +99,7 @@ def replicas(run: Run) -> dict:
         rows[name] = {key: {"label": entry_text(entries[key]), "tone": tone} for key in keys if key in entries}
         for (primary, key), entry in state.get("hints", {}).items():
             if key in keys:
-                rows[name][key] = {"label": entry_text(entry), "note": f"hint for {primary}", "tone": "dashed"}
+                rows[name][key] = {"label": entry_text(entry), "note": f"hint for {primary}", "tone": tone or "dashed"}
     notes = {name: "down" for name in run.crashed}
     return {"kind": "table", "title": "What each node stores", "rows": rows, "columns": keys, "notes": notes}
 
@@ -117,6 +117,11 @@ def merkle_comparison(run: Run) -> dict | str:
     # A node that has restarted no longer has the tree that was compared.
     if requests and any([name in run.nodes and run_time(run, name, 0) > requests[0]["sent"] for name in (requests[0]["src"], requests[0]["dest"])]):
         return "A replica has restarted since the last comparison."
+    # A replica responds at the instant at which the request arrives.
+    lost = {(message["src"], message["sent"]) for message in recent(run, "hashes_ok") if message["lost"]}
+    requests = [message for message in requests if (message["dest"], message["arrived"]) not in lost]
+    if starts and not requests:
+        return "The response with the root's hash was lost."
     asked = {index for message in requests for index in message["body"]["indexes"]}
     trees = [variables(run, requests[0][end]).get("cached_tree") for end in ("src", "dest")] if requests else []
 

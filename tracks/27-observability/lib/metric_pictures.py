@@ -77,7 +77,8 @@ def merged_histogram(run: Run) -> dict | str:
 @unless_down("n1")
 def archive_slots(run: Run) -> dict | str:
     """Draws the ring buffers of the latest metric, with the buckets that the last query has read in solid."""
-    done = [op for op in run.operations[-2:] if op["response"]]
+    # Without a recent response, the latest request names the metric.
+    done = [op for op in run.operations[-2:] if op["response"]] or run.operations[-1:]
     op = done[-1] if done else {"request": {}, "response": {}}
     request, step = op["request"], result(op, "step")
     read = [row[0] for row in result(op, "rows") or [] if row[1] is not None]
@@ -88,7 +89,9 @@ def archive_slots(run: Run) -> dict | str:
             is_read = bucket and archive["step"] == step and bucket["start"] in read
             row.append({"label": bucket["start"], "note": bucket["peak"], "tone": "solid" if is_read else None} if bucket else None)
     if not rows:
-        return "n1 has stored no points of the latest metric since its restart." if started_at(run, "n1") else "n1 has no points yet."
+        if started_at(run, "n1"):
+            return "n1 has stored no points of the latest metric since its restart."
+        return "n1 has no points of the latest metric." if variables(run).get("metrics") else "n1 has no points yet."
     title = f"Buckets of {request['metric']}: the start, and below it the peak"
     picture = {"kind": "cells", "title": title, "rows": rows, "changes": False}
     if step:
@@ -100,7 +103,7 @@ def alert_states(run: Run) -> dict | str:
     """Draws for each rule when its condition held, and below that the state of its alert."""
     reports = answered(run, "alerts")[-15:]
     if not reports:
-        return "n1 hasn't evaluated a rule yet."
+        return "No report of n1's alerts has arrived yet."
     reads = [message for message in of_type(run, "gauges") if message["reply"] and message["reply"]["arrived"] is not None]
     gauges = {round(message["sent"] / 1000): response_to(message).get("gauges", {}) for message in reads}
     rows = {}

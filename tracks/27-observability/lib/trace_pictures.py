@@ -1,8 +1,8 @@
 # Pictures of traces: their trees, their spans over time, and the way of each span to its store.
-from lib.call_pictures import calls, end_of, numbered, result, strip, waterfall
+from lib.call_pictures import calls, end_of, is_ok, loss, numbered, result, strip, waterfall
 from lib.drawing import Run
 from lib.replica_pictures import run_time
-from lib.run_queries import counted, delivered, last_answered, last_body, of_type, started_at, variables
+from lib.run_queries import counted, delivered, last_body, of_type, started_at, variables
 
 # The service behind each type of request, and its depth in the tree of calls.
 SERVICES = {"order": ("gateway", 0), "place": ("orders", 1), "reserve": ("stock", 2), "charge": ("billing", 2), "confirm": ("mail", 2)}
@@ -73,7 +73,6 @@ def span_durations(run: Run) -> dict | str:
 def export_queue(run: Run) -> list[dict | str]:
     """Draws the queue of spans, the results of the last batches, and how long the last orders waited."""
     state, batches, sending = variables(run), [], []
-    lost = [message["body"] for message in of_type(run, "export")[-4:] if message["lost"]]
     for call in calls(run, ["export"], 60)[-4:]:
         numbers = [span.get("order") if isinstance(span, dict) else span for span in call["request"].get("spans", [])]
         status, rejected = result(call, "status"), result(call, "rejected_spans")
@@ -84,14 +83,21 @@ def export_queue(run: Run) -> list[dict | str]:
         silence = "on its way" if is_open else "timeout" if is_awaited else "no response"
         note = silence if status is None else f"{rejected} rejected" if rejected else f"status {status}"
         tone = "dashed" if is_open else "solid" if status == 200 else "faded"
-        if call["request"] in lost:
+        if call["lost"]:
             note, tone = "lost", "faded"
+        elif status is None and call["response_lost"] is not None:
+            note, tone = "response lost", "faded"
+        elif is_open and call["node"] in run.crashed:
+            note, tone = "no response", "faded"
         batches.append({"id": call["start"], "label": " ".join([str(number) for number in numbers]), "note": note, "tone": tone})
     most, queue = state.get("MAX_QUEUE", 8), []
     for index, span in enumerate(state.get("queue", [])):
         queue.append({"label": span.get("order"), "tone": "bad" if index >= most else "dashed" if span.get("order") in sending else None})
     waits = []
     for number, order in numbered(run, "order", 6):
+        if loss(run, order):
+            waits.append({"label": number, "note": "no response", "tone": "faded"})
+            continue
         ms = end_of(run, order) - order["start"]
         waits.append({"label": number, "note": f"{ms:.0f} ms", "tone": "bad" if ms >= 1 else None})
     picture = {"kind": "cells", "title": "Queue of spans", "rows": {"n1": queue}, "slots": most, "ends": ["oldest", "newest"]}
@@ -112,6 +118,11 @@ def sampled_traces(run: Run) -> dict | str:
         is_pending = trace_id in run.nodes.get(messages[0]["dest"], {}).get("pending", {})
         is_kept = any([message["body"]["span"] in spans for spans in (stored, sending, lost) for message in messages])
         rows[trace_id], notes[trace_id] = [], "pending" if is_pending else "kept" if is_kept else "dropped"
+        # A crash may have come before the decision.
+        collector = messages[-1]["dest"]
+        is_forgotten = collector in run.crashed or messages[-1]["arrived"] < started_at(run, collector) - 1
+        if is_forgotten and not is_pending and not is_kept:
+            notes[trace_id] = "not stored"
         for message in messages:
             span = message["body"]["span"]
             is_waiting = is_pending and message["arrived"] >= started_at(run, message["dest"])
@@ -145,11 +156,12 @@ def in_call_order(parent_id: int | None, spans: list[dict], depth: int = 0) -> l
 
 def path_of_trace(run: Run) -> list[dict] | str:
     """Draws the true critical path of the last analyzed trace, and below it the times that n1 has returned."""
-    op = last_answered(run)
+    answered = [op for op in run.operations if op["response"] and "trace_id" in op["request"]]
+    if not answered:
+        return "No analysis of a trace has arrived yet."
+    op = answered[-1]
     trace_id = op["request"].get("trace_id")
     spans = [message["body"]["span"] for message in delivered(run, "span") if message["body"]["trace_id"] == trace_id]
-    if trace_id is None:
-        return "n1 hasn't analyzed a trace yet."
     if all([span["parent_id"] is not None for span in spans]):
         return f"The root span of trace {trace_id} hasn't reached n1."
     ordered, rows, depths, expected = in_call_order(None, spans), {}, {}, {}
@@ -169,4 +181,6 @@ def path_of_trace(run: Run) -> list[dict] | str:
         ms = times.get(service, 0)
         found.append({"label": f"{ms} ms", "id": service, "note": service, "tone": None if ms == expected.get(service, 0) else "bad"})
     path = waterfall(f"Trace {trace_id}, with its critical path in solid", rows, depths=depths)
+    if not is_ok(op):
+        return [{**path, "note": "n1 returned an error instead of self times."}]
     return [path, {"kind": "cells", "title": "Self times that n1 returned", "rows": {"": found}, "changes": False}]

@@ -15,6 +15,17 @@ def finished(run: Run, *kinds: str) -> list[dict]:
     return sorted([op for op in run.operations if op["response"] and op["request"]["type"] in kinds], key=lambda op: op["end"])
 
 
+def with_lost_response(run: Run, *kinds: str) -> list[dict]:
+    """The messages with requests of these types that a node has handled, but whose responses are lost."""
+    return [message for message in of_type(run, *kinds) if message["reply"] and message["reply"]["lost"]]
+
+
+def loss_sentence(run: Run, *kinds: str) -> str | None:
+    """A sentence about the last lost response to a request of these types, if there is one."""
+    requests = with_lost_response(run, *kinds)
+    return f"{requests[-1]['dest']}'s response to {requests[-1]['src']} was lost." if requests else None
+
+
 def lost_state(run: Run, op: dict) -> str | None:
     """A sentence if the node no longer has the variables with which it judged this request."""
     if op["node"] in run.crashed:
@@ -73,7 +84,7 @@ def accounts_file(run: Run) -> list[dict] | str:
                 is_shared = len([other for other in records if other.get(field) == value]) > 1
                 rows[user][field] = {"label": str(value or "none")[:6], "tone": "bad" if is_shared or not value else None}
     if not rows:
-        return "Nobody has registered."
+        return loss_sentence(run, "register") or "Nobody has registered."
     logins = []
     for op in finished(run, "authenticate")[-4:]:
         label = f"{op['request']['user']}, {op['end'] - op['start']:.0f} ms"
@@ -138,7 +149,7 @@ def token_fields(run: Run) -> dict | str:
     """Draws the fields of the last token beside the values that its node should accept."""
     ops = finished(run, "userinfo")
     if not ops:
-        return "No node has judged a token yet."
+        return loss_sentence(run, "userinfo") or "No node has judged a token yet."
     if sentence := lost_state(run, ops[-1]):
         return sentence
     op = ops[-1]
@@ -167,7 +178,7 @@ def permissions(run: Run) -> list[dict] | str:
     """Draws the actions that the last token's scope and roles cover, and the documents of each tenant."""
     ops = finished(run, "access")
     if not ops:
-        return "No node has judged a request yet."
+        return loss_sentence(run, "access") or "No node has judged a request yet."
     op = ops[-1]
     if op["node"] in run.nodes and (sentence := lost_state(run, op)):
         return sentence
@@ -242,7 +253,7 @@ def replay_cache(run: Run) -> list[dict] | str:
     """Draws for how long each cached nonce's request is fresh, and the last requests."""
     ops, rows, requests = finished(run, "request"), {}, {}
     if not ops:
-        return "No node has judged a request yet."
+        return loss_sentence(run, "request") or "No node has judged a request yet."
     if ops[-1]["node"] in run.crashed:
         return crash_note(run)
     name = ops[-1]["node"]

@@ -1,5 +1,5 @@
 # Pictures of encrypted records, certificates, channels, keys and Merkle proofs.
-from lib.access_pictures import finished, last_positions, lost_state, store_records, verdict_note
+from lib.access_pictures import finished, last_positions, loss_sentence, lost_state, store_records, verdict_note, with_lost_response
 from lib.call_pictures import is_ok
 from lib.drawing import Run, crash_note
 from lib.run_queries import delivered, of_type, response_to, started_at, variables
@@ -35,7 +35,7 @@ def certificate_chain(run: Run) -> dict | str:
     """Draws the last chain with each certificate below its issuer, and marks the fields that break a rule."""
     ops = finished(run, "certificate")
     if not ops:
-        return "No node has judged a chain yet."
+        return loss_sentence(run, "certificate") or "No node has judged a chain yet."
     if sentence := lost_state(run, ops[-1]):
         return sentence
     op, below = ops[-1], []
@@ -65,7 +65,7 @@ def handshake_arrows(chosen: list[dict], earlier: list[dict], has_mallory: bool)
     for index, message in enumerate(chosen):
         body, start, end = message["body"], [message["src"], message["sent"]], [message["dest"], message["arrived"]]
         if message["lost"] and not has_mallory:
-            end[1] = message["sent"]
+            end[1] = message["lost_at"]
         elif message["lost"]:
             end = ["mallory", chosen[min(index + 1, len(chosen) - 1)]["sent"]]
         elif is_diverted:
@@ -121,7 +121,9 @@ def records_in_order(run: Run) -> list[dict] | str:
     if started_at(run, receiver) > own[0]["sent"]:
         return f"{receiver} has restarted since the latest channel was opened."
     own = [message for message in own if message["src"] == sender]
-    writes = [op["request"] for op in finished(run, "write", "close") if op["node"] == sender and op["request"]["channel"] == channel_id]
+    # A write counts even if its response is lost.
+    handled = [message["body"] for message in delivered(run, "write", "close") if message["dest"] == sender and message["reply"]]
+    writes = [body for body in handled if body.get("channel") == channel_id]
     # Mallory delivers her records in the sender's name, but only after the sender has written.
     sent = [message["body"]["data"] for message in own if "data" in message["body"]][:len(writes)]
     channel, arrived = variables(run, receiver).get("channels", {}).get(channel_id, {}), []
@@ -196,13 +198,17 @@ def merkle_proof(run: Run) -> dict | str:
     """Draws the tree of the last request or gossip, with the hashes that a right proof has in solid."""
     ops = finished(run, "head", "compare", "included")
     if not ops:
-        return "No auditor has judged a head yet."
+        return loss_sentence(run, "head", "compare", "included") or "No auditor has judged a head yet."
     op, index, old_size, is_unproved = ops[-1], None, 0, False
     request, gossip = op["request"], delivered(run, "gossip")
     if heard := [message for message in gossip if message["arrived"] > op["end"]]:
         return gossip_audit(run, heard[-12:])
     began = started_at(run, op["node"]) if started_at(run, op["node"]) <= op["end"] else 0
     accepted = [other["request"] for other in ops[:-1] if other["node"] == op["node"] and is_ok(other) and other["end"] >= began]
+    for message in with_lost_response(run, "head", "compare", "included"):
+        is_earlier = message["dest"] == op["node"] and began <= message["reply"]["sent"] <= op["start"]
+        if is_earlier and response_to(message).get("type") != "error":
+            accepted.append(message["body"])
     trusted = max([other["head"]["size"] for other in accepted if "head" in other], default=0)
     if request["type"] == "included":
         index, size = request["index"], max(trusted, 1)

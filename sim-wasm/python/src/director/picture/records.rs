@@ -68,10 +68,11 @@ fn message(world: &World, event: &Event) -> Option<RowUpdate> {
             let mut fields =
                 vec![("src", name(world, *from)), ("dest", name(world, *to)), ("body", body(payload))];
             fields.extend([("sent", at), ("arrived", MontyObject::none()), ("lost", flag(false))]);
+            fields.push(("lost_at", MontyObject::none()));
             (message, fields)
         }
         EventKind::Deliver { message, copy: 0, .. } => (message, vec![("arrived", at)]),
-        EventKind::Drop { message, copy: 0, .. } => (message, vec![("lost", flag(true))]),
+        EventKind::Drop { message, copy: 0, .. } => (message, vec![("lost", flag(true)), ("lost_at", at)]),
         _ => return None,
     };
     Some(("messages", message.index(), fields))
