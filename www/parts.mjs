@@ -66,7 +66,7 @@ function writeParts(loader) {
   return `${code}
     let smallChunks;
     async function fetchSmallChunk(start, end) {
-      smallChunks ??= ${writeFile("session_chunks", "pack", smallChunks)}
+      smallChunks ??= ${writeFile("session_chunks", "bin", smallChunks)}
         .then((response) => response.arrayBuffer())
         .finally(() => (smallChunks = undefined));
       return new Response((await smallChunks).slice(start, end));

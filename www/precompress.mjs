@@ -5,7 +5,8 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { brotliCompress, constants, gzip, gzipSync } from "node:zlib";
 
-const COMPRESSIBLE = /\.(css|html|js|json|pack|svg|wasm|xml)$/;
+// The other .bin files are compressed already, or tiny.
+const COMPRESSIBLE = /\.(css|html|js|json|pack|svg|wasm|xml)$|chunks-\w+\.bin$/;
 // For these hundreds of small pages, Brotli would only cost time.
 const PAGE = /[/\\].*\.html$/;
 const FORMATS = [
