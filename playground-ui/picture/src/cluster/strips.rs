@@ -43,6 +43,8 @@ impl ClusterLayout {
         let per_line = (processes.len() as f64 / lines).ceil().max(1.0);
         let pitch = (length / per_line).min(if is_column { 100.0 } else { 120.0 });
         let (width, height) = if is_column { (depth / lines, pitch) } else { (pitch, depth / lines) };
+        // While a page changes its layout, the stage can be smaller than its margins.
+        let (width, height) = (width.max(0.0), height.max(0.0));
         let text_room = if width < TEXT_PITCH_MIN { 0.0 } else { height - BODY_HEIGHT };
         let rows = strip.rows.min((text_room / ROW_HEIGHT) as usize);
         let has_all_rows = rows == strip.rows;

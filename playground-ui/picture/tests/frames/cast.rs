@@ -114,3 +114,14 @@ fn a_node_with_a_log_shows_its_term_and_a_chosen_queue_is_drawn() {
         assert_eq!(look.queue, queue);
     }
 }
+
+#[test]
+fn a_stage_without_room_has_no_seat_of_negative_size() {
+    let trace = cluster_of([5, 2, 1], calls([(5, 0)]));
+    let index = indexed(&trace);
+    for (width, height) in [(700.0, 0.0), (700.0, 10.0), (0.0, 300.0), (4.0, 4.0)] {
+        let size = StageSize::from_pixels(width, height);
+        let layout = ClusterLayout::new(&index, &index.state(&trace, 2), size, &[]);
+        assert!(layout.seats.iter().all(|seat| seat.radius >= 0.0 && seat.half_width >= 0.0));
+    }
+}
