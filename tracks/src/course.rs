@@ -144,6 +144,8 @@ pub struct Task {
     pub concepts: Vec<String>,
     /// The problem and the rule that solves it, for a viewer who hasn't read the lesson.
     pub idea: Option<String>,
+    /// Pairs of a process and the word by which the texts call it, such as "broker".
+    pub roles: Vec<(String, String)>,
     /// Hints are ordered from the most general to nearly the solution.
     pub hints: Vec<String>,
     /// The sources of the lesson.

@@ -38,6 +38,8 @@ pub struct TrackFile {
 pub struct TaskFile {
     pub title: String,
     pub idea: Option<String>,
+    #[serde(default)]
+    pub roles: IndexMap<String, String>,
     pub level: u8,
     pub minutes: u16,
     pub achievement: Option<String>,

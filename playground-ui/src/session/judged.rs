@@ -129,6 +129,10 @@ impl JudgedStart {
     fn program_labels(&self, modules: Vec<(String, Option<String>)>) -> Vec<(String, String)> {
         let is_mixed = modules.iter().any(|(_, module)| module.is_some());
         let Some(source) = self.source.as_ref().filter(|_| is_mixed) else { return Vec::new() };
+        // A module that all nodes run says nothing about the role of one.
+        if self.offer.is_some() && modules.iter().all(|(_, module)| *module == modules[0].1) {
+            return Vec::new();
+        }
         let label = |module: Option<String>| match (module, &self.offer) {
             (Some(name), None) => Some(texts::module(&name)),
             (None, None) => Some(source.node_label.clone()),
@@ -264,7 +268,9 @@ impl SessionState {
             judged.crashes.as_deref().into_iter().flatten().filter(|crash| crash.event.index() < kept_events);
         judged.crashes = Some(kept.cloned().chain(badges.crashes).collect());
         judged.scenario_ended_at = ended_at;
-        self.player.set_programs(judged.program_labels(badges.modules));
+        let mut programs = judged.program_labels(badges.modules);
+        programs.retain(|(node, _)| self.demo.cast.roles.iter().all(|(named, _)| named != node));
+        self.player.set_programs(programs);
         if !badges.links.is_empty() {
             self.player.set_links(badges.links);
         }

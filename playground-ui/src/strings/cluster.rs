@@ -189,7 +189,7 @@ pub fn restarted(name: &str) -> (String, String) {
 }
 
 pub fn resumed(name: &str) -> (String, String) {
-    (format!("{name} runs again."), "It now handles the messages and timers that waited.".to_owned())
+    (format!("{name} runs again."), format!("{name} now handles the messages and timers that waited."))
 }
 
 pub fn elected(name: &str) -> (String, String) {
@@ -199,7 +199,7 @@ pub fn elected(name: &str) -> (String, String) {
 pub fn healed() -> (String, String) {
     (
         "A cut in the network healed.".to_owned(),
-        "New messages get through, but lost ones stay lost.".to_owned(),
+        "It no longer stops messages, but lost ones stay lost.".to_owned(),
     )
 }
 

@@ -13,6 +13,7 @@ test.always("a run opens with a later moment, stops at the lesson's figure, stat
   await openSession({ page, open }, embed("18-orchestration/resource-quotas"));
   await expect(part(page, "preview")).toBeVisible();
   await playStep(page);
+  await says(page, "stage", "scheduler");
   await expect(part(page, "preview")).toHaveCount(0);
   await expect(part(page, "step-result").locator("mark")).toHaveText(["ads", "video", "search"]);
   await expect(runPicture(page).locator(".d-named")).toHaveCount(3);

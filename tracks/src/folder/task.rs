@@ -54,6 +54,7 @@ impl CourseReader {
             badges: file.badges,
             opens: file.opens,
             idea: file.idea,
+            roles: file.roles.into_iter().collect(),
             untested: file.untested,
             picture: file.picture,
             lesson: lesson?,

@@ -207,8 +207,10 @@ impl ClusterState {
         };
         for process in self.processes.iter_mut().filter(is_plain) {
             process.role = entry_of(roles, &process.name);
+        }
+        for process in &mut self.processes {
             // The role "Byzantine" makes the program "byzantine node" redundant.
-            let role = process.role.as_deref().map(str::to_lowercase);
+            let role = process.role.as_deref().or(process.look.role.as_deref()).map(str::to_lowercase);
             process.program.take_if(|program| role.is_some_and(|role| program.starts_with(&role)));
         }
     }

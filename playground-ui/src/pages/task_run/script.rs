@@ -27,6 +27,7 @@ pub fn derive(opened: &OpenedRuns) -> (Demo, Vec<RunOffer>) {
     };
     let mut demo = Demo::new(card, DemoStart::Run(address.clone()));
     demo.task = Some(task.id.clone());
+    demo.cast.roles.clone_from(&task.roles);
     let failure = sides.iter().find(|side| side.has_failed());
     let extra = match &pictures[..] {
         [one, other] => first_difference(one, other),
