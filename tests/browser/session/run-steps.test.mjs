@@ -4,7 +4,7 @@ import { assertAccessible } from "../support/accessibility.mjs";
 import { labelProblems, runPicture } from "../support/drawing.mjs";
 import { FRAME_MS, MOVING, advance, takeOverFrames } from "../support/frames.mjs";
 import { expect, test } from "../support/harness.mjs";
-import { button, clock, keys, link, openSession, part, playStep, says, seek, settled } from "../support/session.mjs";
+import { SMALL_LAPTOP, button, clock, keys, link, openSession, part, playStep, says, seek, settled } from "../support/session.mjs";
 
 const COLUMN = { viewport: { width: 680, height: 600 } };
 const embed = (task, programs = "solution") => `#/${task}?program=${programs}&view=embed`;
@@ -87,3 +87,27 @@ test("a lesson's figure opens with its caption, and shows the entries that it na
   await expect(part(page, "caption").locator("mark")).toHaveText(["index 4", "n1", "entry 5"]);
   await expect(runPicture(page).locator(".d-named")).toHaveCount(3);
 });
+
+test("the idea of a run is whole on a small laptop", async ({ page, open }) => {
+  await openSession({ page, open }, "#/06-elections/fencing-token?program=solution");
+  await playStep(page);
+  await playStep(page);
+  await says(page, "step-result", "The idea:");
+  await expect(part(page, "step-result")).toBeInViewport({ ratio: 0.99 });
+  await expect(page.getByLabel("Scenario")).toBeInViewport({ ratio: 0.99 });
+}, SMALL_LAPTOP);
+
+test("on a phone, the steps stay in view below the cluster, and the choice of the run doesn't", async ({ page, open }) => {
+  await openSession({ page, open }, "#/12-balancers/round-robin?program=solution");
+  await expect(part(page, "proceed")).toBeInViewport({ ratio: 0.99 });
+  await expect(part(page, "stage")).toBeInViewport({ ratio: 0.99 });
+  await expect(page.getByLabel("Scenario")).not.toBeInViewport();
+  await expect(part(page, "guide").getByText("A client sends a request every 10 ms.")).toHaveCount(1);
+}, { viewport: { width: 390, height: 664 } });
+
+test("a stop at a figure of a crash shows that node as down", async ({ page, open }) => {
+  await openSession({ page, open }, embed("14-logs/record-checksums"));
+  await playStep(page);
+  await expect(runPicture(page)).toContainText("n1 is down");
+  await says(page, "stage", "crashed");
+}, COLUMN);

@@ -2,7 +2,7 @@
 
 use super::{DemoStep, StepMoment};
 use crate::{ProgramName, Task};
-use trace::{Outcome, PartSelection, ScenarioReport, Time, capitalize};
+use trace::{EventId, EventKind, Outcome, PartSelection, ScenarioReport, Time, Trace, capitalize};
 
 /// The sentence about a run's end quotes checks until it is this long.
 const HELD_CHARS_MAX: usize = 170;
@@ -59,6 +59,24 @@ pub fn derive_steps(task: &Task, runs: &[ProgramRun<'_>], extra: Option<Captione
     steps
 }
 
+/// A figure shows the state after a whole handler. If a node crashes right then, the cluster must show that crash too.
+fn figure_moment(trace: &Trace, event: EventId) -> StepMoment {
+    let (at, later) = (trace.time_of(event), trace.events.iter().skip(event.index() + 1));
+    let starts_handler = |kind: &EventKind| {
+        matches!(
+            kind,
+            EventKind::Deliver { .. }
+                | EventKind::Timer { .. }
+                | EventKind::Synced { .. }
+                | EventKind::Start { .. }
+        )
+    };
+    let effects = later.take_while(|next| Some(next.at) == at && !starts_handler(&next.kind));
+    let crashes = (1..).zip(effects).filter(|(_, effect)| matches!(effect.kind, EventKind::Kill { .. }));
+    let effect_count = crashes.last().map_or(0, |(count, _)| count);
+    StepMoment::of_events(trace, event.index() + 1 + effect_count)
+}
+
 fn introduction(report: &ScenarioReport, runs: &[ProgramRun<'_>]) -> String {
     let situation = format!("{}.", report.title.trim_end_matches('.'));
     match runs {
@@ -90,8 +108,7 @@ impl<'a> ProgramRun<'a> {
     fn figures(&'a self, task: &'a Task) -> impl Iterator<Item = CaptionedMoment> + 'a {
         let figures = task.figures_of(self.program, &self.report.scenario, self.report.seed);
         figures.into_iter().filter(|_| self.has_figures).filter_map(|figure| {
-            let moment = StepMoment::of_events(&self.report.trace, figure.event.index() + 1);
-            Some((moment, task.caption_of(figure)?.to_owned()))
+            Some((figure_moment(&self.report.trace, figure.event), task.caption_of(figure)?.to_owned()))
         })
     }
 

@@ -177,7 +177,7 @@ fn introduction(session: &LiveSession, card: &StepCard) -> Html {
 }
 
 pub fn preview(session: &LiveSession) -> Option<Html> {
-    let poster = session.state().poster().cloned()?;
+    let poster = session.state().poster().filter(|poster| !poster.caption.is_empty()).cloned()?;
     let (player, picture) = (session.player.clone(), Rc::new(poster.data.clone()));
     Some(
         html! { <p class="guide-result" data-test="preview-caption"><MarkedText {player} text={poster.caption.clone()} {picture} /></p> },

@@ -41,7 +41,9 @@ pub fn derive(opened: &OpenedRuns) -> (Demo, Vec<RunOffer>) {
             if sides.len() > 1 { format!("**{}:** {sentence}", capitalize(side.label)) } else { sentence },
         )
     };
-    let key_moment = failure.map(labelled).or_else(|| extra.clone());
+    // The first step already tells the situation of a single run.
+    let uncaptioned = |(moment, sentence)| (moment, if sides.len() > 1 { sentence } else { String::new() });
+    let key_moment = failure.map(labelled).or_else(|| extra.clone().map(uncaptioned));
     demo.steps = derive_steps(task, &sides, extra);
     let drawn_poster = |side: usize| {
         let (moment, caption) = key_moment.clone().filter(|_| pictures.len() == sides.len())?;
