@@ -182,7 +182,7 @@ fn field_words(name: &str, value: &Value, is_subject: bool) -> String {
         Value::List(items) if items.len() <= 4 && json().len() <= LIST_CHARS_MAX => json(),
         Value::List(items) if items.len() > 1 && name.ends_with('s') => format!("{} {name}", items.len()),
         Value::List(items) if is_subject => texts::items(items.len()),
-        Value::Map(_) if is_subject => "{…}".to_owned(),
+        Value::Map(_) if is_subject && json().len() > LIST_CHARS_MAX => name.to_owned(),
         _ if is_subject => json(),
         Value::List(_) | Value::Map(_) | Value::Bool(true) => name.to_owned(),
         _ => format!("{name}={}", json()),
@@ -200,6 +200,8 @@ mod tests {
         assert_eq!(label(r#"{"value": null, "searched": 1}"#), "no value, searched=1");
         assert_eq!(label(r#"{"hits": [{"id": "d1"}, {"id": "d6"}], "shards": {}}"#), "2 hits");
         assert_eq!(label(r#"{"key": "x", "value": 2}"#), "x=2");
+        assert_eq!(label(r#"{"value": {"n1": 2}}"#), "{n1: 2}");
+        assert_eq!(label(r#"{"value": {"city": "Lisbon", "name": "Ada"}}"#), "value");
     }
 
     #[test]

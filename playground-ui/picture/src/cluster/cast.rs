@@ -37,6 +37,7 @@ impl ClusterCast {
     }
 }
 
+/// Returns the label of a process, unless that only repeats its name.
 pub(super) fn entry_of(pairs: &[(String, String)], name: &str) -> Option<String> {
-    pairs.iter().find(|pair| pair.0 == name).map(|pair| pair.1.clone())
+    pairs.iter().find(|pair| pair.0 == name && pair.1 != name).map(|pair| pair.1.clone())
 }
