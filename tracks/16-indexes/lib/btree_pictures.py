@@ -73,7 +73,7 @@ def slots(run: Run) -> dict:
         tone = "solid" if version == max(table[0] for table in versions.values()) else "faded"
         for number, slot in places:
             rows[name][f"slot {slot}"] = {"label": f"page {number}", "note": "root" if number == root else None, "tone": tone}
-    return {"kind": "table", "title": "On disk", "rows": rows, "columns": columns, "notes": notes}
+    return {"kind": "table", "title": "Files, synced or not", "rows": rows, "columns": columns, "notes": notes}
 
 
 def tree_and_slots(run: Run) -> list[dict | str]:

@@ -59,25 +59,25 @@ def certificate_chain(run: Run) -> dict | str:
     return {"kind": "tree", "title": title, "roots": below, "note": verdict_note(op, op["client"] == "mallory"), "changes": False}
 
 
-def handshake_arrows(chosen: list[dict], earlier: list[dict], has_mallory: bool) -> list[dict]:
-    """The arrows of a handshake, with a letter for each share. A message that Mallory has taken counts as lost."""
-    is_diverted, shares, arrows = has_mallory and any([message["lost"] for message in chosen]), [], []
+def handshake_arrows(chosen: list[dict], earlier: list[dict]) -> list[dict]:
+    """The arrows of a handshake, with a letter for each share."""
+    is_diverted, shares, arrows = any([message["intercepted"] for message in chosen]), [], []
     for index, message in enumerate(chosen):
         body, start, end = message["body"], [message["src"], message["sent"]], [message["dest"], message["arrived"]]
-        if message["lost"] and not has_mallory:
-            end[1] = message["lost_at"]
-        elif message["lost"]:
+        if message["intercepted"]:
             end = ["mallory", chosen[min(index + 1, len(chosen) - 1)]["sent"]]
+        elif message["lost"]:
+            end[1] = message["lost_at"]
         elif is_diverted:
             start[0] = "mallory"
         arrow = {"label": f"error {body['code']}" if "code" in body else "ok" if body["type"] == "finish_ok" else "finish"}
         if "share" in body and body["share"] not in shares and start[0] == "mallory":
-            is_old = any([other["lost"] and other["body"].get("share") == body["share"] for other in earlier])
+            is_old = any([other["intercepted"] and other["body"].get("share") == body["share"] for other in earlier])
             arrow = {"label": "old share" if is_old else "share M", "tone": "marked"}
         elif "share" in body:
             shares += [] if body["share"] in shares else [body["share"]]
             arrow = {"label": f"share {chr(65 + shares.index(body['share']))}"}
-        if message["lost"] and not has_mallory:
+        if message["lost"] and not message["intercepted"]:
             arrow["tone"] = "bad"
         arrows.append({**arrow, "from": start, "to": end})
     return arrows
@@ -91,9 +91,7 @@ def handshake(run: Run) -> list[dict] | str:
         return "No message of a handshake has arrived."
     connects = [op for op in run.operations if op["request"]["type"] == "connect" and op["start"] <= found[-1]["sent"]]
     began = connects[-1]["start"] if connects else 0
-    # The nodes know Mallory's identity only in the scenarios in which she takes their messages.
-    has_mallory = any(["mallory" in message["body"].get("identities", {}) for message in of_type(run, "configure")])
-    arrows = handshake_arrows([message for message in found if message["sent"] >= began][-8:], found, has_mallory)
+    arrows = handshake_arrows([message for message in found if message["sent"] >= began][-8:], found)
     names = sorted({arrow[end][0] for arrow in arrows for end in ("from", "to")})
     names = ["n1", "mallory", "n2"] if "mallory" in names else names
     order = {"kind": "timeline", "title": "Latest handshake", "rows": {name: [] for name in names}, "arrows": arrows, "changes": False}

@@ -4,7 +4,9 @@ use crate::values::to_python;
 use engine::World;
 use monty_types::MontyObject;
 use std::collections::BTreeMap;
-use trace::{ConnectionId, Event, EventKind, OpOutcome, Payload, ProcessId, StreamEvent, Time, Value};
+use trace::{
+    ConnectionId, DropReason, Event, EventKind, OpOutcome, Payload, ProcessId, StreamEvent, Time, Value,
+};
 
 type RowFields = Vec<(&'static str, MontyObject)>;
 
@@ -68,11 +70,14 @@ fn message(world: &World, event: &Event) -> Option<RowUpdate> {
             let mut fields =
                 vec![("src", name(world, *from)), ("dest", name(world, *to)), ("body", body(payload))];
             fields.extend([("sent", at), ("arrived", MontyObject::none()), ("lost", flag(false))]);
-            fields.push(("lost_at", MontyObject::none()));
+            fields.extend([("lost_at", MontyObject::none()), ("intercepted", flag(false))]);
             (message, fields)
         }
         EventKind::Deliver { message, copy: 0, .. } => (message, vec![("arrived", at)]),
-        EventKind::Drop { message, copy: 0, .. } => (message, vec![("lost", flag(true)), ("lost_at", at)]),
+        EventKind::Drop { message, copy: 0, reason } => {
+            let is_intercepted = flag(*reason == DropReason::Intercepted);
+            (message, vec![("lost", flag(true)), ("lost_at", at), ("intercepted", is_intercepted)])
+        }
         _ => return None,
     };
     Some(("messages", message.index(), fields))
