@@ -120,12 +120,18 @@ function view() {
   };
 }
 
+const RENDER_MS_MAX = 60_000;
+
 // See `rendered` in support/frames.mjs. Calling that from the test would cost each step another round trip.
 async function rendered() {
   const nextTimer = () => new Promise((resolve) => {
     const id = setTimeout(() => resolve(id), 4);
   });
-  for (let previous = await nextTimer(), id; (id = await nextTimer()) !== previous + 1; ) previous = id;
+  const deadline = performance.now() + RENDER_MS_MAX;
+  for (let previous = await nextTimer(), id; (id = await nextTimer()) !== previous + 1; ) {
+    if (performance.now() > deadline) throw new Error(`The page renders without end at ${location.hash}.`);
+    previous = id;
+  }
 }
 
 globalThis.walkProbe = {
