@@ -149,7 +149,10 @@ fn an_object_that_enters_or_leaves_a_dict_is_told() {
         ("kept: list", "class Box:\n    def __init__(self):\n        self.size = 1\nboxes = {}\nkept: list");
     let uses = ("await store(value)", "boxes['a'] = Box(); await asyncio.sleep(0.01); boxes.clear()");
     let text = text_of(&keeper_story("single", "kept", &[declares, uses]).0);
-    assert!(text.contains("creates `boxes[\"a\"]`") && text.contains("deletes `boxes[\"a\"]`"), "{text}");
+    assert!(
+        text.contains("sets `boxes[\"a\"]` to Box(size=1)") && text.contains("deletes `boxes[\"a\"]`"),
+        "{text}"
+    );
 }
 
 #[test]

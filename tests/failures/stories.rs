@@ -68,3 +68,42 @@ fn a_difference_deep_inside_a_long_message_is_named() {
         "In the reference solution's `dump_ok`, `pages[40][\"keys\"]` is [1, 2]. Here it is [1]."
     );
 }
+
+#[test]
+fn a_change_is_told_once_by_its_shortest_path() {
+    let scenarios = "from sim import check, client, cluster, scenario\n@scenario('A', checks=['ok'])\nasync def a():\n    \
+        op = await client().call(cluster(nodes=1)[0], {'type': 'add'})\n    check('ok', False, 'No.', witness=op)\n";
+    let source = r#"from sim import node, reply
+import asyncio
+class Shard:
+    def __init__(self): self.data, self.voters = {"x": 20}, {1}
+class Queue:
+    def __init__(self, owner): self.owner, self._count = owner, 0
+class Store:
+    def __init__(self): self.shards, self.queue, self.jobs = {11: Shard()}, Queue(self), asyncio.Queue()
+store = Store()
+outer = {"stores": [store]}
+@node.on("add")
+def add(msg):
+    store.shards[11].data["x"] += 1
+    store.shards[11].voters.add((2, "n1"))
+    store.queue._count += 1
+    store.jobs.put_nowait(1)
+    reply(msg, {"type": "add_ok"})
+"#;
+    let programs = protocol::failure::ProgramPair {
+        own: program(scenarios, source),
+        reference: program(scenarios, source),
+    };
+    let failing = FailingRun { plan: RunPlan::whole("a", 1), check: "ok".to_owned() };
+    let (_, story) = judge::explain(&programs, &failing).unwrap();
+    let text = String::from_iter(story.steps.iter().map(|step| step.text.as_str()));
+    for change in [
+        r#"changes `store.shards[11].data["x"]` from 20 to 21"#,
+        r#"adds (2, "n1") to `store.shards[11].voters`"#,
+        "changes `store.queue._count` from 0 to 1",
+    ] {
+        assert!(text.contains(change), "{text}");
+    }
+    assert!(!text.contains("outer") && !text.contains("jobs"), "{text}");
+}

@@ -23,7 +23,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 use trace::{
     ConnectionId, Diagnostic, EventId, EventKind, OpId, OpOutcome, Payload, Phase, ProcessId, ProcessKind,
-    RunPart, Severity, Time, Variable,
+    RunPart, Severity, Snapshot, Time,
 };
 
 /// The state of a simulation.
@@ -211,9 +211,9 @@ impl World {
         self.processes.get(process.index()).map(|entry| entry.clock.wall(self.now, self.epoch))
     }
 
-    /// Returns no variables unless the process is alive.
-    pub fn variables(&mut self, process: ProcessId) -> Vec<Variable> {
-        self.inspect(process, |program, context| program.variables(context)).unwrap_or_default()
+    /// Returns `None` unless the process is alive and has variables.
+    pub fn variables(&mut self, process: ProcessId) -> Option<Snapshot> {
+        self.inspect(process, |program, context| program.variables(context))?
     }
 
     /// Returns `None` unless the process is alive and has a view.

@@ -14,7 +14,10 @@ use live::StateReader;
 use protocol::failure::{RunPlan, TaskProgram};
 use protocol::{PICTURE_FIELD, RunBadges};
 use std::collections::BTreeMap;
-use trace::{Diagnostic, DiskCrash, EventId, ProcessId, Value, Variable, ViewChange, ViewSnapshot};
+use trace::{
+    Diagnostic, DiskCrash, EventId, ObjectKind, ProcessId, Snapshot, SnapshotValue, Value, ViewChange,
+    ViewSnapshot,
+};
 
 /// All reads of a run may copy about this many bytes. A run that would need more is read less often.
 const BUDGET_BYTES: u64 = 64 << 20;
@@ -27,6 +30,8 @@ const NUMBER_MAX: f64 = 1e7;
 const TEXT_BYTES_MAX: usize = 16;
 /// The cluster view draws this field as links.
 const NEIGHBOURS: &str = "neighbours";
+const ROLE: &str = "role";
+const LOG: &str = "log";
 
 /// Repeats a run that has `events` events. Fails like [`crate::run`].
 pub fn badges(
@@ -128,11 +133,11 @@ impl BadgeSampler {
         if is_down || world.kind(process) != Some(trace::ProcessKind::Node) {
             return;
         }
-        let fields = state_of(world, process);
-        self.spent += READ_BYTES_MIN.max(fields.iter().map(|field| field.value.footprint() as u64).sum());
-        let is_replica = has_role(&fields);
-        let summary = |field| summarise_log(&field).filter(|_| is_replica).or_else(|| summarise(field));
-        let fields: Vec<_> = fields.into_iter().filter_map(summary).collect();
+        let variables = world.variables(process);
+        let view = view_beside(variables.as_ref(), world, process);
+        let bytes: usize = variables.iter().chain(&view).map(|snapshot| snapshot.root().byte_count()).sum();
+        self.spent += READ_BYTES_MIN.max(bytes as u64);
+        let fields = badge_fields(variables.as_ref(), view.as_ref());
         let previous = self.latest.get(&process);
         for (name, value) in &fields {
             if let Some(old) = previous.and_then(|view| view.get(name)).filter(|old| *old != value) {
@@ -177,46 +182,55 @@ impl BadgeSampler {
 }
 
 /// A module without variables may have a view. So may a program with a role, which is drawn as in a live session.
-fn state_of(world: &mut World, process: ProcessId) -> Vec<Variable> {
-    let mut variables = world.variables(process);
-    if (variables.is_empty() || has_role(&variables))
-        && let Some(Value::Map(fields)) = world.view(process)
-    {
-        // A leader keeps its last election deadline, but doesn't wait for it.
-        if fields.contains(&("role".to_owned(), Value::text("leader"))) {
-            variables.retain(|variable| variable.name != "deadline");
-        }
-        variables.retain(|variable| fields.iter().all(|(name, _)| *name != variable.name));
-        let shown = fields.into_iter().filter(|(name, _)| name != PICTURE_FIELD);
-        variables.extend(shown.map(|(name, value)| Variable { name, value, size: None }));
-    }
-    variables
+fn view_beside(variables: Option<&Snapshot>, world: &mut World, process: ProcessId) -> Option<Snapshot> {
+    let root = variables.map(Snapshot::root).filter(|root| root.fields().next().is_some());
+    let is_wanted = root.is_none_or(|root| root.field(ROLE).is_some());
+    let Value::Map(mut fields) = is_wanted.then(|| world.view(process))?? else { return None };
+    fields.retain(|(name, _)| name != PICTURE_FIELD);
+    Some(Snapshot::of_variables(&fields))
 }
 
-fn has_role(variables: &[Variable]) -> bool {
-    variables.iter().any(|variable| variable.name == "role")
+/// The fields of the view replace the variables of the same name.
+fn badge_fields(variables: Option<&Snapshot>, view: Option<&Snapshot>) -> Vec<(String, Value)> {
+    let of_view = |name: &str| view.and_then(|view| view.root().field(name));
+    // A leader keeps its last election deadline, but doesn't wait for it.
+    let is_leader = of_view(ROLE).and_then(SnapshotValue::as_text) == Some("leader");
+    let mut fields = Vec::from_iter(variables.into_iter().flat_map(|variables| variables.root().fields()));
+    fields.retain(|(name, _)| of_view(name).is_none() && !(is_leader && *name == "deadline"));
+    fields.extend(view.into_iter().flat_map(|view| view.root().fields()));
+    let is_replica = fields.iter().any(|(name, _)| *name == ROLE);
+    let summary = |(name, value): (&str, SnapshotValue<'_>)| {
+        let has_log = is_replica && name == LOG && of_view(LOG).is_some();
+        let terms = has_log.then(|| terms_of(value)).flatten();
+        Some((name.to_owned(), terms.or_else(|| summarise(name, value))?))
+    };
+    fields.into_iter().filter_map(summary).collect()
 }
 
 /// Reduces a replicated log to the terms of its entries, which is all that is drawn.
-fn summarise_log(variable: &Variable) -> Option<(String, Value)> {
-    let (Value::List(entries), "log", None) = (&variable.value, variable.name.as_str(), variable.size) else {
-        return None;
-    };
-    let terms = entries.iter().map(|entry| entry.get("term").cloned()).collect::<Option<_>>()?;
-    Some((variable.name.clone(), Value::List(terms)))
+fn terms_of(log: SnapshotValue<'_>) -> Option<Value> {
+    let Value::List(entries) = log.to_json()? else { return None };
+    entries.iter().map(|entry| entry.get("term").cloned()).collect::<Option<_>>().map(Value::List)
 }
 
 /// Replaces a collection with its summary, and drops constants and values that don't fit on a badge.
-fn summarise(variable: Variable) -> Option<(String, Value)> {
-    let (collection, Variable { name, value, .. }) = (variable.collection_summary(), variable);
-    let summary = match value {
-        _ if !name.split('.').all(|part| part.starts_with(char::is_lowercase)) => return None,
-        Value::List(_) if name == NEIGHBOURS => value,
-        _ if collection.is_some() => collection?,
-        Value::Int(number) if (number as f64).abs() > NUMBER_MAX => return None,
-        Value::Float(number) if number.abs() > NUMBER_MAX => return None,
-        Value::Text(text) if text.len() > TEXT_BYTES_MAX => return None,
-        other => other,
-    };
-    Some((name, summary))
+fn summarise(name: &str, value: SnapshotValue<'_>) -> Option<Value> {
+    if !name.split('.').all(|part| part.starts_with(char::is_lowercase)) {
+        return None;
+    }
+    let neighbours = (name == NEIGHBOURS)
+        .then(|| value.to_json())
+        .flatten()
+        .filter(|names| matches!(names, Value::List(_)));
+    if let Some(collection) = neighbours.or_else(|| value.collection_summary(name)) {
+        return Some(collection);
+    }
+    let is_readable =
+        value.kind().is_none_or(|kind| matches!(kind, ObjectKind::Member | ObjectKind::ValueMember));
+    Some(value.to_json_or_text(2 * TEXT_BYTES_MAX)).filter(|shown| match shown {
+        Value::Int(number) => (*number as f64).abs() <= NUMBER_MAX,
+        Value::Float(number) => number.abs() <= NUMBER_MAX,
+        Value::Text(text) => is_readable && text.len() <= TEXT_BYTES_MAX,
+        _ => true,
+    })
 }

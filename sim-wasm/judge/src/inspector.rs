@@ -2,8 +2,9 @@
 
 use crate::repetition::Repetition;
 use protocol::debug::RepeatedRun;
-use python::readable_variables;
-use trace::{Diagnostic, Variable};
+use trace::{Diagnostic, Snapshot, Variable};
+
+const SHOWN_CHARS: usize = 4_000;
 
 /// The top-level variables of every node, with the node's name.
 pub type NodeVariables = Vec<(String, Vec<Variable>)>;
@@ -14,5 +15,15 @@ pub fn inspect(run: &RepeatedRun, event: u32) -> Result<NodeVariables, Vec<Diagn
     repetition.run_to(u64::from(event) + 1);
     let world = repetition.world();
     let nodes = world.directory().nodes.clone().into_iter();
-    Ok(nodes.map(|node| (world.directory().name(node).to_owned(), readable_variables(world, node))).collect())
+    Ok(nodes.map(|node| (world.directory().name(node).to_owned(), readable(world.variables(node)))).collect())
+}
+
+/// Constants come last.
+fn readable(snapshot: Option<Snapshot>) -> Vec<Variable> {
+    let fields = snapshot.iter().flat_map(|snapshot| snapshot.root().fields());
+    let mut variables: Vec<Variable> = fields
+        .map(|(name, value)| Variable { name: name.to_owned(), value: value.to_json_or_text(SHOWN_CHARS) })
+        .collect();
+    variables.sort_by_key(|variable| python::is_constant(&variable.name));
+    variables
 }

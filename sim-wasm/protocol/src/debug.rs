@@ -3,7 +3,7 @@
 use crate::failure::{RunPlan, TaskProgram};
 use crate::live::SessionRecord;
 use serde::{Deserialize, Serialize};
-use trace::{EventId, Time};
+use trace::{EventId, ShownValue, Time};
 
 /// The debugger shows this many steps of one handler.
 pub const HANDLER_STEPS_MAX: usize = 2_000;
@@ -122,22 +122,6 @@ pub struct LineVisit {
     pub nth: u32,
 }
 
-/// The text of a value, and its entries and fields at all depths in the order of that text.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub struct ShownValue {
-    pub text: String,
-    pub entries: Vec<ShownEntry>,
-}
-
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub struct ShownEntry {
-    pub key: String,
-    pub depth: usize,
-    /// The bytes of the entry's text up to its own first entry. So no two ranges overlap.
-    pub start: usize,
-    pub end: usize,
-}
-
 /// A statement takes two steps if other lines run before it ends.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum LinePhase {
@@ -186,24 +170,5 @@ impl HandlerSteps {
     #[must_use]
     pub fn text(&self, index: u32) -> &str {
         self.texts.get(index as usize).map_or("", |shown| &shown.text)
-    }
-}
-
-impl From<String> for ShownValue {
-    fn from(text: String) -> Self {
-        Self { text, entries: Vec::new() }
-    }
-}
-
-impl ShownValue {
-    /// Returns the keys that lead to the entry with this index.
-    #[must_use]
-    pub fn path(&self, index: usize) -> Vec<String> {
-        let mut path = Vec::new();
-        for entry in self.entries.iter().take(index + 1) {
-            path.truncate(entry.depth);
-            path.push(entry.key.clone());
-        }
-        path
     }
 }

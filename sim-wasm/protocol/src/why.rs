@@ -1,8 +1,8 @@
 //! The debugger's question "Why?" and its answer, which is a trail of lines that ran.
 
-use crate::debug::{CodeLine, LineVisit, RepeatedRun, ShownValue};
+use crate::debug::{CodeLine, LineVisit, RepeatedRun};
 use serde::{Deserialize, Serialize};
-use trace::{EventId, Outcome, Time, Value};
+use trace::{EventId, Outcome, ShownValue, Time, Value};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WhyRequest {

@@ -43,6 +43,11 @@ pub trait Host {
     /// Comes just before a call of [`REPORTS_FAILURE`]. `handled` returns the exception with its traceback.
     fn notice_failure(&mut self, _handled: &dyn Fn() -> Option<MontyException>) {}
 
+    /// Serves a call of `READS_MARKS`, for which the host reads the program's values in place.
+    fn read_marks(&mut self, _session: PeekedSession<'_>) -> HostResponse {
+        HostResponse::none()
+    }
+
     /// Counts a function call, name lookup or OS call, and returns whether the program may continue. Each of
     /// them restarts the count of instructions, which therefore can't stop a loop of calls.
     fn admit_call(&mut self) -> bool;
@@ -57,6 +62,9 @@ pub const TOO_MANY_CALLS: &str = "too many host calls";
 
 /// An `except` block calls this host function to report its exception.
 pub const REPORTS_FAILURE: &str = "_sim_failed";
+
+/// The debugger's tracer calls this host function after each statement.
+const READS_MARKS: &str = "_sim_read_marks";
 
 const TOP_LEVEL_AWAIT: &str =
     "`await` doesn't work at the top level, which runs before simulated time begins";
@@ -274,7 +282,11 @@ impl Interpreter {
                     if call.function_name == REPORTS_FAILURE {
                         host.notice_failure(&|| call.handled_exception());
                     }
-                    match host.call(id, &call.function_name, &call.args) {
+                    let response = match call.function_name.as_str() {
+                        READS_MARKS => host.read_marks(call.peek()),
+                        name => host.call(id, name, &call.args),
+                    };
+                    match response {
                         HostResponse::Held => break ReplProgress::FunctionCall(call),
                         HostResponse::Pending => call.resume_pending(printer.writer()),
                         HostResponse::Abort => call.abort(terminated_error(), printer.writer()),

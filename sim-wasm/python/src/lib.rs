@@ -15,7 +15,6 @@
 
 mod api;
 mod arguments;
-mod attributes;
 mod bindings;
 mod code_statements;
 mod crypto_call;
@@ -41,13 +40,12 @@ mod program;
 mod resource_limits;
 mod rewrite;
 mod scan;
+mod snapshot;
 mod source;
 mod values;
-mod variables;
 mod withheld;
 
 pub use api::{ApiEntry, ApiPage, DIRECTOR_PAGE, Export, FAULT_SCHEDULE, NODE, NODE_PAGE, reference};
-pub use attributes::{lost_variables_with_attributes, variables_with_attributes};
 pub use code_statements::{CodeStatement, code_statements};
 pub use debug::{ConditionError, FlowRecorder, LineRecorder, NodeCondition, RecordingScope, RunFlow};
 pub use director::{
@@ -61,5 +59,5 @@ pub use node::{NodeRules, ScriptNodes, ScriptProcess};
 pub use own_files::{join_imported_files, without_invariants};
 pub use program::NodeProgram;
 pub use resource_limits::{allow_other_memory, with_instruction_percent};
+pub use snapshot::is_constant;
 pub use source::{PythonScript, function_names};
-pub use variables::readable_variables;

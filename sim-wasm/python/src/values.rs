@@ -23,7 +23,7 @@ pub fn to_python_tuple<const N: usize>(values: [Value; N]) -> MontyObject {
 }
 
 /// The constructors of `MontyObject` would copy each value once per level of nesting.
-fn push_value(value: Value, graph: &mut MontyGraph) -> NodeId {
+pub fn push_value(value: Value, graph: &mut MontyGraph) -> NodeId {
     let node = match value {
         Value::Null => MontyNode::None,
         Value::Bool(bool) => MontyNode::Bool(bool),

@@ -1,7 +1,7 @@
 //! Writes a value in the few characters that a node has room for. A size always comes with its unit, so that it doesn't
 //! look like a value.
 
-use crate::{Value, Variable, pluralize};
+use crate::{SnapshotValue, Value, ValueShape, pluralize};
 
 const CHARS_MAX: usize = 12;
 /// A long name leaves less room for a collection, but "2 items" would need this much anyway.
@@ -12,22 +12,21 @@ const CHARS_WITH_NAME_MAX: usize = 18;
 const TEXT: &str = "#text";
 const SIZE: &str = "#size";
 
-impl Variable {
-    /// Reduces a collection to what its badge needs. Returns `None` for any other value.
+impl SnapshotValue<'_> {
+    /// Reduces a collection to what the badge of this name needs. Returns `None` for any other value.
     #[must_use]
-    pub fn collection_summary(&self) -> Option<Value> {
-        let size = self.size.or_else(|| self.value.item_count())?;
-        let (whole, is_dict) = match &self.value {
-            // A collection that isn't JSON arrives as its `repr`.
-            Value::Text(text) if size > 0 => {
-                let start = text.split([',', '(']).next().unwrap_or_default();
-                (text.replace('\'', ""), start.starts_with('{') && start.contains(": "))
+    pub fn collection_summary(self, name: &str) -> Option<Value> {
+        let size = self.size()?;
+        let room = CHARS_WITH_NAME_MAX.saturating_sub(name.len()).clamp(CHARS_MIN, CHARS_MAX);
+        let text = match (size <= CHARS_MAX).then(|| self.to_json()).flatten() {
+            _ if size == 0 && matches!(self.shape(), ValueShape::Set | ValueShape::Dict) => {
+                Some("{}".to_owned())
             }
-            Value::Text(_) | Value::Map(_) if size == 0 => ("{}".to_owned(), false),
-            value => (value.compact_text(), matches!(value, Value::Map(_))),
+            Some(json) => json.fitting_text(room),
+            None => Some(self.show(2 * room).replace('"', ""))
+                .filter(|text| text.len() <= room && !text.contains('…')),
         };
-        let room = CHARS_WITH_NAME_MAX.saturating_sub(self.name.len()).clamp(CHARS_MIN, CHARS_MAX);
-        let text = if whole.len() <= room { whole } else { size_text(size, is_dict) };
+        let text = text.unwrap_or_else(|| size_text(size, self.shape() == ValueShape::Dict));
         Some(Value::map([(TEXT, Value::Text(text)), (SIZE, Value::Int(size.try_into().ok()?))]))
     }
 }
@@ -36,10 +35,30 @@ impl Value {
     #[must_use]
     pub fn badge_text(&self) -> String {
         let value = self.get(TEXT).unwrap_or(self);
-        match (value.compact_text(), value.item_count()) {
-            (whole, Some(size)) if whole.len() > CHARS_MAX => size_text(size, matches!(value, Self::Map(_))),
-            (whole, _) => whole,
+        match value.item_count() {
+            Some(size) => value
+                .fitting_text(CHARS_MAX)
+                .unwrap_or_else(|| size_text(size, matches!(value, Self::Map(_)))),
+            None => value.compact_text(),
         }
+    }
+
+    fn fitting_text(&self, room: usize) -> Option<String> {
+        let fits = |text: &String| text.chars().count() <= room;
+        Some(self.compact_text()).filter(fits).or_else(|| self.vector_text().filter(fits))
+    }
+
+    /// Writes one number per node in the order of the nodes, as in `2 0 5`. A dot stands for a node without an entry.
+    fn vector_text(&self) -> Option<String> {
+        let Self::Map(entries) = self else { return None };
+        let mut numbers = Vec::new();
+        for (node, number) in entries {
+            let place =
+                node.strip_prefix('n')?.parse().ok().filter(|place| (1..=CHARS_MAX).contains(place))?;
+            numbers.resize(numbers.len().max(place), "·".to_owned());
+            numbers[place - 1] = number.as_int()?.to_string();
+        }
+        Some(numbers.join(" "))
     }
 
     /// Returns the value of an integer, or the size of a collection.
@@ -78,31 +97,40 @@ impl Value {
     }
 }
 
-fn size_text(size: usize, is_dict: bool) -> String {
+/// Returns "3 keys" or "3 items".
+#[must_use]
+pub fn size_text(size: usize, is_dict: bool) -> String {
     pluralize(size, if is_dict { "key" } else { "item" })
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::Snapshot;
 
     #[test]
     fn a_badge_has_a_whole_collection_or_its_size_with_a_unit() {
         let json = |text| Value::from_json(text).unwrap();
         assert_eq!(json("[[1000, 2000, 3000]]").badge_text(), "1 item");
+        let set_of = |members: &[i64]| {
+            Snapshot::write(|writer| {
+                let set = writer.open(ValueShape::Set, 0);
+                members.iter().for_each(|member| writer.leaf(ValueShape::Int(*member)));
+                writer.close(set);
+            })
+        };
+        let of_json = |text| Snapshot::of_json(&json(text));
         for (value, size, text) in [
-            (Value::text("{99}"), 1, "{99}"),
-            (Value::text("set()"), 0, "{}"),
-            (Value::text("{'n1': set(), 'n2': set()}"), 2, "2 keys"),
-            (json("[1000, 2000, 3000]"), 3, "3 items"),
-            (json(r#"{"lamp": 12}"#), 1, "lamp=12"),
+            (set_of(&[99]), 1, "{99}"),
+            (set_of(&[]), 0, "{}"),
+            (of_json(r#"{"n1": [1, 2], "n2": [3]}"#), 2, "2 keys"),
+            (of_json("[1000, 2000, 3000]"), 3, "3 items"),
+            (of_json(r#"{"lamp": 12}"#), 1, "lamp=12"),
+            (of_json(r#"{"n3": 17, "n1": 5, "n2": 130}"#), 3, "5 130 17"),
+            (of_json(r#"{"n4": 17, "n1": 5, "n2": 130}"#), 3, "5 130 · 17"),
         ] {
-            let summary =
-                Variable { name: "seen".to_owned(), value, size: Some(size) }.collection_summary().unwrap();
-            assert_eq!(
-                (summary.badge_text(), summary.badge_number()),
-                (text.to_owned(), size.try_into().ok())
-            );
+            let summary = value.root().collection_summary("seen").unwrap();
+            assert_eq!((summary.badge_text(), summary.badge_number()), (text.to_owned(), Some(size)));
         }
     }
 }

@@ -1,4 +1,4 @@
-//! The shared types of Netsplit: IDs, time, values, events, outcomes and reports.
+//! The shared types of Netsplit: IDs, time, values, snapshots, events, outcomes and reports.
 //!
 //! Architecture Invariant: this crate holds plain data with public fields, and code to parse, compare, encode
 //! and describe it. It does not depend on an engine, an interpreter, a browser or a task.
@@ -17,11 +17,13 @@ mod line;
 mod outcome;
 mod part;
 mod report;
+mod snapshot;
 mod time;
 mod value;
 mod view;
 mod words;
 
+pub use badge::size_text;
 pub use describe::{describe, describe_disk_operation, describe_error_code, describe_fault};
 pub use digest::Digest;
 pub use disk::DiskOp;
@@ -39,6 +41,10 @@ pub use part::{LinkCopy, MessageFault, PartSelection, RunPart};
 pub use report::{
     Diagnostic, DiagnosticTopic, Figure, Origin, RunVerdict, ScenarioReport, Severity, Statistics,
     TracebackFrame, Variable,
+};
+pub use snapshot::{
+    ObjectHeader, ObjectKind, OpenValue, ShownEntry, ShownValue, Snapshot, SnapshotValue, SnapshotWriter,
+    ValueDifference, ValueEdit, ValueShape, differences, show_text,
 };
 pub use time::Time;
 pub use value::{Value, ValueError};

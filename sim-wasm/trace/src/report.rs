@@ -265,8 +265,6 @@ pub struct TracebackFrame {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Variable {
     pub name: String,
-    /// A value that is not JSON is replaced with the text of its `repr`.
+    /// A value that is not JSON is replaced with its text in Python's notation.
     pub value: Value,
-    /// The number of items of a Python collection, which its `repr` may not reveal.
-    pub size: Option<usize>,
 }

@@ -4,8 +4,8 @@
 use crate::components::controls::dom::{find_in_page, focus};
 use crate::state::DebuggerAction;
 use crate::strings::why as texts;
-use protocol::debug::ShownValue;
 use protocol::why::{WhyQuestion, WhyTopic};
+use trace::ShownValue;
 use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;

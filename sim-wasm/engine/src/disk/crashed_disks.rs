@@ -5,9 +5,7 @@ use super::Disk;
 use crate::process::{Context, Process};
 use crate::random::chooser::{Draw, DrawKind};
 use crate::world::World;
-use std::any::Any;
-use std::sync::Arc;
-use trace::{EventId, ProcessId, Time, Value, Variable};
+use trace::{EventId, ProcessId, Snapshot, Time, Value};
 
 #[derive(Debug, Clone)]
 pub struct CrashedDisk {
@@ -22,11 +20,9 @@ pub struct CrashedDisk {
 /// A process can crash in the same step as its last handler, so this can't be read afterwards.
 #[derive(Debug, Clone, Default)]
 pub struct LostMemory {
-    pub variables: Vec<Variable>,
+    pub variables: Option<Snapshot>,
     pub executed_lines: Vec<u32>,
-    /// The result of [`Process::native_variables`].
-    pub native: Option<Arc<dyn Any + Send + Sync>>,
-    /// The view of a process that has no such variables.
+    /// The view of a process whose variables can't be read in place, such as a module.
     pub view: Option<Value>,
 }
 
@@ -39,11 +35,9 @@ impl World {
     /// Reads a process that is about to crash, if copies are being made.
     pub(crate) fn lost_memory(&mut self, process: ProcessId) -> LostMemory {
         let read = |program: &mut dyn Process, context: &mut Context<'_>| {
-            let (executed_lines, variables) =
-                (program.take_executed_lines(context), program.variables(context));
-            let native = program.native_variables(context).map(Arc::from);
-            let view = if native.is_none() { program.view(context) } else { None };
-            LostMemory { variables, executed_lines, native, view }
+            let executed_lines = program.take_executed_lines(context);
+            let view = if program.as_any().is_none() { program.view(context) } else { None };
+            LostMemory { variables: program.variables(context), executed_lines, view }
         };
         self.crashed_disks.is_some().then(|| self.inspect(process, read)).flatten().unwrap_or_default()
     }

@@ -27,7 +27,7 @@ use signer::Signer;
 use std::any::Any;
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use trace::{Diagnostic, DiskOp, EventId, MessageId, Payload, ProcessId, Time, Value, Variable};
+use trace::{Diagnostic, DiskOp, EventId, MessageId, Payload, ProcessId, Snapshot, Time, Value};
 use views::ViewUpdate;
 
 /// A simulated program, such as a learner's script, a Rust module or a client stub.
@@ -51,13 +51,8 @@ pub trait Process: Send {
         false
     }
 
-    /// Returns the variables for the inspector. This must not affect the run.
-    fn variables(&mut self, _context: &mut Context<'_>) -> Vec<Variable> {
-        Vec::new()
-    }
-
-    /// Returns the variables in the types of the program's own language, for a director that knows them.
-    fn native_variables(&mut self, _context: &mut Context<'_>) -> Option<Box<dyn Any + Send + Sync>> {
+    /// Returns a copy of the variables, as the fields of one object. This must not affect the run.
+    fn variables(&mut self, _context: &mut Context<'_>) -> Option<Snapshot> {
         None
     }
 

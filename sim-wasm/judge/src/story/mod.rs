@@ -8,6 +8,7 @@
 //!
 //! Architecture Invariant: a story shows the check's message, but never reads it.
 
+mod attributes;
 mod changes;
 mod clues;
 mod comparison;

@@ -1,5 +1,6 @@
 //! Groups the events of a run into steps while it runs, and reads each node after its handler.
 
+use super::attributes::attributes;
 use super::changes::{VariableChange, changes_between, differences_after_restart};
 use super::steps::{RunStep, SteppedRun};
 use super::value::FollowedValue;
@@ -7,7 +8,7 @@ use engine::{CrashedDisk, Disk, World};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::{
     DiskOp, Event, EventId, EventKind, FaultId, FaultKind, OpOutcome, ProcessId, ProcessKind, ScenarioReport,
-    StreamEvent, Time, Value, Variable,
+    Snapshot, StreamEvent, Time, Value,
 };
 
 /// The variables of a run may take this many bytes to read. Later steps are told without them.
@@ -30,7 +31,7 @@ pub struct StepRecorder<'a> {
     /// The receiver of each message.
     receivers: Vec<ProcessId>,
     /// The variables of each process after its last handler.
-    variables: BTreeMap<ProcessId, Vec<Variable>>,
+    variables: BTreeMap<ProcessId, Snapshot>,
     variable_names: BTreeSet<String>,
     /// The faults whose end is worth telling.
     lasting_faults: BTreeSet<FaultId>,
@@ -141,13 +142,14 @@ impl<'a> StepRecorder<'a> {
             StepDetail::Lines => {}
             StepDetail::Changes => {
                 let variables = self.read_variables(world, process, crash);
-                step.changes = self.replace_variables(event, process, variables);
+                step.changes =
+                    variables.map(|after| self.replace_variables(event, process, after)).unwrap_or_default();
             }
             StepDetail::SightingsOf(value) => {
                 let variables = self.read_variables(world, process, crash);
                 let disk = disk_of(world, process, crash);
                 self.spent_bytes += disk.map_or(0, used_bytes);
-                step.sightings = value.sightings_on_node(&variables, disk);
+                step.sightings = value.sightings_on_node(variables.as_ref(), disk);
             }
         }
         step
@@ -158,21 +160,18 @@ impl<'a> StepRecorder<'a> {
         world: &mut World,
         process: ProcessId,
         crash: Option<&CrashedDisk>,
-    ) -> Vec<Variable> {
-        let mut variables = match crash {
-            Some(crash) => python::lost_variables_with_attributes(&crash.memory),
-            None => python::variables_with_attributes(world, process),
-        };
+    ) -> Option<Snapshot> {
+        let variables =
+            crash.map_or_else(|| world.variables(process), |crash| crash.memory.variables.clone());
         // A module has no variables, but it may have a view.
-        if variables.is_empty()
-            && let Some(Value::Map(fields)) =
-                crash.map_or_else(|| world.view(process), |crash| crash.memory.view.clone())
-        {
-            variables.extend(fields.into_iter().map(|(name, value)| Variable { name, value, size: None }));
-        }
+        let variables =
+            variables.filter(|variables| variables.root().fields().next().is_some()).or_else(|| {
+                let view = crash.map_or_else(|| world.view(process), |crash| crash.memory.view.clone());
+                if let Value::Map(fields) = view? { Some(Snapshot::of_variables(&fields)) } else { None }
+            });
         // A view may have run lines of the program.
         take_lines(world, process);
-        let bytes = variables.iter().map(|variable| variable.value.footprint()).sum();
+        let bytes = variables.as_ref().map_or(0, |variables| variables.root().byte_count());
         self.spent_bytes += READ_BYTES_MIN.max(bytes);
         variables
     }
@@ -182,18 +181,16 @@ impl<'a> StepRecorder<'a> {
         &mut self,
         event: &Event,
         process: ProcessId,
-        after: Vec<Variable>,
+        after: Snapshot,
     ) -> Vec<VariableChange> {
-        if after.is_empty() {
-            return Vec::new();
-        }
-        self.variable_names.extend(after.iter().map(|variable| variable.name.clone()));
-        let before = self.variables.entry(process).or_default();
-        let changes = match event.kind {
-            EventKind::Start { .. } => differences_after_restart(before, &after),
-            _ => changes_between(before, &after),
+        let changes = match (self.variables.get(&process), &event.kind) {
+            (None, _) => Vec::new(),
+            (Some(before), EventKind::Start { .. }) => differences_after_restart(before.root(), after.root()),
+            (Some(before), _) => changes_between(before.root(), after.root()),
         };
-        *before = after;
+        self.variable_names.extend(attributes(after.root()).into_iter().map(|(name, _)| name));
+        self.variable_names.extend(changes.iter().map(|change| change.variable.clone()));
+        self.variables.insert(process, after);
         changes
     }
 

@@ -1,5 +1,6 @@
 //! Invariants: what they see, how a broken one is reported, and that they never change a run.
 
+mod copies;
 mod files;
 mod raft;
 
@@ -120,10 +121,10 @@ fn objects_enums_and_the_variables_of_modules_are_data() {
         raft.log = collections.deque([Entry(2**70), bytearray(b'a'), {(1, 2)}])\n";
     let program = format!("import state\n{COUNTER}# file: state.py\n{module}");
     let invariants = "@invariant\ndef f(node):\n    r = node.raft\n    \
-        assert False, f'{r.me} {r.role.name} {r.role.value} {bool(r.lock)} {r.log} {len(r)}'";
+        assert False, f'{r.me} {r.role.name} {r.role.value} {bool(r.lock)} {r.log} {r.lock}'";
     assert_eq!(
         message(&program, invariants),
-        "Ellipsis LEADER 4 True [Entry(index=1180591620717411303424), b'a', {(1, 2)}] 4"
+        "… LEADER 4 True [Entry(index=1180591620717411303424), b'a', {(1, 2)}] Lock()"
     );
 }
 

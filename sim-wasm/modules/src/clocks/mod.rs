@@ -19,7 +19,7 @@ use picture::FinishedSnapshot;
 use reads::{SnapshotRead, VersionRead};
 use settings::count;
 use std::collections::{BTreeMap, VecDeque};
-use trace::{ProcessId, Time, Value, Variable};
+use trace::{ProcessId, Snapshot, Time, Value};
 use writes::VersionWrite;
 
 pub const MODULES: &[Module] = &[Module {
@@ -215,7 +215,7 @@ impl Process for IntervalProcess {
         Some(Box::new(self.clone()))
     }
 
-    fn variables(&mut self, context: &mut Context<'_>) -> Vec<Variable> {
+    fn variables(&mut self, context: &mut Context<'_>) -> Option<Snapshot> {
         self.store.variables(context)
     }
 

@@ -4,11 +4,11 @@
 //! Messages and timers wait until all actions are done, so a handler may change its state at once: nobody sees the
 //! change before it is durable. If the disk fails, the process exits.
 
-use super::{Fields, Message, ModuleProcess, NodeContext, ReplyTo, to_variables};
+use super::{Fields, Message, ModuleProcess, NodeContext, ReplyTo};
 use engine::{Context, DiskError, Effect, Input, Process};
 use std::collections::VecDeque;
 use std::sync::Arc;
-use trace::{Payload, ProcessId, Value, Variable};
+use trace::{Payload, ProcessId, Snapshot, Value};
 
 #[derive(Debug, Clone)]
 pub enum DiskAction {
@@ -159,8 +159,8 @@ impl<P: DiskProtocol> Process for DiskProcess<P> {
         Some(Box::new(self.clone()))
     }
 
-    fn variables(&mut self, context: &mut Context<'_>) -> Vec<Variable> {
-        to_variables(self.protocol.view(&NodeContext { context }))
+    fn variables(&mut self, context: &mut Context<'_>) -> Option<Snapshot> {
+        Some(Snapshot::of_variables(&self.protocol.view(&NodeContext { context })))
     }
 
     fn view(&mut self, context: &mut Context<'_>) -> Option<Value> {

@@ -3,11 +3,11 @@
 //!
 //! Messages and timers wait during a sync. If the disk fails, the process exits.
 
-use super::{Fields, Message, ModuleProcess, NodeContext, journal, to_variables};
+use super::{Fields, Message, ModuleProcess, NodeContext, journal};
 use engine::{Context, DiskError, Effect, Input, Process, ViewUpdate};
 use std::collections::VecDeque;
 use std::sync::Arc;
-use trace::{FieldChange, Payload, ProcessId, Value, Variable};
+use trace::{FieldChange, Payload, ProcessId, Snapshot, Value};
 
 const FILE: &str = "journal";
 /// A checkpoint is synced under this name first, so a crash leaves either the old journal or the new one.
@@ -198,8 +198,8 @@ impl<P: DurableProtocol> Process for DurableProcess<P> {
         Some(Box::new(self.clone()))
     }
 
-    fn variables(&mut self, context: &mut Context<'_>) -> Vec<Variable> {
-        to_variables(self.protocol.view(&NodeContext { context }))
+    fn variables(&mut self, context: &mut Context<'_>) -> Option<Snapshot> {
+        Some(Snapshot::of_variables(&self.protocol.view(&NodeContext { context })))
     }
 
     fn view(&mut self, context: &mut Context<'_>) -> Option<Value> {

@@ -33,7 +33,7 @@ pub(crate) use spans::{Span, SpanHistory};
 pub type Fields = Vec<(&'static str, Value)>;
 
 use engine::{Context, Delivery, Input, Notice, Process, Socket};
-use trace::{Payload, Value, Variable};
+use trace::{Payload, Snapshot, Value};
 
 /// The state and event handlers of a module.
 pub trait Protocol: Clone + Send + 'static {
@@ -136,8 +136,8 @@ impl<P: Protocol> Process for ProtocolProcess<P> {
         self.protocol.reads_lines()
     }
 
-    fn variables(&mut self, _context: &mut Context<'_>) -> Vec<Variable> {
-        to_variables(self.protocol.variables())
+    fn variables(&mut self, _context: &mut Context<'_>) -> Option<Snapshot> {
+        Some(Snapshot::of_variables(&self.protocol.variables()))
     }
 
     fn view(&mut self, context: &mut Context<'_>) -> Option<Value> {
@@ -153,10 +153,6 @@ impl<P: Protocol> ModuleProcess for ProtocolProcess<P> {
     fn boxed_clone(&self) -> Box<dyn ModuleProcess> {
         Box::new(self.clone())
     }
-}
-
-fn to_variables(fields: Fields) -> Vec<Variable> {
-    fields.into_iter().map(|(name, value)| Variable { name: name.to_owned(), value, size: None }).collect()
 }
 
 /// Returns a delivered message as a line of text, including its envelope.

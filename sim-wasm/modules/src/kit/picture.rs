@@ -1,7 +1,7 @@
 //! Builds the data of pictures, as `docs/drawing.md` describes it, and adds it to the views of live sessions.
 
 use engine::{Context, Input, Process, ViewUpdate};
-use trace::{FieldChange, Value, Variable};
+use trace::{FieldChange, Snapshot, Value};
 
 const FIELD: &str = "picture";
 /// The pictures of all nodes may use a quarter of what a run can retain, so that they never cut a session short.
@@ -243,7 +243,7 @@ impl Process for PicturedProcess {
         self.module.accepts_connections()
     }
 
-    fn variables(&mut self, context: &mut Context<'_>) -> Vec<Variable> {
+    fn variables(&mut self, context: &mut Context<'_>) -> Option<Snapshot> {
         self.module.variables(context)
     }
 

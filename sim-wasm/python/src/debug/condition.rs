@@ -1,14 +1,15 @@
 //! Evaluates a Python expression on copies of the nodes' variables. It has an interpreter of its own, so it can't
 //! change a node.
 
-use crate::interpreter::{Host, HostResponse, Interpreter};
-use crate::mirror::{MirroredNames, NodeMirror, PATCH_SOURCE};
+use crate::interpreter::{HostResponse, Interpreter};
+use crate::mirror::{MirrorInterpreter, MirrorReader, NodeMirror};
 use crate::resource_limits::LEARNER_LIMIT;
 use crate::rewrite::{TextEdit, apply, insert};
 use crate::scan::words_of;
+use crate::snapshot::WantedNames;
 use crate::source::SourceText;
 use engine::{ProcessState, World};
-use monty_types::{CallArgs, MontyException, MontyObject, ObjectRef};
+use monty_types::{CallArgs, MontyException, ObjectRef};
 use protocol::debug::CONDITION_CHARS_MAX;
 use ruff_python_ast::helpers::any_over_expr;
 use ruff_python_ast::visitor::{Visitor, walk_expr};
@@ -17,14 +18,11 @@ use ruff_text_size::{Ranged, TextRange, TextSize};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::{Origin, ProcessId, Value};
 
-const HOST_CALLS_MAX: u32 = 10_000;
-
 #[derive(Debug)]
 pub struct NodeCondition {
-    interpreter: Interpreter,
-    host: ConditionHost,
+    program: MirrorInterpreter<ConditionReader>,
     /// Only variables whose names occur in the condition are copied.
-    words: MirroredNames,
+    words: WantedNames,
     running: BTreeMap<ProcessId, NodeMirror>,
 }
 
@@ -52,35 +50,33 @@ impl NodeCondition {
         let mut reader = NameReader { bound: bound_names(expression), edits: Vec::new() };
         reader.visit_expr(expression);
         let source = format!(
-            "{PATCH_SOURCE}{}\ndef _sim_condition():\n    return ({}\n)\nawait _sim_watch()\n",
+            "{}\ndef _sim_condition():\n    return ({}\n)\n_sim_watch()\n",
             include_str!("condition.py"),
             apply(text, reader.edits)
         );
-        let mut interpreter = Interpreter::new(0, LEARNER_LIMIT);
-        let mut host = ConditionHost::default();
-        interpreter.feed(&source, &mut host).map_err(message_of)?;
+        let mut program =
+            MirrorInterpreter::start(Interpreter::new(0, LEARNER_LIMIT), ConditionReader::default());
+        program.feed(&source).map_err(message_of)?;
         let words = words_of(text).map(str::to_owned).collect();
-        Ok(Self { interpreter, host, words, running: BTreeMap::new() })
+        Ok(Self { program, words, running: BTreeMap::new() })
     }
 
     /// Reads a node again and evaluates the condition for it. Returns `None` if the node hasn't changed.
     pub fn update(&mut self, world: &mut World, process: ProcessId) -> Option<Result<bool, ConditionError>> {
         let name = world.directory().name(process).to_owned();
-        let patch = if matches!(world.state(process), Some(ProcessState::Running | ProcessState::Paused)) {
+        let changed = if matches!(world.state(process), Some(ProcessState::Running | ProcessState::Paused)) {
             let mirror = self.running.entry(process).or_default();
             match mirror.update(world, process, &self.words, &[("id", Value::text(&name))]) {
-                Ok(patch) => patch?,
+                Ok(true) => Some(&*mirror),
+                Ok(false) => return None,
                 Err(message) => return Some(Err(ConditionError::Fatal(message))),
             }
         } else {
             self.running.remove(&process)?;
-            MontyObject::none()
+            None
         };
-        let call = self.host.waiting.take()?;
-        let update = HostResponse::Value(MontyObject::tuple([MontyObject::string(name), patch]));
-        self.host.calls = 0;
-        match self.interpreter.resolve(call, update, &mut self.host) {
-            Ok(()) => self.host.result.take().map(|result| result.map_err(ConditionError::Raised)),
+        match self.program.update(&name, changed, &Value::Null) {
+            Ok(()) => self.program.host.reader.0.take().map(|result| result.map_err(ConditionError::Raised)),
             Err(exception) => Some(Err(ConditionError::Fatal(message_of(exception)))),
         }
     }
@@ -142,26 +138,14 @@ impl<'a> Visitor<'a> for NameReader {
     }
 }
 
-#[derive(Debug, Default)]
-struct ConditionHost {
-    waiting: Option<u32>,
-    result: Option<Result<bool, String>>,
-    calls: u32,
-}
+/// The condition's latest value, or the text of its exception.
+#[derive(Debug, Clone, Default)]
+struct ConditionReader(Option<Result<bool, String>>);
 
-impl Host for ConditionHost {
-    fn call(&mut self, id: u32, name: &str, args: &CallArgs) -> HostResponse {
-        if name == "_sim_next" {
-            self.waiting = Some(id);
-            return HostResponse::Pending;
-        }
+impl MirrorReader for ConditionReader {
+    fn call(&mut self, _name: &str, args: &CallArgs) -> HostResponse {
         let error = |result: ObjectRef<'_>| result.as_str().unwrap_or_default().to_owned();
-        self.result = args.arg(0).map(|result| result.as_bool().ok_or_else(|| error(result)));
+        self.0 = args.arg(0).map(|result| result.as_bool().ok_or_else(|| error(result)));
         HostResponse::none()
-    }
-
-    fn admit_call(&mut self) -> bool {
-        self.calls += 1;
-        self.calls <= HOST_CALLS_MAX
     }
 }

@@ -4,27 +4,23 @@
 //! two reports are its changes. The effects in between belong to it too, which is how a message leads to its line.
 
 use super::ReplayRecorder;
-use super::changes::changes;
-use super::show::{is_code, is_constant, show, show_entries};
-use super::sites::{MarkKind, OPERAND, Site, SiteShape, TOKEN, VALUE, instrument};
+use super::marks::Mark;
+use super::sites::{MarkKind, Site, SiteShape, instrument};
 use crate::program::NodeProgram;
-use crate::values::to_python;
-use crate::variables::PythonVariables;
+use crate::snapshot::is_constant;
 use engine::Effect;
-use monty_types::unstable::graph_parts;
-use monty_types::{MontyObject, ObjectRef};
+use monty::PeekedValue;
 use protocol::debug::{
-    CodeLine, HANDLER_STEPS_MAX, HandlerSteps, LINE_VISITS_MAX, LinePhase, LineStep, LineVisit, ShownValue,
-    StepEffect, ValueChange,
+    CodeLine, HANDLER_STEPS_MAX, HandlerSteps, LINE_VISITS_MAX, LinePhase, LineStep, LineVisit, StepEffect,
 };
 use std::collections::BTreeMap;
+use std::ops::Range;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
-use trace::{EventId, Payload};
+use trace::{EventId, ObjectKind, Payload, ShownValue, Snapshot, SnapshotValue};
 
-/// The handlers of one request may copy about this many values together, and so may the first one alone.
-const VALUES_MAX: usize = 3_000_000;
+/// The handlers of one request may copy about this many bytes together, and so may the first one alone.
+const BYTES_MAX: usize = 48 << 20;
 const VARIABLE_CHARS: usize = 1_200;
-const NOTE_CHARS: usize = 40;
 
 /// Selects the statements that a replay records.
 #[derive(Debug, Clone)]
@@ -49,7 +45,7 @@ struct LineRecording {
     finished: Vec<HandlerSteps>,
     /// The handlers that were left out because the variables are large.
     skipped: Vec<EventId>,
-    copied_values: usize,
+    copied_bytes: usize,
     step_count: usize,
 }
 
@@ -58,103 +54,24 @@ struct OpenHandler {
     recorded: HandlerSteps,
     text_indices: BTreeMap<ShownValue, u32>,
     /// The first reports of the statements that haven't ended, by number, each with the index of its step.
-    begun: BTreeMap<i64, (usize, MontyObject)>,
+    begun: BTreeMap<i64, (usize, Mark)>,
     /// How often each line has begun (false), and how often it has resumed (true).
     visit_counts: BTreeMap<(CodeLine, bool), u32>,
     last_site: usize,
     seen_effects: usize,
-    copied_values: usize,
+    copied_bytes: usize,
 }
 
-/// One report of `tracer.py`.
-struct Mark<'a> {
-    site: usize,
-    kind: MarkKind,
-    number: i64,
-    locals: Vec<(&'a str, ObjectRef<'a>)>,
-    globals: Vec<(&'a str, ObjectRef<'a>)>,
-}
-
-impl<'a> Mark<'a> {
-    fn read(report: ObjectRef<'a>) -> Option<Self> {
-        let [site, kind, number, locals, globals] = report.items()?[..] else { return None };
-        let named = |values: ObjectRef<'a>| -> Option<Vec<_>> {
-            values.pairs()?.into_iter().map(|(name, value)| Some((name.as_str()?, value))).collect()
-        };
-        let kinds = [MarkKind::Before, MarkKind::After, MarkKind::Single];
-        Some(Self {
-            site: site.as_int()?.try_into().ok()?,
-            kind: kinds.into_iter().find(|known| kind.as_int() == Some(*known as i64))?,
-            number: number.as_int()?,
-            locals: named(locals)?,
-            globals: named(globals)?,
-        })
-    }
-
-    fn get(&self, wanted: &str) -> Option<ObjectRef<'a>> {
-        self.locals.iter().chain(&self.globals).find(|(name, _)| *name == wanted).map(|(_, value)| *value)
-    }
-
-    fn changes_since(&self, before: &Mark<'_>, assigned: &[String]) -> Vec<ValueChange> {
-        let variables =
-            self.locals.iter().chain(&self.globals).filter(|(name, value)| is_shown(name, *value));
-        // A local variable that is assigned gets another value, instead of the old value changing in parts.
-        let is_replaced = |name: &str| assigned.iter().any(|assigned| assigned == name);
-        let depth = |name| {
-            if is_replaced(name) && self.locals.iter().any(|local| local.0 == name) { usize::MAX } else { 0 }
-        };
-        variables
-            .flat_map(|(name, value)| changes(name, before.get(name), Some(*value), depth(name)))
-            .collect()
-    }
-
-    fn note(&self, shape: &SiteShape, changes: &[ValueChange]) -> String {
-        let brief = |name: &str| self.get(name).map(|value| show(value, NOTE_CHARS));
-        match shape {
-            SiteShape::Return => brief(VALUE).map(|value| format!("returns {value}")).unwrap_or_default(),
-            SiteShape::Condition(pattern) => {
-                let mut parts = pattern.split("{}");
-                let mut text = parts.next().unwrap_or_default().to_owned();
-                for (index, part) in parts.enumerate() {
-                    let operand = brief(&format!("{OPERAND}{index}")).filter(|operand| operand != "Ellipsis");
-                    text += operand.as_deref().unwrap_or("…");
-                    text += part;
-                }
-                let result = brief(VALUE).unwrap_or_default();
-                if text == result { result } else { format!("{text} → {result}") }
-            }
-            SiteShape::Statement(assigned) if assigned.is_empty() => {
-                changes.iter().map(describe_change).collect::<Vec<_>>().join(", ")
-            }
-            SiteShape::Statement(assigned) => {
-                let shown = assigned.iter().filter(|name| *name != "self" && !name.starts_with("_sim_"));
-                let values = shown.filter_map(|name| Some(format!("{name} = {}", brief(name)?)));
-                values.collect::<Vec<_>>().join(", ")
-            }
-        }
-    }
-}
-
-fn is_shown(name: &str, value: ObjectRef<'_>) -> bool {
-    !name.starts_with("_sim_") && !is_code(value)
+pub fn is_shown(name: &str, value: SnapshotValue<'_>) -> bool {
+    !name.starts_with("_sim_") && value.kind() != Some(ObjectKind::Code)
 }
 
 fn sent_body(effect: &Effect) -> Option<ShownValue> {
     let (Effect::Send { payload, .. } | Effect::SendAs { payload, .. }) = effect else { return None };
     Some(match &**payload {
-        Payload::Body(body) => show_entries(to_python(body).as_ref(), VARIABLE_CHARS),
+        Payload::Body(body) => Snapshot::of_json(body).root().show_entries(VARIABLE_CHARS),
         Payload::Text(line) => line.chars().take(VARIABLE_CHARS).collect::<String>().into(),
     })
-}
-
-fn describe_change(change: &ValueChange) -> String {
-    match &change.new {
-        Some(new) if new.chars().count() > 2 * NOTE_CHARS => {
-            format!("{} = {}…", change.path, new.chars().take(2 * NOTE_CHARS).collect::<String>())
-        }
-        Some(new) => format!("{} = {new}", change.path),
-        None => format!("removes {}", change.path),
-    }
 }
 
 impl LineRecorder {
@@ -164,7 +81,7 @@ impl LineRecorder {
         let (sites, tracer) = instrument(program, only);
         let (finished, skipped) = (Vec::new(), Vec::new());
         let recording =
-            LineRecording { scope, sites, current: None, finished, skipped, copied_values: 0, step_count: 0 };
+            LineRecording { scope, sites, current: None, finished, skipped, copied_bytes: 0, step_count: 0 };
         let recorder = Self { tracer: tracer.into(), recording: Arc::new(Mutex::new(recording)) };
         program.recorder = Some(ReplayRecorder::Lines(recorder.clone()));
         recorder
@@ -193,9 +110,9 @@ impl LineRecorder {
             return recording.step_count < LINE_VISITS_MAX;
         };
         let Some(rank) = events.iter().position(|wanted| *wanted == event) else { return false };
-        let average = recording.copied_values / recording.finished.len().max(1);
-        let fits = rank == 0
-            || (rank.saturating_mul(average) < VALUES_MAX && recording.copied_values < 2 * VALUES_MAX);
+        let average = recording.copied_bytes / recording.finished.len().max(1);
+        let fits =
+            rank == 0 || (rank.saturating_mul(average) < BYTES_MAX && recording.copied_bytes < 2 * BYTES_MAX);
         if !fits {
             recording.skipped.push(event);
         }
@@ -210,22 +127,28 @@ impl LineRecorder {
             visit_counts: BTreeMap::new(),
             last_site: 0,
             seen_effects: 0,
-            copied_values: 0,
+            copied_bytes: 0,
         });
     }
 
     /// Records reports, and returns whether more are wanted. `effects` are those of the handler so far.
-    pub(crate) fn record(&self, reports: ObjectRef<'_>, effects: &[Effect]) -> bool {
+    pub(crate) fn record(
+        &self,
+        reports: PeekedValue<'_>,
+        script_names: &[String],
+        effects: &[Effect],
+    ) -> bool {
         let LineRecording { current: Some(handler), sites, scope, .. } = &mut *self.lock() else {
             return false;
         };
-        for report in reports.items().unwrap_or_default() {
+        for report in super::marks::items(reports) {
             handler.recorded.is_cut |=
-                handler.recorded.steps.len() >= HANDLER_STEPS_MAX || handler.copied_values > VALUES_MAX;
+                handler.recorded.steps.len() >= HANDLER_STEPS_MAX || handler.copied_bytes > BYTES_MAX;
             if handler.recorded.is_cut {
                 return false;
             }
-            handler.add(report, sites, effects, matches!(scope, RecordingScope::Handlers(_)));
+            let mark = Mark::read(report, script_names).expect("the tracer writes only marks");
+            handler.add(mark, sites, effects, matches!(scope, RecordingScope::Handlers(_)));
         }
         true
     }
@@ -239,7 +162,7 @@ impl LineRecorder {
         if let Some(last) = handler.recorded.steps.last_mut().filter(|_| has_failed) {
             last.effects.push(StepEffect::Error);
         }
-        recording.copied_values += handler.copied_values;
+        recording.copied_bytes += handler.copied_bytes;
         recording.step_count += handler.recorded.steps.len();
         let has_variables = matches!(recording.scope, RecordingScope::Handlers(_));
         if has_variables {
@@ -252,26 +175,19 @@ impl LineRecorder {
     }
 
     /// Adds the top-level variables to the handler that has just ended.
-    pub(crate) fn add_variables(&self, variables: &PythonVariables) {
-        let shown = variables.iter().filter(|(name, value)| is_shown(name, *value));
+    pub(crate) fn add_variables(&self, variables: &Snapshot) {
+        let shown = variables.root().fields().filter(|(name, value)| is_shown(name, *value));
         let mut shown: Vec<_> =
-            shown.map(|(name, value)| (name.to_owned(), show_entries(value, VARIABLE_CHARS))).collect();
+            shown.map(|(name, value)| (name.to_owned(), value.show_entries(VARIABLE_CHARS))).collect();
         shown.sort_by_key(|(name, _)| is_constant(name));
         self.lock().finished.last_mut().expect("a handler has just ended").variables = shown;
     }
 }
 
 impl OpenHandler {
-    fn add(
-        &mut self,
-        report: ObjectRef<'_>,
-        sites: &[Site],
-        effects: &[Effect],
-        has_variables: bool,
-    ) -> Option<()> {
-        let mark = Mark::read(report)?;
-        let (site, copy) = (sites.get(mark.site)?, report.to_owned());
-        self.copied_values += graph_parts(&copy).0.len();
+    fn add(&mut self, mark: Mark, sites: &[Site], effects: &[Effect], has_variables: bool) {
+        let site = &sites[mark.site];
+        self.copied_bytes += mark.values.root().byte_count();
         let is_next_site = std::mem::replace(&mut self.last_site, mark.site) + 1 == mark.site;
         let mut step = self.step(site, &mark, has_variables);
         if mark.kind != MarkKind::After {
@@ -290,26 +206,23 @@ impl OpenHandler {
                     is_empty && last.phase == LinePhase::Whole && last.place == site.place && is_next_site
                 });
                 step.phase = LinePhase::Begin;
-                self.begun.insert(mark.number, (self.recorded.steps.len(), copy));
+                self.begun.insert(mark.number, (self.recorded.steps.len(), mark));
             }
             MarkKind::Single => step.note = mark.note(&site.shape, &[]),
             MarkKind::After => self.complete(&mut step, &mark, &site.shape),
         }
         self.recorded.steps.push(step);
         self.assign_effects(effects);
-        Some(())
     }
 
     /// Describes the end of a statement. The step replaces that of its beginning if no other line ran in between.
-    fn complete(&mut self, step: &mut LineStep, mark: &Mark<'_>, shape: &SiteShape) {
-        let begun = mark.get(TOKEN).and_then(|token| self.begun.remove(&token.as_int()?));
+    fn complete(&mut self, step: &mut LineStep, mark: &Mark, shape: &SiteShape) {
+        let begun = mark.token().and_then(|token| self.begun.remove(&token));
         step.phase = LinePhase::Resume;
         if let Some((index, before)) = begun {
             step.visit = self.recorded.steps[index].visit;
             let assigned = if let SiteShape::Statement(assigned) = shape { assigned.as_slice() } else { &[] };
-            if let Some(old) = Mark::read(before.as_ref()) {
-                step.changes = mark.changes_since(&old, assigned);
-            }
+            step.changes = mark.changes_since(&before, assigned);
             if index + 1 == self.recorded.steps.len() {
                 step.phase = LinePhase::Whole;
                 self.recorded.steps.pop();
@@ -328,17 +241,14 @@ impl OpenHandler {
         LineVisit { is_resumed, nth: *count - 1 }
     }
 
-    fn step(&mut self, site: &Site, mark: &Mark<'_>, has_variables: bool) -> LineStep {
-        let mut shown = |variables: &[(&str, ObjectRef<'_>)]| {
-            let variables = variables.iter().filter(|(name, value)| has_variables && is_shown(name, *value));
-            variables
-                .map(|(name, value)| {
-                    (
-                        self.intern((*name).to_owned().into()),
-                        self.intern(show_entries(*value, VARIABLE_CHARS)),
-                    )
-                })
-                .collect()
+    fn step(&mut self, site: &Site, mark: &Mark, has_variables: bool) -> LineStep {
+        let mut shown = |places: Range<usize>| {
+            let variables = mark.values.root().fields().take(places.end).skip(places.start);
+            let variables = variables.filter(|(name, value)| has_variables && is_shown(name, *value));
+            let intern = |(name, value): (&str, SnapshotValue<'_>)| {
+                (self.intern(name.to_owned().into()), self.intern(value.show_entries(VARIABLE_CHARS)))
+            };
+            variables.map(intern).collect()
         };
         LineStep {
             place: site.place.clone(),
@@ -347,8 +257,8 @@ impl OpenHandler {
             visit: LineVisit::default(),
             note: String::new(),
             changes: Vec::new(),
-            locals: shown(&mark.locals),
-            globals: shown(&mark.globals),
+            locals: shown(0..mark.local_count),
+            globals: shown(mark.local_count..usize::MAX),
             effects: Vec::new(),
         }
     }

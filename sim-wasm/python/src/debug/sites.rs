@@ -263,7 +263,7 @@ fn scope_source(
     let is_in_module =
         |name: &&String| name.rsplit_once('.').is_some_and(|(_, last)| attributes.contains(last));
     shared.extend(variables.iter().filter(is_in_module).cloned());
-    shared.sort_by_key(|name| super::is_constant(name));
+    shared.sort_by_key(|name| crate::snapshot::is_constant(name));
     own.extend([TOKEN.to_owned(), VALUE.to_owned()]);
     own.extend((0..operands).map(|index| format!("{OPERAND}{index}")));
     let list = |names: Vec<String>| names.iter().map(|name| format!("'{name}',")).collect::<String>();

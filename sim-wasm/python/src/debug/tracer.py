@@ -26,7 +26,7 @@ def _sim_mark(site: int, kind: int, scope: int, frame: dict[str, Any]) -> int:
 # The host can't be called from a function that the interpreter itself calls, such as `key=`. Its reports wait here.
 def _sim_flush_marks() -> bool:
     try:
-        continues = _sim_trace(_sim_marks)
+        continues = _sim_read_marks()
     except _sim_BaseException:
         return _sim_len(_sim_marks) < _sim_marks_max
     _sim_marks.clear()

@@ -4,11 +4,11 @@ use super::host::DirectorHost;
 use super::queries::{dict, files_to_python};
 use crate::arguments::Arguments;
 use crate::interpreter::{HostResponse, HostResult, PyError};
+use crate::snapshot::{ObjectForm, to_plain_data};
 use crate::values::to_python;
-use crate::variables::PythonVariables;
 use engine::{ByzantineRules, CrashMode, Trigger, TriggerAction, World};
 use monty_types::MontyObject;
-use trace::{DiskOp, ProcessId};
+use trace::{DiskOp, ProcessId, Value};
 
 /// The operation at which a planned crash or pause happens.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -18,6 +18,9 @@ enum FaultPoint {
     Receive,
     Synced,
 }
+
+/// A stolen value that JSON can't hold becomes a text of about this length.
+const STOLEN_CHARS_MAX: usize = 4_000;
 
 impl FaultPoint {
     fn parse(name: &str) -> Option<Self> {
@@ -178,21 +181,16 @@ impl DirectorHost<'_> {
         let disk = self.world.disk(process).map_or_else(MontyObject::none, |disk| {
             files_to_python(disk.list().map(|name| (name, disk.content(name))))
         });
-        let native = if arguments.flag("json", true)? { None } else { self.python_variables(process) };
-        let variables = native.unwrap_or_else(|| {
-            let variables = self.world.variables(process).into_iter();
-            MontyObject::dict(
-                variables.map(|variable| (MontyObject::string(variable.name), to_python(&variable.value))),
-            )
-        });
+        let snapshot = self.world.variables(process);
+        let variables = snapshot.iter().flat_map(|snapshot| snapshot.root().fields());
+        let variables = if arguments.flag("json", true)? {
+            to_python(&Value::map(
+                variables.map(|(name, value)| (name, value.to_json_or_text(STOLEN_CHARS_MAX))),
+            ))
+        } else {
+            to_plain_data(variables, ObjectForm::Text).0
+        };
         Ok(HostResponse::Value(dict([("disk", disk), ("variables", variables)])))
-    }
-
-    /// Returns `None` unless the process is alive and runs Python.
-    fn python_variables(&mut self, process: ProcessId) -> Option<MontyObject> {
-        let variables =
-            self.world.inspect(process, |program, context| program.native_variables(context))??;
-        variables.downcast_ref().map(PythonVariables::to_dict)
     }
 }
 

@@ -5,7 +5,7 @@ use super::files::locate_in_module;
 use crate::node::{NodeRules, ScriptNodes};
 use crate::program::NodeProgram;
 use engine::{Context, Effect, Input, Process, ViewUpdate};
-use trace::{Diagnostic, Origin, Value, Variable};
+use trace::{Diagnostic, Origin, Snapshot, Value};
 
 /// Creates the nodes that run one program of `lib`.
 #[derive(Debug)]
@@ -72,15 +72,8 @@ impl Process for LibraryProcess {
         self.node.accepts_connections()
     }
 
-    fn variables(&mut self, context: &mut Context<'_>) -> Vec<Variable> {
+    fn variables(&mut self, context: &mut Context<'_>) -> Option<Snapshot> {
         self.node.variables(context)
-    }
-
-    fn native_variables(
-        &mut self,
-        context: &mut Context<'_>,
-    ) -> Option<Box<dyn std::any::Any + Send + Sync>> {
-        self.node.native_variables(context)
     }
 
     fn as_any(&mut self) -> Option<&mut dyn std::any::Any> {

@@ -1,8 +1,8 @@
 //! Completes the advice for a `KeyError` with what the dict had at that moment.
 
 use super::names::similar;
-use crate::debug::show_text;
-use monty::{PeekedKind, PeekedValue};
+use crate::snapshot::SnapshotReader;
+use monty::PeekedValue;
 use trace::{Diagnostic, join_with_and};
 
 /// Advice begins like this as long as the dict is unknown.
@@ -82,26 +82,5 @@ fn path_to(key: &str, dict: PeekedValue<'_>, depth: usize) -> Option<Vec<String>
 }
 
 fn key_text(key: PeekedValue<'_>) -> String {
-    match key.kind() {
-        PeekedKind::Str(text) => show_text(text, KEY_CHARS_MAX),
-        PeekedKind::Int(number) => number.to_string(),
-        PeekedKind::BigInt(digits) => digits,
-        PeekedKind::Float(number) => format!("{number:?}"),
-        PeekedKind::Bool(flag) => if flag { "True" } else { "False" }.to_owned(),
-        PeekedKind::None => "None".to_owned(),
-        PeekedKind::Bytes(bytes) => format!("b'{}'", bytes[..bytes.len().min(KEY_CHARS_MAX)].escape_ascii()),
-        PeekedKind::Tuple => {
-            let mut items = Vec::new();
-            key.for_each_item(|item| {
-                items.push(if matches!(item.kind(), PeekedKind::Tuple) {
-                    "(…)".to_owned()
-                } else {
-                    key_text(item)
-                })
-            });
-            format!("({}{})", items.join(", "), if items.len() == 1 { "," } else { "" })
-        }
-        PeekedKind::NamedTuple(class) | PeekedKind::Instance(class) => format!("{class}(…)"),
-        _ => "…".to_owned(),
-    }
+    SnapshotReader::bounded(&[], key, 20 * KEY_CHARS_MAX).root().show(KEY_CHARS_MAX)
 }

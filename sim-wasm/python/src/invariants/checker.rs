@@ -2,18 +2,17 @@
 
 use super::{EXPORTS, InvariantFile};
 use crate::explain;
-use crate::interpreter::{Host, HostResponse, Interpreter};
-use crate::mirror::PATCH_SOURCE;
+use crate::interpreter::{HostResponse, Interpreter, REPORTS_FAILURE};
+use crate::mirror::{MirrorInterpreter, MirrorReader, NodeMirror};
 use crate::resource_limits::invariants_tracker;
 use crate::values::to_text;
 use monty_types::{CallArgs, ExcType, MontyException, MontyObject};
 use std::collections::BTreeSet;
-use trace::Diagnostic;
+use trace::{Diagnostic, TracebackFrame, Value};
 
-const HOST_CALLS_MAX: u32 = 10_000;
 const MESSAGE_CHARS_MAX: usize = 600;
 
-const RAISED_ADVICE: &str = "Such a step isn't checked. An invariant sees only data, and no methods or properties. \
+const RAISED_ADVICE: &str = "Such a step isn't checked. An invariant sees copies of the data, without methods or properties, so use the fields of an object. \
     If only some nodes have a variable, test it with `hasattr`.";
 const RETURNED_ADVICE: &str =
     "Such a step isn't checked. Write `assert` instead of `return`, or return `True` or `False`.";
@@ -34,52 +33,59 @@ pub struct SkippedStep {
     /// This completes a sentence about the invariant, such as `returned []`.
     pub reason: String,
     pub advice: &'static str,
+    pub exception: Option<MontyException>,
 }
 
 pub struct InvariantChecker {
-    interpreter: Interpreter,
-    host: CheckerHost,
+    program: MirrorInterpreter<CheckerHost>,
     /// The name of the file in tracebacks.
     script_name: String,
 }
 
 impl InvariantChecker {
     pub fn start(file: &InvariantFile, selected: &[String]) -> Result<Self, Diagnostic> {
-        let mut checker = Self {
-            interpreter: Interpreter::with_tracker(0, invariants_tracker()),
-            host: CheckerHost { selected: selected.to_vec(), ..CheckerHost::default() },
-            script_name: String::new(),
-        };
+        let host = CheckerHost { selected: selected.to_vec(), ..CheckerHost::default() };
+        let program = MirrorInterpreter::start(Interpreter::with_tracker(0, invariants_tracker()), host);
+        let mut checker = Self { program, script_name: String::new() };
         checker.load(file).map_err(|exception| checker.explain(&exception, file))?;
         Ok(checker)
     }
 
     fn load(&mut self, file: &InvariantFile) -> Result<(), MontyException> {
-        for source in [PATCH_SOURCE, include_str!("driver.py"), include_str!("raft.py")] {
-            self.interpreter.feed(source, &mut self.host)?;
-        }
-        crate::polyfill::load([&file.script], &mut self.interpreter, &mut self.host)?;
-        self.script_name = self.interpreter.next_script_name();
-        self.interpreter.feed(&file.script.text, &mut self.host)?;
-        self.interpreter.feed("_sim_check_steps()", &mut self.host)
+        let program = &mut self.program;
+        program.feed(include_str!("driver.py"))?;
+        program.feed(include_str!("raft.py"))?;
+        crate::polyfill::load([&file.script], &mut program.interpreter, &mut program.host)?;
+        self.script_name = program.interpreter.next_script_name();
+        program.feed(&file.script.text)?;
+        program.feed("_sim_check_steps()")
     }
 
     /// Returns whether any invariant has this parameter.
     pub fn takes(&self, parameter: &str) -> bool {
-        self.host.parameters.contains(parameter)
+        self.program.host.reader.parameters.contains(parameter)
     }
 
     /// Returns the names of the invariants that have skipped no step.
     pub fn held(&self) -> impl Iterator<Item = &str> {
-        self.host.held.iter().map(|(_, name)| name.as_str())
+        self.program.host.reader.held.iter().map(|(_, name)| name.as_str())
     }
 
     /// After an error, the checker has ended.
-    pub fn check(&mut self, step: MontyObject, file: &InvariantFile) -> Result<StepVerdict, Diagnostic> {
-        self.host.calls = 0;
-        let result = self.interpreter.resolve(self.host.waiting, HostResponse::Value(step), &mut self.host);
-        result.map_err(|exception| self.explain(&exception, file))?;
-        Ok(std::mem::take(&mut self.host.verdict))
+    pub fn check(
+        &mut self,
+        node: &str,
+        changed: Option<&NodeMirror>,
+        step: &Value,
+        file: &InvariantFile,
+    ) -> Result<StepVerdict, Diagnostic> {
+        self.program.update(node, changed, step).map_err(|exception| self.explain(&exception, file))?;
+        Ok(std::mem::take(&mut self.program.host.reader.verdict))
+    }
+
+    /// Returns the lines of the file through which an exception has passed.
+    pub fn frames(&self, exception: &MontyException, file: &InvariantFile) -> Vec<TracebackFrame> {
+        self.explain(exception, file).frames
     }
 
     fn explain(&self, exception: &MontyException, file: &InvariantFile) -> Diagnostic {
@@ -93,11 +99,7 @@ impl InvariantChecker {
     }
 
     pub fn fork(&self) -> Option<Self> {
-        Some(Self {
-            interpreter: self.interpreter.fork()?,
-            host: self.host.clone(),
-            script_name: self.script_name.clone(),
-        })
+        Some(Self { program: self.program.fork()?, script_name: self.script_name.clone() })
     }
 }
 
@@ -107,27 +109,22 @@ struct CheckerHost {
     parameters: BTreeSet<String>,
     /// Pairs of a function and an invariant. One function checks all of Raft's.
     held: Vec<(String, String)>,
-    /// The driver's call for the next step.
-    waiting: u32,
-    calls: u32,
+    /// The exception that the driver is about to report.
+    exception: Option<MontyException>,
     verdict: StepVerdict,
 }
 
 impl CheckerHost {
     fn skip(&mut self, name: String, reason: String, advice: &'static str) {
         self.held.retain(|(function, _)| *function != name);
-        self.verdict.skipped.push(SkippedStep { name, reason, advice });
+        self.verdict.skipped.push(SkippedStep { name, reason, advice, exception: self.exception.take() });
     }
 }
 
-impl Host for CheckerHost {
-    fn call(&mut self, id: u32, name: &str, args: &CallArgs) -> HostResponse {
+impl MirrorReader for CheckerHost {
+    fn call(&mut self, name: &str, args: &CallArgs) -> HostResponse {
         let text = |value| to_text(value, MESSAGE_CHARS_MAX);
         match (name, args.arg(0), args.arg(1)) {
-            ("_sim_next_step", ..) => {
-                self.waiting = id;
-                return HostResponse::Held;
-            }
             ("_sim_selection", ..) => {
                 return HostResponse::Value(MontyObject::list(self.selected.iter().map(MontyObject::string)));
             }
@@ -137,7 +134,7 @@ impl Host for CheckerHost {
             ("_sim_broken", Some(name), Some(message)) => {
                 self.verdict.broken.get_or_insert((text(name), text(message)));
             }
-            ("_sim_raised", Some(name), Some(message)) => {
+            (REPORTS_FAILURE, Some(name), Some(message)) => {
                 self.skip(text(name), format!("raised {}", text(message)), RAISED_ADVICE)
             }
             ("_sim_returned", Some(name), Some(value)) => {
@@ -154,8 +151,7 @@ impl Host for CheckerHost {
         HostResponse::none()
     }
 
-    fn admit_call(&mut self) -> bool {
-        self.calls += 1;
-        self.calls <= HOST_CALLS_MAX
+    fn notice_failure(&mut self, exception: Option<MontyException>) {
+        self.exception = exception;
     }
 }

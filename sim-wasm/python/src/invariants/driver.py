@@ -3,33 +3,6 @@
 _sim_selected = _sim_selection()
 _sim_declared = []
 _sim_invariants = []
-# The file may give these names to its own variables.
-_sim_type, _sim_PLAIN, _sim_tuple = type, (str, int, float), tuple
-_sim_members = {}
-
-
-class _SimMemberOfEnum:
-    def __init__(self, value: Any, name: str) -> None:
-        self.value, self.name = value, name
-
-
-class _SimMemberOfSeveralEnums:
-    """The value doesn't tell which name is meant."""
-
-    def __init__(self, value: Any) -> None:
-        self.value = value
-
-
-def _sim_remember_member(value: Any, name: str) -> None:
-    if _sim_type(value) in _sim_PLAIN:
-        known = _sim_members.setdefault(value, _SimMemberOfEnum(value, name))
-        if getattr(known, "name", None) != name:
-            _sim_members[value] = _SimMemberOfSeveralEnums(value)
-
-
-# ./mod.rs puts this around each value whose `name` or `value` the file reads.
-def _sim_member(value: Any) -> Any:
-    return _sim_members.get(value, value) if _sim_members and _sim_type(value) in _sim_PLAIN else value
 
 
 def _sim_is_selected(name: str) -> bool:
@@ -61,22 +34,17 @@ def _sim_check_steps() -> None:
     for name in _sim_selected:
         if name not in _sim_declared:
             raise NameError(f"there is no invariant `{name}`. Available: {', '.join(_sim_declared)}")
-    copies = {}
     running, crashed = [], []
     while True:
-        patch, enums, (node, members, _sim_step_sent, _sim_step_received, _sim_step_now) = _sim_next_step()
-        for value, name in enums:
-            _sim_remember_member(value, name)
-        if patch:
-            copies[node] = _sim_patched(copies.get(node), patch)
+        node, has_changed, (members, _sim_step_sent, _sim_step_received, _sim_step_now) = _sim_next_update()
         if members:
             running, crashed = members
-            _sim_step_crashed = [copies[name] for name in crashed]
-        if patch or members:
-            _sim_step_nodes = [copies[name] for name in running]
-        _sim_step_node = copies[node]
+            _sim_step_crashed = [_sim_copies[name] for name in crashed]
+        if has_changed or members:
+            _sim_step_nodes = [_sim_copies[name] for name in running]
+        _sim_step_node = _sim_copies[node]
         for name, function, arguments, takes_now, takes_sent, takes_received in _sim_invariants:
-            if patch or members or takes_now or (takes_sent and _sim_step_sent) or (takes_received and _sim_step_received):
+            if has_changed or members or takes_now or (takes_sent and _sim_step_sent) or (takes_received and _sim_step_received):
                 try:
                     result = function(*arguments())
                     if result is False:
@@ -86,4 +54,4 @@ def _sim_check_steps() -> None:
                 except AssertionError as error:
                     _sim_broken(name, str(error))
                 except Exception as error:
-                    _sim_raised(name, f"{type(error).__name__}: {error}".replace("_Sim", ""))
+                    _sim_failed(name, f"{type(error).__name__}: {error}".replace("_Sim", ""))

@@ -12,11 +12,12 @@ mod table;
 
 use crate::api::Export;
 use crate::director::reachable_words;
-use crate::mirror::{MEMBER_FIELDS, MirroredNames};
+use crate::mirror::copy_edits;
 use crate::own_files::{OwnFiles, invariants_of, statements};
 use crate::polyfill::ProgramFeatures;
-use crate::rewrite::{TextEdit, apply, insert};
+use crate::rewrite::{apply, insert};
 use crate::scan::for_each_expression;
+use crate::snapshot::WantedNames;
 use crate::source::{PythonScript, SourceText};
 use engine::World;
 use memory::AccountedObserver;
@@ -90,7 +91,7 @@ fn add_note(world: &mut World, problem: Diagnostic) {
 struct InvariantFile {
     script: PythonScript,
     /// All attributes that the file reads.
-    names: MirroredNames,
+    names: WantedNames,
     /// The first line of each function with `@invariant`.
     definitions: BTreeMap<String, TracebackFrame>,
     /// A note for each `assert` that can't fail.
@@ -101,7 +102,7 @@ impl InvariantFile {
     /// The interpreter can't tell a function's parameters, so each `@invariant` gets them as arguments.
     fn parse(source: SourceText<'_>) -> Result<Self, Diagnostic> {
         let module = source.parse()?;
-        let mut edits = member_lookups(&module.body);
+        let mut edits = copy_edits(&module.body, source.text);
         let mut asserted_tuples = Vec::new();
         let mut definitions = BTreeMap::new();
         for function in statements(&module.body).into_iter().filter_map(Stmt::as_function_def_stmt) {
@@ -125,7 +126,7 @@ impl InvariantFile {
     }
 
     /// Returns the attributes that one invariant can read, or all if its code names none.
-    fn names_of(&self, invariant: &str) -> MirroredNames {
+    fn names_of(&self, invariant: &str) -> WantedNames {
         let mut text = self.script.original.to_string();
         if !self.definitions.contains_key(invariant) {
             // A built-in invariant reads what the arguments of its call read.
@@ -174,21 +175,6 @@ fn asserted_tuple(function: &StmtFunctionDef, source: SourceText<'_>) -> Option<
     Some(note)
 }
 
-/// `role.name` becomes `_sim_member(role).name`, because the copy of a `StrEnum` is a plain text.
-fn member_lookups(body: &[Stmt]) -> Vec<TextEdit> {
-    let mut edits = Vec::new();
-    for_each_expression(body, |expr| {
-        if let Expr::Attribute(attribute) = expr
-            && attribute.ctx.is_load()
-            && MEMBER_FIELDS.contains(&attribute.attr.as_str())
-        {
-            insert(&mut edits, attribute.value.start(), "_sim_member(".to_owned());
-            insert(&mut edits, attribute.value.end(), ")".to_owned());
-        }
-    });
-    edits
-}
-
 /// Returns the arguments of `_sim_invariant` in `driver.py`.
 fn decorator_arguments(function: &StmtFunctionDef, source: SourceText<'_>) -> Result<String, Diagnostic> {
     if function.is_async {
@@ -213,7 +199,7 @@ fn decorator_arguments(function: &StmtFunctionDef, source: SourceText<'_>) -> Re
 }
 
 /// A text can be the name in a call of `getattr`.
-fn attribute_names(body: &[Stmt]) -> MirroredNames {
+fn attribute_names(body: &[Stmt]) -> WantedNames {
     let mut attributes = Vec::new();
     let mut texts = Vec::new();
     let mut reads_by_text = false;

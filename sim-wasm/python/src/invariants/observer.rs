@@ -2,10 +2,8 @@
 
 use super::checker::{InvariantChecker, InvariantMessage, SkippedStep, StepVerdict};
 use super::{InvariantFile, add_note, table};
-use crate::mirror::{NodeMirror, SnapshotValue};
-use crate::values::to_python_tuple;
+use crate::mirror::NodeMirror;
 use engine::{StepObserver, World};
-use monty_types::MontyObject;
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;
 use std::sync::Arc;
@@ -130,41 +128,31 @@ impl InvariantObserver {
     }
 
     fn check(&mut self, world: &mut World, id: ProcessId, step: EventId) -> Result<StepVerdict, Diagnostic> {
-        let name = Value::text(world.directory().name(id));
+        let name = world.directory().name(id).to_owned();
         let node = self.run.nodes.get_mut(&id).expect("a node starts before it takes a step");
         self.run.has_new_members |= std::mem::take(&mut node.is_down);
         let extra = [
-            ("id", name.clone()),
+            ("id", Value::text(&name)),
             ("restarts", Value::Int(node.starts - 1)),
             ("has_sent", Value::Bool(node.has_sent)),
         ];
-        let known_enums = node.mirror.members().count();
-        let patch = node.mirror.update(world, id, &self.file.names, &extra);
-        let patch = patch.map_err(|message| self.file.note(message, "Read fewer of them."))?;
-        let has_new_enums = node.mirror.members().count() > known_enums;
-        let enums: Vec<_> =
-            node.mirror.members().filter(|_| has_new_enums).map(SnapshotValue::to_python).collect();
+        let has_changed = node.mirror.update(world, id, &self.file.names, &extra);
+        let has_changed = has_changed.map_err(|message| self.file.note(message, "Read fewer of them."))?;
         let mut sent = std::mem::take(&mut node.unreported);
         if !self.checker.takes("sent") {
             sent.clear();
         }
         let is_new = node.last_step.replace(step) != Some(step);
         let received = self.run.send_before(world, step).filter(|_| is_new && self.checker.takes("received"));
-        let has_news = patch.is_some() || self.run.has_new_members || !sent.is_empty() || received.is_some();
-        if !has_news && !has_new_enums && !self.checker.takes("now") {
+        let has_news = has_changed || self.run.has_new_members || !sent.is_empty() || received.is_some();
+        if !has_news && !self.checker.takes("now") {
             return Ok(StepVerdict::default());
         }
         let now = Value::Float(world.now().0 as f64 / 1_000.0);
         let members = self.run.take_members(world);
-        let rest = to_python_tuple([
-            name,
-            members,
-            messages(world, &sent),
-            messages(world, received.as_slice()),
-            now,
-        ]);
-        let patch = patch.unwrap_or_else(MontyObject::none);
-        self.checker.check(MontyObject::tuple([patch, MontyObject::list(enums), rest]), &self.file)
+        let step =
+            Value::List(vec![members, messages(world, &sent), messages(world, received.as_slice()), now]);
+        self.checker.check(&name, has_changed.then(|| &self.run.nodes[&id].mirror), &step, &self.file)
     }
 
     fn describe(
@@ -194,11 +182,14 @@ impl InvariantObserver {
         }
     }
 
-    fn skipped_step_note(&self, SkippedStep { name, reason, advice }: SkippedStep) -> Diagnostic {
+    fn skipped_step_note(&self, SkippedStep { name, reason, advice, exception }: SkippedStep) -> Diagnostic {
         let note = self.file.note(format!("the invariant `{name}` {reason}"), advice);
         // Notes with the same line are merged, so they can't crowd out the program's errors.
         let import = self.file.script.imports.first().map(|(_, line)| *line);
+        let raised_at =
+            exception.map(|exception| self.checker.frames(&exception, &self.file)).unwrap_or_default();
         let frames = match (self.file.definitions.get(&name), import) {
+            _ if !raised_at.is_empty() => raised_at,
             (Some(frame), _) => vec![frame.clone()],
             (None, line) => {
                 self.file.script.source().diagnostic(line.unwrap_or(1), (1, 1), String::new(), None).frames

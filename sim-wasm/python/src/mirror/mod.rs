@@ -1,59 +1,67 @@
 //! Keeps copies of the nodes' variables in another interpreter, for invariants and for the debugger's conditions.
 //!
-//! After a step, `reader` writes the named variables as a `snapshot`, without running any of the node's code. Most steps
-//! give the same bytes as before. Otherwise `patch` finds the difference, and `patch.py` applies it over there.
+//! After a step, a [`NodeMirror`] takes a snapshot of the named variables. Most steps give the same bytes as before.
+//! Otherwise `patch` finds the difference, and `copies.py` applies it in a [`MirrorInterpreter`].
+//!
+//! Architecture Invariant: a copy answers as the node's own value would, or it raises an exception.
 
+mod edits;
+mod interpreter;
 mod patch;
-mod reader;
-mod snapshot;
 
-pub use snapshot::{SnapshotTag, SnapshotValue};
+pub use edits::copy_edits;
+pub use interpreter::{MirrorInterpreter, MirrorReader};
 
 use crate::node::ScriptProcess;
+use crate::snapshot::WantedNames;
 use engine::{Process, World};
-use monty_types::MontyObject;
-use reader::{SNAPSHOT_BYTES_MAX, SnapshotReader};
-use rustc_hash::FxBuildHasher;
-use std::collections::BTreeSet;
-use trace::{ProcessId, Value};
+use trace::{ProcessId, Snapshot, SnapshotValue, SnapshotWriter, Value};
 
-/// Defines `_sim_patched(old, patch)`.
-pub const PATCH_SOURCE: &str = include_str!("patch.py");
-
-/// The variables and fields to copy.
-pub type MirroredNames = indexmap::IndexSet<String, FxBuildHasher>;
-
-/// The fields of an enum's member.
-pub const MEMBER_FIELDS: [&str; 2] = ["name", "value"];
-
-/// The last two snapshots of one node. They are empty at first.
+/// The last two snapshots of one node.
 #[derive(Debug, Clone, Default)]
 pub struct NodeMirror {
-    latest: Vec<u8>,
-    previous: Vec<u8>,
-    /// The snapshots of `(value, name)` for all members of enums that have been copied as a plain text or number.
-    members: BTreeSet<Vec<u8>>,
+    latest: Option<Snapshot>,
+    previous: Option<Snapshot>,
 }
 
 impl NodeMirror {
-    /// Reads a running node, and returns a patch if it has changed. The copy also gets the `extra` fields. Fails with a
-    /// message if the variables are too large.
+    /// Reads a running node, and returns whether it has changed. The copy also gets the `extra` fields. A program that
+    /// isn't Python has the fields of its view in place of variables. Fails with a message if the variables are too large.
     pub fn update(
         &mut self,
         world: &mut World,
         node: ProcessId,
-        names: &MirroredNames,
+        names: &WantedNames,
         extra: &[(&str, Value)],
-    ) -> Result<Option<MontyObject>, String> {
-        std::mem::swap(&mut self.latest, &mut self.previous);
-        self.latest.clear();
-        SnapshotReader::read_node(world, node, names, extra, &mut self.latest, &mut self.members);
-        if self.latest.len() > SNAPSHOT_BYTES_MAX {
-            let name = world.directory().name(node);
-            return Err(format!("the variables of {name} are larger than {} MB", SNAPSHOT_BYTES_MAX >> 20));
+    ) -> Result<bool, String> {
+        let mut writer = self.previous.take().map(SnapshotWriter::reusing).unwrap_or_default();
+        let open = writer.open_node();
+        for (name, value) in extra {
+            writer.text(name);
+            writer.json(value);
         }
-        let latest = self.latest().expect("a node is at least an empty object");
-        Ok((self.latest != self.previous).then(|| patch::between(self.previous(), latest)))
+        let is_taken = |name: &str| extra.iter().any(|(taken, _)| *taken == name);
+        let read = world.inspect(node, |process, context| {
+            if let Some(script) = as_script(process).and_then(ScriptProcess::peek) {
+                script.write_named(&mut writer, names, is_taken);
+            } else if let Some(Value::Map(view)) = process.view(context) {
+                for (name, value) in view.iter().filter(|(name, _)| names.contains(name) && !is_taken(name)) {
+                    writer.text(name);
+                    writer.json(value);
+                }
+            }
+        });
+        assert!(read.is_some(), "the node is running");
+        writer.close(open);
+        if writer.byte_count() > Snapshot::VARIABLE_BYTES_MAX {
+            let name = world.directory().name(node);
+            return Err(format!(
+                "the variables of {name} are larger than {} MB",
+                Snapshot::VARIABLE_BYTES_MAX >> 20
+            ));
+        }
+        self.previous = self.latest.replace(writer.finish());
+        Ok(self.latest != self.previous)
     }
 
     /// A program that has ended itself loses its variables just before its node goes down.
@@ -65,16 +73,12 @@ impl NodeMirror {
         has_state == Some(true)
     }
 
-    pub fn members(&self) -> impl Iterator<Item = SnapshotValue<'_>> {
-        self.members.iter().filter_map(|bytes| SnapshotValue::first_of(bytes))
-    }
-
     pub fn latest(&self) -> Option<SnapshotValue<'_>> {
-        SnapshotValue::first_of(&self.latest)
+        self.latest.as_ref().map(Snapshot::root)
     }
 
     pub fn previous(&self) -> Option<SnapshotValue<'_>> {
-        SnapshotValue::first_of(&self.previous)
+        self.previous.as_ref().map(Snapshot::root)
     }
 }
 

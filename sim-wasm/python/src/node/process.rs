@@ -8,10 +8,11 @@ use super::state::HandlerFailure;
 use super::watcher::StepWatcher;
 use crate::explain;
 use crate::program::NodeProgram;
+use crate::snapshot::PeekedNode;
 use engine::{Context, Effect, FieldChange, Input, Process, ViewUpdate};
 use monty_types::MontyException;
 use std::sync::Arc;
-use trace::{Diagnostic, Severity, Value, Variable};
+use trace::{Diagnostic, Severity, Snapshot, Value};
 
 /// Creates the nodes that run one Python program.
 #[derive(Debug)]
@@ -63,8 +64,13 @@ impl ScriptProcess {
     }
 
     /// Returns `None` if the program has ended.
-    pub(crate) fn peek(&mut self) -> Option<(&NodeProgram, monty::PeekedSession<'_>)> {
-        Some((&self.program, self.runtime.as_mut()?.interpreter.peek()?))
+    pub(crate) fn peek(&mut self) -> Option<PeekedNode<'_>> {
+        self.runtime.as_mut()?.peek(&self.program)
+    }
+
+    /// In a live session, a program without a view shows its top-level variables.
+    fn default_view(&mut self) -> Option<Value> {
+        self.program.has_default_view.then(|| self.peek()?.default_view())?
     }
 
     /// Lets the running program take a step under a watcher.
@@ -75,10 +81,15 @@ impl ScriptProcess {
     ) -> Result<(), MontyException> {
         let (program, Some(runtime)) = (&*self.program, &mut self.runtime) else { return Ok(()) };
         let (result, watcher) = monty::watch(StepWatcher::new(program), || {
-            runtime.recorded(context, |runtime, context| step(runtime, program, context))
+            runtime.recorded(program, context, |runtime, context| step(runtime, program, context))
         });
-        self.refusals.add_step((program, &runtime.script_names), &watcher, result.as_ref().err(), context);
-        for line in watcher.lines(program, &runtime.script_names) {
+        self.refusals.add_step(
+            (program, &runtime.state.script_names),
+            &watcher,
+            result.as_ref().err(),
+            context,
+        );
+        for line in watcher.lines(program, &runtime.state.script_names) {
             if !self.executed_lines.contains(&line) {
                 self.executed_lines.push(line);
             }
@@ -114,7 +125,7 @@ impl ScriptProcess {
         let mut effects = Vec::new();
         let Some(runtime) = &mut self.runtime else { return effects };
         for failure in std::mem::take(&mut runtime.state.failures) {
-            let diagnostic = self.explainer.caught(&failure, &self.program, &runtime.script_names);
+            let diagnostic = self.explainer.caught(&failure, &self.program, &runtime.state.script_names);
             effects.push(failure_effect(&failure, diagnostic, &self.rules));
         }
         if std::mem::take(&mut runtime.state.has_dropped_output) {
@@ -123,14 +134,14 @@ impl ScriptProcess {
         }
         let top_level_failure = runtime.state.top_level_failure.take();
         let Err(exception) = result else { return effects };
-        let NodeRuntime { state, script_names, .. } = self.runtime.take().expect("the program was running");
+        let NodeRuntime { state, .. } = self.runtime.take().expect("the program was running");
         // `node.exit()` aborts the interpreter, which is not an error.
         effects.push(match top_level_failure.filter(|failure| has_type_of(&exception, failure)) {
             _ if state.has_exited => Effect::Exit,
             Some(HandlerFailure { raised: Some(in_task), .. }) => {
-                self.termination_effect(&in_task, &script_names)
+                self.termination_effect(&in_task, &state.script_names)
             }
-            _ => self.termination_effect(&exception, &script_names),
+            _ => self.termination_effect(&exception, &state.script_names),
         });
         effects
     }
@@ -247,15 +258,8 @@ impl Process for ScriptProcess {
         self.accepts_connections
     }
 
-    fn variables(&mut self, context: &mut Context<'_>) -> Vec<Variable> {
-        self.runtime.as_mut().map(|runtime| runtime.variables(context).into_json()).unwrap_or_default()
-    }
-
-    fn native_variables(
-        &mut self,
-        context: &mut Context<'_>,
-    ) -> Option<Box<dyn std::any::Any + Send + Sync>> {
-        Some(Box::new(self.runtime.as_mut()?.variables(context)))
+    fn variables(&mut self, _context: &mut Context<'_>) -> Option<Snapshot> {
+        self.peek().map(PeekedNode::snapshot)
     }
 
     fn as_any(&mut self) -> Option<&mut dyn std::any::Any> {
@@ -275,10 +279,14 @@ impl Process for ScriptProcess {
     }
 
     fn view(&mut self, context: &mut Context<'_>) -> Option<Value> {
-        self.inspect_view(context, |runtime, context| runtime.inspect("view", context))
+        self.default_view()
+            .or_else(|| self.inspect_view(context, |runtime, context| runtime.inspect("view", context)))
     }
 
     fn view_update(&mut self, fields: &[String], context: &mut Context<'_>) -> ViewUpdate {
+        if let Some(view) = self.default_view() {
+            return ViewUpdate::Whole(Some(view));
+        }
         parse_view_changes(
             self.inspect_view(context, |runtime, context| runtime.inspect_changes(fields, context)),
         )

@@ -8,9 +8,10 @@ use super::NodeRules;
 use super::host::{NodeHost, connect_timeout, connection_refused, socket_handle};
 use super::state::{HandlerJob, IncarnationState, SocketInterest, TimerPurpose};
 use crate::interpreter::{HostResponse, Interpreter, PyError};
+use crate::program::NodeProgram;
 use crate::resource_limits::LEARNER_LIMIT;
+use crate::snapshot::PeekedNode;
 use crate::values::{to_python, to_python_tuple};
-use crate::variables::PythonVariables;
 use engine::{Context, Delivery, Effect, Input, Notice, Socket};
 use monty_types::{ExcType, MontyException, MontyObject};
 use trace::{Payload, ProcessId, Value};
@@ -30,8 +31,6 @@ pub struct NodeRuntime {
     job_count: u64,
     /// The number of timers and syncs that were created during the start.
     start_tokens: u64,
-    /// The traceback names of the program's files, in load order.
-    pub script_names: Vec<String>,
 }
 
 impl NodeRuntime {
@@ -40,7 +39,7 @@ impl NodeRuntime {
         let interpreter = Interpreter::new(context.seed, LEARNER_LIMIT);
         let state = IncarnationState::new(context.incarnation, context.seed, rules);
         let workers = rules.workers.clamp(1, NodeRules::WORKERS_MAX);
-        Self { interpreter, state, workers, job_count: 0, start_tokens: 0, script_names: Vec::new() }
+        Self { interpreter, state, workers, job_count: 0, start_tokens: 0 }
     }
 
     /// Handles one input. An error means that the interpreter has terminated.
@@ -229,19 +228,20 @@ impl NodeRuntime {
             workers: self.workers,
             job_count: self.job_count,
             start_tokens: self.start_tokens,
-            script_names: self.script_names.clone(),
         })
     }
 
-    /// Resumes the inspector coroutine. The request "variables" reports all variables, and "view" evaluates the view.
+    /// Resumes the inspector coroutine. The request "view" evaluates the view.
     pub fn inspect(&mut self, request: &str, context: &mut Context<'_>) -> Result<(), MontyException> {
         self.resume_inspector(MontyObject::string(request), context)
     }
 
-    pub fn variables(&mut self, context: &mut Context<'_>) -> PythonVariables {
-        // A failed inspection still returns the variables collected so far.
-        let _ = self.inspect("variables", context);
-        std::mem::take(&mut self.state.variables)
+    pub fn peek<'a>(&'a mut self, program: &'a NodeProgram) -> Option<PeekedNode<'a>> {
+        Some(PeekedNode {
+            program,
+            session: self.interpreter.peek()?,
+            script_names: &self.state.script_names,
+        })
     }
 
     /// Returns the variables and the random state as text, unless more than these determine the node's future: the

@@ -5,7 +5,6 @@ use super::NodeRules;
 use crate::api::aliases::contains_name;
 use crate::debug::ReplayRecorder;
 use crate::interpreter::HostResponse;
-use crate::variables::PythonVariables;
 use monty_types::MontyException;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use trace::{Time, TracebackFrame, Value};
@@ -156,8 +155,8 @@ pub struct IncarnationState {
     pub has_exited: bool,
     /// The exceptions that have not been reported yet.
     pub failures: Vec<HandlerFailure>,
-    /// The variables that the last inspection reported.
-    pub variables: PythonVariables,
+    /// The traceback names of the program's files, in load order.
+    pub script_names: Vec<String>,
     /// The recorder of a debugger's replay, and the number of its reports since the last input.
     pub recorder: Option<ReplayRecorder>,
     pub report_count: usize,

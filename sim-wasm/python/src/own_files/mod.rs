@@ -187,7 +187,7 @@ pub fn variable_expression(name: &str) -> String {
 }
 
 /// Reads what [`variable_expression`] would, but runs no code.
-pub fn peek_variable<'a>(session: &'a PeekedSession<'_>, name: &str) -> Option<PeekedValue<'a>> {
+pub fn peek_variable<'a>(session: &PeekedSession<'a>, name: &str) -> Option<PeekedValue<'a>> {
     match name.rsplit_once('.') {
         Some((module, name)) => session.global(IMPORTING)?.get("modules")?.get(module)?.get(name),
         None => session.global(name),

@@ -1,4 +1,4 @@
-# The coroutine that reports a node's view and variables to the host. It is loaded together with node.py.
+# The coroutine that reports a node's view and state to the host. It is loaded together with node.py.
 
 # The view's fields at the last inspection. A list is stored as its items and the repr of its tail, and any
 # other value as its repr.
@@ -38,9 +38,7 @@ def _sim_changes(view, fields):
 async def _sim_inspector():
     while True:
         request = await _sim_next_inspection()
-        if request == "variables":
-            _sim_variables(_sim_record_variable)
-        elif request == "state":
+        if request == "state":
             _sim_view(_sim_state())
         elif request == "trace":
             _sim_start_tracing()

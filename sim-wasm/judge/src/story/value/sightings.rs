@@ -1,9 +1,11 @@
-//! Finds a value in JSON, in Python's notation or in the lines of a file, without parsing any of them strictly.
+//! Finds a value in variables, in messages and in the lines of a file. A text can hold JSON or anything else, so it is
+//! split into words, and not parsed.
 
 use super::FollowedValue;
-use crate::story::notation::{is_shortened, variable_text};
+use crate::story::attributes::attributes;
 use engine::Disk;
-use trace::{Payload, Variable};
+use std::borrow::Cow;
+use trace::{ObjectKind, Payload, Snapshot, SnapshotValue, ValueShape};
 
 /// These fields hold no copy of a value. In a `cas`, `from` only mentions one.
 const IGNORED_FIELDS: [&str; 8] = ["type", "msg_id", "in_reply_to", "code", "text", "key", "offset", "from"];
@@ -63,12 +65,12 @@ fn is_in_word(character: char) -> bool {
 }
 
 pub fn first_word(text: &str) -> Option<&str> {
-    words_in_context(text).first().map(|(word, _)| *word)
+    words_in_context(text, WordContext::default()).first().map(|(word, _)| *word)
 }
 
-fn words_in_context(text: &str) -> Vec<(&str, WordContext<'_>)> {
+fn words_in_context<'a>(text: &'a str, start: WordContext<'a>) -> Vec<(&'a str, WordContext<'a>)> {
     let mut words = Vec::new();
-    let mut context = WordContext::default();
+    let mut context = start;
     // A file can hold anything, so its brackets needn't match.
     let mut outer_contexts = Vec::new();
     let mut rest = text;
@@ -77,8 +79,8 @@ fn words_in_context(text: &str) -> Vec<(&str, WordContext<'_>)> {
         let (token, after) = rest.split_at(word_length.max(first.len_utf8()));
         match first {
             '[' | '{' | '(' => outer_contexts.push(context),
-            ']' | '}' | ')' => context = outer_contexts.pop().unwrap_or_default(),
-            ',' | '\n' => context = outer_contexts.last().copied().unwrap_or_default(),
+            ']' | '}' | ')' => context = outer_contexts.pop().unwrap_or(start),
+            ',' | '\n' => context = outer_contexts.last().copied().unwrap_or(start),
             _ if word_length > 0 => {
                 words.push((token.trim_end_matches('.'), context));
                 if after.trim_start_matches(['"', '\'', '\\']).starts_with([':', '=']) {
@@ -92,6 +94,31 @@ fn words_in_context(text: &str) -> Vec<(&str, WordContext<'_>)> {
     words
 }
 
+type WordVisitor<'v> = dyn FnMut(&str, WordContext<'_>) + 'v;
+
+/// Visits the text of every key and scalar.
+fn visit_texts<'a>(value: SnapshotValue<'a>, context: WordContext<'a>, visit: &mut WordVisitor<'_>) {
+    let text = match value.unwrapped().shape() {
+        ValueShape::Text(text) => Cow::Borrowed(text),
+        ValueShape::Bytes(bytes) => String::from_utf8_lossy(bytes),
+        ValueShape::List | ValueShape::Tuple | ValueShape::Set => {
+            return value.items().for_each(|item| visit_texts(item, context, visit));
+        }
+        ValueShape::Object(header) if header.kind == ObjectKind::Machinery => return,
+        ValueShape::Dict | ValueShape::Object(_) => {
+            for (key, entry) in value.pairs() {
+                visit_texts(key, context, visit);
+                let mut inner = context;
+                key.as_text().into_iter().for_each(|key| inner.enter(key));
+                visit_texts(entry, inner, visit);
+            }
+            return;
+        }
+        _ => Cow::Owned(value.unwrapped().key_text()),
+    };
+    visit(&text, context);
+}
+
 impl FollowedValue {
     fn is_same_or_neighbour(&self, word: &str) -> bool {
         match (self.word.parse::<i64>(), word.parse::<i64>()) {
@@ -100,8 +127,8 @@ impl FollowedValue {
         }
     }
 
-    fn find_in<'a>(&self, text: &'a str) -> Vec<(&'a str, WordContext<'a>)> {
-        let mut words = words_in_context(text);
+    fn find_in<'a>(&self, text: &'a str, start: WordContext<'a>) -> Vec<(&'a str, WordContext<'a>)> {
+        let mut words = words_in_context(text, start);
         words.retain(|(word, context)| {
             self.is_same_or_neighbour(word) && !IGNORED_FIELDS.contains(&context.field)
         });
@@ -114,7 +141,7 @@ impl FollowedValue {
             Payload::Body(body) => &body.to_json(),
             Payload::Text(text) => text,
         };
-        self.find_in(text).into_iter().map(|(word, _)| word.to_owned()).collect()
+        self.find_in(text, WordContext::default()).into_iter().map(|(word, _)| word.to_owned()).collect()
     }
 
     pub fn is_in(&self, payload: &Payload) -> bool {
@@ -125,24 +152,31 @@ impl FollowedValue {
         self.words_in_message(payload).iter().filter(|word| **word == self.word).count()
     }
 
-    /// Returns `None` if a collection is too large to read whole.
-    pub fn sightings_on_node(&self, variables: &[Variable], disk: Option<&Disk>) -> Option<Vec<Sighting>> {
+    /// Returns `None` if the variables are too large to read whole.
+    pub fn sightings_on_node(
+        &self,
+        variables: Option<&Snapshot>,
+        disk: Option<&Disk>,
+    ) -> Option<Vec<Sighting>> {
+        if variables.is_some_and(|variables| variables.root().is_cut_short()) {
+            return None;
+        }
         let mut found = Vec::new();
-        for variable in variables {
-            let text = variable_text(variable);
-            if is_shortened(&text) {
-                return None;
-            }
-            for (word, context) in self.find_in(&text) {
-                let part = context.peer.map_or(String::new(), |peer| format!("[{peer:?}]"));
-                let place = ValuePlace::Variable(format!("{}{part}", variable.name));
-                found.push(Sighting { place, word: word.to_owned() });
-            }
+        for (name, value) in variables.map(|variables| attributes(variables.root())).unwrap_or_default() {
+            visit_texts(value, WordContext::default(), &mut |text, start| {
+                for (word, context) in self.find_in(text, start) {
+                    let part = context.peer.map_or(String::new(), |peer| format!("[{peer:?}]"));
+                    found.push(Sighting {
+                        place: ValuePlace::Variable(format!("{name}{part}")),
+                        word: word.to_owned(),
+                    });
+                }
+            });
         }
         let Some(disk) = disk else { return Some(found) };
         for file in disk.list() {
             let text = String::from_utf8_lossy(disk.content(file).expect("the disk has listed this file"));
-            for (word, _) in self.find_in(&text) {
+            for (word, _) in self.find_in(&text, WordContext::default()) {
                 found.push(Sighting { place: ValuePlace::File(file.to_owned()), word: word.to_owned() });
             }
         }

@@ -2,12 +2,13 @@
 //! top level are entries too.
 
 use super::run::ReadingId;
-use crate::debug::show::{key_text, show};
+use crate::snapshot::snapshot_of;
 use indexmap::IndexMap;
-use monty_types::{MontyObject, MontyUuid, ObjectRef};
+use monty_types::{MontyObject, ObjectRef};
 use rustc_hash::FxBuildHasher;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
+use trace::{ObjectHeader, ObjectKind, Snapshot, SnapshotWriter, ValueShape};
 
 /// A copy has at most this many containers, because objects can refer to each other.
 const CONTAINERS_MAX: usize = 2_000;
@@ -18,6 +19,10 @@ index_type!(ValueId, FlowValue);
 /// A key, an index or a set's member as [`key_text`] writes it. A variable or a field has its name as a string.
 pub type EntryKey = Arc<str>;
 pub type FlowEntries = IndexMap<EntryKey, ValueId, FxBuildHasher>;
+
+pub fn key_text(object: ObjectRef<'_>) -> String {
+    snapshot_of(object).root().key_text()
+}
 
 pub fn name_key(name: &str) -> EntryKey {
     format!("{name:?}").into()
@@ -201,42 +206,51 @@ impl FlowHeap {
     }
 
     pub fn text(&self, value: ValueId, at: ReadingId, chars: usize) -> String {
-        show(self.copy(value, at).as_ref(), chars)
+        self.copy(value, at).root().show(chars)
     }
 
     pub fn key(&self, value: ValueId, at: ReadingId) -> EntryKey {
-        key_text(self.copy(value, at).as_ref()).into()
+        self.copy(value, at).root().key_text().into()
     }
 
     /// Returns a copy that is only good for showing, because its keys are texts.
-    pub fn copy(&self, value: ValueId, at: ReadingId) -> MontyObject {
+    pub fn copy(&self, value: ValueId, at: ReadingId) -> Snapshot {
         let mut budget = CONTAINERS_MAX;
-        self.copy_nested(value, at, 0, &mut budget)
+        Snapshot::write(|writer| self.write_copy(writer, (value, at), 0, &mut budget))
     }
 
-    fn copy_nested(&self, value: ValueId, at: ReadingId, depth: usize, budget: &mut usize) -> MontyObject {
-        match self.shape(value) {
-            FlowShape::Scalar(object) => return MontyObject::clone(object),
+    fn write_copy(
+        &self,
+        writer: &mut SnapshotWriter,
+        (value, at): (ValueId, ReadingId),
+        depth: usize,
+        budget: &mut usize,
+    ) {
+        let shape = match self.shape(value) {
+            FlowShape::Scalar(object) => {
+                return writer.leaf(snapshot_of(MontyObject::as_ref(object)).root().shape());
+            }
             FlowShape::Opaque(name) => {
-                return MontyObject::repr(format!("<{}>", name.trim_start_matches("_Sim")));
+                return writer.opaque(&format!("<{}>", name.trim_start_matches("_Sim")));
             }
-            _ if depth > DEPTH_MAX || *budget == 0 => return MontyObject::repr("…"),
-            _ => *budget -= 1,
-        }
-        let entries = self.entries(value, at);
-        let items: Vec<_> =
-            entries.values().map(|item| self.copy_nested(*item, at, depth + 1, budget)).collect();
-        match self.shape(value) {
-            FlowShape::List => MontyObject::list(items),
-            FlowShape::Tuple => MontyObject::tuple(items),
-            FlowShape::Set => MontyObject::set(items),
-            FlowShape::Instance(name) => {
-                let id = MontyUuid::from_u128(0);
-                let names = entries.keys().map(|key| MontyObject::string(key.trim_matches('"')));
-                let class = MontyObject::class_type(&**name, id, false, false, []);
-                MontyObject::class_instance(class, id, names.zip(items))
+            _ if depth > DEPTH_MAX || *budget == 0 => return writer.opaque("…"),
+            FlowShape::List => ValueShape::List,
+            FlowShape::Tuple => ValueShape::Tuple,
+            FlowShape::Set => ValueShape::Set,
+            FlowShape::Instance(name) => ValueShape::Object(ObjectHeader::new(name, ObjectKind::Plain)),
+            FlowShape::Dict { .. } | FlowShape::Locals | FlowShape::Globals => ValueShape::Dict,
+        };
+        *budget -= 1;
+        let open = writer.open(shape, 0);
+        for (key, item) in self.entries(value, at) {
+            match shape {
+                ValueShape::Dict => writer.opaque(&key),
+                ValueShape::Object(_) if key.starts_with("\"_sim_") => continue,
+                ValueShape::Object(_) => writer.text(key.trim_matches('"')),
+                _ => {}
             }
-            _ => MontyObject::dict(entries.keys().map(|key| MontyObject::repr(&**key)).zip(items)),
+            self.write_copy(writer, (item, at), depth + 1, budget);
         }
+        writer.close(open);
     }
 }

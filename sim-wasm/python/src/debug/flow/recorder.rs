@@ -1,13 +1,13 @@
 //! Turns the reports of `tracer.py` into a [`RunFlow`].
 
 use super::code::{AssignedValue, FlowProbeKind, FlowSiteKind, ProbeId};
+use super::heap::key_text;
 use super::heap::{EntryWrite, FlowEntries, FlowShape, ValueId, index_key, name_key};
 use super::run::{
     FileUse, FlowFrame, FlowHandler, FlowReading, FlowStatement, FrameId, ReadingId, RunFlow, StatementId,
 };
 use super::statements::instrument;
 use crate::debug::ReplayRecorder;
-use crate::debug::show::key_text;
 use crate::program::NodeProgram;
 use engine::Effect;
 use monty_types::ObjectRef;

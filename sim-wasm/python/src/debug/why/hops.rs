@@ -4,7 +4,6 @@ use super::{BODY, DETAIL_CHARS, TrailStop};
 use crate::debug::flow::code::{AssignedValue, FlowProbeKind, FlowSiteKind, ProbeId, ProbedKey};
 use crate::debug::flow::heap::{EntryKey, FlowShape, ValueId, name_key};
 use crate::debug::flow::run::{FlowHandler, ReadingId, RunFlow};
-use crate::debug::show::show_entries;
 use protocol::debug::{CodeLine, LineVisit};
 use protocol::why::{HopRole, LineCondition, LineInput, WhyHop};
 use std::collections::BTreeSet;
@@ -44,7 +43,7 @@ impl RunFlow {
             let (_, payload) =
                 self.handler(stop.reading).sent.iter().find(|(sender, _)| *sender == Some(stop.reading))?;
             let reading = self.body_cursor(stop.reading, payload, &[])?.reading;
-            let value = show_entries(self.heap.copy(self.value(reading), reading).as_ref(), INPUT_CHARS);
+            let value = self.heap.copy(self.value(reading), reading).root().show_entries(INPUT_CHARS);
             Some(LineInput {
                 label: BODY.to_owned(),
                 value,
@@ -155,7 +154,7 @@ impl RunFlow {
         }
         Some(LineInput {
             label: self.label(reading).filter(|_| !self.heap.is_opaque(value))?,
-            value: show_entries(self.heap.copy(value, at).as_ref(), INPUT_CHARS),
+            value: self.heap.copy(value, at).root().show_entries(INPUT_CHARS),
             handler: self.handler(reading).event,
             reading: reading.0,
         })

@@ -5,10 +5,8 @@ use super::{TrailStop, ValueCursor};
 use crate::debug::flow::code::{AssignedValue, FlowProbeKind};
 use crate::debug::flow::heap::{EntryKey, FlowShape, ValueId, name_key};
 use crate::debug::flow::run::{ReadingId, RunFlow};
-use crate::debug::show::show;
-use crate::values::to_python;
 use protocol::why::{HopRole, TrailEnd};
-use trace::{Event, EventId, EventKind, Payload, Value};
+use trace::{Event, EventId, EventKind, Payload, Snapshot, Value};
 
 /// `gather` and queues hand a message to the program some handlers after it arrived.
 const DELIVERIES_MAX: usize = 100;
@@ -91,7 +89,7 @@ impl RunFlow {
             .iter()
             .rev()
             .filter(|handler| handler.globals == now.globals && handler.event <= now.event);
-        let is_equal = |sent: &Value| show(to_python(sent).as_ref(), COMPARED_CHARS) == text;
+        let is_equal = |sent: &Value| Snapshot::of_json(sent).root().show(COMPARED_CHARS) == text;
         earlier
             .take(DELIVERIES_MAX)
             .map(|handler| handler.event)
@@ -152,7 +150,7 @@ impl RunFlow {
 
     pub(super) fn sending_line(&self, message: EventId) -> Option<TrailStop> {
         let reading = self.sender(message)?;
-        let detail = self.body(message).map(|body| show(to_python(body).as_ref(), super::DETAIL_CHARS));
+        let detail = self.body(message).map(|body| Snapshot::of_json(body).root().show(super::DETAIL_CHARS));
         Some(TrailStop { role: HopRole::Sent, reading, detail: detail.unwrap_or_default() })
     }
 }

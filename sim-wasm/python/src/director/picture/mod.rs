@@ -7,16 +7,16 @@ mod records;
 use super::files::ScenarioFiles;
 use super::functions::generated_prelude;
 use super::scenarios::PRELUDE;
-use crate::debug::{copy_lost_variables, copy_variables, show};
 use crate::interpreter::{Host, HostResponse, Interpreter};
 use crate::resource_limits::SCENARIO_LIMIT;
+use crate::snapshot::{ObjectForm, snapshot_of, to_plain_data};
 use crate::values::unwrapped;
 use engine::{CrashedDisk, LostMemory, ProcessState, World};
 use monty_types::{CallArgs, MontyException, MontyObject, ObjectRef};
 use protocol::PictureSpec;
 use records::{RunRecords, milliseconds};
 use std::collections::{BTreeMap, BTreeSet};
-use trace::{ProcessId, ProcessKind, Value};
+use trace::{ProcessId, ProcessKind, Snapshot, Value};
 
 /// A picture is cut off after this many values.
 const VALUES_MAX: usize = 20_000;
@@ -94,12 +94,37 @@ impl PictureFunction {
         };
         let is_read = ["nodes", "services", "crashed"].iter().any(|field| self.words.contains(*field));
         let lost = self.lost.remove(&process);
-        let last = || lost.map(|memory| copy_lost_variables(&memory, &self.words));
-        let copy = is_read.then(|| copy_variables(world, process, &self.words).or_else(last)).flatten();
+        let state = is_read
+            .then(|| {
+                state_of(world, process)
+                    .or_else(|| lost.map(|memory| view_or_variables(memory.view, memory.variables)))
+            })
+            .flatten();
+        // The variables of a learner's module have names such as `ring.nodes`, and are known here as `nodes`.
+        let copy = state.map(|state| {
+            let named =
+                state.root().fields().filter_map(|(name, value)| Some((name.rsplit('.').next()?, value)));
+            to_plain_data(named.filter(|(name, _)| self.words.contains(*name)), ObjectForm::Dict)
+        });
         let (variables, count) = copy.unwrap_or((MontyObject::none(), 0));
         self.copied += count;
         let name = MontyObject::string(world.directory().name(process));
         Some(MontyObject::tuple([name, MontyObject::string(place), variables]))
+    }
+}
+
+/// Returns `None` if the process is down. A module shows the fields of its view in place of variables.
+fn state_of(world: &mut World, process: ProcessId) -> Option<Snapshot> {
+    world.inspect(process, |program, context| match program.as_any() {
+        Some(_) => view_or_variables(None, program.variables(context)),
+        None => view_or_variables(program.view(context), None),
+    })
+}
+
+fn view_or_variables(view: Option<Value>, variables: Option<Snapshot>) -> Snapshot {
+    match (view, variables) {
+        (Some(Value::Map(fields)), _) => Snapshot::of_variables(&fields),
+        (_, variables) => variables.unwrap_or_else(|| Snapshot::of_variables::<&str>(&[])),
     }
 }
 
@@ -180,8 +205,9 @@ fn plain_data(object: ObjectRef<'_>, depth: usize, budget: &mut usize) -> Value 
         return Value::text("…");
     }
     let object = unwrapped(object);
-    let text =
-        |object: ObjectRef<'_>| object.as_str().map_or_else(|| show(object, TEXT_CHARS_MAX), str::to_owned);
+    let text = |object: ObjectRef<'_>| {
+        object.as_str().map_or_else(|| snapshot_of(object).root().show(TEXT_CHARS_MAX), str::to_owned)
+    };
     let count = *budget;
     let mut inner = |item| plain_data(item, depth + 1, budget);
     match (object.type_name(), object.items()) {

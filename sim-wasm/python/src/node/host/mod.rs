@@ -17,10 +17,12 @@ pub use streams::{connect_timeout, connection_refused, socket_handle};
 use super::state::{HandlerJob, IncarnationState};
 use crate::api::{NODE_PAGE, host_function_name};
 use crate::arguments::{Arguments, PySignature, integer_at};
+use crate::debug::ReplayRecorder;
 use crate::interpreter::{Host, HostResponse, HostResult, PyError, REPORTS_FAILURE};
 use crate::values::data_of;
 use engine::{Directory, Drive, Effect, Limits, Signer, Streams};
 use indexmap::IndexMap;
+use monty::PeekedSession;
 use monty_types::{CallArgs, ExcType, MontyException, MontyObject};
 use rustc_hash::FxBuildHasher;
 use std::sync::LazyLock;
@@ -106,6 +108,15 @@ impl Host for NodeHost<'_> {
         self.state.handled = self.state.locates_errors.then(handled).flatten();
     }
 
+    fn read_marks(&mut self, session: PeekedSession<'_>) -> HostResponse {
+        self.pass_reports(|recorder, state, effects| match (recorder, session.global("_sim_marks")) {
+            (ReplayRecorder::Lines(recorder), Some(marks)) => {
+                recorder.record(marks, &state.script_names, effects)
+            }
+            _ => false,
+        })
+    }
+
     fn admit_call(&mut self) -> bool {
         self.state.call_count = self.state.call_count.saturating_add(1);
         self.state.call_count <= CALLS_PER_INPUT_MAX
@@ -180,9 +191,11 @@ impl NodeHost<'_> {
             "_sim_reject_unhandled" => self.reject_unhandled(raw_args),
             "_sim_returned" => Ok(self.report_ignored_return(raw_args)),
             "_sim_unawaited" => Ok(self.report_missing_await(raw_args)),
-            "_sim_trace" => Ok(self.record_lines(raw_args)),
+            "_sim_trace" => Ok(self.pass_reports(|recorder, _, effects| match (recorder, raw_args.arg(0)) {
+                (ReplayRecorder::Flow(recorder), Some(reports)) => recorder.record(reports, effects),
+                _ => false,
+            })),
             REPORTS_FAILURE => Ok(self.record_failure(raw_args)),
-            "_sim_record_variable" => Ok(self.record_variable(raw_args)),
             "_sim_view" => self.record_view(raw_args),
             other => self.call_event_loop(id, other, raw_args),
         }

@@ -2,7 +2,9 @@
 
 use super::NodeHost;
 use crate::arguments::Arguments;
+use crate::debug::ReplayRecorder;
 use crate::interpreter::{HostResponse, HostResult};
+use crate::node::state::IncarnationState;
 use crate::node::state::{HandlerFailure, SourceLine};
 use crate::values::{self, describe_value, from_python, view_from_python};
 use engine::Effect;
@@ -99,22 +101,18 @@ impl NodeHost<'_> {
     }
 
     /// Returns whether the program should go on reporting its lines. Only the inspector can make it begin again.
-    pub(super) fn record_lines(&mut self, raw_args: &CallArgs) -> HostResponse {
+    pub(super) fn pass_reports(
+        &mut self,
+        record: impl FnOnce(&ReplayRecorder, &IncarnationState, &[Effect]) -> bool,
+    ) -> HostResponse {
         let state = &mut *self.state;
         state.call_count = state.call_count.saturating_sub(1);
         state.report_count += 1;
-        let continues = state.recorder.as_ref().zip(raw_args.arg(0)).is_some_and(|(recorder, reports)| {
+        let continues = state.recorder.as_ref().is_some_and(|recorder| {
             let has_inspector = state.inspector.is_some() || state.is_inspecting;
-            recorder.record(reports, self.effects) || (!has_inspector && state.report_count < REPORTS_MAX)
+            record(recorder, state, self.effects) || (!has_inspector && state.report_count < REPORTS_MAX)
         });
         HostResponse::Value(MontyObject::bool(continues))
-    }
-
-    pub(super) fn record_variable(&mut self, raw_args: &CallArgs) -> HostResponse {
-        if let (Some(name), Some(value)) = (raw_args.arg(0).and_then(|name| name.as_str()), raw_args.arg(1)) {
-            self.state.variables.push(name, value);
-        }
-        HostResponse::none()
     }
 
     pub(super) fn record_view(&mut self, raw_args: &CallArgs) -> HostResult {

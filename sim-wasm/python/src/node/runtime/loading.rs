@@ -21,9 +21,6 @@ impl NodeRuntime {
         self.state.is_unbuffered = program.is_unbuffered();
         self.state.locates_errors = program.locates_errors;
         self.feed(&PRELUDE, context)?;
-        if program.has_default_view {
-            self.feed(include_str!("../../prelude/default_view.py"), context)?;
-        }
         if let Some(recorder) = &program.recorder {
             self.feed(&recorder.tracer(), context)?;
         }
@@ -34,7 +31,7 @@ impl NodeRuntime {
             // The interpreter ends all coroutines with their source, so the last file has to keep the node running.
             self.feed(&(variables + &event_loop_setup()), context)?;
             earlier.iter().try_for_each(|text| self.run_file_to_end(text, context))?;
-            self.script_names.push(self.interpreter.next_script_name());
+            self.state.script_names.push(self.interpreter.next_script_name());
             self.feed(&format!("{last}{RUN_FOREVER}"), context)?;
         } else {
             texts.iter().try_for_each(|text| self.run_file_to_end(text, context))?;
@@ -48,9 +45,9 @@ impl NodeRuntime {
 
     fn run_file_to_end(&mut self, text: &str, context: &mut Context<'_>) -> Result<(), MontyException> {
         let name = self.interpreter.next_script_name();
-        self.script_names.push(name.clone());
+        self.state.script_names.push(name.clone());
         self.feed(text, context)?;
-        if let Some(last) = self.script_names.last_mut()
+        if let Some(last) = self.state.script_names.last_mut()
             && self.interpreter.next_script_name() == name
         {
             // An empty source doesn't use up its name, so the name belongs to the next source.
@@ -65,7 +62,7 @@ impl NodeRuntime {
     }
 }
 
-/// Defines the function that lists the program's variables for the inspector.
+/// Defines the function that lists the program's variables for the key of its state.
 fn variables_source(program: &NodeProgram) -> String {
     let mut source = String::from("def _sim_variables(_sim_record):\n    pass\n");
     for name in program.variables() {

@@ -2,6 +2,7 @@
 
 use super::NodeRuntime;
 use crate::debug::ReplayRecorder;
+use crate::program::NodeProgram;
 use engine::Context;
 use monty_types::MontyException;
 
@@ -9,6 +10,7 @@ impl NodeRuntime {
     /// Runs a handler, and records it if this is a replay of the debugger that asks for its event.
     pub fn recorded(
         &mut self,
+        program: &NodeProgram,
         context: &mut Context<'_>,
         handler: impl FnOnce(&mut Self, &mut Context<'_>) -> Result<(), MontyException>,
     ) -> Result<(), MontyException> {
@@ -20,8 +22,10 @@ impl NodeRuntime {
                 let result = handler(self, context).and_then(|()| self.inspect("trace", context));
                 let has_failed =
                     !self.state.failures.is_empty() || (result.is_err() && !self.state.has_exited);
-                if recorder.end(context.effects, has_failed) {
-                    recorder.add_variables(&self.variables(context));
+                if recorder.end(context.effects, has_failed)
+                    && let Some(node) = self.peek(program)
+                {
+                    recorder.add_variables(&node.snapshot());
                 }
                 result
             }

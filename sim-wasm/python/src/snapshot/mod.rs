@@ -1,0 +1,98 @@
+//! Copies a node's variables into a [`trace::Snapshot`]. Reading runs none of the node's code, and changes nothing.
+//!
+//! `reader` copies values in place, and `classes` tells it what a class does. `exported` copies a value that the
+//! interpreter has passed to the host. `data` turns a snapshot into plain data for another interpreter.
+
+mod classes;
+mod data;
+mod exported;
+mod reader;
+
+pub use data::{ObjectForm, scalar_node, to_plain_data};
+pub use exported::snapshot_of;
+pub use reader::SnapshotReader;
+
+use crate::own_files::peek_variable;
+use crate::program::NodeProgram;
+use monty::{PeekedKind, PeekedSession, PeekedValue};
+use rustc_hash::FxBuildHasher;
+use trace::{Snapshot, SnapshotWriter, Value};
+
+/// The variables and fields that a file of invariants or a condition reads.
+pub type WantedNames = indexmap::IndexSet<String, FxBuildHasher>;
+
+/// A live session reads its nodes after every handler, so it copies only collections with at most this many items.
+const BRIEF_ITEMS_MAX: usize = 8;
+const BRIEF_BYTES_MAX: usize = 400;
+const BRIEF_TEXT_BYTES_MAX: usize = 40;
+const BRIEF_NUMBER_MAX: f64 = 1e15;
+
+#[must_use]
+pub fn is_constant(name: &str) -> bool {
+    name.contains(char::is_uppercase) && !name.contains(char::is_lowercase)
+}
+
+/// A Python node that waits for its next input.
+#[derive(Clone, Copy)]
+pub struct PeekedNode<'a> {
+    pub program: &'a NodeProgram,
+    pub session: PeekedSession<'a>,
+    /// The interpreter's names for the program's files.
+    pub script_names: &'a [String],
+}
+
+impl<'a> PeekedNode<'a> {
+    fn variables(self) -> impl Iterator<Item = (&'a str, PeekedValue<'a>)> {
+        let names = self.program.variables().into_iter();
+        names.filter_map(move |name| Some((name, peek_variable(&self.session, name)?)))
+    }
+
+    /// Copies all top-level variables.
+    pub fn snapshot(self) -> Snapshot {
+        SnapshotReader::variables(self.script_names, self.variables())
+    }
+
+    /// Writes the variables with these names as fields. An object gets only these fields too, unless it is data.
+    pub fn write_named(
+        self,
+        writer: &mut SnapshotWriter,
+        names: &WantedNames,
+        is_taken: impl Fn(&str) -> bool,
+    ) {
+        let mut reader = SnapshotReader::new(writer, self.script_names, Some(names));
+        for name in names.iter().filter(|name| !is_taken(name)) {
+            let full_name = self.program.full_names.get(name).unwrap_or(name);
+            if let Some(value) = peek_variable(&self.session, full_name) {
+                reader.field(name, value);
+            }
+        }
+    }
+
+    /// Returns the short variables as a view, unless the program has a view of its own.
+    pub fn default_view(self) -> Option<Value> {
+        let own_view = self.session.global("_sim_node")?.get("_view")?;
+        let is_shown = |name: &str| {
+            name != protocol::PICTURE_FIELD
+                && name.rsplit('.').next().is_some_and(|last| last.starts_with(char::is_lowercase))
+        };
+        let shown = self.variables().filter(|(name, _)| is_shown(name));
+        let fields = shown.filter_map(|(name, value)| Some((name.to_owned(), self.brief(name, value)?)));
+        matches!(own_view.kind(), PeekedKind::None).then(|| Value::Map(fields.collect()))
+    }
+
+    fn brief(self, name: &str, value: PeekedValue<'a>) -> Option<Value> {
+        if let Some(size) = value.size().filter(|size| *size > BRIEF_ITEMS_MAX) {
+            return Some(Value::Text(trace::size_text(size, matches!(value.kind(), PeekedKind::Dict))));
+        }
+        let copy = SnapshotReader::bounded(self.script_names, value, BRIEF_BYTES_MAX);
+        if let Some(summary) = copy.root().collection_summary(name) {
+            return Some(Value::Text(summary.badge_text()));
+        }
+        copy.root().to_json().filter(|value| match value {
+            Value::Text(text) => text.len() <= BRIEF_TEXT_BYTES_MAX,
+            Value::Int(number) => (*number as f64).abs() < BRIEF_NUMBER_MAX,
+            Value::Float(number) => number.abs() < BRIEF_NUMBER_MAX,
+            _ => true,
+        })
+    }
+}
