@@ -1,8 +1,8 @@
-//! Parses scenarios and programs, and keeps the last result of each. Parsing takes up to a third of a run, and the next
+//! Parses scenarios, programs and picture functions, and keeps the last result of each. Parsing takes up to a third of a run, and the next
 //! run nearly always has the same sources.
 
-use protocol::{GivenFile, TaskSpec};
-use python::{NodeProgram, Scenarios};
+use protocol::{GivenFile, PictureSpec, TaskSpec};
+use python::{NodeProgram, PictureProgram, Scenarios};
 use std::cell::RefCell;
 use std::sync::Mutex;
 use trace::Diagnostic;
@@ -16,6 +16,7 @@ pub type NotedProgram = (NodeProgram, Vec<Diagnostic>);
 thread_local! {
     static LAST_SCENARIOS: RefCell<Option<(ScenarioTexts, Scenarios)>> = const { RefCell::new(None) };
     static LAST_PROGRAM: RefCell<Option<(ProgramTexts, NotedProgram)>> = const { RefCell::new(None) };
+    static LAST_PICTURE: RefCell<Option<(PictureSpec, PictureProgram)>> = const { RefCell::new(None) };
 }
 
 /// The threads of one Run take the scenarios from the thread that has listed them.
@@ -44,11 +45,16 @@ pub fn parse_program(spec: &TaskSpec, source: &str) -> Result<NotedProgram, Diag
     LAST_PROGRAM.with_borrow_mut(|last| reuse(last, sources, parse))
 }
 
-fn reuse<S: PartialEq, T: Clone>(
+/// Each action of a viewer starts the picture function again.
+pub fn parse_picture(spec: &PictureSpec) -> Result<PictureProgram, String> {
+    LAST_PICTURE.with_borrow_mut(|last| reuse(last, spec.clone(), || PictureProgram::parse(spec)))
+}
+
+fn reuse<S: PartialEq, T: Clone, E>(
     last: &mut Option<(S, T)>,
     sources: S,
-    parse: impl FnOnce() -> Result<T, Diagnostic>,
-) -> Result<T, Diagnostic> {
+    parse: impl FnOnce() -> Result<T, E>,
+) -> Result<T, E> {
     let parsed = match last.take() {
         Some((known, parsed)) if known == sources => parsed,
         _ => parse()?,

@@ -3,6 +3,7 @@
 //! A picture is a plain [`Value`] (see `docs/drawing.md`), and no part of the trace. The task's function runs in an
 //! interpreter of its own, which is a [`PictureFunction`].
 
+use crate::parsing::parse_picture;
 use crate::planned_run::PlannedRun;
 use crate::prepared::PreparedTask;
 use crate::stale::StaleProcesses;
@@ -88,7 +89,7 @@ impl PictureSampler {
             exact: options.exact.to_vec(),
             budget: options.frames * VALUES_PER_FRAME,
             events: events.max(1),
-            function: options.spec.map(PictureFunction::new),
+            function: options.spec.map(|spec| parse_picture(spec).and_then(PictureFunction::start)),
             reads_views: match program.spec.submission {
                 Submission::Node => program.source.contains(PICTURE_FIELD),
                 Submission::FaultSchedule => {

@@ -49,8 +49,8 @@ pub use api::{ApiEntry, ApiPage, DIRECTOR_PAGE, Export, FAULT_SCHEDULE, NODE, NO
 pub use code_statements::{CodeStatement, code_statements};
 pub use debug::{ConditionError, FlowRecorder, LineRecorder, NodeCondition, RecordingScope, RunFlow};
 pub use director::{
-    LibraryNodes, PictureFunction, ProgramProvider, ProvidedProgram, ScenarioDeclaration, ScenarioKind,
-    Scenarios, ScriptDirector, TraceOracle, outcome_of,
+    LibraryNodes, PictureFunction, PictureProgram, ProgramProvider, ProvidedProgram, ScenarioDeclaration,
+    ScenarioKind, Scenarios, ScriptDirector, TraceOracle, outcome_of,
 };
 pub use explain::is_missing_feature;
 pub use invariants::Invariants;

@@ -36,17 +36,31 @@ pub struct PictureFunction {
     pub copied: usize,
 }
 
-impl PictureFunction {
+/// The parsed files of a picture function.
+#[derive(Debug, Clone)]
+pub struct PictureProgram {
+    files: ScenarioFiles,
+    /// The names that the function can read.
+    words: BTreeSet<String>,
+}
+
+impl PictureProgram {
     /// Fails with a message for the task's author.
-    pub fn new(spec: &PictureSpec) -> Result<Self, String> {
+    pub fn parse(spec: &PictureSpec) -> Result<Self, String> {
         let (module, function) =
             spec.name.split_once('.').ok_or_else(|| format!("{:?} is not `module.function`", spec.name))?;
         let main =
             format!("from lib.{module} import {function}\n_sim_picture_functions.append({function})\n");
         let files = ScenarioFiles::parse(&main, &spec.library).map_err(|error| error.message)?;
+        Ok(Self { files, words: names::reachable_words(function, &spec.library) })
+    }
+}
+
+impl PictureFunction {
+    /// Fails with a message for the task's author.
+    pub fn start(PictureProgram { files, words }: PictureProgram) -> Result<Self, String> {
         let (mut interpreter, mut host) = (Interpreter::new(0, SCENARIO_LIMIT), PictureHost::default());
         load(&files, &mut interpreter, &mut host).map_err(|exception| exception.summary())?;
-        let words = names::reachable_words(function, &spec.library);
         Ok(Self {
             interpreter,
             waiting: host.waiting,
