@@ -208,8 +208,8 @@ def revalidations(run: Run) -> dict:
             elif call["response_lost"] is not None:
                 rows[name]["origin sends"] = {"label": "lost", "tone": "faded"}
         rows[name].update({"path": op["request"]["path"], "client gets": page(op["response"])})
-        if loss(run, op):
-            rows[name]["client gets"] = {"label": "nothing", "tone": "faded"}
+        if reason := loss(run, op):
+            rows[name]["client gets"] = {"label": reason, "tone": "faded"}
     columns = ["path", "n1 asks", "origin sends", "client gets"]
     return {"kind": "table", "title": "Requests through the cache", "rows": rows, "notes": notes, "columns": columns}
 

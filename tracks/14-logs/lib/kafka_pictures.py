@@ -42,8 +42,8 @@ def batches(run: Run) -> list[dict]:
     for op in operations(run, "produce", 5):
         note = f"offset {result(op, 'offset')}" if is_ok(op) else "refused" if op["response"] else "…"
         tone = None if is_ok(op) else "marked" if op["response"] else "dashed"
-        if loss(run, op):
-            note, tone = "no response", "faded"
+        if reason := loss(run, op):
+            note, tone = reason, "faded"
         responses.append({"label": f"seq {op['request']['sequence']}", "note": note, "tone": tone})
     return [offset_logs("Stored records", rows, {}), strip("Last batches", responses, 5)]
 

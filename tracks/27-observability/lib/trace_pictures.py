@@ -95,8 +95,8 @@ def export_queue(run: Run) -> list[dict | str]:
         queue.append({"label": span.get("order"), "tone": "bad" if index >= most else "dashed" if span.get("order") in sending else None})
     waits = []
     for number, order in numbered(run, "order", 6):
-        if loss(run, order):
-            waits.append({"label": number, "note": "no response", "tone": "faded"})
+        if reason := loss(run, order):
+            waits.append({"label": number, "note": reason, "tone": "faded"})
             continue
         ms = end_of(run, order) - order["start"]
         waits.append({"label": number, "note": f"{ms:.0f} ms", "tone": "bad" if ms >= 1 else None})
