@@ -159,3 +159,10 @@ fn rafts_invariants_dont_accuse_a_log_that_is_a_class() {
         report.diagnostics
     );
 }
+
+#[test]
+fn a_collection_from_an_earlier_step_is_the_same_copy_until_it_changes() {
+    let invariant = "kept = [[1, 2]]\n@invariant\ndef f(node):\n    kept.append(node.journal.entries)\n    \
+        assert len(kept) < 3 or node.id != 'n1', f'{kept[0] is kept[1]} {kept[-1] is node.journal.entries}'";
+    assert_eq!(super::message(VALUES, invariant), "False True");
+}

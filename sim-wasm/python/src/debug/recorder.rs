@@ -147,7 +147,10 @@ impl LineRecorder {
             if handler.recorded.is_cut {
                 return false;
             }
-            let mark = Mark::read(report, script_names).expect("the tracer writes only marks");
+            // A program can put anything into the tracer's list.
+            let Some(mark) = Mark::read(report, script_names).filter(|mark| mark.site < sites.len()) else {
+                continue;
+            };
             handler.add(mark, sites, effects, matches!(scope, RecordingScope::Handlers(_)));
         }
         true

@@ -5,7 +5,7 @@
 from copy import copy as _sim_shallow_copy
 
 # The program that reads the copies may give these names to its own variables.
-_sim_type, _sim_tuple, _sim_list, _sim_hash, _sim_sorted = type, tuple, list, hash, sorted
+_sim_type, _sim_tuple, _sim_list, _sim_dict, _sim_hash, _sim_sorted = type, tuple, list, dict, hash, sorted
 _sim_hasattr, _sim_getattr, _sim_setattr = hasattr, getattr, setattr
 _sim_SCALARS, _sim_MUTABLES = (str, int, float, bool), (list, dict, set)
 _sim_REPLACE, _sim_OBJECT, _sim_LIST, _sim_DICT, _sim_SET = range(5)
@@ -79,16 +79,16 @@ def _sim_noun(copy: Any) -> str:
     return "a reference back to an outer object" if text == "…" else f"`{text}`"
 
 
-def _sim_has_equal_fields(one: Any, other: Any) -> bool:
-    shared = [name for name in one._sim_about[1] if name in other._sim_about[1]]
-    return [_sim_getattr(one, name, None) for name in shared] == [_sim_getattr(other, name, None) for name in shared]
+def _sim_shared_fields(one: Any, other: Any) -> list:
+    """Returns the values in `one` of the fields that both copies have."""
+    return [_sim_getattr(one, name, None) for name in _sim_sorted(one._sim_about[1]) if name in other._sim_about[1]]
 
 
 def _sim_equals(one: Any, other: Any) -> Any:
     if one is other or other is None or _sim_is_copying:
         return one is other
     rule = one._sim_rule
-    if rule != "opaque" and _sim_type(one) is _sim_type(other) and _sim_has_equal_fields(one, other):
+    if rule != "opaque" and _sim_type(one) is _sim_type(other) and _sim_shared_fields(one, other) == _sim_shared_fields(other, one):
         node, names, is_partial, place, _ = one._sim_about
         other_node, other_names, is_other_partial, other_place, _ = other._sim_about
         if rule == "identity" and node == other_node:
@@ -121,22 +121,37 @@ def _sim_text_of(copy: Any) -> str:
 
 
 def _sim_is(one: Any, other: Any) -> bool:
-    """One object of a node can have several copies."""
+    """One object of a node can have several copies. A copy from an earlier step is only ever itself."""
     if one is other or one is None or other is None:
         return one is other
-    rule, other_rule = _sim_getattr(one, "_sim_rule", None), _sim_getattr(other, "_sim_rule", None)
-    if "opaque" not in (rule, other_rule):
+    rules = [_sim_getattr(value, "_sim_rule", None) for value in (one, other)]
+    if "opaque" not in rules:
         if _sim_type(one) is not _sim_type(other):
             return False
-        if rule == "member" or (rule is None and _sim_type(one) in _sim_SCALARS):
+        if rules[0] == "member" or _sim_type(one) in _sim_SCALARS:
             return one == other
-        if rule is None and (_sim_type(one) not in _sim_MUTABLES or one != other):
+        if rules[0]:
+            may_be_same = f"{_sim_shared_fields(one, other)}" == f"{_sim_shared_fields(other, one)}"
+        else:
+            may_be_same = _sim_type(one) in _sim_MUTABLES and f"{one}" == f"{other}"
+        if not may_be_same:
             return False
-        if rule is not None and (one._sim_about[0] != other._sim_about[0] or not _sim_has_equal_fields(one, other)):
-            return False
-        if rule == "identity":
-            return one == other
-    return _sim_cannot_tell("these two are the same object")
+    for node in _sim_copies.values():
+        if _sim_holds(node, one) and _sim_holds(node, other):
+            return one == other if rules == ["identity", "identity"] else _sim_cannot_tell("these two are the same object")
+    return False
+
+
+def _sim_holds(value: Any, wanted: Any) -> bool:
+    if value is wanted:
+        return True
+    if _sim_hasattr(value, "_sim_about"):
+        parts = _sim_shared_fields(value, value)
+    elif _sim_hasattr(value, "_fields") or _sim_type(value) in (*_sim_MUTABLES, _sim_tuple):
+        parts = [*value, *value.values()] if _sim_type(value) is _sim_dict else value
+    else:
+        return False
+    return True in [_sim_holds(part, wanted) for part in parts]
 
 
 def _sim_changeable(owner: Any) -> Any:

@@ -4,7 +4,7 @@ use super::NodeMirror;
 use super::patch::{CopyClasses, PatchWriter};
 use crate::interpreter::{Host, HostResponse, Interpreter};
 use monty_types::unstable::{MontyNode, into_graph_parts};
-use monty_types::{CallArgs, MontyException, MontyObject};
+use monty_types::{CallArgs, ExcType, MontyException, MontyObject};
 use trace::Value;
 
 const HOST_CALLS_MAX: u32 = 10_000;
@@ -59,7 +59,14 @@ impl<R: MirrorReader> MirrorInterpreter<R> {
                 Ok(update) => return self.resume(update),
                 Err(missing) => {
                     self.resume(missing.definition())?;
-                    let class = self.host.defined.take().expect("the program has defined the class");
+                    // A file of invariants can call the host by itself, and so take this request.
+                    let misuse = || {
+                        MontyException::new(
+                            ExcType::RuntimeError,
+                            Some("an invariant can't act or wait".to_owned()),
+                        )
+                    };
+                    let class = self.host.defined.take().ok_or_else(misuse)?;
                     self.classes.insert(missing, class);
                 }
             }

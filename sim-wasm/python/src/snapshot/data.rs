@@ -82,11 +82,18 @@ impl DataWriter {
         self.graph.push(node)
     }
 
-    /// A key must be hashable, so an object becomes its text.
+    /// A key must be hashable, so an object becomes its text. So does any nested key for a picture, which makes labels of keys.
     fn key(&mut self, key: SnapshotValue<'_>) -> NodeId {
+        let is_flat =
+            key.shape() == ValueShape::Tuple && key.items().all(|item| scalar_node(item.shape()).is_some());
+        let is_copied = is_flat || self.form == ObjectForm::Text;
         let node = match key.shape() {
-            ValueShape::Tuple => MontyNode::Tuple(key.items().map(|item| self.key(item)).collect()),
-            ValueShape::Set => MontyNode::FrozenSet(key.items().map(|item| self.key(item)).collect()),
+            ValueShape::Tuple if is_copied => {
+                MontyNode::Tuple(key.items().map(|item| self.key(item)).collect())
+            }
+            ValueShape::Set if is_copied => {
+                MontyNode::FrozenSet(key.items().map(|item| self.key(item)).collect())
+            }
             shape => scalar_node(shape).unwrap_or_else(|| MontyNode::String(key.show(KEY_CHARS))),
         };
         self.graph.push(node)

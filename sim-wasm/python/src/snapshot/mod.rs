@@ -21,9 +21,8 @@ use trace::{Snapshot, SnapshotWriter, Value};
 /// The variables and fields that a file of invariants or a condition reads.
 pub type WantedNames = indexmap::IndexSet<String, FxBuildHasher>;
 
-/// A live session reads its nodes after every handler, so it copies only collections with at most this many items.
+/// A live session reads its nodes after every handler, so it copies only collections with at most this many short items.
 const BRIEF_ITEMS_MAX: usize = 8;
-const BRIEF_BYTES_MAX: usize = 400;
 const BRIEF_TEXT_BYTES_MAX: usize = 40;
 const BRIEF_NUMBER_MAX: f64 = 1e15;
 
@@ -81,18 +80,27 @@ impl<'a> PeekedNode<'a> {
     }
 
     fn brief(self, name: &str, value: PeekedValue<'a>) -> Option<Value> {
-        if let Some(size) = value.size().filter(|size| *size > BRIEF_ITEMS_MAX) {
-            return Some(Value::Text(trace::size_text(size, matches!(value.kind(), PeekedKind::Dict))));
+        let copy = || SnapshotReader::bounded(self.script_names, value, usize::MAX);
+        let Some(size) = value.size() else { return is_short(value).then(|| copy().root().to_json())? };
+        let mut is_small = size <= BRIEF_ITEMS_MAX;
+        if is_small {
+            value.for_each_item(|item| is_small &= is_short(item));
         }
-        let copy = SnapshotReader::bounded(self.script_names, value, BRIEF_BYTES_MAX);
-        if let Some(summary) = copy.root().collection_summary(name) {
-            return Some(Value::Text(summary.badge_text()));
-        }
-        copy.root().to_json().filter(|value| match value {
-            Value::Text(text) => text.len() <= BRIEF_TEXT_BYTES_MAX,
-            Value::Int(number) => (*number as f64).abs() < BRIEF_NUMBER_MAX,
-            Value::Float(number) => number.abs() < BRIEF_NUMBER_MAX,
-            _ => true,
-        })
+        let text = if is_small {
+            copy().root().collection_summary(name)?.badge_text()
+        } else {
+            trace::size_text(size, matches!(value.kind(), PeekedKind::Dict))
+        };
+        Some(Value::Text(text))
+    }
+}
+
+fn is_short(value: PeekedValue<'_>) -> bool {
+    match value.kind() {
+        PeekedKind::None | PeekedKind::Bool(_) => true,
+        PeekedKind::Int(number) => (number as f64).abs() < BRIEF_NUMBER_MAX,
+        PeekedKind::Float(number) => number.abs() < BRIEF_NUMBER_MAX,
+        PeekedKind::Str(text) => text.len() <= BRIEF_TEXT_BYTES_MAX,
+        _ => false,
     }
 }

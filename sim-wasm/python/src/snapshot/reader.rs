@@ -7,7 +7,7 @@ use monty::{PeekedClass, PeekedKind, PeekedValue};
 use rustc_hash::FxBuildHasher;
 use std::hash::BuildHasher as _;
 use std::rc::Rc;
-use trace::{ObjectHeader, ObjectKind, Snapshot, SnapshotWriter, Value, ValueShape};
+use trace::{ObjectHeader, ObjectKind, Snapshot, SnapshotWriter, Value, ValueShape, show_text};
 
 const MESSAGE_CHARS: usize = 200;
 /// The fields in which a queue and a mailbox keep their items. They are shown without a name, as in `mailbox([1])`.
@@ -159,13 +159,13 @@ impl<'a, 'v> SnapshotReader<'a, 'v> {
         let (traits, mut fields) = (self.traits(class), fields_of(value));
         let find = |wanted: &str| fields.iter().find(|(name, _)| *name == wanted).map(|(_, field)| *field);
         let (content, message) = (find("_sim_data").or_else(|| find("_sim_buffer")), find("_sim_message"));
-        let is_member = find("_name_").is_some();
+        let is_member = ["_name_", "name", "value"].into_iter().all(|name| find(name).is_some());
         let reads_like_content = self.names.is_none() || !traits.has_own_reading;
         fields.retain(|(name, _)| !name.starts_with("_sim_") && !(is_member && name.starts_with('_')));
         let kind = match (content, message) {
             (Some(_), _) if is_member && reads_like_content => ObjectKind::ValueMember,
             (None, _) if is_member => ObjectKind::Member,
-            (Some(content), _) if reads_like_content => return self.value(content, reach),
+            (Some(content), _) if reads_like_content => return self.content(value, content, reach),
             (Some(_), _) => ObjectKind::OwnEquality,
             (None, Some(message)) => return self.exception(class, message),
             (None, None) => traits.kind(fields.iter().map(|(name, _)| *name)),
@@ -190,9 +190,19 @@ impl<'a, 'v> SnapshotReader<'a, 'v> {
         self.object(value, header, &fields, &traits.named_members, reach);
     }
 
+    fn content(&mut self, owner: PeekedValue<'v>, content: PeekedValue<'v>, reach: FieldReach) {
+        self.ancestors.push(owner.address());
+        self.value(content, reach);
+        self.ancestors.pop();
+    }
+
     fn exception(&mut self, class: PeekedClass<'v>, message: PeekedValue<'v>) {
-        let message = SnapshotReader::bounded(self.script_names, message, MESSAGE_CHARS);
-        self.writer.opaque(&format!("{}({})", class.name(), message.root().show(MESSAGE_CHARS)));
+        let text = if let PeekedKind::Str(text) = message.kind() {
+            show_text(text, MESSAGE_CHARS)
+        } else {
+            "…".to_owned()
+        };
+        self.writer.opaque(&format!("{}({text})", class.name()));
     }
 
     /// The fields of a future or a lock lead to the whole event loop.
