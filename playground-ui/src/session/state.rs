@@ -24,6 +24,8 @@ const LOOKAHEAD: Time = Time::from_ms(250);
 const SCENARIO_LOOKAHEAD: Time = Time::from_ms(1_250);
 /// The known part of the run, and with it the slider, grows by this much at a time.
 const STRIDE: Time = Time::from_ms(1_000);
+/// A command that waits can defer a few more. Beyond this many, the page would only freeze.
+const DEFERRED_COMMANDS_MAX: u32 = 1_000;
 
 pub struct SessionState {
     pub run: LiveRun,
@@ -189,7 +191,12 @@ impl SessionState {
 
     /// Moves the player to its destination if that is known by now, and performs the commands that waited.
     pub(super) fn settle(&mut self) {
-        loop {
+        for round in 0.. {
+            assert!(
+                round < DEFERRED_COMMANDS_MAX,
+                "a command defers itself without end: {:?}",
+                self.deferred
+            );
             self.restore_report();
             self.steps.forget_outcome();
             let arrival = self.destination.and_then(|destination| self.locate(destination));

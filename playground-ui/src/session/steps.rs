@@ -154,6 +154,8 @@ impl SessionState {
                 self.destination = Some(SeekGoal::AfterSteps(index + 1));
                 self.player.pause();
             }
+            // The command may have waited behind an action that has left the steps, so there is no next one.
+            (_, StepPhase::OffScript | StepPhase::Slider(_)) => {}
             (index, _) => {
                 self.steps.is_result_read = true;
                 self.set_scene()?;

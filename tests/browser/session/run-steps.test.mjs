@@ -1,10 +1,12 @@
 // Tests that the run of a task explains itself: its steps, its marks, and what it says about a viewer's faults.
 
 import { assertAccessible } from "../support/accessibility.mjs";
+import { workerDelays } from "../support/delays.mjs";
+import { openTask, run } from "../support/course.mjs";
 import { labelProblems, runPicture } from "../support/drawing.mjs";
 import { FRAME_MS, MOVING, advance, takeOverFrames } from "../support/frames.mjs";
 import { expect, test } from "../support/harness.mjs";
-import { SMALL_LAPTOP, button, clock, keys, link, openSession, part, playStep, says, seek, settled } from "../support/session.mjs";
+import { SMALL_LAPTOP, button, clock, keys, link, node, openSession, part, playStep, says, seek, settled } from "../support/session.mjs";
 
 const COLUMN = { viewport: { width: 680, height: 600 } };
 const embed = (task, programs = "solution") => `#/${task}?program=${programs}&view=embed`;
@@ -111,3 +113,24 @@ test("a stop at a figure of a crash shows that node as down", async ({ page, ope
   await expect(runPicture(page)).toContainText("n1 is down");
   await says(page, "stage", "crashed");
 }, COLUMN);
+
+test("going on with the steps while an action is still under way leaves the page working", async ({ page, open }) => {
+  const workers = await workerDelays(page);
+  await openSession({ page, open }, "#/06-elections/fencing-token?program=solution");
+  await workers.holdAll();
+  await keys(page, "1", "c", "PageDown");
+  await workers.release();
+  await page.locator("[data-phase=off-script]").waitFor();
+  await part(page, "proceed").click();
+  await page.locator("[data-phase=ready]").waitFor();
+});
+
+test("on a task's page, the warning about a fault leaves the details of a node in view", async ({ page, open }) => {
+  await openTask(page, open, "05-counters/lost-update");
+  await run(page);
+  await keys(page, "1", "l", "2");
+  await says(page, "session-problem", "No scenario of this task");
+  await node(page, "n1").click();
+  await button(page, "Close the details").click();
+  await expect(page.locator(".cluster-frame > .details")).toHaveCount(0);
+}, SMALL_LAPTOP);
