@@ -157,7 +157,9 @@ pub(super) fn field_values(body: &Value) -> String {
         let is_subject = *name == kind || SUBJECT_FIELDS.contains(&name.as_str());
         let says_little = matches!(value, Value::Null | Value::Map(_))
             || [Value::List(Vec::new()), Value::text("")].contains(value);
-        if words.is_empty() || is_subject || !says_little {
+        // The type already names a map that is too long to show.
+        let repeats_type = *name == kind && field_words(name, value, is_subject) == kind;
+        if !repeats_type && (words.is_empty() || is_subject || !says_little) {
             words += match (previous, name.as_str()) {
                 ("", _) => "",
                 ("key", "value") => "=",
@@ -202,6 +204,7 @@ mod tests {
         assert_eq!(label(r#"{"key": "x", "value": 2}"#), "x=2");
         assert_eq!(label(r#"{"value": {"n1": 2}}"#), "{n1: 2}");
         assert_eq!(label(r#"{"value": {"city": "Lisbon", "name": "Ada"}}"#), "value");
+        assert_eq!(label(r#"{"type": "topology", "topology": {"n1": ["n2"], "n2": ["n1"]}}"#), "");
     }
 
     #[test]

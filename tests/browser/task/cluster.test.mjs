@@ -44,7 +44,7 @@ test("the cluster and the table share the selected event", async ({ page, open }
   const stage = await watch({ page, open }, FLOOD, "solution");
   for (const key of ["Home", "ArrowRight", "ArrowRight"]) await stage.press(key);
   await painted(page);
-  await waitForCaption(page, "c1 sends “topology” (…) to n2.");
+  await waitForCaption(page, "c1 sends “topology” to n2.");
   await showTab(page, "Events");
   await expect(page.locator(".event.is-selected .event-description")).toContainText("c1 → n2: topology");
   await page.locator(".event-description", { hasText: "c1 → n3" }).first().click();

@@ -19,7 +19,7 @@ test("a failed run shows which bytes were synced, and which the crash took", asy
 test("Raft's logs are drawn once, and the buttons lead from crash to crash", async ({ page, open }) => {
   await openTask(page, open, "07-consensus/persistent-log");
   await run(page);
-  await says(page, "run-picture", /Logs and their files.*(n\d) memory.*\1 file/s);
+  for (const row of ["n1 memory", "n1 file", "n2 memory", "n2 file"]) await says(page, "run-picture", row);
   await expect(page.locator(".stage .log-cell")).toHaveCount(0);
   await showTab(page, "Disk");
   await says(page, "disk-view", "Crash 3 of 3: n3");
