@@ -21,7 +21,7 @@ class Log:
 class Shifted(list):
     def __len__(self): return 10
 class Notes(list):
-    pass
+    def entries(self): return []
 class Plain:
     def __init__(self, value): self._value = value
 class Entry:
@@ -41,6 +41,7 @@ class Point:
 class Version:
     major: int
     minor: int
+    def __post_init__(self): pass
 @dataclass
 class Job:
     rank: int
@@ -70,7 +71,7 @@ def add(msg):
     reply(msg, {"type": "add_ok"})
 "#;
 
-const ANSWERED: [&str; 24] = [
+const ANSWERED: [&str; 26] = [
     "len(node.journal.entries)",
     "node.journal.limit",
     "hasattr(node.journal, 'last')",
@@ -78,7 +79,9 @@ const ANSWERED: [&str; 24] = [
     "type(node.journal).__name__",
     "len(node.notes)",
     "len(node.waiters)",
+    "node.plains[0] == node.plains[1]",
     "node.plains[0] == node.plains[2]",
+    "len(set(node.plains))",
     "node.plains[0] == node.again[0]",
     "node.plains[0] is node.again[0]",
     "node.plains[0] is not (node.plains[2])",
@@ -97,14 +100,13 @@ const ANSWERED: [&str; 24] = [
     "node.head.next is None",
 ];
 
-const REFUSED: [&str; 16] = [
+const REFUSED: [&str; 15] = [
     "len(node.journal)",
     "1 in node.journal",
     "list(node.journal)",
     "bool(node.journal)",
     "getattr(node.journal, 'last', 5)",
     "len(node.shifted)",
-    "node.plains[0] == node.plains[1]",
     "node.entries['a'] == node.entries['b']",
     "node.old < node.new",
     "node.head.next.prev == node.head",
@@ -165,4 +167,20 @@ fn a_collection_from_an_earlier_step_is_the_same_copy_until_it_changes() {
     let invariant = "kept = [[1, 2]]\n@invariant\ndef f(node):\n    kept.append(node.journal.entries)\n    \
         assert len(kept) < 3 or node.id != 'n1', f'{kept[0] is kept[1]} {kept[-1] is node.journal.entries}'";
     assert_eq!(super::message(VALUES, invariant), "False True");
+}
+
+#[test]
+fn rafts_invariants_take_a_tuple_in_an_entry_for_a_list() {
+    let program = "from sim import node, reply\nfrom dataclasses import dataclass\n@dataclass\nclass Entry:\n    op: object\n\
+        log = [Entry((1, 2) if node.id == 'n1' else [1, 2])]\n\
+        @node.on('add')\ndef add(msg): reply(msg, {'type': 'add_ok'})\n";
+    let raft = "from sim import raft_invariants\n\
+        raft_invariants(term=lambda n: 1, is_leader=lambda n: False, log=lambda n: n.log, entry_term=lambda entry: 1)";
+    let report = run(program, raft, "few");
+    assert!(
+        report.held_invariants.names.iter().any(|name| name == "log_matching"),
+        "{:?}",
+        report.broken_invariant
+    );
+    assert!(run(&program.replace("[1, 2]", "[1, 3]"), raft, "few").broken_invariant.is_some());
 }

@@ -10,6 +10,8 @@ def _sim_is_same(one: Any, other: Any) -> bool:
         return True
     if isinstance(one, (list, tuple)) and isinstance(other, (list, tuple)):
         return len(one) == len(other) and all([_sim_is_same(a, b) for a, b in zip(one, other)])
+    if type(one) is type(other) and hasattr(one, "_sim_about"):
+        return _sim_is_same(_sim_shared_fields(one, other), _sim_shared_fields(other, one))
     if isinstance(one, dict) and isinstance(other, dict):
         by_text = {str(key): value for key, value in other.items()}
         return len(one) == len(other) and all([_sim_is_same(value, by_text.get(str(key), ...)) for key, value in one.items()])

@@ -76,7 +76,7 @@ def _sim_noun(copy: Any) -> str:
     text = copy._sim_about[4]
     if copy._sim_rule != "opaque":
         return f"this `{text}`"
-    return "a reference back to an outer object" if text == "…" else f"`{text}`"
+    return "a part that is nested too deeply to copy" if text == "…" else f"`{text}`"
 
 
 def _sim_shared_fields(one: Any, other: Any) -> list:
@@ -92,10 +92,10 @@ def _sim_equals(one: Any, other: Any) -> Any:
         node, names, is_partial, place, _ = one._sim_about
         other_node, other_names, is_other_partial, other_place, _ = other._sim_about
         if rule == "identity" and node == other_node:
-            is_sure = (names, place) == (other_names, other_place)
-        else:
-            is_sure = not is_partial and not is_other_partial and _sim_sorted(names) == _sim_sorted(other_names)
-        if is_sure:
+            if names == other_names:
+                # Equal objects that a node has at the same time differ. One from an earlier step is known only by its fields.
+                return place == other_place or not _sim_are_together(one, other)
+        elif not is_partial and not is_other_partial and _sim_sorted(names) == _sim_sorted(other_names):
             return True
     elif rule not in ("own", "opaque"):
         return NotImplemented
@@ -136,10 +136,14 @@ def _sim_is(one: Any, other: Any) -> bool:
             may_be_same = _sim_type(one) in _sim_MUTABLES and f"{one}" == f"{other}"
         if not may_be_same:
             return False
-    for node in _sim_copies.values():
-        if _sim_holds(node, one) and _sim_holds(node, other):
-            return one == other if rules == ["identity", "identity"] else _sim_cannot_tell("these two are the same object")
-    return False
+    if not _sim_are_together(one, other):
+        return False
+    return one == other if rules == ["identity", "identity"] else _sim_cannot_tell("these two are the same object")
+
+
+def _sim_are_together(one: Any, other: Any) -> bool:
+    """Returns whether both are parts of one node's latest copy."""
+    return True in [_sim_holds(node, one) and _sim_holds(node, other) for node in _sim_copies.values()]
 
 
 def _sim_holds(value: Any, wanted: Any) -> bool:

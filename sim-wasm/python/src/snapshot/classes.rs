@@ -6,22 +6,32 @@ use trace::ObjectKind;
 
 const ORDERS: [&str; 4] = ["__lt__", "__le__", "__gt__", "__ge__"];
 /// A subclass of `list` or the like can define these methods, and still read like its base.
-const WRITERS: [&str; 8] =
-    ["__init__", "__new__", "__repr__", "__str__", "__hash__", "__setitem__", "__delitem__", "__missing__"];
+const WRITERS: [&str; 9] = [
+    "__init__",
+    "__post_init__",
+    "__new__",
+    "__repr__",
+    "__str__",
+    "__hash__",
+    "__setitem__",
+    "__delitem__",
+    "__missing__",
+];
+/// The copy of such a subclass has the base's version of these methods.
+const READERS: [&str; 6] = ["get", "items", "keys", "values", "index", "count"];
 
 #[derive(Default)]
 pub struct ClassTraits<'v> {
     /// Netsplit's library defines the class, and not the program.
     pub is_library: bool,
     pub has_own_truth: bool,
-    /// The program has replaced an operator, or a method that an invariant calls.
+    /// The program has replaced an operator, or a method of the base that an invariant calls.
     pub has_own_reading: bool,
     /// The methods, properties and class variables whose names an invariant uses. `None` stands for `__getattr__`.
     pub named_members: Vec<(&'v str, Option<PeekedValue<'v>>)>,
     has_equality: bool,
     has_own_equality: bool,
     has_order: bool,
-    has_own_order: bool,
     /// The fields that the methods of a dataclass compare.
     compared_fields: Option<Vec<&'v str>>,
 }
@@ -37,7 +47,7 @@ impl<'v> ClassTraits<'v> {
                 traits.add_special(name, member, is_own());
                 has_getattr |= name == "__getattr__";
             } else if names.is_some_and(|names| names.contains(name)) {
-                traits.has_own_reading |= is_own();
+                traits.has_own_reading |= READERS.contains(&name) && is_own();
                 traits.named_members.push((name, Some(member)));
             }
         }
@@ -58,10 +68,7 @@ impl<'v> ClassTraits<'v> {
                 self.has_own_equality |= is_own;
             }
             "__dataclass_fields__" => self.compared_fields = Some(compared_fields(member)),
-            _ if ORDERS.contains(&name) => {
-                self.has_order = true;
-                self.has_own_order |= is_own;
-            }
+            _ if ORDERS.contains(&name) => self.has_order = true,
             _ => {}
         }
     }
@@ -77,7 +84,7 @@ impl<'v> ClassTraits<'v> {
             _ if !self.has_equality => ObjectKind::Plain,
             None if self.is_library => ObjectKind::Record,
             Some(compared) if !self.has_own_equality && fields.eq(compared.iter().copied()) => {
-                let is_ordered = self.has_order && !self.has_own_order && !self.has_own_reading;
+                let is_ordered = self.has_order && !self.has_own_reading;
                 if is_ordered { ObjectKind::OrderedRecord } else { ObjectKind::Record }
             }
             _ => ObjectKind::OwnEquality,

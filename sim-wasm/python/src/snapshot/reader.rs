@@ -10,7 +10,7 @@ use std::rc::Rc;
 use trace::{ObjectHeader, ObjectKind, Snapshot, SnapshotWriter, Value, ValueShape, show_text};
 
 const MESSAGE_CHARS: usize = 200;
-/// The fields in which a queue and a mailbox keep their items. They are shown without a name, as in `mailbox([1])`.
+/// The fields in which a queue and a mailbox keep their items.
 const QUEUE_FIELDS: [&str; 2] = ["_queue", "_values"];
 
 /// How much of an object is copied, if only some names are wanted.
@@ -170,16 +170,10 @@ impl<'a, 'v> SnapshotReader<'a, 'v> {
             (None, Some(message)) => return self.exception(class, message),
             (None, None) => traits.kind(fields.iter().map(|(name, _)| *name)),
         };
-        let is_data = is_member || traits.is_dataclass() || kind == ObjectKind::Record;
-        let reach = if is_data || self.names.is_none() { FieldReach::Deep } else { reach };
+        let is_whole = is_member || traits.is_dataclass() || kind == ObjectKind::Record;
+        let reach = if is_whole || self.names.is_none() { FieldReach::Deep } else { reach };
         let field_count = fields.len();
         fields.retain(|(name, field)| self.is_copied(name, *field, kind, reach));
-        if kind == ObjectKind::Machinery && self.names.is_none() {
-            fields
-                .iter_mut()
-                .filter(|(name, _)| QUEUE_FIELDS.contains(name))
-                .for_each(|(name, _)| *name = "");
-        }
         let prelude_name = class.name().strip_prefix("_Sim").map(str::to_lowercase);
         let header = ObjectHeader {
             class: prelude_name.as_deref().unwrap_or(class.name()),
@@ -236,9 +230,7 @@ impl<'a, 'v> SnapshotReader<'a, 'v> {
             class_members.iter().filter(|(name, _)| fields.iter().all(|(own, _)| own != name))
         {
             self.writer.text(name);
-            match member.filter(|member| {
-                !matches!(member.kind(), PeekedKind::Code | PeekedKind::Instance(_) | PeekedKind::Other)
-            }) {
+            match member.filter(|member| is_data(*member)) {
                 Some(variable) => self.value(variable, reach),
                 None => self.empty_object("", ObjectKind::Computed),
             }
@@ -258,6 +250,11 @@ impl<'a, 'v> SnapshotReader<'a, 'v> {
             }) as u32
         });
     }
+}
+
+/// A member of a class that is an object may be a property.
+fn is_data(member: PeekedValue<'_>) -> bool {
+    !matches!(member.kind(), PeekedKind::Code | PeekedKind::Instance(_) | PeekedKind::Other)
 }
 
 fn fields_of(value: PeekedValue<'_>) -> ObjectFields<'_> {

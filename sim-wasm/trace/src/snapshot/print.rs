@@ -137,7 +137,9 @@ impl SnapshotValue<'_> {
         let fields = Vec::from_iter(self.fields());
         let shown = join([&format!("{class}("), ")"], fields.len(), chars, &|index, chars| {
             let (name, value) = fields[index];
-            let label = if name.is_empty() { String::new() } else { format!("{name}=") };
+            // The items of a queue need no name, as in `mailbox([1])`.
+            let is_queue = kind == ObjectKind::Machinery && value.shape() == ValueShape::List;
+            let label = if is_queue { String::new() } else { format!("{name}=") };
             ShownValue::entry(format!("{name:?}"), label, value.show_nested(chars, depth + 1))
         });
         // If no line of the program sets a field, the debugger can't say why it has its value.
