@@ -16,6 +16,15 @@ const wrappedLines = (page) =>
     return [...content.querySelectorAll(".cm-line")].filter((line) => line.offsetHeight > rowHeight * 1.5).length;
   });
 
+const columnWidth = (page) =>
+  code(page).evaluate((content) => {
+    const ruler = document.body.appendChild(Object.assign(document.createElement("span"), { textContent: "#".repeat(100) }));
+    Object.assign(ruler.style, { position: "absolute", font: getComputedStyle(content).font });
+    const { width } = ruler.getBoundingClientRect();
+    ruler.remove();
+    return width / 100;
+  });
+
 function expectColumns(page, ...names) {
   const shown = () => page.locator(".column > .pane:visible").evaluateAll((panes) => panes.map((pane) => pane.parentElement.dataset.column));
   return expect.poll(shown).toEqual(names);
@@ -53,8 +62,8 @@ for (const [width, height] of [[1366, 650], [1920, 1080]]) {
   test(`${width}x${height} show 22 lines of 72 columns, before and after a Run`, async ({ page, open }) => {
     await openTask(page, open, tasks[0]);
     await page.evaluate(() => document.fonts.ready);
-    // Here Chromium rounds a column from 8.4 to 8 px, and hides the scroll bar of 15 px. Line numbers have three digits.
-    const line = `${"#".repeat(Math.ceil((72 * 8.4 + 15) / 8))}\n`;
+    // Here Chromium hides the scroll bar of 15 px, and may round a column from 8.4 to 8 px. Line numbers have three digits.
+    const line = `${"#".repeat(Math.ceil((72 * 8.4 + 15) / (await columnWidth(page))))}\n`;
     await setProgram(page, `${line.repeat(22)}${"# wraps ".repeat(30)}\n${line.repeat(100)}`);
     for (const beside of ["lesson", "stage"]) {
       if (beside === "stage") await run(page);
