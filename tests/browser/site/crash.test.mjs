@@ -3,6 +3,7 @@
 import { assertAccessible } from "../support/accessibility.mjs";
 import { fromMenu, openTask, program, setProgram } from "../support/course.mjs";
 import { workerDelays } from "../support/delays.mjs";
+import { takeOverFrames } from "../support/frames.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { LAPTOP, RAFT, button, keys, link, openSession, part, says } from "../support/session.mjs";
 import { ECHO } from "../support/work.mjs";
@@ -83,6 +84,8 @@ test("a right program passes although the computer sleeps during its Run", async
   await addWorkerScript(context, sleepNowAndThen);
   const workers = await workerDelays(page);
   await page.clock.install();
+  // The IDs of this clock's frames don't fit into 32 bits, so the app couldn't cancel one.
+  await page.addInitScript(takeOverFrames);
   await openTask(page, open, ECHO);
   await setProgram(page, program(ECHO, "solution"));
   await page.locator("[data-scenario]").first().waitFor({ state: "attached" });
