@@ -35,7 +35,8 @@ function takesFocus(element) {
     element.tabIndex = -1;
   }
   element.focus({ preventScroll: true });
-  return element.getRootNode().activeElement === element;
+  // The app may pass the focus on to a better place inside.
+  return element.contains(element.getRootNode().activeElement);
 }
 
 function successors([control, ...ancestors]) {

@@ -6,6 +6,7 @@ use crate::components::{InMenu, MenuGroup, standing_icon};
 use crate::editor::EditorHandle;
 use crate::state::{Column, Screen, Standing, WorkbenchAction};
 use crate::strings::task::columns as texts;
+use gloo::events::EventListener;
 use yew::prelude::*;
 
 /// The names for `task-layout.css`.
@@ -87,15 +88,28 @@ pub fn use_visible_focus(panes: &Panes<'_>) {
     let (state, editor) = (&panes.controller.state, panes.editor.clone());
     let focused = find_in_page("#app .column :focus");
     let entries = use_mut_ref(|| 0);
+    // A hidden control loses the focus a frame before another one gets it.
+    let last_focused = use_mut_ref(|| None);
+    if find_in_page("#app :focus").is_some() {
+        last_focused.replace(focused.clone());
+    }
     use_effect_with((state.workbench, state.run_view.tab), move |(bench, _)| {
-        let is_gone = |element: web_sys::Element| element.get_bounding_client_rect().height() == 0.0;
-        let is_lost = focused.is_some_and(is_gone) && find_in_page(":focus").is_none_or(is_gone);
+        let is_gone = |element: &web_sys::Element| element.get_bounding_client_rect().height() == 0.0;
+        let is_lost =
+            focused.as_ref().is_some_and(is_gone) && find_in_page(":focus").as_ref().is_none_or(is_gone);
         let is_asked = entries.replace(bench.entries) != bench.entries;
         // `www/browser/focus.js` can come first, and knows no better place than the whole page.
-        let is_on_page = find_in_page(".task-layout:focus").is_some();
-        if is_asked || is_lost || is_on_page {
-            focus_column(bench.current, &editor);
+        let is_on_page = || find_in_page(".task-layout:focus").is_some();
+        let current = bench.current;
+        if is_asked || is_lost || is_on_page() {
+            focus_column(current, &editor);
         }
+        // It can also come after this effect.
+        let left = last_focused.borrow().as_ref().and_then(column_of).filter(|column| *column != current);
+        let layout = find_in_page(".task-layout").filter(|_| left.is_some());
+        let listener = layout
+            .map(|layout| EventListener::once(&layout, "focus", move |_| focus_column(current, &editor)));
+        move || drop(listener)
     });
 }
 
