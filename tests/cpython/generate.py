@@ -3,6 +3,7 @@
 usage: generate.py COUNT [WORD]
 
 Each `*_programs.py` beside this file gives COUNT programs, and so does `combined`, which joins one program of each.
+Every program also comes with other names for its variables.
 `sim-wasm/judge/tests/python_language/random_programs.rs` runs them in a node.
 """
 
@@ -29,6 +30,12 @@ def combined(rng: random.Random) -> str:
     return "".join([part[0] + "\n" for part in parts] + files)
 
 
+def with_other_names(program: str, rng: random.Random) -> str:
+    parts = FILE_MARKER.split(program)
+    main, *others = importlib.import_module("renaming").renamed(parts[0::2], rng)
+    return main + "".join(f"# file: {name}\n{text}" for name, text in zip(parts[1::2], others))
+
+
 def printed_by_cpython(program: str) -> list[str]:
     parts = ["main.py", *FILE_MARKER.split(program)]
     with tempfile.TemporaryDirectory() as folder:
@@ -45,4 +52,5 @@ def printed_by_cpython(program: str) -> list[str]:
 for kind, generator in (GENERATORS | {"combined": combined}).items():
     for seed in range(int(sys.argv[1])) if "".join(sys.argv[2:]) in kind else ():
         text = generator(random.Random(seed))
-        print(json.dumps({"name": f"{kind} {seed}", "program": text, "printed": printed_by_cpython(text)}))
+        for name, program in [(kind, text), (f"renamed {kind}", with_other_names(text, random.Random(seed)))]:
+            print(json.dumps({"name": f"{name} {seed}", "program": program, "printed": printed_by_cpython(program)}))

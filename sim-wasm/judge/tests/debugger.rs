@@ -150,6 +150,20 @@ fn a_wait_ends_the_handler_and_the_next_one_resumes_the_line() {
 }
 
 #[test]
+fn a_generator_has_its_lines_between_those_of_its_reader() {
+    let source = "def halves(n):\n    yield n // 2\n    yield n\nasync def add(delta):\n    for part in halves(delta): pass\n    return sorted(halves(8))\n";
+    let handlers = DebuggedRun::new(source).handlers();
+    let steps = own_steps(&handlers[0]);
+    let lines: Vec<_> = steps.iter().map(|step| step.split(' ').next().unwrap()).collect();
+    assert_eq!(
+        lines,
+        ["4", "1", "2", "5", "5", "2", "3", "5", "5", "3", "6", "1", "2", "3", "6"],
+        "{steps:?}"
+    );
+    assert_eq!([&steps[3], &steps[11]], ["5 Whole part = 1", "1 Whole n = 8"]);
+}
+
+#[test]
 fn an_exception_belongs_to_the_line_that_raised_it() {
     let handlers =
         DebuggedRun::new("async def add(delta):\n    known = {}\n    known[delta] += 1\n").handlers();

@@ -9,16 +9,16 @@ const SCENARIOS: &str = include_str!("invariants/scenarios.py");
 const HUNT: &str = "hunt_few";
 
 /// CPython can do all of these.
-const REFUSED: [&str; 17] = [
+const REFUSED: [&str; 16] = [
     "import threading, time; threading.Thread(target=time.sleep, args=[1]).start()",
     "import time; time.sleep(1)",
     "import queue; queue.Queue().get(timeout=1)",
     "import fractions",
-    "from contextlib import contextmanager",
+    "from contextlib import asynccontextmanager",
     "import sys; sys.getrecursionlimit()",
     "'{a}'.format_map({'a': 1})",
     "memoryview(b'a')",
-    "import re; re.sub('a', lambda found: 'b', 'a')",
+    "import re; re.subn('a', 'b', 'a')",
     "import logging; logging.basicConfig(filename='log')",
     "open('data', 'w')",
     "down = lambda n: n and down(n - 1); down(500)",
@@ -26,7 +26,6 @@ const REFUSED: [&str; 17] = [
     "send('n2', {'type': 'big', 'value': [0] * 30_000})",
     "send('n2', {'type': 'big', 'value': 'x' * 300_000})",
     "import functools; send('n2', functools.reduce(lambda inner, _: {'type': 'deep', 'in': inner}, range(99), {}))",
-    "import collections; collections.defaultdict(lambda: now())[1]",
 ];
 
 const RESPOND: &str = "reply(msg, {'type': 'add_ok'})";

@@ -1,7 +1,7 @@
 //! Binds the `crypto` crate to Python, for both nodes and scenarios.
 
 use crate::arguments::Arguments;
-use crate::interpreter::PyError;
+use crate::host::PyError;
 use crypto::CryptoError;
 use monty_types::{ExcType, MontyObject};
 use trace::Time;

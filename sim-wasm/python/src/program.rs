@@ -9,6 +9,7 @@
 
 use crate::api::NODE;
 use crate::debug::ReplayRecorder;
+use crate::explain::{ProgramKinds, notes_on_differences};
 use crate::given_code::{is_self_contained, omission_note};
 use crate::hidden_state::may_hide_state;
 use crate::imports::Imports;
@@ -173,7 +174,8 @@ impl ParsedFiles<'_> {
         let awaited = awaitable_names(self.modules.iter().map(|module| module.body.as_slice()), &local_names);
         let features =
             ProgramFeatures::find_in_node(&self.sources.iter().map(|source| source.text).collect::<Vec<_>>());
-        let facts = ProgramFacts::of(self.modules, features).with_given(self.sources);
+        let facts = ProgramFacts::of(self.modules, features);
+        let kinds = ProgramKinds::of(self.modules);
         let module_count = self.own.module_count();
         let shared_facts = facts.for_namespace(&self.modules[module_count..]);
         let with_edits = imports.into_iter().enumerate().map(|(index, imports)| {
@@ -190,6 +192,7 @@ impl ParsedFiles<'_> {
                 let overridden = self.overridden_functions(index, replaced);
                 PythonScript::with_edits(source, module, &shared_facts, imports, edits, &overridden)
             };
+            script.notes = notes_on_differences(source, module, &kinds);
             if source.file.is_none() {
                 self.own.finish(index.min(module_count), &mut script, shared_facts.globals())?;
             }

@@ -1,6 +1,7 @@
 //! The limits of an interpreter on computing, memory and recursion. None of them depends on other work on the machine,
 //! except the clock, which is only a last guard.
 
+use crate::error::PythonError;
 use metering::{ExceededLimit, InstructionLimit, ResourceTracker};
 use monty::ReplStartError;
 use monty_types::{ExcType, MontyException, ResourceLimits};
@@ -79,12 +80,12 @@ fn scaled_tracker(limits: ResourceLimits, limit: InstructionLimit) -> ResourceTr
 }
 
 /// Returns the exception that has ended a program. The interpreter's own doesn't say which limit was reached.
-pub fn final_exception(failure: ReplStartError) -> MontyException {
+pub fn final_exception(failure: ReplStartError) -> PythonError {
     let message = match failure.repl.tracker().exceeded() {
-        None => return failure.error,
+        None => return PythonError::from(failure.error).with_own_class(failure.repl.failed_class.clone()),
         Some(ExceededLimit::Instructions) => TOO_MANY_INSTRUCTIONS,
         Some(ExceededLimit::Clock) => TOO_SLOW,
     };
     let traceback = failure.error.traceback().to_vec();
-    MontyException::with_traceback(ExcType::TimeoutError, Some(message.to_owned()), traceback)
+    MontyException::with_traceback(ExcType::TimeoutError, Some(message.to_owned()), traceback).into()
 }

@@ -56,3 +56,17 @@ pub fn for_each_expression(body: &[Stmt], mut visit: impl FnMut(&Expr)) {
         false
     });
 }
+
+/// Returns `b` for `b`, `a.b` and `a.b[c]`.
+pub fn last_name(expr: &Expr) -> Option<&str> {
+    match expr {
+        Expr::Name(name) => Some(&name.id),
+        Expr::Attribute(attribute) => Some(&attribute.attr),
+        Expr::Subscript(subscript) => last_name(&subscript.value),
+        _ => None,
+    }
+}
+
+/// Ends the top-level names of a scenario's files. It is a Unicode variation selector, which is invisible and valid in
+/// an identifier.
+pub const NAME_MARKER: char = '\u{E0100}';

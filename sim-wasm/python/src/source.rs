@@ -3,6 +3,7 @@
 //! files of a node's program.
 
 use crate::api::{self, Export};
+use crate::explain::{ProgramKinds, notes_on_differences};
 use crate::imports::Imports;
 use crate::outline::assigned_names;
 use crate::polyfill::{self, LibraryFiles, ProgramFacts, ProgramFeatures};
@@ -160,7 +161,8 @@ impl PythonScript {
             edits.append(&mut Workarounds::collect(source, &module.body, &awaitables));
         }
         let facts = ProgramFacts::of(std::slice::from_ref(&module), features);
-        Ok(Self::with_edits(source, &module, &facts, imports, edits, &[]))
+        let notes = notes_on_differences(source, &module, &ProgramKinds::of(std::slice::from_ref(&module)));
+        Ok(Self { notes, ..Self::with_edits(source, &module, &facts, imports, edits, &[]) })
     }
 
     /// Applies the edits and the polyfills to a source, and blanks out the `omitted` ranges.
@@ -175,13 +177,12 @@ impl PythonScript {
         let imported: BTreeSet<&str> = imports.names.iter().map(|(name, _)| name.as_str()).collect();
         let mut variables: Vec<String> = assigned_names(&module.body).into_iter().collect();
         variables.retain(|name| !imported.contains(name.as_str()));
-        let (polyfill_edits, notes) = polyfill::collect(source, module, facts);
-        edits.extend(polyfill_edits);
+        edits.extend(polyfill::collect(source, module, facts));
         let text = apply(source.text, blank_out(source.text, omitted, edits));
         Self {
             file: source.file.map(Into::into),
             polyfills: LibraryFiles::used_by(&without_comments(&text), facts),
-            notes,
+            notes: Vec::new(),
             text: text.into(),
             original: source.text.into(),
             variables,

@@ -53,15 +53,6 @@ fn an_import_over_several_lines_may_be_followed_by_a_statement() {
 }
 
 #[test]
-fn exception_arguments_are_converted_to_one_string() {
-    let text = |source| program(source).unwrap().text.to_string();
-    assert_eq!(text("raise KeyError(k)"), "raise KeyError(_sim_py_builtins.exception_text(k))");
-    assert_eq!(text("e = ValueError(x(2),)"), "e = ValueError(_sim_py_builtins.exception_text(x(2),))");
-    assert_eq!(text("raise ValueError(f'{k}')"), "raise ValueError(f'{k}')");
-    assert_eq!(text("raise KeyError()"), "raise KeyError()");
-}
-
-#[test]
 fn a_call_without_await_gets_a_warning() {
     let source = "from sim import sleep as nap\nasync def f():\n    nap(5)  # oh\n    await nap(5)\n    x = f()\n    f()\n";
     let text = program(source).unwrap().text.to_string();

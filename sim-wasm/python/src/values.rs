@@ -50,7 +50,7 @@ fn field<'a>(object: ObjectRef<'a>, name: &str) -> Option<ObjectRef<'a>> {
 
 /// Returns the built-in value behind an instance of a subclass of `dict`, `int` or the like, or else the object.
 pub fn unwrapped(object: ObjectRef<'_>) -> ObjectRef<'_> {
-    field(object, "_sim_data").unwrap_or(object)
+    field(object, "__value__").unwrap_or(object)
 }
 
 pub fn bytes_of<'a>(object: ObjectRef<'a>) -> Option<&'a [u8]> {

@@ -86,7 +86,7 @@ fn invalid_sources() -> Vec<(&'static str, String, &'static str)> {
 #[test]
 fn objects_that_pose_as_polyfills_can_be_inspected() {
     let program =
-        "class Odd: pass\na, b, c = Odd(), Odd(), Odd()\na._sim_data, b._sim_message, c._name_ = a, b, 'x'\n";
+        "class Odd: pass\na, b, c = Odd(), Odd(), Odd()\na.__value__, b._sim_message, c._name_ = a, b, 'x'\n";
     let program = protocol::failure::TaskProgram { spec: spec(SCENARIO), source: program.to_owned() };
     let run = RepeatedRun::planned(program, protocol::failure::RunPlan::whole("visit", 1));
     let nodes = judge::inspect(&run, 5).expect("the program loads");

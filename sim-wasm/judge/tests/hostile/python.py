@@ -221,9 +221,9 @@ _sim_next = 5
 del send
 send("n2", {})
 
-#### a generator
-#> does not have yield
-def numbers():
+#### an async generator
+#> does not have async generators
+async def numbers():
     yield 1
 
 #### a class with a metaclass

@@ -37,6 +37,8 @@ def choose(term, down: set[str], key):
     names = [name for name in alive]
     owner = names[key % len(names)]  # note: order of a set
     digest = ",".join(alive)  # note: order of a set
+    while down:
+        names.append(down.pop())  # note: order of a set
     for name in down:  # note: order of a set
         return name
 "#,
@@ -72,69 +74,6 @@ def first_key(table, row):
     return list(table.keys())[0], row[1].pop()
 def shadow(alive):
     return alive.pop()
-"#,
-    );
-}
-
-#[test]
-fn depending_on_an_eager_iterator_gets_a_note() {
-    assert_notes(
-        r#"
-PEERS = (name for name in "ab")
-def ask(peer):
-    send(peer, {})
-@node.on("other")
-async def other(msg):
-    size = len(filter(None, msg))  # note: only loop over
-    reply(msg, {"keys": map(str, msg)})  # note: only loop over
-    rows = zip(msg, msg)
-    if rows:  # note: only loop over
-        pass
-    values = (value for value in msg)
-    total = sum(values)
-    largest = max(values)  # note: starts again
-    for peer in PEERS:  # note: starts again
-        pass
-    keys = (key for key in msg)
-    msg.clear()
-    left = list(keys)  # note: changes before it ends
-    for index, item in enumerate(left):  # note: changes before it ends
-        left.append(item)
-    map(ask, left)  # note: runs for all items
-    for result in (ask(peer) for peer in left):  # note: runs for all items
-        break
-    return all(await rpc(peer, {}) for peer in left)  # note: asynchronous generator
-"#,
-    );
-}
-
-#[test]
-fn harmless_uses_of_an_iterator_get_no_note() {
-    assert_notes(
-        r#"
-def double(value):
-    parts = []
-    parts.append(value)
-    return parts * 2
-def work(items, flag):
-    values = (item for item in items)
-    if flag:
-        return sum(values)
-    values = filter(None, values)
-    for index, item in enumerate(items):
-        items[index] = item
-        if item:
-            items.pop(index)
-            break
-    for item in reversed(items):
-        items.remove(item)
-    for doubled in map(double, items):
-        pairs = zip(doubled, items)
-        if dict(pairs):
-            break
-    rest = map(double, items)
-    first, second = next(rest), next(rest)
-    return min(values) if flag else max(values), list(map(double, items))[0]
 "#,
     );
 }
@@ -236,19 +175,6 @@ def work(name, msg):
     label = f"{ {1: msg}[1].size = }"  # note: without Netsplit's additions
     label = f"{msg.size=}"
     return eval(name)  # note: without Netsplit's additions
-"#,
-    );
-}
-
-#[test]
-fn an_iterator_that_cannot_be_lazy_gets_a_note() {
-    assert_notes(
-        r#"
-def work(batches, seen):
-    seen.extend(value for value in batches[0] if value not in seen)  # note: all its items at once
-    for value in (value for batch in batches for value in batch if value not in seen):  # note: all its items at once
-        seen.append(value)
-    return (send(peer, {}) for peer in seen)  # note: all its items at once
 "#,
     );
 }

@@ -238,3 +238,24 @@ print(describe(True), describe(1), describe("a"))
 #> ["{'a': {'c': 'xxxxxxxxx'},", " 'b': [1, (2,)]}"]
 #> 1$ 2c $d 16 True
 #> bool int other
+
+## the rarer ways to name a type, replace a part and test a failure
+import re, unittest
+from collections import OrderedDict
+from datetime import datetime
+class Cases(unittest.TestCase):
+    @unittest.skip("later")
+    def test_skipped(self):
+        pass
+def tagged():
+    pass
+setattr(tagged, "kind", 1)
+print("a".__class__.__name__, tagged.kind, datetime(2020, 1, 2).replace(2021).year, OrderedDict(a=1, b=2) == OrderedDict(b=2, a=1))
+print(re.sub("[0-9]+", lambda found: str(int(found[0]) + 1), "a1 b9"), re.compile("a").sub(lambda found: "b", "aa", count=1))
+case = Cases("test_skipped")
+with case.subTest(step=1), case.assertRaisesRegex(ValueError, "literal"):
+    int("x")
+print(attempt(lambda: case.assertCountEqual([1, 2, 1], [1, 1, 2])), attempt(lambda: case.assertMultiLineEqual("a", "b")), attempt(case.test_skipped))
+#> str 1 2021 False
+#> a2 b10 ba
+#> None AssertionError SkipTest

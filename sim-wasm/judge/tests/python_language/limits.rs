@@ -29,10 +29,10 @@ fn calls_nest_about_200_deep() {
 }
 
 #[test]
-fn calls_that_python_makes_nest_12_deep() {
-    assert_passes(LINKED_LIST, "assert repr(Link(12)).count('Link') == 12");
+fn calls_that_python_makes_nest_100_deep() {
+    assert_passes(LINKED_LIST, "assert repr(Link(95)).count('Link') == 95");
     assert_passes(LINKED_LIST, "assert Link(90) == Link(90)");
-    assert_too_deep("repr(Link(13))", "only 12 deep");
+    assert_too_deep("repr(Link(101))", "only 100 deep");
 }
 
 /// The interpreter allows only 30 levels if it is compiled with debug assertions.

@@ -1,10 +1,10 @@
-//! Runs the test cases of the published interpreter on the patched one.
+//! Runs the test cases of the published interpreter, and those of our patches, on the patched one.
 //!
 //! A case ends without an error, or with the one that it names. Cases that need the functions, files or settings of monty's own
 //! test runner are left out, because that runner isn't published.
 
-use metering::{CompileOptions, PrintWriter, ResourceLimits};
-use monty::MontyRun;
+use metering::{CompileOptions, ResourceLimits};
+use monty::{MontyRun, PrintWriter};
 use std::path::Path;
 
 const NEEDS_RUNNER: [&str; 6] = [
@@ -16,8 +16,16 @@ const NEEDS_RUNNER: [&str; 6] = [
     "sys.setrecursionlimit(",
 ];
 
-/// These cases need the names of Unicode characters, which we leave out.
-const KNOWN_FAILURES: [&str; 2] = ["str__methods.py", "unicodedata__core.py"];
+const KNOWN_FAILURES: [&str; 5] = [
+    // These cases need the names of Unicode characters, which we leave out.
+    "str__methods.py",
+    "unicodedata__core.py",
+    // This one asserts that a generator expression is a list.
+    "iter__generator_expr_type.py",
+    // These assert that 30 nested calls are too many.
+    "functools__partial.py",
+    "refcount__partial_recursion_cleanup.py",
+];
 
 /// The tracebacks in the cases are for this limit.
 const RECURSION_MAX: usize = 50;
@@ -39,10 +47,10 @@ fn problem(name: &str, source: &str) -> Option<String> {
     (expected.trim() != actual.trim()).then(|| format!("{name}: expected {expected}, but got {actual}\n"))
 }
 
-fn assert_cases_pass() {
+fn assert_cases_pass(folder: &Path, count_min: usize) {
     let mut problems = String::new();
     let mut count = 0;
-    for entry in Path::new(monty::PUBLISHED_FOLDER).join("test_cases").read_dir().unwrap() {
+    for entry in folder.read_dir().unwrap() {
         let path = entry.unwrap().path();
         let name = path.file_name().unwrap().to_str().unwrap();
         let source = std::fs::read_to_string(&path).unwrap();
@@ -56,12 +64,18 @@ fn assert_cases_pass() {
             _ => {}
         }
     }
-    assert!(count > 600 && problems.is_empty(), "of {count} cases:\n{problems}");
+    assert!(count >= count_min && problems.is_empty(), "of {count} cases:\n{problems}");
 }
 
 #[test]
 #[ignore = "slow: ./dev test --all runs it"]
 fn the_patched_interpreter_passes_the_published_cases() {
     let deep_stack = std::thread::Builder::new().stack_size(256 * 1024 * 1024);
-    deep_stack.spawn(assert_cases_pass).unwrap().join().unwrap();
+    let folder = Path::new(monty::PUBLISHED_FOLDER).join("test_cases");
+    deep_stack.spawn(move || assert_cases_pass(&folder, 600)).unwrap().join().unwrap();
+}
+
+#[test]
+fn each_patch_passes_its_cases() {
+    assert_cases_pass(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../monty/cases"), 12);
 }

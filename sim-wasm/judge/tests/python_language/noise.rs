@@ -1,7 +1,7 @@
-//! Adds comments and unused functions to a program. They name everything that the edits of `python::polyfill` look for.
+//! Adds comments, unused functions and unused classes to a program. They use features that could mislead a rewrite.
 
 use rand::Rng;
-use rand::seq::SliceRandom as _;
+use rand::seq::{IteratorRandom as _, SliceRandom as _};
 
 const UNUSED_BODIES: [&str; 22] = [
     "class Unused:\n  def __iadd__(self, a): pass\n  def __imul__(self, a): pass\n  def __ior__(self, a): pass",
@@ -33,6 +33,8 @@ pub fn with_noise(program: &str, rng: &mut impl Rng) -> String {
     for index in 0..3 {
         let body = UNUSED_BODIES.choose(rng).unwrap();
         noisy += &format!("def unused_{index}(unused):\n {body}\n");
+        let class = UNUSED_BODIES.iter().filter(|body| body.starts_with("class ")).choose(rng).unwrap();
+        noisy += &format!("{class}\n");
     }
     let mut quote_count = 0;
     for line in program.lines() {

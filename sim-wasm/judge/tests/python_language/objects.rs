@@ -112,8 +112,6 @@ fn an_uncaught_exception_has_its_own_name_and_line() {
 #[test]
 fn what_classes_cannot_do_gets_a_note() {
     for (body, difference) in [
-        ("match [Heir()]:\n    case [Base()]: pass", "doesn't match its subclasses"),
-        ("match Heir():\n    case Base(time=1): pass", "can't read a property"),
         ("Heir().__class__ = Base", "doesn't change the class"),
         ("fields = Heir().__dict__\nfields['a'] = 1", "is a copy"),
         (

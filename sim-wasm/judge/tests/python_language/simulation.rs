@@ -154,7 +154,7 @@ fn errors_point_at_the_learners_line() {
 #[test]
 fn the_differences_in_the_manual_still_hold() {
     let body = r#"
-assert list({3, 1, 2}) == [3, 1, 2] and type(zip()) is list and repr({1: 0, 1.0: 0}) == '{1.0: 0}'
+assert list({3, 1, 2}) == [3, 1, 2] and repr({1: 0, 1.0: 0}) == '{1.0: 0}'
 "#;
     let report = run(&program("", body), "go");
     let has_only_notes =

@@ -25,6 +25,38 @@ async def read():
 }
 
 #[test]
+fn a_value_is_followed_through_generators() {
+    let mut run = QuestionedRun::new(
+        r#"state = {}
+def parts(number):
+    try:
+        doubled = number * 2
+        yield "a", doubled
+        yield "b", 0
+    finally:
+        send("n1", {"type": "closed"})
+def passed_on(number):
+    yield from parts(number)
+def only(number):
+    yield number
+@node.on("closed")
+def closed(msg): pass
+async def add(value):
+    for key, item in passed_on(value):
+        state[key] = item
+        break
+    state["c"] = next(only(value))
+async def read():
+    return state
+"#,
+    );
+    let expected = ["Set state[key] = item", r#"Copied yield "a", doubled"#, "Computed doubled = number * 2"];
+    assert_eq!(trail(&run.why(&["\"a\""])), expected);
+    let expected = [r#"Set state["c"] = next(only(value))"#, "Copied yield number"];
+    assert_eq!(trail(&run.why(&["\"c\""])), [&expected, &FROM_CLIENT[..]].concat());
+}
+
+#[test]
 fn a_value_is_followed_through_a_log_in_another_file_and_a_restart() {
     let mut run = QuestionedRun::new(
         r#"import wal

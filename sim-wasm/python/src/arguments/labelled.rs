@@ -5,7 +5,7 @@
 
 use super::Arguments;
 use super::typed::parse_duration;
-use crate::interpreter::PyError;
+use crate::host::PyError;
 use crate::values::{bytes_of, data_of, describe_value};
 use monty_types::unstable::{MontyNode, node};
 use monty_types::{CallArgs, ExcType, ObjectRef};

@@ -10,7 +10,7 @@ pub use labelled::{duration_of, integer_at};
 pub use signature::PySignature;
 
 use crate::api::aliases::canonical_keyword;
-use crate::interpreter::PyError;
+use crate::host::PyError;
 use monty_types::{CallArgs, ExcType, ObjectRef};
 use std::fmt::Display;
 use trace::Value;

@@ -2,7 +2,7 @@
 //! gives `None` for a missing argument.
 
 use super::Arguments;
-use crate::interpreter::PyError;
+use crate::host::PyError;
 use crate::values::{describe_value, from_python};
 use engine::{Bandwidth, Latency, Limits, Probability};
 use monty_types::ObjectRef;

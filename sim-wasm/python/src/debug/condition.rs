@@ -1,7 +1,9 @@
 //! Evaluates a Python expression on copies of the nodes' variables. It has an interpreter of its own, so it can't
 //! change a node.
 
-use crate::interpreter::{HostResponse, Interpreter};
+use crate::error::PythonError;
+use crate::host::HostResponse;
+use crate::interpreter::Interpreter;
 use crate::mirror::{MirrorInterpreter, MirrorReader, NodeMirror};
 use crate::resource_limits::LEARNER_LIMIT;
 use crate::rewrite::{TextEdit, apply, insert};
@@ -9,7 +11,7 @@ use crate::scan::words_of;
 use crate::snapshot::WantedNames;
 use crate::source::SourceText;
 use engine::{ProcessState, World};
-use monty_types::{CallArgs, MontyException, ObjectRef};
+use monty_types::{CallArgs, ObjectRef};
 use protocol::debug::CONDITION_CHARS_MAX;
 use ruff_python_ast::helpers::any_over_expr;
 use ruff_python_ast::visitor::{Visitor, walk_expr};
@@ -82,7 +84,7 @@ impl NodeCondition {
     }
 }
 
-fn message_of(exception: MontyException) -> String {
+fn message_of(exception: PythonError) -> String {
     match crate::explain::limit_explanation(&exception, "the condition") {
         Some((message, _)) => message,
         None => exception.message().map_or_else(|| exception.summary(), str::to_owned),

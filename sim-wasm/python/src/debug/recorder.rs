@@ -195,11 +195,7 @@ impl OpenHandler {
         let mut step = self.step(site, &mark, has_variables);
         if mark.kind != MarkKind::After {
             self.assign_effects(effects);
-            let completed =
-                self.recorded.steps.iter().rfind(|earlier| site.is_completion && earlier.place == site.place);
-            step.visit = completed
-                .map(|earlier| earlier.visit)
-                .unwrap_or_else(|| self.count_visit(&site.place, false));
+            step.visit = self.count_visit(&site.place, false);
         }
         match mark.kind {
             MarkKind::Before => {

@@ -7,7 +7,7 @@ use crate::program::NodeProgram;
 use crate::rewrite::{TextEdit, apply, insert, may_follow_semicolon};
 use crate::scan::{for_each_expression, line_before};
 use crate::source::PythonScript;
-use protocol::debug::{CodeLine, HANDLER_STEPS_MAX};
+use protocol::debug::CodeLine;
 use ruff_python_ast::helpers::{any_over_expr, is_docstring_stmt};
 use ruff_python_ast::visitor::{Visitor, walk_stmt};
 use ruff_python_ast::{Expr, Stmt, StmtFunctionDef, UnaryOp};
@@ -38,8 +38,6 @@ pub struct Site {
     pub place: CodeLine,
     pub code: String,
     pub shape: SiteShape,
-    /// See [`is_completion`].
-    pub is_completion: bool,
 }
 
 #[derive(Debug, Clone)]
@@ -72,9 +70,8 @@ pub fn instrument(program: &mut NodeProgram, only: Option<&CodeLine>) -> (Vec<Si
     let reader = |name: &String| format!("'{name}': lambda: {}", variable_expression(name));
     let readers: Vec<_> = variables.iter().map(reader).collect();
     let tracer = format!(
-        "{}\n_sim_marks_max = {}\n_sim_scopes = [{}]\n_sim_readers = {{{}}}\n",
+        "{}\n_sim_scopes = [{}]\n_sim_readers = {{{}}}\n",
         include_str!("tracer.py"),
-        2 * HANDLER_STEPS_MAX,
         scopes.join(","),
         readers.join(",")
     );
@@ -125,7 +122,7 @@ impl<'a> SiteFinder<'a> {
             self.scopes.len() - 1
         });
         let code = crate::explain::shorten_line(self.script.line(place.line));
-        self.sites.push(Site { place, code, shape, is_completion: is_completion(&self.script.text, stmt) });
+        self.sites.push(Site { place, code, shape });
         Some(SiteMarks { site: self.sites.len() - 1, scope })
     }
 
@@ -228,13 +225,6 @@ pub fn insert_before(edits: &mut Vec<TextEdit>, text: &str, stmt: &Stmt, stateme
     let indentation = line_before(text, stmt.start());
     let separator = if indentation.trim().is_empty() { format!("\r{indentation}") } else { ";".to_owned() };
     insert(edits, stmt.start(), format!("{statement}{separator}"));
-}
-
-/// Returns whether a polyfill has added this statement to carry out the assignment before it.
-pub fn is_completion(text: &str, stmt: &Stmt) -> bool {
-    ["_sim_py_attributes.commit(", "_sim_py_items.store("]
-        .iter()
-        .any(|call| text[stmt.range()].starts_with(call))
 }
 
 fn parameters(function: &StmtFunctionDef) -> impl Iterator<Item = String> {

@@ -19,22 +19,11 @@ def _sim_mark(site: int, kind: int, scope: int, frame: dict[str, Any]) -> int:
     _sim_mark_count += 1
     own = {name: frame[name] for name in local_names if name in frame}
     _sim_marks.append((site, kind, _sim_mark_count, own, shared))
-    _sim_tracing = _sim_flush_marks()
-    return _sim_mark_count
-
-
-# The host can't be called from a function that the interpreter itself calls, such as `key=`. Its reports wait here.
-def _sim_flush_marks() -> bool:
-    try:
-        continues = _sim_read_marks()
-    except _sim_BaseException:
-        return _sim_len(_sim_marks) < _sim_marks_max
+    _sim_tracing = _sim_read_marks()
     _sim_marks.clear()
-    return continues
+    return _sim_mark_count
 
 
 def _sim_start_tracing() -> None:
     global _sim_tracing
-    if _sim_marks:
-        _sim_flush_marks()
     _sim_tracing = True

@@ -2,7 +2,7 @@
 
 use super::host::{DirectorHost, required_text};
 use crate::arguments::Arguments;
-use crate::interpreter::{HostResponse, HostResult};
+use crate::host::{HostResponse, HostResult};
 use crate::values::view_from_python;
 use monty_types::{CallArgs, ExcType, MontyObject, ObjectRef};
 use std::sync::Arc;

@@ -4,7 +4,7 @@ use super::host::{DirectorHost, required_text};
 use super::mangling::demangle;
 use crate::api::keyword_for_setting;
 use crate::arguments::Arguments;
-use crate::interpreter::{HostResponse, HostResult, PyError};
+use crate::host::{HostResponse, HostResult, PyError};
 use crate::values::{to_display_value, to_python, view_from_python};
 use checkers::{
     Check, CheckError, Evidence, EvidenceKind, Finding, History, Location, MalformedEvidence, Record,

@@ -4,7 +4,7 @@ use super::host::{DirectorHost, event_to_python, time_to_python};
 use super::messages;
 use super::state::PendingWait;
 use crate::arguments::Arguments;
-use crate::interpreter::{HostResponse, HostResult, PyError};
+use crate::host::{HostResponse, HostResult, PyError};
 use crate::values::to_python;
 use monty_types::{CallArgs, ExcType, MontyObject};
 use std::collections::BTreeMap;

@@ -2,7 +2,7 @@
 
 use super::host::DirectorHost;
 use crate::arguments::Arguments;
-use crate::interpreter::{HostResponse, HostResult, PyError};
+use crate::host::{HostResponse, HostResult, PyError};
 use crate::node::NodeRules;
 use crate::values::from_python;
 use engine::{Process, World};

@@ -3,7 +3,7 @@
 use super::host::{DirectorHost, event_to_python, time_to_python};
 use super::queries::{dict, list_response};
 use crate::arguments::Arguments;
-use crate::interpreter::{HostResponse, HostResult};
+use crate::host::{HostResponse, HostResult};
 use engine::DataArrival;
 use monty_types::MontyObject;
 use trace::{EventKind, StreamEvent};

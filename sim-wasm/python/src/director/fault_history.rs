@@ -2,7 +2,7 @@
 
 use super::host::{DirectorHost, event_to_python, time_to_python};
 use super::queries::{dict, list_response};
-use crate::interpreter::HostResult;
+use crate::host::HostResult;
 use monty_types::MontyObject;
 use std::collections::BTreeMap;
 use trace::{Event, EventId, EventKind, FaultKind};

@@ -12,12 +12,14 @@ use super::script::explain_exception;
 use super::state::PendingWait;
 use crate::api::aliases::OLD_SCHEDULE_FUNCTION;
 use crate::arguments::Arguments;
+use crate::error::PythonError;
 use crate::explain;
-use crate::interpreter::{HostResponse, HostResult, Interpreter, PyError};
+use crate::host::{HostResponse, HostResult, PyError};
+use crate::interpreter::Interpreter;
 use crate::outline::Outline;
 use crate::resource_limits::LEARNER_LIMIT;
 use crate::source::PythonScript;
-use monty_types::{CallArgs, ExcType, MontyException, MontyObject};
+use monty_types::{CallArgs, ExcType, MontyObject};
 use trace::{Diagnostic, Origin, Time};
 
 /// An interpreter's own call IDs never grow large enough to set this bit.
@@ -191,7 +193,7 @@ pub fn start(
     script: &PythonScript,
     seed: u64,
     host: &mut DirectorHost<'_>,
-) -> Result<(Interpreter, String), (MontyException, String)> {
+) -> Result<(Interpreter, String), (PythonError, String)> {
     let mut interpreter = Interpreter::new(seed, LEARNER_LIMIT);
     let mut file = String::new();
     script.notes.iter().for_each(|note| host.world.diagnose(note.clone()));
@@ -207,7 +209,7 @@ pub fn start(
 }
 
 /// Explains the exception that ended a fault schedule to the learner.
-pub fn explain_schedule_error(exception: &MontyException, script: &PythonScript, file: &str) -> Diagnostic {
+pub fn explain_schedule_error(exception: &PythonError, script: &PythonScript, file: &str) -> Diagnostic {
     let message = exception.message().unwrap_or_default();
     let mut diagnostic = explain_exception(exception, &[(script, file)], crate::api::FAULT_SCHEDULE);
     // A schedule has the same limits as a handler, so it gets the same explanations.

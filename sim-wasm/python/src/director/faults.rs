@@ -3,7 +3,7 @@
 use super::host::DirectorHost;
 use super::queries::{dict, files_to_python};
 use crate::arguments::Arguments;
-use crate::interpreter::{HostResponse, HostResult, PyError};
+use crate::host::{HostResponse, HostResult, PyError};
 use crate::snapshot::{ObjectForm, to_plain_data};
 use crate::values::to_python;
 use engine::{ByzantineRules, CrashMode, Trigger, TriggerAction, World};

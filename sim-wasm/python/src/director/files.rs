@@ -5,10 +5,10 @@ use super::mangling::{self, FileNamespace, MissingName};
 use super::script::explain_exception;
 use super::unreadable::NearbyCode;
 use crate::api::DIRECTOR;
+use crate::error::PythonError;
 use crate::explain::shorten_line;
 use crate::polyfill::ProgramFeatures;
 use crate::source::{PythonScript, SourceText};
-use monty_types::MontyException;
 use std::collections::BTreeSet;
 use trace::{Diagnostic, Origin, Severity, TracebackFrame};
 
@@ -39,7 +39,7 @@ impl ScenarioFiles {
     }
 
     /// Returns a diagnostic whose frames also point into `lib`.
-    fn explain_in_all_files(&self, exception: &MontyException, script_names: &[String]) -> Diagnostic {
+    fn explain_in_all_files(&self, exception: &PythonError, script_names: &[String]) -> Diagnostic {
         let named = |file: &ScenarioFile| PythonScript {
             file: file.module.as_ref().map(|module| format!("lib/{module}.py").into()),
             ..file.script.clone()
@@ -49,7 +49,7 @@ impl ScenarioFiles {
         explain_exception(exception, &sources, DIRECTOR)
     }
 
-    pub fn code_near(&self, exception: &MontyException, script_names: &[String]) -> NearbyCode<'_> {
+    pub fn code_near(&self, exception: &PythonError, script_names: &[String]) -> NearbyCode<'_> {
         const LINES_ABOVE_MAX: usize = 12;
         let lines_up_from = |frame: &TracebackFrame| {
             let path = |file: &ScenarioFile| file.module.as_ref().map(|module| format!("lib/{module}.py"));
@@ -71,7 +71,7 @@ impl ScenarioFiles {
 
     /// Converts an exception to a diagnostic. `script_names` holds the traceback names of the files loaded so
     /// far.
-    pub fn explain(&self, exception: &MontyException, script_names: &[String]) -> Diagnostic {
+    pub fn explain(&self, exception: &PythonError, script_names: &[String]) -> Diagnostic {
         let mut diagnostic = self.explain_in_all_files(exception, script_names);
         let innermost = diagnostic.frames.last().cloned();
         diagnostic.frames.retain(|frame| frame.file.is_none());

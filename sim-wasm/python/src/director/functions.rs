@@ -6,7 +6,7 @@ use crate::api::aliases::method_aliases;
 use crate::api::{ApiEntry, DIRECTOR, DIRECTOR_PAGE, NODE_PAGE, host_function_name};
 use crate::arguments::{Arguments, PySignature};
 use crate::crypto_call::CryptoCall;
-use crate::interpreter::{HostResponse, HostResult};
+use crate::host::{HostResponse, HostResult};
 use checkers::all_checks;
 use engine::World;
 use std::collections::{BTreeMap, BTreeSet};

@@ -3,7 +3,7 @@
 use super::host::{DirectorHost, time_to_python};
 use super::queries::{dict, files_to_python};
 use crate::arguments::Arguments;
-use crate::interpreter::{HostResponse, HostResult, PyError};
+use crate::host::{HostResponse, HostResult, PyError};
 use engine::{CrashPolicy, Disk, DiskCounters, DiskRules, World};
 use monty_types::MontyObject;
 use trace::{ProcessId, ProcessKind, Time};

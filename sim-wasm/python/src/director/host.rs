@@ -7,7 +7,7 @@ use super::mangling::demangle;
 use super::state::{PendingWait, ScenarioState};
 use super::{ProgramProvider, ScenarioDeclaration, ScenarioKind};
 use crate::arguments::Arguments;
-use crate::interpreter::{Host, HostResponse, HostResult, PyError};
+use crate::host::{Host, HostResponse, HostResult, PyError};
 use crate::values::to_python;
 use engine::{DirectorInput, ProcessState, World};
 use monty_types::{CallArgs, ExcType, MontyObject, ObjectRef};

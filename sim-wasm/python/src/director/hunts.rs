@@ -6,7 +6,7 @@ use super::host::DirectorHost;
 use super::queries::dict;
 use super::state::PendingWait;
 use crate::arguments::Arguments;
-use crate::interpreter::{HostResponse, HostResult};
+use crate::host::{HostResponse, HostResult};
 use engine::{Trigger, TriggerAction, World};
 use monty_types::MontyObject;
 use std::collections::{BTreeMap, BTreeSet};

@@ -3,7 +3,7 @@
 use super::host::{DirectorHost, event_to_python, time_to_python};
 use super::queries::dict;
 use crate::arguments::Arguments;
-use crate::interpreter::{HostResponse, HostResult, PyError};
+use crate::host::{HostResponse, HostResult, PyError};
 use crate::values::{from_python, to_python};
 use engine::{Latency, World};
 use monty_types::{MontyObject, ObjectRef};

@@ -11,6 +11,7 @@
 
 use crate::bindings::{ScopeBindings, bound_name, captured_name, exception_name};
 use crate::rewrite::{TextEdit, apply};
+use crate::scan::NAME_MARKER;
 use ruff_python_ast::visitor::{Visitor, walk_except_handler, walk_expr, walk_pattern, walk_stmt};
 use ruff_python_ast::{
     Alias, ExceptHandler, Expr, ExprContext, Identifier, ModModule, Parameters, Pattern, Stmt, StmtClassDef,
@@ -19,14 +20,11 @@ use ruff_python_ast::{
 use ruff_text_size::TextRange;
 use std::collections::BTreeSet;
 
-/// A Unicode variation selector, which is invisible and valid in an identifier.
-const MARKER: char = '\u{E0100}';
-
 /// Rewritten imports use this prefix: `_lib_probe.ask` means `ask` in `lib/probe.py`.
 pub const LIBRARY_PREFIX: &str = "_lib_";
 
 pub fn demangle(text: &str) -> String {
-    text.replace(MARKER, "")
+    text.replace(NAME_MARKER, "")
 }
 
 /// The top-level names of one file.
@@ -58,7 +56,7 @@ impl FileNamespace {
 
     pub fn mangled_name(&self, name: &str) -> String {
         let marker_count = if self.is_mangled(name) { self.marker_count } else { 0 };
-        name.chars().chain(std::iter::repeat_n(MARKER, marker_count)).collect()
+        name.chars().chain(std::iter::repeat_n(NAME_MARKER, marker_count)).collect()
     }
 
     fn is_mangled(&self, name: &str) -> bool {
@@ -114,7 +112,7 @@ struct Mangler<'a, F> {
 impl<'a, 'n, F: Fn(&str) -> Option<&'n FileNamespace>> Mangler<'a, F> {
     fn mangle_identifier(&mut self, name: &str, range: TextRange) {
         if !self.parameters.contains(name) && self.names.is_mangled(name) {
-            let suffix = MARKER.to_string().repeat(self.names.marker_count);
+            let suffix = NAME_MARKER.to_string().repeat(self.names.marker_count);
             self.edits.push((TextRange::empty(range.end()), suffix));
         }
     }

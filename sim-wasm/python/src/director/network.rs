@@ -3,7 +3,7 @@
 
 use super::host::DirectorHost;
 use crate::arguments::Arguments;
-use crate::interpreter::{HostResponse, HostResult, PyError};
+use crate::host::{HostResponse, HostResult, PyError};
 use engine::{
     Bandwidth, Latency, LinkRules, LinkScope, Links, PartitionShape, Probability, World, links_between,
     links_except,

@@ -5,7 +5,7 @@ use super::actors::field;
 use super::fault_schedule::ends_fault;
 use super::host::DirectorHost;
 use crate::arguments::Arguments;
-use crate::interpreter::{HostResponse, HostResult, PyError};
+use crate::host::{HostResponse, HostResult, PyError};
 use crate::values::view_from_python;
 use monty_types::{CallArgs, ExcType, MontyObject};
 use std::collections::BTreeMap;

@@ -5,7 +5,7 @@ use super::host::{DirectorHost, event_to_python, time_to_python};
 use super::messages;
 use crate::api::aliases::old_result_key;
 use crate::arguments::Arguments;
-use crate::interpreter::{HostResponse, HostResult};
+use crate::host::{HostResponse, HostResult};
 use crate::values::to_python;
 use engine::ProcessState;
 use monty_types::MontyObject;

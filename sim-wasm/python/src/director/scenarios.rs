@@ -7,12 +7,12 @@ use super::functions::generated_prelude;
 use super::host::DirectorHost;
 use super::state::ScenarioState;
 use super::variation;
+use crate::error::PythonError;
 use crate::interpreter::Interpreter;
 use crate::node::NodeRules;
 use crate::resource_limits::SCENARIO_LIMIT;
 use crate::source::PythonScript;
 use engine::World;
-use monty_types::MontyException;
 use protocol::failure::VariationRules;
 use std::sync::Arc;
 use trace::{Diagnostic, Severity, Value};
@@ -88,7 +88,7 @@ impl Scenarios {
         interpreter: &mut Interpreter,
         host: &mut DirectorHost<'_>,
         script_names: &mut Vec<String>,
-    ) -> Result<(), MontyException> {
+    ) -> Result<(), PythonError> {
         interpreter.feed(PRELUDE, host)?;
         interpreter.feed(generated_prelude(), host)?;
         if host.state.varied.is_some() {

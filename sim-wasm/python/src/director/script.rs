@@ -9,13 +9,15 @@ use super::state::{PendingWait, ScenarioState};
 use super::unreadable::blame_message;
 use super::variation::{TraceOracle, VariedRun};
 use crate::api::Export;
+use crate::error::PythonError;
 use crate::explain;
-use crate::interpreter::{HostResponse, Interpreter, TOO_MANY_CALLS};
+use crate::host::{HostResponse, TOO_MANY_CALLS};
+use crate::interpreter::Interpreter;
 use crate::resource_limits::{SCENARIO_LIMIT, TOO_MANY_INSTRUCTIONS, TOO_SLOW};
 use crate::source::PythonScript;
 use crate::values::to_python;
 use engine::{Director, DirectorInput, StopReason, World};
-use monty_types::{ExcType, MontyException, MontyObject};
+use monty_types::{ExcType, MontyObject};
 use protocol::failure::Variation;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -141,7 +143,7 @@ impl ScriptDirector {
         self.blocked_at.as_deref()
     }
 
-    fn start(&mut self, world: &mut World) -> Result<(), MontyException> {
+    fn start(&mut self, world: &mut World) -> Result<(), PythonError> {
         self.interpreter = Interpreter::new(world.choose(u64::MAX), SCENARIO_LIMIT);
         let mut host = DirectorHost::new(&mut self.state, world, &mut *self.provider, HostCaller::Scenario);
         self.scenarios.load(&mut self.interpreter, &mut host, &mut self.script_names)?;
@@ -150,7 +152,7 @@ impl ScriptDirector {
                 host.state.declarations.iter().map(|declaration| declaration.name.as_str()).collect();
             let message =
                 format!("there is no scenario {:?} in the file. Available: {}", self.name, known.join(", "));
-            return Err(MontyException::new(ExcType::ValueError, Some(message)));
+            return Err(PythonError::new(ExcType::ValueError, Some(message)));
         }
         if host.state.live.is_some() {
             self.interpreter.feed(super::live::PRELUDE, &mut host)?;
@@ -158,7 +160,7 @@ impl ScriptDirector {
         self.interpreter.feed(&format!("await _sim_main(\"{}\")", self.name), &mut host)
     }
 
-    fn resume(&mut self, input: DirectorInput<'_>, world: &mut World) -> Result<(), MontyException> {
+    fn resume(&mut self, input: DirectorInput<'_>, world: &mut World) -> Result<(), PythonError> {
         if matches!(input, DirectorInput::Start) {
             self.start(world)?;
         } else {
@@ -168,7 +170,7 @@ impl ScriptDirector {
         self.run_until_blocked(world)
     }
 
-    fn run_until_blocked(&mut self, world: &mut World) -> Result<(), MontyException> {
+    fn run_until_blocked(&mut self, world: &mut World) -> Result<(), PythonError> {
         loop {
             if std::mem::take(&mut self.state.schedule.should_start) {
                 self.start_fault_schedule(world);
@@ -215,7 +217,7 @@ impl ScriptDirector {
         }
     }
 
-    fn fail_fault_schedule(&mut self, exception: &MontyException, file: &str, world: &mut World) {
+    fn fail_fault_schedule(&mut self, exception: &PythonError, file: &str, world: &mut World) {
         if let Some(script) = self.scenarios.fault_schedule.as_ref().filter(|_| !self.state.is_taken_over()) {
             world.diagnose(explain_schedule_error(exception, script, file));
         }
@@ -234,7 +236,7 @@ impl ScriptDirector {
         }
     }
 
-    fn fail_with(&mut self, exception: &MontyException, world: &mut World) -> bool {
+    fn fail_with(&mut self, exception: &PythonError, world: &mut World) -> bool {
         // The viewer may have caused the error, so nobody gets the blame.
         self.state.has_failed |= self.state.is_taken_over();
         if self.state.is_done || self.state.has_failed {
@@ -329,7 +331,7 @@ const FRACTION_ADVICE: &str = "`now()` and other times can have a fraction: writ
 /// Explains the exception that ended a scenario. A timeout also addresses the learner, whose program may have
 /// caused it.
 pub(super) fn explain_exception(
-    exception: &MontyException,
+    exception: &PythonError,
     sources: &[(&PythonScript, &str)],
     exports: &'static [Export],
 ) -> Diagnostic {

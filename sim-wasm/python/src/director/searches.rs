@@ -4,7 +4,7 @@
 use super::host::{DirectorHost, required_text};
 use super::mangling::demangle;
 use super::scenarios::{ScenarioDeclaration, ScenarioKind};
-use crate::interpreter::{HostResponse, HostResult};
+use crate::host::{HostResponse, HostResult};
 use crate::values::view_from_python;
 use monty_types::{CallArgs, ExcType, MontyObject};
 use trace::Value;

@@ -3,7 +3,8 @@
 use super::host::DirectorHost;
 use super::state::PendingWait;
 use crate::arguments::Arguments;
-use crate::interpreter::{CONNECTION_ERROR, HostResponse, HostResult, PyError};
+use crate::error::CONNECTION_ERROR;
+use crate::host::{HostResponse, HostResult, PyError};
 use crate::values::data_of;
 use engine::{Notice, ReadResult, Socket, StreamError, StreamRules};
 use monty_types::{ExcType, MontyObject};

@@ -11,7 +11,7 @@ use super::omissions::PartCounts;
 use super::searches::SearchExchange;
 use super::sockets::ClientSockets;
 use super::variation::VariedRun;
-use crate::interpreter::{HostResponse, HostResult};
+use crate::host::{HostResponse, HostResult};
 use monty_types::MontyObject;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use trace::{FaultId, Figure, Outcome, Time};

@@ -4,7 +4,7 @@ use super::faults::{disk_op_names, parse_disk_op};
 use super::host::DirectorHost;
 use super::state::PendingWait;
 use crate::arguments::Arguments;
-use crate::interpreter::{HostResponse, HostResult, PyError};
+use crate::host::{HostResponse, HostResult, PyError};
 use engine::{ProcessState, Trigger, TriggerAction};
 use monty_types::MontyObject;
 use trace::{DiskOp, ProcessId};

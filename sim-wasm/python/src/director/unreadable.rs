@@ -4,10 +4,11 @@
 
 use super::clients::body_of;
 use super::mangling::demangle;
+use crate::error::PythonError;
 use crate::explain::format_exception;
 use crate::scan::words_of;
 use engine::World;
-use monty_types::{ExcType, MontyException};
+use monty_types::ExcType;
 use std::collections::BTreeMap;
 use trace::{Diagnostic, EventId, EventKind, Origin, ProcessId, ProcessKind, Severity, Time, Value};
 
@@ -63,7 +64,7 @@ impl SentBody {
 }
 
 /// Returns an error of the program if one of its messages probably made the scenario raise.
-pub fn blame_message(exception: &MontyException, code: &NearbyCode<'_>, world: &World) -> Option<Diagnostic> {
+pub fn blame_message(exception: &PythonError, code: &NearbyCode<'_>, world: &World) -> Option<Diagnostic> {
     use ExcType::{AttributeError, IndexError, KeyError, TypeError, ValueError};
     if !matches!(exception.exc_type(), AttributeError | IndexError | KeyError | TypeError | ValueError) {
         return None;

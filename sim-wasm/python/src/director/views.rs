@@ -3,7 +3,7 @@
 
 use super::host::DirectorHost;
 use crate::arguments::Arguments;
-use crate::interpreter::{HostResponse, HostResult, PyError};
+use crate::host::{HostResponse, HostResult, PyError};
 use checkers::{Check, Location, Record, list_delta};
 use engine::{CurrentViews, FieldChange, ViewChange, ViewSnapshot, World};
 use settings::Setting;

@@ -3,7 +3,7 @@
 use super::index::CodeSpan;
 use super::limits::TOO_MANY_EFFECTS_ADVICE;
 use super::{RaisedError, attributes, calls, missing, names};
-use crate::interpreter::CONNECTION_ERROR;
+use crate::error::CONNECTION_ERROR;
 use monty_types::ExcType;
 use ruff_text_size::Ranged;
 
@@ -14,6 +14,9 @@ const NONE: &str = "Find where the None comes from: often `d.get(key)` without a
 const CONVERT: &str = "Convert one side: `str(number)` or `int(text)`.";
 
 const ENCODE: &str = "Convert between text and bytes with `text.encode()` and `data.decode()`.";
+
+const AS_LIST: &str =
+    "This is an iterator, which you can only loop over, once. To keep its items, pass it to `list`.";
 
 /// Mistakes with `await`, None, views and limits. `*` in a pattern stands for any text, and the first match wins.
 const MISUSES: &[(&str, &str)] = &[
@@ -141,7 +144,7 @@ const TYPE_MISTAKES: &[(&str, &str)] = &[
 ];
 
 pub fn advice(error: &RaisedError<'_>) -> Option<String> {
-    if is_deliberate(error) || crate::polyfill::carried_exception(&error.text).is_some() {
+    if is_deliberate(error) {
         return None;
     }
     let text = &error.text;
@@ -151,6 +154,7 @@ pub fn advice(error: &RaisedError<'_>) -> Option<String> {
         _ if text.starts_with("'coroutine'") && error.span().is_some_and(is_after_await) => {
             Some("Put brackets around the awaited call: `(await f())[key]`.".to_owned())
         }
+        ExcType::TypeError | ExcType::AttributeError if is_about_iterator(text) => Some(AS_LIST.to_owned()),
         ExcType::NameError => names::undefined_name_advice(error),
         ExcType::UnboundLocalError => names::unbound_local_advice(error),
         ExcType::KeyError => Some(attributes::key_advice(error)),
@@ -170,6 +174,11 @@ pub fn advice(error: &RaisedError<'_>) -> Option<String> {
         }
         kind => general_advice(kind, text).map(str::to_owned),
     }
+}
+
+fn is_about_iterator(text: &str) -> bool {
+    let kinds = ["enumerate", "filter", "generator", "list_iterator", "map", "zip"];
+    kinds.iter().any(|kind| text.contains(&format!("'{kind}'")))
 }
 
 /// A program that raises an exception itself means something that we can't know, unless it exits.
@@ -202,7 +211,7 @@ fn general_advice(kind: ExcType, text: &str) -> Option<&'static str> {
             "Waiting can time out. Catch the error with `try:` ... `except TimeoutError:`."
         }
         ExcType::RecursionError => {
-            "Calls can nest about 200 deep, but only 12 deep if Python itself makes them, as with `__add__` or `__repr__`. If the recursion has no end, add one. Otherwise write a loop."
+            "Calls can nest about 200 deep, but only 100 deep if Python itself makes them, as with `__add__` or `__repr__`. If the recursion has no end, add one. Otherwise write a loop."
         }
         ExcType::FileNotFoundError => {
             "Check with `disk.exists(name)` first. `disk.read_lines` returns [] if the file doesn't exist."
@@ -225,10 +234,10 @@ fn missing_feature_advice(message: &str) -> Option<String> {
     const ADVICE: &[(&str, &str)] = &[
         ("logging can't write files", "Remove `filename`. The lines then go to the node's log."),
         (
-            "can't run inside",
-            "Call it beforehand and use the result here, or write a loop. `time` and `logging` work here.",
+            "async futures",
+            "Wait beforehand, or use a `for` loop. A function that Python itself calls can't wait.",
         ),
-        ("yield", "Return a list instead of yielding one item at a time."),
+        ("async generators", "Write a class with `__aiter__` and `__anext__`, or return a list."),
         ("class bodies", "Move this statement out of the class, to the top level."),
         ("metaclasses", "Use `__init_subclass__`, or a decorator on the class."),
         ("subclasses of", "Store the built-in value in a field instead."),

@@ -1,17 +1,18 @@
 //! Explains why a limit stopped a program.
 
 use super::RaisedError;
-use crate::interpreter::TOO_MANY_CALLS;
+use crate::error::PythonError;
+use crate::host::TOO_MANY_CALLS;
 use crate::node::TOO_MANY_WAKEUPS;
 use crate::resource_limits::{TOO_MANY_INSTRUCTIONS, TOO_SLOW};
-use monty_types::{ExcType, MontyException};
+use monty_types::ExcType;
 use ruff_text_size::Ranged;
 use trace::{Diagnostic, DiagnosticTopic, Origin, Severity};
 
 /// Returns the message and advice if a limit stopped the interpreter, or `None` if the program itself raised
 /// the exception.
 /// `subject` names the code that was running, such as "a handler".
-pub fn limit_explanation(exception: &MontyException, subject: &str) -> Option<(String, String)> {
+pub fn limit_explanation(exception: &PythonError, subject: &str) -> Option<(String, String)> {
     let message = exception.message().unwrap_or_default();
     let (summary, advice) = match exception.exc_type() {
         ExcType::TimeoutError if message == TOO_MANY_INSTRUCTIONS => (
@@ -39,7 +40,7 @@ pub fn limit_explanation(exception: &MontyException, subject: &str) -> Option<(S
 }
 
 /// The clock and the memory differ between machines, so they prove nothing. The other limits define an endless loop.
-pub fn limit_topic(exception: &MontyException) -> Option<DiagnosticTopic> {
+pub fn limit_topic(exception: &PythonError) -> Option<DiagnosticTopic> {
     let depends_on_machine =
         exception.exc_type() == ExcType::MemoryError || exception.message() == Some(TOO_SLOW);
     depends_on_machine.then_some(DiagnosticTopic::Limit)

@@ -27,7 +27,7 @@ mod syntax;
 mod traceback;
 mod warnings;
 
-pub use differences::FileDifferences;
+pub use differences::{ProgramKinds, notes_on_differences};
 pub use keys::{MissedLookup, NO_SUCH_KEY};
 pub use limits::{limit_explanation, limit_topic, too_many_effects};
 pub use message::{exception_topic, format_exception, shorten_line};
@@ -37,9 +37,10 @@ pub use syntax::syntax_error;
 pub use warnings::warnings;
 
 use crate::api::Export;
+use crate::error::PythonError;
 use crate::source::PythonScript;
 use index::{CodeSpan, SyntaxIndex};
-use monty_types::{ExcType, MontyException};
+use monty_types::ExcType;
 use trace::{Diagnostic, DiagnosticTopic, Origin, Severity};
 
 /// Longer tracebacks lose their middle, because both ends are enough to understand a deep recursion.
@@ -50,7 +51,10 @@ pub type CallPath = Vec<(usize, u32)>;
 
 /// An exception together with the program that raised it.
 struct RaisedError<'a> {
+    /// The built-in type, from which a program's own class may inherit.
     kind: ExcType,
+    class_name: String,
+    has_own_class: bool,
     /// The exception's text, without internal names.
     text: String,
     origin: Origin,
@@ -62,6 +66,19 @@ struct RaisedError<'a> {
 }
 
 impl<'a> RaisedError<'a> {
+    fn in_node(exception: &PythonError, files: &'a [SyntaxIndex<'a>], spans: Vec<CodeSpan<'a>>) -> Self {
+        Self {
+            kind: exception.exc_type(),
+            class_name: crate::director::demangle(exception.class_name()),
+            has_own_class: exception.own_class.is_some(),
+            text: message::public_text(exception),
+            origin: Origin::Program,
+            exports: crate::api::NODE,
+            files,
+            spans,
+        }
+    }
+
     fn span(&self) -> Option<CodeSpan<'a>> {
         self.spans.last().copied()
     }
@@ -70,9 +87,11 @@ impl<'a> RaisedError<'a> {
         if self.spans.len() > FRAMES_MAX {
             self.spans.drain(FRAMES_MAX / 2..self.spans.len() - FRAMES_MAX / 2);
         }
-        let message = format_exception(&self.kind.to_string(), &self.text);
-        let topic = exception_topic(&self.kind.to_string(), &self.text);
-        let advice = own_files::advice(&self).or_else(|| advice::advice(&self));
+        let message = format_exception(&self.class_name, &self.text);
+        let topic = exception_topic(&self.class_name, &self.text);
+        let advice = (!self.has_own_class)
+            .then(|| own_files::advice(&self).or_else(|| advice::advice(&self)))
+            .flatten();
         let frames = self.spans.iter().map(|span| span.frame()).collect();
         Diagnostic { frames, topic, ..Diagnostic::new(Severity::Fatal, self.origin, message, advice) }
     }
@@ -85,28 +104,25 @@ impl<'a> RaisedError<'a> {
 
 /// Converts an exception to a fatal diagnostic. `sources` pairs each script with its name in tracebacks.
 pub fn diagnostic(
-    exception: &MontyException,
+    exception: &PythonError,
     sources: &[(&PythonScript, &str)],
     exports: &'static [Export],
 ) -> Diagnostic {
     with_syntax(sources.iter().map(|(script, _)| *script).collect(), |files| {
-        let (kind, text) = message::public_exception(exception);
         let origin = sources.last().map_or(Origin::Program, |(script, _)| script.origin);
         let spans = traceback::spans(exception, sources, files);
-        let mut error = RaisedError { kind, text, origin, exports, files, spans };
+        let mut error = RaisedError { origin, exports, ..RaisedError::in_node(exception, files, spans) };
         traceback::correct(&mut error);
         error.into_diagnostic()
     })
 }
 
 /// Returns a note if CPython wouldn't have raised this exception of a node. `path` has the calls that led to it.
-pub fn refusal(exception: &MontyException, path: &CallPath, scripts: &[PythonScript]) -> Option<Diagnostic> {
+pub fn refusal(exception: &PythonError, path: &CallPath, scripts: &[PythonScript]) -> Option<Diagnostic> {
     with_syntax(scripts.iter().collect(), |files| {
-        let (kind, text) = message::public_exception(exception);
         let lines = path.iter().rev().map(|(file, line)| files[*file].line(*line));
         let spans = lines.filter(|span| !span.range.is_empty()).collect();
-        let error =
-            RaisedError { kind, text, origin: Origin::Program, exports: crate::api::NODE, files, spans };
+        let error = RaisedError::in_node(exception, files, spans);
         let refusal = refusals::is_refusal(&error).then(|| error.into_diagnostic())?;
         Some(Diagnostic { severity: Severity::Note, ..refusal.with_topic(DiagnosticTopic::Refusal) })
     })

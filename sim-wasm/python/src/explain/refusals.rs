@@ -1,5 +1,5 @@
-//! Recognises a refusal: an exception that CPython wouldn't have raised. The interpreter's exceptions have only a type and
-//! a text, and programs see both, so neither can carry a mark.
+//! Recognises a refusal: an exception that CPython wouldn't have raised. The interpreter refuses with ordinary exceptions,
+//! so only their type, their text and their place tell.
 
 use super::{RaisedError, attributes, missing};
 use crate::scan::words_of;
@@ -25,7 +25,6 @@ const PHRASES: &[(ExcType, &[&str])] = &[
         &[
             "not yet support",
             "an integer outside",
-            "bases are not supported",
             "'PosixPath' and 'PosixPath'",
             "cannot hold more than",
             "cannot hold that much text",
@@ -40,8 +39,7 @@ const PHRASES: &[(ExcType, &[&str])] = &[
 /// This is quick enough for every exception of a run. [`is_refusal`] decides about those that it accepts.
 pub fn may_be_refusal(kind: ExcType, text: &str) -> bool {
     match kind {
-        // `polyfill/library/clocks.py` catches this one, and reads the clock in another way.
-        ExcType::NotImplementedError => !text.is_empty() && !text.starts_with("OS function"),
+        ExcType::NotImplementedError => !text.is_empty(),
         ExcType::AttributeError
         | ExcType::ImportError
         | ExcType::ModuleNotFoundError
@@ -55,7 +53,7 @@ pub fn may_be_refusal(kind: ExcType, text: &str) -> bool {
 }
 
 pub(super) fn is_refusal(error: &RaisedError<'_>) -> bool {
-    if crate::polyfill::carried_exception(&error.text).is_some() || is_raised_by_program(error) {
+    if error.has_own_class || is_raised_by_program(error) {
         return false;
     }
     match (error.kind, error.quoted(0), error.quoted(1)) {

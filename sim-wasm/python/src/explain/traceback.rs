@@ -3,17 +3,18 @@
 use super::index::{CodeSpan, SyntaxIndex};
 use super::{RaisedError, calls, limits};
 use crate::director::demangle;
-use crate::interpreter::TOO_MANY_CALLS;
+use crate::error::PythonError;
+use crate::host::TOO_MANY_CALLS;
 use crate::own_files::without_namespaces;
 use crate::resource_limits::{TOO_MANY_INSTRUCTIONS, TOO_SLOW};
 use crate::source::PythonScript;
-use monty_types::{ExcType, MontyException, StackFrame};
+use monty_types::{ExcType, StackFrame};
 use ruff_python_ast::ExprName;
 use ruff_text_size::{Ranged, TextLen, TextRange};
 
 /// Returns the frames that are in the author's files, innermost last.
 pub fn spans<'a>(
-    exception: &MontyException,
+    exception: &PythonError,
     sources: &[(&PythonScript, &str)],
     files: &'a [SyntaxIndex<'a>],
 ) -> Vec<CodeSpan<'a>> {

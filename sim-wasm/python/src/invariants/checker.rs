@@ -1,12 +1,14 @@
 //! Runs a file of invariants in an interpreter of its own, with `driver.py`.
 
 use super::{EXPORTS, InvariantFile};
+use crate::error::PythonError;
 use crate::explain;
-use crate::interpreter::{HostResponse, Interpreter, REPORTS_FAILURE};
+use crate::host::{HostResponse, REPORTS_FAILURE};
+use crate::interpreter::Interpreter;
 use crate::mirror::{MirrorInterpreter, MirrorReader, NodeMirror};
 use crate::resource_limits::invariants_tracker;
 use crate::values::to_text;
-use monty_types::{CallArgs, ExcType, MontyException, MontyObject};
+use monty_types::{CallArgs, ExcType, MontyObject};
 use std::collections::BTreeSet;
 use trace::{Diagnostic, TracebackFrame, Value};
 
@@ -33,7 +35,7 @@ pub struct SkippedStep {
     /// This completes a sentence about the invariant, such as `returned []`.
     pub reason: String,
     pub advice: &'static str,
-    pub exception: Option<MontyException>,
+    pub exception: Option<PythonError>,
 }
 
 pub struct InvariantChecker {
@@ -51,7 +53,7 @@ impl InvariantChecker {
         Ok(checker)
     }
 
-    fn load(&mut self, file: &InvariantFile) -> Result<(), MontyException> {
+    fn load(&mut self, file: &InvariantFile) -> Result<(), PythonError> {
         let program = &mut self.program;
         program.feed(include_str!("driver.py"))?;
         program.feed(include_str!("raft.py"))?;
@@ -84,11 +86,11 @@ impl InvariantChecker {
     }
 
     /// Returns the lines of the file through which an exception has passed.
-    pub fn frames(&self, exception: &MontyException, file: &InvariantFile) -> Vec<TracebackFrame> {
+    pub fn frames(&self, exception: &PythonError, file: &InvariantFile) -> Vec<TracebackFrame> {
         self.explain(exception, file).frames
     }
 
-    fn explain(&self, exception: &MontyException, file: &InvariantFile) -> Diagnostic {
+    fn explain(&self, exception: &PythonError, file: &InvariantFile) -> Diagnostic {
         let mut error = explain::diagnostic(exception, &[(&file.script, &self.script_name)], EXPORTS);
         if explain::limit_explanation(exception, "an invariant").is_some() {
             error.message = "they need too much time or memory".to_owned();
@@ -110,7 +112,7 @@ struct CheckerHost {
     /// Pairs of a function and an invariant. One function checks all of Raft's.
     held: Vec<(String, String)>,
     /// The exception that the driver is about to report.
-    exception: Option<MontyException>,
+    exception: Option<PythonError>,
     verdict: StepVerdict,
 }
 
@@ -151,7 +153,7 @@ impl MirrorReader for CheckerHost {
         HostResponse::none()
     }
 
-    fn notice_failure(&mut self, exception: Option<MontyException>) {
+    fn notice_failure(&mut self, exception: Option<PythonError>) {
         self.exception = exception;
     }
 }

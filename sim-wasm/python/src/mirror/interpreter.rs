@@ -2,9 +2,11 @@
 
 use super::NodeMirror;
 use super::patch::{CopyClasses, PatchWriter};
-use crate::interpreter::{Host, HostResponse, Interpreter};
+use crate::error::PythonError;
+use crate::host::{Host, HostResponse};
+use crate::interpreter::Interpreter;
 use monty_types::unstable::{MontyNode, into_graph_parts};
-use monty_types::{CallArgs, ExcType, MontyException, MontyObject};
+use monty_types::{CallArgs, ExcType, MontyObject};
 use trace::Value;
 
 const HOST_CALLS_MAX: u32 = 10_000;
@@ -14,7 +16,7 @@ pub trait MirrorReader: Clone {
     fn call(&mut self, name: &str, args: &CallArgs) -> HostResponse;
 
     /// See [`Host::notice_failure`].
-    fn notice_failure(&mut self, _exception: Option<MontyException>) {}
+    fn notice_failure(&mut self, _exception: Option<PythonError>) {}
 }
 
 #[derive(Debug)]
@@ -42,7 +44,7 @@ impl<R: MirrorReader> MirrorInterpreter<R> {
         started
     }
 
-    pub fn feed(&mut self, source: &str) -> Result<(), MontyException> {
+    pub fn feed(&mut self, source: &str) -> Result<(), PythonError> {
         self.interpreter.feed(source, &mut self.host)
     }
 
@@ -52,7 +54,7 @@ impl<R: MirrorReader> MirrorInterpreter<R> {
         name: &str,
         changed: Option<&NodeMirror>,
         rest: &Value,
-    ) -> Result<(), MontyException> {
+    ) -> Result<(), PythonError> {
         self.host.calls = 0;
         loop {
             match PatchWriter::update(&self.classes, name, changed, rest) {
@@ -61,7 +63,7 @@ impl<R: MirrorReader> MirrorInterpreter<R> {
                     self.resume(missing.definition())?;
                     // A file of invariants can call the host by itself, and so take this request.
                     let misuse = || {
-                        MontyException::new(
+                        PythonError::new(
                             ExcType::RuntimeError,
                             Some("an invariant can't act or wait".to_owned()),
                         )
@@ -73,7 +75,7 @@ impl<R: MirrorReader> MirrorInterpreter<R> {
         }
     }
 
-    fn resume(&mut self, request: MontyObject) -> Result<(), MontyException> {
+    fn resume(&mut self, request: MontyObject) -> Result<(), PythonError> {
         self.interpreter.resolve(self.host.waiting, HostResponse::Value(request), &mut self.host)
     }
 
@@ -98,7 +100,7 @@ impl<R: MirrorReader> Host for MirrorHost<R> {
         HostResponse::Held
     }
 
-    fn notice_failure(&mut self, handled: &dyn Fn() -> Option<MontyException>) {
+    fn notice_failure(&mut self, handled: &dyn Fn() -> Option<PythonError>) {
         self.reader.notice_failure(handled());
     }
 

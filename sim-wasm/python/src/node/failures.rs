@@ -3,10 +3,11 @@
 use super::NodeRules;
 use super::state::HandlerFailure;
 use crate::api::NODE;
+use crate::error::PythonError;
 use crate::explain::{self, MissedLookup, exception_topic, format_exception};
 use crate::program::NodeProgram;
 use engine::Effect;
-use monty_types::{ExcType, MontyException};
+use monty_types::ExcType;
 use trace::{Diagnostic, Origin, Severity};
 
 /// An explanation takes a parse of the program, so a node gets at most this many.
@@ -20,7 +21,7 @@ const LOOKUPS_MAX: usize = 64;
 
 #[derive(Debug, Clone, Default)]
 pub struct FailureExplainer {
-    explained: Vec<(MontyException, Diagnostic)>,
+    explained: Vec<(PythonError, Diagnostic)>,
     /// The latest failed lookups, each with the text of its `KeyError`.
     lookups: Vec<(String, MissedLookup)>,
 }
@@ -56,14 +57,14 @@ impl FailureExplainer {
     /// Explains the exception that has ended a program.
     pub fn uncaught(
         &self,
-        exception: &MontyException,
+        exception: &PythonError,
         program: &NodeProgram,
         script_names: &[String],
     ) -> Diagnostic {
         self.with_keys(exception, diagnostic(exception, program, script_names))
     }
 
-    fn with_keys(&self, exception: &MontyException, error: Diagnostic) -> Diagnostic {
+    fn with_keys(&self, exception: &PythonError, error: Diagnostic) -> Diagnostic {
         let is_cause =
             |text: &str| exception.exc_type() == ExcType::KeyError && exception.message() == Some(text);
         let lookup = self.lookups.iter().rev().find(|(text, _)| is_cause(text));
@@ -71,14 +72,9 @@ impl FailureExplainer {
     }
 }
 
-fn diagnostic(exception: &MontyException, program: &NodeProgram, script_names: &[String]) -> Diagnostic {
+fn diagnostic(exception: &PythonError, program: &NodeProgram, script_names: &[String]) -> Diagnostic {
     let sources: Vec<_> = program.files.iter().zip(script_names.iter().map(String::as_str)).collect();
     Diagnostic { severity: Severity::Error, ..explain::diagnostic(exception, &sources, NODE) }
-}
-
-pub fn has_type_of(exception: &MontyException, failure: &HandlerFailure) -> bool {
-    // The interpreter qualifies some names with their module, such as `json.JSONDecodeError`.
-    exception.exc_type().to_string().rsplit('.').next() == Some(failure.exception_type())
 }
 
 /// Decides whether an exception is a note, an error, or the end of the process.

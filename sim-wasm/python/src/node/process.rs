@@ -1,16 +1,16 @@
 //! Implements the engine's [`Process`] for a learner's program, and turns the program's errors into effects.
 
 use super::NodeRules;
-use super::failures::{FailureExplainer, failure_effect, has_type_of};
+use super::failures::{FailureExplainer, failure_effect};
 use super::refusals::RefusalLog;
 use super::runtime::NodeRuntime;
 use super::state::HandlerFailure;
 use super::watcher::StepWatcher;
+use crate::error::PythonError;
 use crate::explain;
 use crate::program::NodeProgram;
 use crate::snapshot::PeekedNode;
 use engine::{Context, Effect, FieldChange, Input, Process, ViewUpdate};
-use monty_types::MontyException;
 use std::sync::Arc;
 use trace::{Diagnostic, Severity, Snapshot, Value};
 
@@ -77,8 +77,8 @@ impl ScriptProcess {
     fn step(
         &mut self,
         context: &mut Context<'_>,
-        step: impl FnOnce(&mut NodeRuntime, &NodeProgram, &mut Context<'_>) -> Result<(), MontyException>,
-    ) -> Result<(), MontyException> {
+        step: impl FnOnce(&mut NodeRuntime, &NodeProgram, &mut Context<'_>) -> Result<(), PythonError>,
+    ) -> Result<(), PythonError> {
         let (program, Some(runtime)) = (&*self.program, &mut self.runtime) else { return Ok(()) };
         let (result, watcher) = monty::watch(StepWatcher::new(program), || {
             runtime.recorded(program, context, |runtime, context| step(runtime, program, context))
@@ -100,7 +100,7 @@ impl ScriptProcess {
 
     /// Appends the errors and the exit of a handler call. They must fit within the limit on effects, so they
     /// displace earlier effects if necessary.
-    fn finish(&mut self, result: Result<(), MontyException>, context: &mut Context<'_>) {
+    fn finish(&mut self, result: Result<(), PythonError>, context: &mut Context<'_>) {
         if let Some(runtime) = &self.runtime {
             (self.reads_text, self.accepts_connections) =
                 (runtime.state.reads_text, runtime.state.accepts_connections);
@@ -121,7 +121,7 @@ impl ScriptProcess {
         }
     }
 
-    fn final_effects(&mut self, result: Result<(), MontyException>, context: &Context<'_>) -> Vec<Effect> {
+    fn final_effects(&mut self, result: Result<(), PythonError>, context: &Context<'_>) -> Vec<Effect> {
         let mut effects = Vec::new();
         let Some(runtime) = &mut self.runtime else { return effects };
         for failure in std::mem::take(&mut runtime.state.failures) {
@@ -136,18 +136,20 @@ impl ScriptProcess {
         let Err(exception) = result else { return effects };
         let NodeRuntime { state, .. } = self.runtime.take().expect("the program was running");
         // `node.exit()` aborts the interpreter, which is not an error.
-        effects.push(match top_level_failure.filter(|failure| has_type_of(&exception, failure)) {
-            _ if state.has_exited => Effect::Exit,
-            Some(HandlerFailure { raised: Some(in_task), .. }) => {
-                self.termination_effect(&in_task, &state.script_names)
-            }
-            _ => self.termination_effect(&exception, &state.script_names),
-        });
+        effects.push(
+            match top_level_failure.filter(|failure| exception.class_name() == failure.exception_type()) {
+                _ if state.has_exited => Effect::Exit,
+                Some(HandlerFailure { raised: Some(in_task), .. }) => {
+                    self.termination_effect(&in_task, &state.script_names)
+                }
+                _ => self.termination_effect(&exception, &state.script_names),
+            },
+        );
         effects
     }
 
     /// Returns a crash if the program raised the exception, or aborts the run if a limit caused it.
-    fn termination_effect(&self, exception: &MontyException, script_names: &[String]) -> Effect {
+    fn termination_effect(&self, exception: &PythonError, script_names: &[String]) -> Effect {
         let error = self.explainer.uncaught(exception, &self.program, script_names);
         let Some((message, advice)) = explain::limit_explanation(exception, "a handler") else {
             return Effect::Crash(Box::new(error));
@@ -166,7 +168,7 @@ impl ScriptProcess {
     fn inspect_view(
         &mut self,
         context: &mut Context<'_>,
-        inspect: impl FnOnce(&mut NodeRuntime, &mut Context<'_>) -> Result<(), MontyException>,
+        inspect: impl FnOnce(&mut NodeRuntime, &mut Context<'_>) -> Result<(), PythonError>,
     ) -> Option<Value> {
         let runtime = self.runtime.as_mut()?;
         runtime.state.view = None;

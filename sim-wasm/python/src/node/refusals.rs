@@ -3,10 +3,11 @@
 //! Telling them from mistakes needs the parsed program, so it waits until a run hasn't passed. Nothing here reaches the trace.
 
 use super::watcher::{StepWatcher, place};
+use crate::error::PythonError;
 use crate::explain::{self, CallPath};
 use crate::program::NodeProgram;
 use engine::Context;
-use monty_types::{MontyException, SourceRange, StackFrame};
+use monty_types::{SourceRange, StackFrame};
 use trace::{Diagnostic, EventId, ProcessId};
 
 /// The number of different exceptions per node.
@@ -17,7 +18,7 @@ pub struct RefusalLog(Vec<RefusalCandidate>);
 
 #[derive(Debug, Clone)]
 struct RefusalCandidate {
-    exception: MontyException,
+    exception: PythonError,
     path: CallPath,
     process: ProcessId,
     event: Option<EventId>,
@@ -29,7 +30,7 @@ impl RefusalLog {
         &mut self,
         (program, script_names): (&NodeProgram, &[String]),
         watcher: &StepWatcher,
-        fatal: Option<&MontyException>,
+        fatal: Option<&PythonError>,
         context: &Context<'_>,
     ) {
         for (exception, stack) in &watcher.refusals {
@@ -46,7 +47,7 @@ impl RefusalLog {
 
     fn add(
         &mut self,
-        exception: MontyException,
+        exception: PythonError,
         path: impl Iterator<Item = (usize, u32)>,
         context: &Context<'_>,
     ) {

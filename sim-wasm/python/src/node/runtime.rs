@@ -7,13 +7,15 @@ mod recording;
 use super::NodeRules;
 use super::host::{NodeHost, connect_timeout, connection_refused, socket_handle};
 use super::state::{HandlerJob, IncarnationState, SocketInterest, TimerPurpose};
-use crate::interpreter::{HostResponse, Interpreter, PyError};
+use crate::error::PythonError;
+use crate::host::{HostResponse, PyError};
+use crate::interpreter::Interpreter;
 use crate::program::NodeProgram;
 use crate::resource_limits::LEARNER_LIMIT;
 use crate::snapshot::PeekedNode;
 use crate::values::{to_python, to_python_tuple};
 use engine::{Context, Delivery, Effect, Input, Notice, Socket};
-use monty_types::{ExcType, MontyException, MontyObject};
+use monty_types::{ExcType, MontyObject};
 use trace::{Payload, ProcessId, Value};
 
 /// The number of jobs that may wait for a worker. Further jobs are dropped.
@@ -43,9 +45,9 @@ impl NodeRuntime {
     }
 
     /// Handles one input. An error means that the interpreter has terminated.
-    pub fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>) -> Result<(), MontyException> {
+    pub fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>) -> Result<(), PythonError> {
         if !self.state.admit_wakeup(context.now) {
-            return Err(MontyException::new(ExcType::TimeoutError, Some(TOO_MANY_WAKEUPS.to_owned())));
+            return Err(PythonError::new(ExcType::TimeoutError, Some(TOO_MANY_WAKEUPS.to_owned())));
         }
         match input {
             Input::Start => {}
@@ -181,7 +183,7 @@ impl NodeRuntime {
     }
 
     /// Resolves ready calls and assigns queued jobs until every worker waits.
-    fn run_until_blocked(&mut self, context: &mut Context<'_>) -> Result<(), MontyException> {
+    fn run_until_blocked(&mut self, context: &mut Context<'_>) -> Result<(), PythonError> {
         loop {
             let (call, response) = if let Some(ready) = self.state.ready.pop_front() {
                 ready
@@ -232,7 +234,7 @@ impl NodeRuntime {
     }
 
     /// Resumes the inspector coroutine. The request "view" evaluates the view.
-    pub fn inspect(&mut self, request: &str, context: &mut Context<'_>) -> Result<(), MontyException> {
+    pub fn inspect(&mut self, request: &str, context: &mut Context<'_>) -> Result<(), PythonError> {
         self.resume_inspector(MontyObject::string(request), context)
     }
 
@@ -265,7 +267,7 @@ impl NodeRuntime {
         &mut self,
         fields: &[String],
         context: &mut Context<'_>,
-    ) -> Result<(), MontyException> {
+    ) -> Result<(), PythonError> {
         let fields = fields.iter().map(|field| MontyObject::string(field.as_str()));
         self.resume_inspector(MontyObject::list(fields), context)
     }
@@ -274,7 +276,7 @@ impl NodeRuntime {
         &mut self,
         request: MontyObject,
         context: &mut Context<'_>,
-    ) -> Result<(), MontyException> {
+    ) -> Result<(), PythonError> {
         let Some(call) = self.state.inspector.take() else { return Ok(()) };
         (self.state.call_count, self.state.is_inspecting) = (0, true);
         let result =

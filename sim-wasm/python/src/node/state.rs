@@ -4,8 +4,8 @@
 use super::NodeRules;
 use crate::api::aliases::contains_name;
 use crate::debug::ReplayRecorder;
-use crate::interpreter::HostResponse;
-use monty_types::MontyException;
+use crate::error::PythonError;
+use crate::host::HostResponse;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use trace::{Time, TracebackFrame, Value};
 
@@ -75,9 +75,11 @@ pub struct HandlerFailure {
     /// Identifies the handler, such as `message read` or `view`.
     pub handler: String,
     /// The exception with its traceback, unless the run needs no lines.
-    pub raised: Option<MontyException>,
+    pub raised: Option<PythonError>,
     /// The exception's type and text.
     pub exception: (String, String),
+    /// The class doesn't inherit from `Exception`.
+    pub escapes_except: bool,
 }
 
 impl HandlerFailure {
@@ -93,9 +95,7 @@ impl HandlerFailure {
     /// Returns whether the exception escapes `except Exception` and therefore ends the process. A cancellation ends only
     /// its handler.
     pub fn is_exit(&self) -> bool {
-        matches!(self.exception_type(), "SystemExit" | "KeyboardInterrupt" | "BaseException")
-            && crate::polyfill::carried_exception(&self.exception.1)
-                .is_none_or(|(class, _)| class != "CancelledError")
+        self.escapes_except && self.exception_type() != "CancelledError"
     }
 
     pub fn exception_type(&self) -> &str {
@@ -120,7 +120,7 @@ pub struct IncarnationState {
     /// Whether failures need their tracebacks.
     pub locates_errors: bool,
     /// The exception that the program is just reporting.
-    pub handled: Option<MontyException>,
+    pub handled: Option<PythonError>,
     /// The pending call of the event loop, while it is idle.
     pub idle_event_loop: Option<u32>,
     /// The time and the token of the event loop's first timer.

@@ -1,10 +1,11 @@
 //! Watches one step of a node from inside the interpreter. Watching changes nothing in the run.
 
+use crate::error::PythonError;
 use crate::explain::{MissedLookup, may_be_refusal};
 use crate::program::NodeProgram;
 use indexmap::IndexSet;
 use monty::{PeekedValue, Watcher};
-use monty_types::{ExcType, MontyException, SourceRange};
+use monty_types::{ExcType, SourceRange};
 use rustc_hash::FxBuildHasher;
 
 /// One step keeps this many possible refusals, and this many failed lookups.
@@ -18,7 +19,7 @@ pub struct StepWatcher {
     /// The statements in the order of their first runs, each as the index of a source's name and an offset.
     statements: IndexSet<(usize, u32), FxBuildHasher>,
     /// The exceptions that may be refusals, each with the active calls, innermost last.
-    pub refusals: Vec<(MontyException, Vec<SourceRange>)>,
+    pub refusals: Vec<(PythonError, Vec<SourceRange>)>,
     /// The lookup whose `KeyError` is about to be raised.
     missed: Option<MissedLookup>,
     /// The latest failed lookups, each with the text of its `KeyError`.
@@ -73,7 +74,7 @@ impl Watcher for StepWatcher {
         }
         let is_known = || self.refusals.iter().any(|(known, _)| known.message() == Some(text));
         if self.refusals.len() < KEPT_MAX && may_be_refusal(kind, text) && !is_known() {
-            self.refusals.push((MontyException::new(kind, Some(text.to_owned())), stack()));
+            self.refusals.push((PythonError::new(kind, Some(text.to_owned())), stack()));
         }
     }
 

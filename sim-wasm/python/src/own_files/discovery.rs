@@ -72,8 +72,9 @@ impl<'a> ModuleFinder<'a> {
             return Ok(());
         }
         let stem = name.replace('.', "/");
-        // A file in a folder above never hides a standard module.
-        let levels = if module_names().contains(&top_name(name)) { 0 } else { protocol::IMPORT_LEVELS_MAX };
+        // A file in a folder above never hides a standard module. Maelstrom's library is no part of CPython.
+        let is_standard = top_name(name) != "maelstrom" && module_names().contains(&top_name(name));
+        let levels = if is_standard { 0 } else { protocol::IMPORT_LEVELS_MAX };
         let stems = (0..=levels).map(|level| "../".repeat(level) + &stem);
         let mut paths = stems.flat_map(|stem| [format!("{stem}/__init__.py"), format!("{stem}.py")]);
         let Some((text, path)) = paths.find_map(|path| Some(((self.read)(&path)?, path))) else {

@@ -21,8 +21,7 @@ impl Polyfiller<'_> {
             _ => return,
         };
         let features = &self.facts.features;
-        let has_named_tuples =
-            features.program_mentions("namedtuple") || features.program_mentions("NamedTuple");
+        let has_named_tuples = features.mentions("namedtuple") || features.mentions("NamedTuple");
         let adapter = match name {
             "timedelta" => "dates.with_fractions",
             "dumps" if call.arguments.find_keyword("default").is_some() => "encoding.with_default",

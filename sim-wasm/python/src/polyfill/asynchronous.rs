@@ -58,17 +58,6 @@ impl Polyfiller<'_> {
         }
     }
 
-    /// Tells Maelstrom's `Node` the name of the method in `node.handler(self.read)`.
-    pub(super) fn name_handler(&mut self, expr: &Expr) {
-        if let Expr::Call(call) = expr
-            && call.func.as_attribute_expr().is_some_and(|callee| callee.attr.as_str() == "handler")
-            && let [Expr::Attribute(method)] = &*call.arguments.args
-            && self.facts.features.imports_maelstrom()
-        {
-            self.edits.wrap_with(method, "stdlib_maelstrom._named", &format!("'{}'", method.attr));
-        }
-    }
-
     pub(super) fn redirect_async_clause(&mut self, clause: &Comprehension) {
         if clause.is_async {
             self.replace_async_keywords(clause.start(), "for", &format!("{STEPS} for"));

@@ -31,14 +31,6 @@ impl<'a> NestedEdits<'a> {
         self.suffixes.push((TextRange::empty(at), text.to_owned()));
     }
 
-    /// Inserts a simple statement before the one that starts here.
-    pub fn insert_statement(&mut self, at: TextSize, statement: &str) {
-        let indentation = self.indentation(at);
-        let separator =
-            if indentation.trim().is_empty() { format!("\r{indentation}") } else { ";".to_owned() };
-        self.prepend(at, &format!("{statement}{separator}"));
-    }
-
     /// Returns the text of the line up to this place.
     pub fn indentation(&self, at: TextSize) -> &'a str {
         line_before(self.text, at).trim_start_matches('\u{FEFF}')

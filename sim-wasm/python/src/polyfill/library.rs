@@ -7,10 +7,11 @@ use super::builtins::BUILTIN_NAMES;
 pub use super::files::PREFIX;
 use super::files::PolyfillFile;
 use super::{ProgramFacts, ProgramFeatures};
-use crate::interpreter::{Host, Interpreter};
+use crate::error::PythonError;
+use crate::host::Host;
+use crate::interpreter::Interpreter;
 use crate::rewrite::apply;
 use crate::source::{PythonScript, SourceText};
-use monty_types::MontyException;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use trace::Origin;
@@ -22,12 +23,7 @@ pub struct LibraryFiles(Vec<(PolyfillFile, Arc<str>)>);
 impl LibraryFiles {
     pub fn used_by(text: &str, facts: &ProgramFacts) -> Self {
         let mut files = Self::default();
-        let mut seen = BTreeSet::new();
-        if facts.features.has_order {
-            // No edit refers to this file's hook.
-            files.add_used_by(&format!("{PREFIX}comparisons"), &facts.features, &mut seen);
-        }
-        files.add_used_by(text, &facts.features, &mut seen);
+        files.add_used_by(text, &facts.features, &mut BTreeSet::new());
         files
     }
 
@@ -52,8 +48,8 @@ fn rewritten(file: PolyfillFile, features: &ProgramFeatures) -> String {
     }
     let source = SourceText::new(file.text(), Origin::Program);
     let module = source.parse().expect("a test parses every file of `stdlib/`");
-    let facts = ProgramFacts::of(std::slice::from_ref(&module), features.clone());
-    apply(source.text, super::collect(source, &module, &ProgramFacts { file: Some(file), ..facts }).0)
+    let facts = ProgramFacts::of(std::slice::from_ref(&module), features.for_file(file));
+    apply(source.text, super::collect(source, &module, &ProgramFacts { file: Some(file), ..facts }))
 }
 
 /// Loads the files that the scripts use. Call it before any script runs.
@@ -61,7 +57,7 @@ pub fn load<'a>(
     scripts: impl IntoIterator<Item = &'a PythonScript>,
     interpreter: &mut Interpreter,
     host: &mut dyn Host,
-) -> Result<(), MontyException> {
+) -> Result<(), PythonError> {
     let mut seen = BTreeSet::new();
     let files = scripts.into_iter().flat_map(|script| &script.polyfills.0);
     let source: String = files.filter(|(file, _)| seen.insert(*file)).map(|(_, source)| &**source).collect();
@@ -72,16 +68,18 @@ pub fn load<'a>(
 }
 
 /// Runs a file as the body of a function, which gives it a namespace of its own. A program may rebind built-in names,
-/// so the function takes them as arguments.
+/// so the function keeps them as defaults.
 fn module_source(file: PolyfillFile, text: &str) -> String {
     let is_used =
         |name: &&str| text.contains(name) && !matches!(*name, "eval" | "exec" | "locals" | "property");
-    let builtins = BUILTIN_NAMES.split(' ').filter(is_used).collect::<Vec<_>>().join(",");
+    let builtins: String =
+        BUILTIN_NAMES.split(' ').filter(is_used).map(|name| format!("{name}={name},")).collect();
     let body = text.replace('\n', "\n ").replace('\r', "\r ");
     let (variable, name) = (file.variable(), file.module().unwrap_or_else(|| file.path()));
     format!(
         "def _sim_module_body({builtins}):\n {body}\n return locals()\n\
-         {variable} = {PREFIX}module('{name}', _sim_module_body({builtins}))\n"
+         {variable} = {PREFIX}module('{name}', _sim_module_body, {})\n",
+        u8::from(file.stdlib_path().is_none())
     )
 }
 
@@ -97,18 +95,15 @@ mod tests {
 
     #[test]
     fn a_program_loads_only_the_files_that_it_needs() {
-        let plain = "import random\nif a < len(self.items):\n    a.update(b.get(random.randint(1, 6)))\n\
+        let plain = "import random\nif a < len(self.items):\n    a.append(b.get(random.randint(1, 6)))\n\
                      sorted(a, key=lambda b: (len(b), b))\n";
         assert_eq!(loaded_files(plain), [""; 0]);
-        let flat = "from dataclasses import dataclass\nfrom typing import Any, Callable\n@dataclass\nclass A:\n    f: Callable\n\
-                    try:\n    raise ValueError('a')\nexcept Exception as error:\n    isinstance(error, A)\n";
+        let flat = "from typing import Any, Callable\nclass A:\n    f: Callable\n\
+                    try:\n    raise ValueError(1)\nexcept Exception as error:\n    isinstance(error, A)\n";
         assert_eq!(loaded_files(flat), [""; 0]);
-        let compares = |id: &str| {
-            loaded_files(&format!("import uuid\na = {id}\nprint(a < b)\n")).contains(&"library/comparisons")
-        };
-        assert!(compares("uuid.uuid4()") && !compares("str(uuid.uuid4())") && !compares("uuid.uuid4().hex"));
         assert_eq!(loaded_files("s = set()\ndef f(a, b):\n    a |= b & 255\n    a &= ~b\n"), [""; 0]);
-        assert_eq!(loaded_files("import heapq"), ["library/comparisons", "library/sorting", "stdlib/heapq"]);
+        assert_eq!(loaded_files("import heapq"), ["stdlib/heapq"]);
+        assert_eq!(loaded_files("a.update(b)"), ["library/methods"]);
     }
 
     #[test]

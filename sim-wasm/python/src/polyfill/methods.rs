@@ -37,6 +37,7 @@ const METHODS: &[(&str, &str)] = &[
     ("bytes", "decode fromhex hex"),
     ("int", "bit_count bit_length from_bytes to_bytes"),
     ("int float", "is_integer"),
+    ("generator", "__next__ close send throw"),
     ("Pattern", "findall fullmatch match search"),
 ];
 
@@ -64,12 +65,23 @@ fn owners_in(table: &'static [(&str, &str)], method: &str) -> impl Iterator<Item
     rows.flat_map(|(types, _)| types.split(' '))
 }
 
+/// Recognizes bounds that certainly fit into 64 bits, for which the interpreter's faster `randint` is enough.
+fn are_small_numbers(arguments: &Arguments) -> bool {
+    arguments.args.iter().all(|bound| match bound {
+        Expr::NumberLiteral(literal) => {
+            literal.value.as_int().is_some_and(|number| number.as_i64().is_some())
+        }
+        _ => false,
+    })
+}
+
 impl Polyfiller<'_> {
     /// `arguments` is set if the attribute is called.
     pub(super) fn redirect_attribute(&mut self, attribute: &ExprAttribute, arguments: Option<&Arguments>) {
         let (receiver, name) = (&*attribute.value, attribute.attr.as_str());
-        // Fields such as `self.items` are common, and `self` is never of a built-in type.
-        if receiver.as_name_expr().is_some_and(|receiver| receiver.id == "self") {
+        // Fields such as `self.items` are common, and the receiver of a method is never of a built-in type.
+        let own_receiver = self.enclosing.and_then(|enclosing| enclosing.receiver);
+        if receiver.as_name_expr().is_some_and(|receiver| Some(receiver.id.as_str()) == own_receiver) {
             return;
         }
         let is_unbound = !CLASS_METHODS.contains(&name)
@@ -94,7 +106,7 @@ impl Polyfiller<'_> {
         self.edits.replace(attribute.attr.range(), &arguments);
     }
 
-    /// Lets `hasattr(value, "items")` and `getattr` find the methods of built-in types, and the attributes of functions.
+    /// Lets `hasattr(value, "items")` and `getattr` find the methods of built-in types.
     pub(super) fn expose_attribute(&mut self, call: &ExprCall) {
         let (Some("getattr" | "hasattr"), [value, Expr::StringLiteral(name), ..]) =
             (self.builtin_name(&call.func), &*call.arguments.args)
@@ -103,10 +115,9 @@ impl Polyfiller<'_> {
         };
         let name = name.value.to_str();
         let owners: Vec<_> = owner_types(name).chain(owners_in(SPECIAL_METHODS, name)).collect();
-        if owners.is_empty() {
-            return self.redirect_function_attribute(value, name);
+        if !owners.is_empty() {
+            self.edits.wrap_with(value, "methods.expose", &self.method_description(name, owners));
         }
-        self.edits.wrap_with(value, "methods.expose", &self.method_description(name, owners));
     }
 
     fn method_description(&self, name: &str, owners: Vec<&str>) -> String {
@@ -138,15 +149,12 @@ impl Polyfiller<'_> {
             {
                 Some("substrings")
             }
-            "format" if self.formats_objects() => Some("formatting"),
+            "__subclasses__" | "mro" => Some("classes"),
+            "sub" if self.facts.file.is_none() => Some("patterns"),
             "maketrans" | "translate" => Some("translation"),
             "move_to_end" => Some("collections"),
             "popitem" if !arguments.is_some_and(Arguments::is_empty) => Some("collections"),
-            "randint" | "randrange" if self.facts.may_have_big_integers => Some("random"),
-            "sort" if self.facts.features.has_order => Some("sorting"),
-            "sort" if arguments.is_none_or(|arguments| self.key_may_call_host(arguments)) => {
-                Some("callbacks")
-            }
+            "randint" | "randrange" if !arguments.is_some_and(are_small_numbers) => Some("random"),
             _ => None,
         }
     }

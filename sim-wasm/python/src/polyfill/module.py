@@ -1,14 +1,20 @@
-# Turns the local variables of a file into an object that works like a module.
-def _sim_py_module(name: str, variables: dict) -> object:
-    module = type(name.replace(".", "_"), (), {"_sim_is_module": True})()
-    for key, value in variables.items():
-        setattr(module, key, value)
-    if "." in name:
-        setattr(module, name.split(".")[-1], module)
+# Turns a file, which has become the function `run`, into an object that works like a module. The file runs when one of
+# its names is first read, or at once if it is a part of the standard library.
+def _sim_py_module(name: str, run: Callable, is_lazy: bool) -> object:
+    def load(module: object, wanted: str | None = None) -> object:
+        if module.__dict__:
+            raise AttributeError(wanted)
+        variables = run()
+        if "." in name:
+            variables[name.split(".")[-1]] = module
+        module.__dict__ = variables
+        return wanted and variables[wanted]
 
     # A name such as `functools` may also be a variable of the program, which keeps its own attributes.
-    def if_module(value: object, type: type = type, hasattr: object = hasattr) -> object:
-        return module if value is module or type(value).__name__ == "module" or hasattr(value, "_sim_is_module") else value
+    def if_module(module: object, value: object, type: type = type, hasattr: object = hasattr) -> object:
+        return module if type(value).__name__ == "module" or hasattr(type(value), "_if_module") else value
 
-    module._if_module = if_module
+    module = type(name.replace(".", "_"), (), {"__getattr__": load} if is_lazy else {"_if_module": if_module})()
+    if not is_lazy:
+        load(module)
     return module

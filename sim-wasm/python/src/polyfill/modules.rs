@@ -3,22 +3,12 @@
 use super::Polyfiller;
 use super::files::PolyfillFile;
 use super::library::PREFIX;
-use super::object_features::ObjectFeature;
 use crate::rewrite::replace_import;
-use ruff_python_ast::{Alias, Expr, ExprAttribute, Number, Operator, StmtImport, StmtImportFrom};
+use ruff_python_ast::{Alias, Expr, ExprAttribute, StmtImport, StmtImportFrom};
 use ruff_text_size::TextRange;
 use std::borrow::Cow;
 
-/// Recognizes the usual ways to write a number beyond 64 bits. Other programs keep the faster `randint`.
-pub(super) fn may_be_big_integer(expr: &Expr) -> bool {
-    match expr {
-        Expr::BinOp(operation) => matches!(operation.op, Operator::Pow | Operator::LShift),
-        Expr::NumberLiteral(literal) => matches!(&literal.value, Number::Int(int) if int.as_i64().is_none()),
-        _ => false,
-    }
-}
-
-pub(super) fn local_name(alias: &Alias) -> &str {
+pub fn local_name(alias: &Alias) -> &str {
     alias.asname.as_ref().unwrap_or(&alias.name)
 }
 
@@ -50,12 +40,12 @@ impl<'a> Polyfiller<'a> {
         let Some(module) = import.module.as_deref().filter(|_| import.level == 0) else { return };
         let assignment = |alias: &Alias| {
             let (name, local) = (alias.name.as_str(), local_name(alias));
-            if self.facts.features.is_only_in_annotations(module, name) {
+            if self.facts.features.is_only_in_annotations(module, local)
+                && self.source_of(module, name).is_some()
+            {
                 return Some(format!("{local}=None"));
             }
-            let is_big_random = module == "random"
-                && self.facts.may_have_big_integers
-                && matches!(name, "randint" | "randrange");
+            let is_big_random = module == "random" && matches!(name, "randint" | "randrange");
             let source = match self.source_of(module, name) {
                 Some(source) => source,
                 None if is_big_random => format!("{PREFIX}random"),
@@ -92,15 +82,7 @@ impl<'a> Polyfiller<'a> {
 
     /// Returns the variable of the file that supplies a name of a module.
     fn source_of(&self, module: &str, name: &str) -> Option<String> {
-        match (module, name) {
-            ("collections", "OrderedDict") if !self.facts.features.objects.shows_ordered_dicts() => {
-                Some(format!("{PREFIX}collections"))
-            }
-            ("dataclasses", "dataclass" | "field" | "fields" | "Field" | "KW_ONLY" | "InitVar") => {
-                self.has(ObjectFeature::Classes).then(|| format!("{PREFIX}dataclasses"))
-            }
-            _ => self.file_adding(module, name).map(PolyfillFile::variable),
-        }
+        self.file_adding(module, name).map(PolyfillFile::variable)
     }
 
     /// Returns the variable of the file that adds `wraps` for `functools.wraps`.

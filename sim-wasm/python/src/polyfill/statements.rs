@@ -22,7 +22,7 @@ impl<'a> Polyfiller<'a> {
                 self.edits.replace(name.range, &format!("({}:={PREFIX}deletion.DELETED)", name.id))
             }
             Expr::Attribute(field) => {
-                self.edits.wrap(field, "attributes.delattr_");
+                self.edits.wrap(field, "stdlib_builtins_reflection.delattr");
                 self.edits.replace_with_comma(&*field.value, ".");
                 self.edits.replace(field.attr.range, &format!("'{}'", self.mangled(&field.attr)));
                 self.visit_expr(&field.value);

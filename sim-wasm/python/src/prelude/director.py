@@ -5,6 +5,7 @@ import asyncio as _sim_asyncio
 import random as _sim_random
 
 ConnectionError = IsADirectoryError
+ConnectionError.__name__ = "ConnectionError"
 
 _sim_scenarios = {}
 _sim_actors = {}

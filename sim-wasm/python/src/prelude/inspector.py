@@ -49,7 +49,7 @@ async def _sim_inspector():
                 _sim_view(_sim_changes(view, request) if is_watched else view)
             except _sim_BaseException as error:
                 _sim_last_view.clear()
-                _sim_failed(_sim_type(error).__name__, _sim_str(error), "view")
+                _sim_report(error, "view")
 
 
 def _sim_variable(record, name, read):

@@ -5,16 +5,16 @@
 # A node is one long-lived coroutine. Its workers wait for jobs, so a handler that waits
 # doesn't block the next one. The host asks for more workers when all are busy.
 import asyncio as _sim_asyncio
-import hashlib as _sim_hashlib
 
 # A program may shadow these built-in names, so the prelude keeps its own references.
 _sim_type, _sim_str, _sim_dict, _sim_len, _sim_range = type, str, dict, len, range
 _sim_repr, _sim_list, _sim_getattr = repr, list, getattr
 _sim_isinstance, _sim_int, _sim_float = isinstance, int, float
-_sim_TypeError, _sim_NameError, _sim_BaseException = TypeError, NameError, BaseException
+_sim_TypeError, _sim_NameError, _sim_BaseException, _sim_Exception = TypeError, NameError, BaseException, Exception
 
 # The interpreter lacks the connection errors, so an otherwise unused subclass of OSError replaces them.
 ConnectionError = ConnectionRefusedError = ConnectionResetError = IsADirectoryError
+ConnectionError.__name__ = "ConnectionError"
 
 _sim_tuple, _sim_bytes, _sim_builtin_hash = tuple, bytes, hash
 
@@ -22,7 +22,7 @@ _sim_tuple, _sim_bytes, _sim_builtin_hash = tuple, bytes, hash
 _sim_missing = ["missing"]
 
 # The interpreter has no `callable`, so these types are rejected as handlers by name.
-_sim_uncallable_types = {"NoneType", "bool", "int", "float", "str", "bytes", "list", "tuple", "dict", "set", "coroutine", "type"}
+_sim_uncallable_types = ("NoneType", "bool", "int", "float", "str", "bytes", "list", "tuple", "dict", "set", "coroutine", "type")
 
 
 def _sim_check_handler(handler, usage):
@@ -32,12 +32,17 @@ def _sim_check_handler(handler, usage):
 
 
 _sim_salt = _sim_hash_salt()
+# Most programs never call `hash`, so the first call imports this module.
+_sim_hashlib = None
 
 
-# As in CPython, the hash of text and bytes differs in each incarnation of a process. This function can't call
-# the host, because it may run inside a `__hash__` method. Programs reach it through ../polyfill/library/hashing.py.
+# As in CPython, the hash of text and bytes differs in each incarnation of a process.
+# Programs reach it through ../polyfill/library/hashing.py.
 def hash(value):
+    global _sim_hashlib
     if _sim_isinstance(value, (_sim_str, _sim_bytes)):
+        if _sim_hashlib is None:
+            import hashlib as _sim_hashlib
         data = value.encode() if _sim_isinstance(value, _sim_str) else value
         # The first 8 bytes are a signed little-endian number. A prelude has no `int.from_bytes`.
         word = _sim_int(_sim_hashlib.sha256(_sim_salt + data).digest()[7::-1].hex(), 16)
@@ -222,7 +227,7 @@ class _SimMailbox:
 
 
 def _sim_reply(msg=None, body=None):
-    body = _sim_getattr(body, "_sim_data", body)
+    body = _sim_getattr(body, "__value__", body)
     if not _sim_isinstance(msg, _sim_dict) or "body" not in msg or "src" not in msg:
         raise _sim_TypeError("reply takes the message that it answers: reply(msg, {...})")
     if not _sim_isinstance(body, _sim_dict):
@@ -282,6 +287,10 @@ def _sim_call_handler(kind, key, argument):
     return _sim_node._starts[key]()
 
 
+def _sim_report(error, handler):
+    _sim_failed(_sim_type(error).__name__, _sim_str(error), handler, not _sim_isinstance(error, _sim_Exception))
+
+
 async def _sim_finish(kind, key, result):
     if _sim_type(result).__name__ == "coroutine":
         result = await result
@@ -305,7 +314,7 @@ async def _sim_worker():
                 await _sim_finish(kind, key, result)
         except _sim_BaseException as error:
             handler = kind if kind == "after" else f"{kind} {key}"
-            _sim_failed(_sim_type(error).__name__, _sim_str(error), handler)
+            _sim_report(error, handler)
 
 
 async def _sim_add_workers(worker):

@@ -41,6 +41,7 @@ pub enum FlowSiteKind {
     Function {
         name: String,
         is_async: bool,
+        is_generator: bool,
     },
     /// A lambda within another site.
     Callback {
@@ -86,6 +87,8 @@ pub enum FlowProbeKind {
     Slice(ProbeId),
     Call(Box<ProbedCall>),
     Await(Option<ProbeId>),
+    /// A generator is about to yield the value of this operand.
+    Yielded(Option<ProbeId>),
     /// A dict, list or tuple that is written out. An item without a key is unpacked with `**`.
     Literal(Vec<(Option<ProbedKey>, Option<ProbeId>)>),
     /// A variable has got the probe's value.

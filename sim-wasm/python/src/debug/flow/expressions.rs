@@ -18,10 +18,10 @@ const CHANGING_METHODS: &str = "add append appendleft clear difference_update di
 const CHANGING_FUNCTIONS: &str = "delattr heapify heappop heappush heappushpop heapreplace insort insort_left insort_right setattr shuffle";
 
 /// These functions of the polyfills return their first argument, or a stand-in for it.
-const STAND_INS: &str = "Target _awaitable _discard _if_module accepting constructor defer extend methods reading updating with_default writing";
+const STAND_INS: &str = "Target _awaitable _discard _if_module accepting extend with_default";
 
 impl FlowProber<'_> {
-    fn open(&mut self, expr: &Expr, function: &str) {
+    pub fn open(&mut self, expr: &Expr, function: &str) {
         insert(&mut self.edits, expr.start(), format!("(_sim_flow_{function}(("));
     }
 
@@ -186,7 +186,7 @@ impl FlowProber<'_> {
         let mut call = ProbedCall::default();
         match function {
             Expr::Name(name) => call.name = name.id.to_string(),
-            // A polyfill of a built-in function has a name such as `sorted_`.
+            // A polyfill of a built-in function has a name such as `round_`.
             Expr::Attribute(method) if is_internal(function) => {
                 call.name = method.attr.trim_end_matches('_').to_owned()
             }
@@ -209,6 +209,9 @@ impl FlowProber<'_> {
     }
 
     fn visit_operands(&mut self, expr: &Expr) {
+        if let Expr::Yield(ast::ExprYield { value: Some(item), .. }) = expr {
+            return self.yielded(item);
+        }
         let outer_count = self.hidden.len();
         self.hidden.extend(for_clauses(expr).iter().flat_map(|clause| names_in(&clause.target)));
         if let Expr::Lambda(ast::ExprLambda { parameters: Some(parameters), .. }) = expr {
@@ -276,7 +279,6 @@ fn polyfill_name(expr: &Expr) -> Option<&str> {
 
 fn without_stand_ins(expr: &Expr) -> &Expr {
     match expr {
-        Expr::Named(named) if is_internal(&named.target) => without_stand_ins(&named.value),
         Expr::Call(call) if polyfill_name(expr).is_some_and(|name| has_word(STAND_INS, name)) => {
             call.arguments.args.first().map_or(expr, without_stand_ins)
         }

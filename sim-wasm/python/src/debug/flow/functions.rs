@@ -19,7 +19,11 @@ impl FlowProber<'_> {
         let is_module = function.name.as_str() == MODULE_BODY;
         let header = SiteId(self.code.sites.len());
         self.functions.push(ProbedFunction { header, locals, end: function.end(), is_module });
-        let kind = FlowSiteKind::Function { name: function.name.to_string(), is_async: function.is_async };
+        let kind = FlowSiteKind::Function {
+            name: function.name.to_string(),
+            is_async: function.is_async,
+            is_generator: false,
+        };
         let probe = self.add_site(TextRange::new(function.name.start(), function.parameters.end()), kind);
         let mut calls = vec![format!("{}=_sim_flow_enter({outer},{})", self.frame(), probe.0)];
         if is_module {
@@ -32,12 +36,23 @@ impl FlowProber<'_> {
         self.functions.pop();
     }
 
+    /// Probes the operand of `yield`.
+    pub fn yielded(&mut self, item: &Expr) {
+        if let Some(function) = self.functions.last()
+            && let FlowSiteKind::Function { is_generator, .. } = &mut self.code.sites[function.header].kind
+        {
+            *is_generator = true;
+        }
+        self.open(item, "see");
+        let operand = self.probe(item);
+        self.close(item, FlowProbeKind::Yielded(operand), "");
+    }
+
     /// A lambda that only makes a call mostly runs later, as a callback, so it gets a frame. Any other lambda is a part of
     /// its statement, and so are those of the polyfills.
     pub fn is_callback(&self, lambda: &ast::ExprLambda) -> bool {
-        // `polyfill::identity` may have added `if _sim_cell else 0`.
-        let body = lambda.body.as_if_expr().map_or(&lambda.body, |choice| &choice.body);
-        body.is_call_expr() && self.script.line(line_at(&self.script.text, lambda.start())).contains("lambda")
+        lambda.body.is_call_expr()
+            && self.script.line(line_at(&self.script.text, lambda.start())).contains("lambda")
     }
 
     /// `lambda x: f(x)` becomes `lambda x: (lambda frame: (see(x), f(x))[-1])(enter())`.

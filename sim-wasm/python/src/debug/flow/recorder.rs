@@ -34,6 +34,8 @@ struct FlowRecording {
     current: Option<ReadingId>,
     /// The name of that coroutine.
     started: Option<String>,
+    /// The calls whose generators haven't started, by function. If several wait, it is unknown which one starts next.
+    unstarted: BTreeMap<String, Vec<Option<ReadingId>>>,
     seen_effects: usize,
 }
 
@@ -248,7 +250,9 @@ impl FlowRecording {
         let site = &self.flow.code.sites[header];
         let name = site.function_name().unwrap_or("lambda");
         let is_async = matches!(site.kind, FlowSiteKind::Function { is_async: true, .. });
+        let is_generator = matches!(site.kind, FlowSiteKind::Function { is_generator: true, .. });
         let caller = match (name, &self.started) {
+            _ if is_generator => self.unstarted.get_mut(name).and_then(Vec::pop).flatten(),
             // These run between two statements.
             ("__exit__" | "__next__", _) => None,
             (_, Some(started)) if is_async && started == name => self.current,
@@ -302,6 +306,14 @@ impl FlowRecording {
         ) && flow.ends_statement(now)
         {
             flow.frames[frame].result = Some(now);
+        }
+        if let Some(call) = flow.kind(now).call()
+            && matches!(flow.heap.shape(value), FlowShape::Opaque(name) if &**name == "generator")
+        {
+            let calls = self.unstarted.entry(call.name.clone()).or_default();
+            let only = calls.is_empty().then_some(previous);
+            calls.fill(None);
+            calls.push(only);
         }
         self.handler().readings.end = now.0 + 1;
         self.current = Some(now);

@@ -5,7 +5,7 @@ use super::code::{
     AssignedValue, FlowCode, FlowProbe, FlowProbeKind, FlowSite, FlowSiteKind, ProbeId, ScopedName, SiteId,
 };
 use crate::bindings::{captured_name, exception_name};
-use crate::debug::sites::{insert_before, is_completion, line_at};
+use crate::debug::sites::{insert_before, line_at};
 use crate::program::NodeProgram;
 use crate::rewrite::{TextEdit, apply, insert, may_follow_semicolon};
 use crate::source::PythonScript;
@@ -119,8 +119,7 @@ impl FlowProber<'_> {
     }
 
     fn block(&mut self, body: &[Stmt]) {
-        for parts in body.chunk_by(|_, next| is_completion(&self.script.text, next)) {
-            let stmt = &parts[0];
+        for stmt in body {
             let function_end = self.functions.last().map_or(stmt.end(), |function| function.end);
             match stmt {
                 Stmt::FunctionDef(function) => self.function(function),
@@ -136,9 +135,7 @@ impl FlowProber<'_> {
                 Stmt::Try(block) => self.try_block(block),
                 Stmt::Return(_) | Stmt::Raise(_) => self.jump(stmt, function_end),
                 Stmt::Break(_) | Stmt::Continue(_) => self.jump(stmt, self.loop_end.max(stmt.end())),
-                _ if may_follow_semicolon(stmt) && !is_docstring_stmt(stmt) => {
-                    self.simple(stmt, span(parts).end())
-                }
+                _ if may_follow_semicolon(stmt) && !is_docstring_stmt(stmt) => self.simple(stmt),
                 _ => {}
             }
         }
@@ -256,7 +253,7 @@ impl FlowProber<'_> {
         }
     }
 
-    fn simple(&mut self, stmt: &Stmt, end: TextSize) {
+    fn simple(&mut self, stmt: &Stmt) {
         self.begin_before(stmt, stmt.range(), FlowSiteKind::Plain);
         let mut calls = match stmt {
             Stmt::Assign(assignment) => self.assignment(&assignment.targets, &assignment.value),
@@ -276,7 +273,7 @@ impl FlowProber<'_> {
             let probe = self.add_probe(FlowProbeKind::Other);
             calls.push(format!("_sim_flow_see(None,{},{})", self.frame(), probe.0));
         }
-        insert(&mut self.edits, end, format!(";{}", calls.join(";")));
+        insert(&mut self.edits, stmt.end(), format!(";{}", calls.join(";")));
     }
 }
 

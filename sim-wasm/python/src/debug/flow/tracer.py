@@ -16,13 +16,9 @@ _sim_flow_values = [None]
 _sim_flow_numbers = {}
 
 
-# The host can't be called from a function that the interpreter itself calls, such as `key=`. Its reports wait.
 def _sim_flow_flush() -> None:
     global _sim_tracing
-    try:
-        _sim_tracing = _sim_trace(_sim_flow_reports)
-    except _sim_BaseException:
-        return
+    _sim_tracing = _sim_trace(_sim_flow_reports)
     _sim_flow_reports.clear()
 
 
@@ -35,13 +31,23 @@ def _sim_flow_reserve(value: object) -> int:
     return number
 
 
+# Reads the variables of an object or a class without running a property.
+def _sim_flow_fields_of(value: object) -> dict:
+    has_fields = _sim_type(value).__name__ == "type" or _sim_flow_hasattr(_sim_type(value), "__mro__")
+    fields = {}
+    for owner in [*_sim_getattr(_sim_type(value), "__mro__", ())[-2::-1], value] if has_fields else ():
+        fields |= _sim_getattr(owner, "__dict__", {})
+    return fields
+
+
 # Returns the shape of an object, its keys unless they are indices, and the numbers of its values.
 def _sim_flow_contents(value: object) -> tuple:
-    data = _sim_getattr(value, "_sim_data", value)
+    data = _sim_getattr(value, "__value__", value)
     name = _sim_type(data).__name__
     if name in _sim_flow_classes and not _sim_isinstance(data, _sim_tuple):
-        shape, keys = "instance", [field for field in _sim_flow_fields if _sim_flow_hasattr(data, field)]
-        items = [_sim_getattr(data, field) for field in keys]
+        fields = _sim_flow_fields_of(data)
+        shape, keys = "instance", [field for field in _sim_flow_fields if field in fields]
+        items = [fields[field] for field in keys]
     elif _sim_isinstance(data, _sim_dict):
         shape, keys, items = _sim_flow_shapes.get(name, "dict"), _sim_list(data), data.values()
     elif _sim_isinstance(data, _sim_tuple):
@@ -60,10 +66,13 @@ def _sim_flow_describe(number: int) -> None:
     while number < _sim_len(_sim_flow_values):
         value = _sim_flow_values[number]
         name = _sim_type(value).__name__
-        if name in _sim_flow_scalars or _sim_flow_hasattr(value, "_name_"):
+        if name in _sim_flow_scalars or "_name_" in _sim_flow_fields_of(value):
             described.append((value,))
         else:
             described.append((name, _sim_flow_contents(value)))
+        if name == "generator":
+            # A loop closes its generator only if nothing else refers to it.
+            _sim_flow_values[_sim_flow_numbers.pop(_sim_flow_id(value))] = None
         number += 1
     _sim_flow_reports.append(("values", described))
 
@@ -137,7 +146,7 @@ def _sim_flow_stored(frame: int, probe: int, owner_probe: int, selector: str | i
     key = _sim_flow_held.pop((frame, selector), selector)
     value = _sim_missing
     if _sim_isinstance(selector, _sim_str):
-        value = _sim_getattr(owner, key, value)
+        value = _sim_flow_fields_of(owner).get(key, value)
     elif _sim_isinstance(owner, _sim_dict):
         # The key's own `__hash__` runs once more here, which isn't a step of the program.
         _sim_tracing = False

@@ -177,13 +177,29 @@ impl RunFlow {
                 self.argument(*reading, &variable.name, *position)?
             }
             FlowProbeKind::Bind(_, AssignedValue::Item(items, part)) => {
-                self.loop_item(*reading, *items, part)?
+                let yielded = self.yielded_before(self.statement(*reading).first);
+                yielded
+                    .map(|item| ValueCursor::new(item, part))
+                    .or_else(|| self.loop_item(*reading, *items, part))?
             }
             FlowProbeKind::Await(_) => ValueCursor::new(self.awaited_value(*reading)?, &[]),
+            FlowProbeKind::Yielded(operand) => ValueCursor::new(self.operand(*reading, (*operand)?)?, &[]),
+            FlowProbeKind::Call(call)
+                if call.is_one_of("next send")
+                    && let Some(item) = self.yielded_before(*reading) =>
+            {
+                ValueCursor::new(item, &[])
+            }
             _ => ValueCursor::new(self.callee(*reading)?.result?, &[]),
         };
         let is_same = self.value_at(&whole) == Some(self.value(*reading));
         is_same.then(|| ValueCursor::new(whole.reading, &[whole.path.as_slice(), path].concat()))
+    }
+
+    /// No line runs between a `yield` and the line that takes its item.
+    fn yielded_before(&self, reading: ReadingId) -> Option<ReadingId> {
+        let before = ReadingId(reading.0.checked_sub(1)?);
+        matches!(self.kind(before), FlowProbeKind::Yielded(_)).then_some(before)
     }
 
     /// Finds the start of `path` among keyword arguments or a literal's items, where later ones win.

@@ -7,12 +7,14 @@ mod records;
 use super::files::ScenarioFiles;
 use super::functions::generated_prelude;
 use super::scenarios::PRELUDE;
-use crate::interpreter::{Host, HostResponse, Interpreter};
+use crate::error::PythonError;
+use crate::host::{Host, HostResponse};
+use crate::interpreter::Interpreter;
 use crate::resource_limits::SCENARIO_LIMIT;
 use crate::snapshot::{ObjectForm, snapshot_of, to_plain_data};
 use crate::values::unwrapped;
 use engine::{CrashedDisk, LostMemory, ProcessState, World};
-use monty_types::{CallArgs, MontyException, MontyObject, ObjectRef};
+use monty_types::{CallArgs, MontyObject, ObjectRef};
 use protocol::PictureSpec;
 use records::{RunRecords, milliseconds};
 use std::collections::{BTreeMap, BTreeSet};
@@ -146,7 +148,7 @@ fn load(
     files: &ScenarioFiles,
     interpreter: &mut Interpreter,
     host: &mut PictureHost<'_>,
-) -> Result<(), MontyException> {
+) -> Result<(), PythonError> {
     // A module may import one that serves scenarios, and that one needs their prelude to load.
     for source in [PRELUDE, generated_prelude(), include_str!("driver.py")] {
         interpreter.feed(source, host)?;

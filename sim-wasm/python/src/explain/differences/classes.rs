@@ -1,19 +1,11 @@
 //! Finds the statements about classes and exceptions whose result still differs from CPython's.
 
 use super::{Difference, SyntaxIndex, called_name};
-use crate::polyfill::{ObjectFeatures, class_patterns, last_name};
-use crate::scan::{has_word, methods_of};
-use ruff_python_ast::{ExceptHandler, Expr, Stmt, StmtAssign, StmtClassDef, StmtMatch, StmtTry};
+use crate::scan::{has_word, last_name, methods_of};
+use ruff_python_ast::{ExceptHandler, Expr, Stmt, StmtAssign, StmtClassDef, StmtTry};
 use ruff_text_size::{Ranged, TextRange};
 
-const GUARD: &str = "Give the value a name, and test it in a guard: `case [x] if isinstance(x, Base):`.";
-
-const INNER_PATTERN: Difference = ("a class inside another pattern doesn't match its subclasses here", GUARD);
-
-const PROPERTY_PATTERN: Difference = ("a pattern can't read a property here", GUARD);
-
-const INEFFECTIVE: Difference =
-    ("this assignment doesn't change the class or the fields here", "Create a new object, or use `setattr`.");
+const INEFFECTIVE: Difference = ("this assignment doesn't change the class here", "Create a new object.");
 
 const COPIED_FIELDS: Difference =
     ("this dict is a copy of the fields here", "Change a field with `setattr`.");
@@ -26,9 +18,8 @@ const CONNECTION_ERRORS: Difference = (
 const RENAME: &str = "Give the method an ordinary name, and call it yourself.";
 
 /// The special methods that never run. The program still loads, because it may never need them.
-const IGNORED_METHODS: [(&str, Difference); 4] = [
+const IGNORED_METHODS: [(&str, Difference); 3] = [
     ("__del__", ("this playground's Python never calls `__del__`", RENAME)),
-    ("__class_getitem__", ("this playground's Python never calls `__class_getitem__`", RENAME)),
     ("__getattribute__", ("this playground's Python never calls `__getattribute__`", RENAME)),
     (
         "__getstate__ __setstate__ __reduce__ __reduce_ex__",
@@ -41,13 +32,12 @@ const IGNORED_METHODS: [(&str, Difference); 4] = [
 
 type Found = (TextRange, Difference);
 
-pub(super) fn differences(file: &SyntaxIndex<'_>, objects: &ObjectFeatures) -> Vec<Found> {
+pub(super) fn differences(file: &SyntaxIndex<'_>) -> Vec<Found> {
     let mut found = Vec::new();
     for stmt in &file.statements {
         match stmt {
             Stmt::Assign(assignment) => found.extend(changed_fields(assignment, file.source.text)),
             Stmt::ClassDef(class) => found.extend(ignored_methods(class)),
-            Stmt::Match(block) => found.extend(patterns(block, objects)),
             Stmt::Try(block) => found.extend(connection_errors(block)),
             _ => {}
         }
@@ -68,8 +58,11 @@ fn changed_fields(assignment: &StmtAssign, text: &str) -> Option<Found> {
                 || (rest.starts_with('[') && rest.lines().next().is_some_and(|line| line.contains("] = ")))
         })
     };
-    if is_attribute(target, "__class__") || is_attribute(target, "__dict__") {
+    if is_attribute(target, "__class__") {
         return Some((target.range(), INEFFECTIVE));
+    }
+    if is_attribute(target, "__dict__") && !value.is_dict_expr() {
+        return Some((value.range(), COPIED_FIELDS));
     }
     (is_namespace && last_name(target).is_some_and(is_changed)).then_some((value.range(), COPIED_FIELDS))
 }
@@ -79,19 +72,6 @@ fn ignored_methods(class: &StmtClassDef) -> impl Iterator<Item = Found> {
         let (_, difference) = IGNORED_METHODS.iter().find(|(names, _)| has_word(names, &method.name))?;
         Some((method.name.range, *difference))
     })
-}
-
-fn patterns(block: &StmtMatch, objects: &ObjectFeatures) -> Vec<Found> {
-    let mut found = Vec::new();
-    for (pattern, is_outermost) in class_patterns(block) {
-        let name = last_name(&pattern.cls).unwrap_or_default();
-        if !is_outermost && objects.is_base(name) && !name.starts_with(char::is_lowercase) {
-            found.push((pattern.cls.range(), INNER_PATTERN));
-        }
-        let properties = pattern.arguments.keywords.iter().filter(|field| objects.is_computed(&field.attr));
-        found.extend(properties.map(|field| (field.attr.range, PROPERTY_PATTERN)));
-    }
-    found
 }
 
 fn connection_errors(block: &StmtTry) -> Option<Found> {

@@ -3,7 +3,7 @@
 //! Architecture Invariant: a note needs evidence in the source. Missing a dependence is better than a false alarm.
 
 mod classes;
-mod iterators;
+mod kinds;
 mod library;
 mod names;
 mod numbers;
@@ -11,11 +11,14 @@ mod objects;
 mod sets;
 mod text;
 
+pub use kinds::ProgramKinds;
+
 use super::index::SyntaxIndex;
-use crate::polyfill::{FileKinds, ObjectFeatures, ValueKind};
+use crate::scan::without_comments;
 use crate::source::SourceText;
+use kinds::{FileKinds, ValueKind};
 use names::FileNames;
-use ruff_python_ast::{Expr, ExprAttribute, ExprCall, Stmt, StmtClassDef, StmtFunctionDef};
+use ruff_python_ast::{Expr, ExprAttribute, ExprCall, ModModule, Stmt, StmtClassDef};
 use ruff_text_size::{Ranged, TextRange};
 use trace::{Diagnostic, Origin, Severity};
 
@@ -30,73 +33,49 @@ const LOGGING_FUNCTIONS: [&str; 7] = ["debug", "error", "exception", "info", "lo
 /// A message and its advice.
 type Difference = (&'static str, &'static str);
 
-#[derive(Default)]
-pub struct FileDifferences<'a> {
-    found: Vec<(TextRange, Difference)>,
-    /// The iterators and their variables among the findings.
-    pub iterators: Vec<&'a Expr>,
-    /// All functions and methods of the file.
-    pub functions: Vec<&'a StmtFunctionDef>,
+/// Returns at most one note per line. A scenario gets only those about its classes.
+pub fn notes_on_differences(
+    source: SourceText<'_>,
+    module: &ModModule,
+    kinds: &ProgramKinds,
+) -> Vec<Diagnostic> {
+    let code = without_comments(source.text);
+    let file = SyntaxIndex::new(SourceText { text: &code, ..source }, &module.body);
+    let mut found = classes::differences(&file);
+    if source.origin == Origin::Program {
+        found.extend(in_expressions(&file, &FileKinds::of(module, kinds.clone())));
+    }
+    found.sort_by_key(|(range, _)| range.start());
+    found.dedup_by(|later, earlier| {
+        !source.text[TextRange::new(earlier.0.start(), later.0.start())].contains('\n')
+    });
+    let note = |(range, (message, advice)): (TextRange, Difference)| Diagnostic {
+        severity: Severity::Note,
+        ..source.diagnostic_at(range, message.to_owned(), advice.to_owned())
+    };
+    found.into_iter().take(NOTES_MAX).map(note).collect()
 }
 
-impl<'a> FileDifferences<'a> {
-    /// A scenario gets only those about its classes.
-    pub fn find(
-        source: SourceText<'a>,
-        body: &'a [Stmt],
-        kinds: &FileKinds,
-        objects: &ObjectFeatures,
-    ) -> Self {
-        let mut iterators = Vec::new();
-        let file = SyntaxIndex::new(source, body);
-        let mut found = classes::differences(&file, objects);
-        if source.origin == Origin::Program {
-            let names = FileNames::of(&file, kinds);
-            let mut ancestors: Vec<&Expr> = Vec::new();
-            for expr in &file.expressions {
-                while ancestors.pop_if(|outer| !outer.range().contains_range(expr.range())).is_some() {}
-                let site = ExpressionSite {
-                    file: &file,
-                    kinds,
-                    objects,
-                    names: &names,
-                    expr,
-                    ancestors: &ancestors,
-                };
-                if let Some(difference) = site.difference() {
-                    found.push((expr.range(), difference));
-                    iterators.extend((kinds.kind(expr) == ValueKind::Iterator).then_some(*expr));
-                }
-                ancestors.push(expr);
-                if found.len() >= FINDINGS_MAX {
-                    break;
-                }
-            }
+fn in_expressions(file: &SyntaxIndex<'_>, kinds: &FileKinds) -> Vec<(TextRange, Difference)> {
+    let names = FileNames::of(file, kinds);
+    let mut found = Vec::new();
+    let mut ancestors: Vec<&Expr> = Vec::new();
+    for expr in &file.expressions {
+        while ancestors.pop_if(|outer| !outer.range().contains_range(expr.range())).is_some() {}
+        let site = ExpressionSite { file, kinds, names: &names, expr, ancestors: &ancestors };
+        found.extend(site.difference().map(|difference| (expr.range(), difference)));
+        ancestors.push(expr);
+        if found.len() >= FINDINGS_MAX {
+            break;
         }
-        Self { found, iterators, functions: file.functions }
     }
-
-    /// Returns at most one note per line. `eager` has the iterators that `polyfill` couldn't make lazy.
-    pub fn into_notes(self, source: SourceText<'_>, eager: Vec<TextRange>) -> Vec<Diagnostic> {
-        let mut found = self.found;
-        found.extend(eager.into_iter().map(|range| (range, iterators::COMPUTED_AT_ONCE)));
-        found.sort_by_key(|(range, _)| range.start());
-        found.dedup_by(|later, earlier| {
-            !source.text[TextRange::new(earlier.0.start(), later.0.start())].contains('\n')
-        });
-        let note = |(range, (message, advice)): (TextRange, Difference)| Diagnostic {
-            severity: Severity::Note,
-            ..source.diagnostic_at(range, message.to_owned(), advice.to_owned())
-        };
-        found.into_iter().take(NOTES_MAX).map(note).collect()
-    }
+    found
 }
 
 /// An expression with the code around it.
 struct ExpressionSite<'a> {
     file: &'a SyntaxIndex<'a>,
     kinds: &'a FileKinds,
-    objects: &'a ObjectFeatures,
     names: &'a FileNames<'a>,
     expr: &'a Expr,
     /// The expressions around it, outermost first.
@@ -107,7 +86,6 @@ impl<'a> ExpressionSite<'a> {
     fn difference(&self) -> Option<Difference> {
         let by_kind = match self.kinds.kind(self.expr) {
             ValueKind::Set | ValueKind::ListOfSet | ValueKind::List => self.order_of_set(),
-            ValueKind::Iterator => self.eager_iterator(),
             _ => self.object_model(),
         };
         by_kind.or_else(|| self.text_of_value()).or_else(|| self.number()).or_else(|| self.library())

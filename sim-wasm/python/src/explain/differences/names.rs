@@ -1,7 +1,7 @@
 //! Says what the names of a file stand for: the values that it assigns, its classes, and what it imports.
 
+use super::kinds::{FileKinds, ValueKind, assignments};
 use super::{SyntaxIndex, called_name};
-use crate::polyfill::{FileKinds, ValueKind, assignments};
 use ruff_python_ast::{Expr, ExprCall, Stmt, StmtClassDef};
 use ruff_text_size::{Ranged, TextRange};
 use std::collections::{BTreeMap, BTreeSet};

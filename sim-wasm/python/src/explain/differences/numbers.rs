@@ -1,7 +1,7 @@
 //! Finds code that depends on the type of a key, on `nan`, or on the hash of a number.
 
+use super::ValueKind;
 use super::{Difference, ExpressionSite, called_name};
-use crate::polyfill::ValueKind;
 use ruff_python_ast::{CmpOp, Expr, ExprCall, ExprSubscript, Number, Operator};
 use ruff_text_size::Ranged;
 

@@ -1,8 +1,8 @@
 //! Finds code that depends on the identity of keys and numbers, or on details that the interpreter leaves out.
 
+use super::ValueKind;
 use super::{Difference, ExpressionSite, called_name};
-use crate::polyfill::{ValueKind, last_name};
-use crate::scan::words_of;
+use crate::scan::{last_name, words_of};
 use ruff_python_ast::{CmpOp, ExceptHandler, Expr, ExprAttribute, ExprCall, ExprName, Stmt, StmtClassDef};
 use ruff_text_size::{Ranged, TextRange};
 
@@ -37,7 +37,7 @@ const METHOD_BY_NAME: Difference = (
 );
 
 const EVALUATED: Difference = (
-    "this text runs without Netsplit's additions to the interpreter, such as properties and `__lt__`",
+    "this text runs without Netsplit's additions to the interpreter, such as base classes and `del`",
     "Compute the value in an ordinary statement. To read data from text, use `json.loads`.",
 );
 

@@ -1,7 +1,7 @@
 //! Finds code whose result depends on the order of a set. A plain loop over a set usually doesn't.
 
+use super::ValueKind;
 use super::{Difference, ExpressionSite, called_method, called_name, leaves_loop, range_of};
-use crate::polyfill::ValueKind;
 use ruff_python_ast::helpers::any_over_expr;
 use ruff_python_ast::{CmpOp, Expr, Operator, Stmt};
 use ruff_text_size::Ranged;
@@ -101,8 +101,11 @@ impl<'a> ExpressionSite<'a> {
         }
     }
 
-    /// `while pending: pending.pop()` takes every item. The test may also be inside the loop.
+    /// `while pending: pending.pop()` takes every item, and only a list of them keeps their order.
     fn is_drained(&self) -> bool {
+        if self.ancestor(2).and_then(Expr::as_call_expr).is_some_and(|call| called_name(call) == "append") {
+            return false;
+        }
         let mut loops = self.statements().filter_map(Stmt::as_while_stmt);
         loops.any(|block| {
             block.test.is_literal_expr() || self.text(&*block.test).contains(self.text(self.expr))
@@ -130,9 +133,12 @@ impl<'a> ExpressionSite<'a> {
             let method = self.ancestor(level).and_then(called_method);
             method.is_some_and(|method| method.value.is_string_literal_expr() && &method.attr == "join")
         };
-        let is_source = self.ancestor(0).and_then(|parent| self.kinds.sources(parent).first());
+        let is_source = match self.ancestor(0) {
+            Some(Expr::Generator(items)) => self.is(&items.generators[0].iter),
+            _ => matches!(self.function(0), Some("enumerate" | "filter" | "map" | "zip")),
+        };
         let is_written = matches!(self.function(0), Some("repr" | "str"));
-        is_written || is_join(0) || (is_source.is_some_and(|source| self.is(source)) && is_join(1))
+        is_written || is_join(0) || (is_source && is_join(1))
     }
 
     /// Looks for a test such as `len(values) == 1` in the same function.

@@ -1,8 +1,8 @@
 //! Finds code that uses the text of a value, where that text differs from CPython's. Logging it doesn't count.
 
+use super::ValueKind;
 use super::{Difference, ExpressionSite, called_method, called_name};
-use crate::polyfill::{ObjectFeature, ValueKind, last_name};
-use crate::scan::methods_of;
+use crate::scan::{last_name, methods_of};
 use ruff_python_ast::{ExceptHandler, Expr, Number, Operator, Stmt, StmtClassDef};
 use ruff_text_size::Ranged;
 
@@ -97,10 +97,6 @@ impl<'a> ExpressionSite<'a> {
         let is_represented = self.function(0) == Some("repr") || self.text_after().starts_with("!r");
         match self.names.path(kind).as_deref().and_then(|path| path.split('.').next()) {
             Some("decimal") if reads_arguments || is_represented => Some(MODULE_ERROR),
-            Some("csv" | "tomllib") if is_represented => Some(MODULE_ERROR),
-            Some("json") if is_represented && !self.objects.has(ObjectFeature::Exceptions) => {
-                Some(MODULE_ERROR)
-            }
             _ => None,
         }
     }

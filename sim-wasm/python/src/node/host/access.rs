@@ -1,7 +1,7 @@
 //! Decides whether a program may call a function. A task can withhold it, and a view can only read.
 
 use super::NodeHost;
-use crate::interpreter::PyError;
+use crate::host::PyError;
 use monty_types::ExcType;
 
 /// A view may not call these functions or the methods of `node`, because inspecting a node must not change the run.

@@ -4,7 +4,7 @@
 use super::NodeHost;
 use crate::arguments::Arguments;
 use crate::crypto_call::CryptoCall;
-use crate::interpreter::{HostResponse, HostResult, PyError};
+use crate::host::{HostResponse, HostResult, PyError};
 use monty_types::MontyObject;
 
 const RANDOM_BYTES_MAX: i64 = 65_536;

@@ -2,7 +2,7 @@
 
 use super::{NodeHost, unknown_function};
 use crate::arguments::Arguments;
-use crate::interpreter::{HostResponse, HostResult, PyError};
+use crate::host::{HostResponse, HostResult, PyError};
 use crate::node::state::TimerPurpose;
 use engine::{DiskError, Drive};
 use monty_types::{ExcType, MontyObject};

@@ -1,7 +1,7 @@
 //! The host's part of `polyfill/library/scheduler.py`: it resumes tasks, interrupts their calls, and wakes the event loop.
 
 use super::NodeHost;
-use crate::interpreter::{HostResponse, HostResult};
+use crate::host::{HostResponse, HostResult};
 use crate::node::state::{SocketInterest, TimerPurpose};
 use monty_types::{CallArgs, ExcType, MontyObject};
 use trace::Time;

@@ -2,7 +2,7 @@
 
 use super::NodeHost;
 use crate::arguments::Arguments;
-use crate::interpreter::{HostResponse, HostResult, PyError};
+use crate::host::{HostResponse, HostResult, PyError};
 use crate::node::state::TimerPurpose;
 use crate::values::{describe_value, from_python, unwrapped, view_from_python};
 use engine::{Effect, LineError};

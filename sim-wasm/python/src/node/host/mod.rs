@@ -18,12 +18,13 @@ use super::state::{HandlerJob, IncarnationState};
 use crate::api::{NODE_PAGE, host_function_name};
 use crate::arguments::{Arguments, PySignature, integer_at};
 use crate::debug::ReplayRecorder;
-use crate::interpreter::{Host, HostResponse, HostResult, PyError, REPORTS_FAILURE};
+use crate::error::PythonError;
+use crate::host::{Host, HostResponse, HostResult, PyError, REPORTS_FAILURE};
 use crate::values::data_of;
 use engine::{Directory, Drive, Effect, Limits, Signer, Streams};
 use indexmap::IndexMap;
 use monty::PeekedSession;
-use monty_types::{CallArgs, ExcType, MontyException, MontyObject};
+use monty_types::{CallArgs, ExcType, MontyObject};
 use rustc_hash::FxBuildHasher;
 use std::sync::LazyLock;
 use std::time::Duration;
@@ -104,7 +105,7 @@ impl Host for NodeHost<'_> {
         }
     }
 
-    fn notice_failure(&mut self, handled: &dyn Fn() -> Option<MontyException>) {
+    fn notice_failure(&mut self, handled: &dyn Fn() -> Option<PythonError>) {
         self.state.handled = self.state.locates_errors.then(handled).flatten();
     }
 

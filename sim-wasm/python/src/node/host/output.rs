@@ -3,7 +3,7 @@
 use super::NodeHost;
 use crate::arguments::Arguments;
 use crate::debug::ReplayRecorder;
-use crate::interpreter::{HostResponse, HostResult};
+use crate::host::{HostResponse, HostResult};
 use crate::node::state::IncarnationState;
 use crate::node::state::{HandlerFailure, SourceLine};
 use crate::values::{self, describe_value, from_python, view_from_python};
@@ -89,8 +89,9 @@ impl NodeHost<'_> {
         };
         let failure = HandlerFailure {
             handler: text(2),
-            raised: self.state.handled.take(),
+            raised: self.state.handled.take().map(|exception| exception.of_class(&text(0))),
             exception: (text(0), text(1)),
+            escapes_except: raw_args.arg(3).is_some_and(|flag| flag.as_bool() == Some(true)),
         };
         if failure.handler == "top level" {
             self.state.top_level_failure = Some(failure);

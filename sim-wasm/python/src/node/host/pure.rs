@@ -3,7 +3,7 @@
 use super::NodeHost;
 use crate::arguments::Arguments;
 use crate::crypto_call::crypto_error;
-use crate::interpreter::{HostResponse, HostResult, PyError};
+use crate::host::{HostResponse, HostResult, PyError};
 use crate::values::from_python;
 use engine::Limits;
 use monty_types::{ExcType, MontyObject};

@@ -2,7 +2,7 @@
 //! protocol as a module or an executable.
 
 use super::{NodeHost, unknown_function};
-use crate::interpreter::{HostResponse, HostResult};
+use crate::host::{HostResponse, HostResult};
 use engine::{INIT_TIME_MAX, UNSENT_TIME_MAX};
 use monty_types::{CallArgs, MontyObject};
 

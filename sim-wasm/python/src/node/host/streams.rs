@@ -3,7 +3,8 @@
 
 use super::{NodeHost, unknown_function};
 use crate::arguments::{Arguments, integer_at};
-use crate::interpreter::{CONNECTION_ERROR, HostResponse, HostResult, PyError};
+use crate::error::CONNECTION_ERROR;
+use crate::host::{HostResponse, HostResult, PyError};
 use crate::node::state::SocketInterest;
 use engine::{ReadResult, Side, Socket, StreamError, StreamRules, Streams};
 use monty_types::{CallArgs, ExcType, MontyObject};

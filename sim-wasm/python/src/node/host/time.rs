@@ -2,7 +2,7 @@
 
 use super::NodeHost;
 use crate::arguments::{Arguments, duration_of, integer_at};
-use crate::interpreter::{HostResponse, HostResult};
+use crate::host::{HostResponse, HostResult};
 use crate::node::state::TimerPurpose;
 use engine::Effect;
 use monty_types::{CallArgs, ExcType, MontyObject};

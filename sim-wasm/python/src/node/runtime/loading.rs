@@ -3,10 +3,10 @@
 use super::{NodeRuntime, host};
 use crate::api::NODE;
 use crate::api::aliases::method_aliases;
+use crate::error::PythonError;
 use crate::polyfill::{self, RUN_FOREVER, event_loop_setup};
 use crate::program::NodeProgram;
 use engine::Context;
-use monty_types::MontyException;
 use std::fmt::Write as _;
 use std::sync::LazyLock;
 
@@ -17,7 +17,7 @@ static PRELUDE: LazyLock<String> = LazyLock::new(|| {
 
 impl NodeRuntime {
     /// Loads the program and runs its start handlers.
-    pub fn start(&mut self, program: &NodeProgram, context: &mut Context<'_>) -> Result<(), MontyException> {
+    pub fn start(&mut self, program: &NodeProgram, context: &mut Context<'_>) -> Result<(), PythonError> {
         self.state.is_unbuffered = program.is_unbuffered();
         self.state.locates_errors = program.locates_errors;
         self.feed(&PRELUDE, context)?;
@@ -43,7 +43,7 @@ impl NodeRuntime {
         result
     }
 
-    fn run_file_to_end(&mut self, text: &str, context: &mut Context<'_>) -> Result<(), MontyException> {
+    fn run_file_to_end(&mut self, text: &str, context: &mut Context<'_>) -> Result<(), PythonError> {
         let name = self.interpreter.next_script_name();
         self.state.script_names.push(name.clone());
         self.feed(text, context)?;
@@ -57,7 +57,7 @@ impl NodeRuntime {
         self.interpreter.abort_top_level_await().map_or(Ok(()), Err)
     }
 
-    fn feed(&mut self, source: &str, context: &mut Context<'_>) -> Result<(), MontyException> {
+    fn feed(&mut self, source: &str, context: &mut Context<'_>) -> Result<(), PythonError> {
         self.interpreter.feed(source, &mut host(&mut self.state, context))
     }
 }

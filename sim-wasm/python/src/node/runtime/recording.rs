@@ -2,9 +2,9 @@
 
 use super::NodeRuntime;
 use crate::debug::ReplayRecorder;
+use crate::error::PythonError;
 use crate::program::NodeProgram;
 use engine::Context;
-use monty_types::MontyException;
 
 impl NodeRuntime {
     /// Runs a handler, and records it if this is a replay of the debugger that asks for its event.
@@ -12,8 +12,8 @@ impl NodeRuntime {
         &mut self,
         program: &NodeProgram,
         context: &mut Context<'_>,
-        handler: impl FnOnce(&mut Self, &mut Context<'_>) -> Result<(), MontyException>,
-    ) -> Result<(), MontyException> {
+        handler: impl FnOnce(&mut Self, &mut Context<'_>) -> Result<(), PythonError>,
+    ) -> Result<(), PythonError> {
         // The request "trace" makes statements report themselves, and passes on the reports that are still waiting.
         match self.state.recorder.clone().zip(context.event) {
             Some((ReplayRecorder::Lines(recorder), event)) if recorder.wants(event) => {

@@ -14,7 +14,9 @@ _OVERSLEEP_SECONDS = 0.0001
 # The last of these functions lets time pass. A node that reads `sys.stdin` adds one.
 sleepers = [lambda seconds: time.sleep(seconds + _OVERSLEEP_SECONDS)]
 
-_now = _sim_py_clocks.monotonic_microseconds
+
+def _now() -> int:
+    return round(time.monotonic() * 1e6)
 
 
 def deadline(seconds: float) -> int:

@@ -1,6 +1,6 @@
 # Lets the interpreter's own functions take a `bytearray`, which keeps its content as `bytes` in `_sim_buffer`.
 def plain(value: Any) -> Any:
-    return getattr(value, "_sim_buffer", value)
+    return value._sim_buffer if type(value).__name__ != "bytes" and hasattr(type(value), "_sim_buffer") else value
 
 
 def accepting(function: Callable) -> Callable:

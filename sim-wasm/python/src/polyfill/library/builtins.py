@@ -5,13 +5,13 @@ object_ = type("object", (), {})
 
 
 def callable_(value: object) -> bool:
-    return type(value).__name__ in _CALLABLE_TYPES or hasattr(type(value), "__call__")
+    return type(value).__name__ in _CALLABLE_TYPES or hasattr(getattr(type(value), "_sim_class", type(value)), "__call__")
 
 
 def bytes_(source: object) -> bytes:
-    if hasattr(source, "__bytes__"):
+    if hasattr(type(source), "__bytes__"):
         return source.__bytes__()
-    if source is None or isinstance(source, (bytes, int, float, str)) or hasattr(source, "__index__"):
+    if source is None or isinstance(source, (bytes, int, float, str)) or hasattr(type(source), "__index__"):
         return bytes(source)  # pyright: ignore[reportArgumentType]
     digits = []
     for number in source:
@@ -30,6 +30,5 @@ def round_(number: object, ndigits: int | None = None) -> object:
     return round(number, ndigits)
 
 
-# The interpreter's exceptions take only one text.
-def exception_text(*args: object) -> str:
-    return str(args[0]) if len(args) == 1 else str(args)
+def without_end(name: object, characters: str) -> object:
+    return name.rstrip(characters) if isinstance(name, str) else name

@@ -21,7 +21,3 @@ class _Dict:
 
 def extend(value: object) -> object:
     return _Dict(value) if isinstance(value, dict) else value
-
-
-# A dict already keeps its order, so it serves programs that can't tell the difference.
-OrderedDict = dict

@@ -43,7 +43,7 @@ class _Dates:
         return moment if tz is None else moment.replace(tzinfo=timezone.utc).astimezone(tz)
 
     def now(self, tz: timezone | None = None) -> Any:
-        return self._at(timedelta(microseconds=_sim_py_clocks.wall_microseconds()), tz)
+        return self._at(timedelta(microseconds=round(time.time() * 1e6)), tz)
 
     def fromtimestamp(self, timestamp: float, tz: timezone | None = None) -> Any:
         return self._at(_duration(seconds=timestamp), tz)

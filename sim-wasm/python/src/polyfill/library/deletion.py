@@ -10,7 +10,7 @@ class Target:
     def delete(self) -> None:
         items, key = self.items, self.key
         kind = type(items).__name__
-        if hasattr(items, "__delitem__"):
+        if hasattr(type(items), "__delitem__"):
             items.__delitem__(key)
         elif isinstance(items, dict):
             if kind != "Counter" or key in items:
@@ -44,5 +44,5 @@ class _Deleted:
         return "<deleted>"
 
 
-# A variable or field holds this after `del`.
+# A variable holds this after `del`.
 DELETED = _Deleted()

@@ -1,6 +1,6 @@
 # A `hash` that gives the same numbers in WebAssembly and natively. The interpreter's own mixes pointer-sized
 # values into the hash of big integers, bytes, ranges and objects. Its other results stay as they are.
-_PORTABLE_TYPES = ("NoneType", "ellipsis", "function", "builtin_function_or_method", "type", "PosixPath")
+_PORTABLE_TYPES = ("NoneType", "ellipsis", "builtin_function_or_method", "type", "PosixPath")
 _TIME_TYPES = ("date", "datetime", "time", "timedelta", "timezone")
 
 # CPython reduces integers by this prime.
@@ -16,8 +16,7 @@ _SALTS_TEXT = hash("") != _unsalted("")
 
 
 def _is_own_class(value: object) -> bool:
-    # Built-in types and functions have no `__doc__`.
-    return hasattr(value, "__doc__")
+    return hasattr(value, "__mro__")
 
 
 def _number_hash(number: object) -> int:
@@ -47,9 +46,9 @@ def _other_hash(value: object) -> int:
     kind, number = type(value).__name__, hash(value)
     if kind in _TIME_TYPES:
         return _unsalted(value.isoformat()) if kind == "datetime" and value.tzinfo is None else number
-    if kind in _PORTABLE_TYPES and not _is_own_class(value) and f"{value}" != "<bound method>":
+    if kind in _PORTABLE_TYPES and not _is_own_class(value):
         return number
-    # Classes, methods and modules are rarely hashed, so one number per type is enough.
+    # Classes, functions and modules are rarely hashed, so one number per type is enough.
     return _unsalted(kind)
 
 

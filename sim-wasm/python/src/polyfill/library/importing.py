@@ -17,6 +17,8 @@ def define(name: str, path: str, package: str, body: object) -> None:
 
 def assign(module: object, name: str, value: object) -> object:
     setattr(module, name, value)
+    if type(value).__name__ == "_Deleted":
+        module.__dict__ = {other: kept for other, kept in module.__dict__.items() if other != name}
     return value
 
 

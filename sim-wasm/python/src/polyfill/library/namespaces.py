@@ -1,27 +1,29 @@
-# `vars(x)` and `x.__dict__`. The interpreter can't list the fields of an object, so each assignment records its name.
-def vars_(instance: object) -> dict:
-    if type(instance) is _sim_py_classes.CLASS and hasattr(instance, "_sim_own"):
-        return {name: member for name, member in instance._sim_own.items() if not name.startswith("_sim_")}
-    if not hasattr(instance, "_sim_fields"):
-        raise TypeError("vars() argument must have __dict__ attribute")
-    return {name: getattr(instance, name) for name in instance._sim_fields}
-
-
-# This replaces `x.__dict__` where a program changes it.
+# `x.__dict__` is a copy of the fields. This class replaces it where a program changes it directly.
 class Namespace:
     def __init__(self, instance: object) -> None:
         self.instance = instance
 
     def __getitem__(self, name: str) -> object:
-        return vars_(self.instance)[name]
+        return self.instance.__dict__[name]
 
     def __setitem__(self, name: str, value: object) -> None:
-        _sim_py_classes.set_field(self.instance, name, value)
+        self.update({name: value})
 
-    def update(self, *args: object, **kwargs: object) -> None:
-        for name, value in dict(*args, **kwargs).items():
-            self[name] = value
+    def __delitem__(self, name: str) -> None:
+        self.pop(name)
 
-    def setdefault(self, name: str, default: object = None) -> object:
-        self[name] = vars_(self.instance).get(name, default)
-        return self[name]
+    def __getattr__(self, method: str) -> Callable:
+        def change(*args: object, **kwargs: object) -> object:
+            fields = self.instance.__dict__
+            result = _CHANGES[method](fields, args, kwargs)
+            object.__setattr__(self.instance, "__dict__", fields)
+            return result
+
+        return change
+
+
+_CHANGES = {
+    "update": lambda fields, args, kwargs: fields.update(*args, **kwargs),
+    "setdefault": lambda fields, args, kwargs: fields.setdefault(*args),
+    "pop": lambda fields, args, kwargs: fields.pop(*args),
+}

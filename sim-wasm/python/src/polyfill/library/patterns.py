@@ -43,3 +43,22 @@ def replacement(text: object) -> object:
     if not isinstance(text, str):
         return text
     return "".join([_replacement_piece(piece) for piece in _REPLACEMENT_PIECE.findall(text)])
+
+
+class _Pattern:
+    def __init__(self, compiled: re.Pattern) -> None:
+        self.compiled = compiled
+
+    def sub(self, repl: Any, string: str, count: int = 0) -> str:
+        if isinstance(repl, str):
+            return self.compiled.sub(repl, string, count)
+        pieces, copied = [], 0
+        for match in list(self.compiled.finditer(string))[: count or None]:
+            pieces += [string[copied : match.start()], repl(match) or ""]
+            copied = match.end()
+        return "".join(pieces) + string[copied:]
+
+
+# The interpreter's `sub` takes no function as the replacement.
+def extend(value: object) -> object:
+    return _Pattern(value) if type(value) is re.Pattern else value

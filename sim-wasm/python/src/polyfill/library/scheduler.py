@@ -124,7 +124,7 @@ def call_or_report(label: str, function: Callable, *arguments: object) -> None:
     try:
         function(*arguments)
     except BaseException as error:
-        _sim_failed(type(error).__name__, str(error), label)
+        _sim_report(error, label)
 
 
 def run_callback(handle: Handle) -> None:

@@ -1,7 +1,10 @@
 # Abstract base classes. ../library/classes.py refuses to instantiate a class that has an abstract method.
 from typing import Any
 
-abstractmethod = _sim_py_classes.AbstractMethod
+
+def abstractmethod(function: Any) -> Any:
+    function.__isabstractmethod__ = True
+    return function
 
 
 class ABC:
@@ -9,9 +12,15 @@ class ABC:
 
     @classmethod
     def register(cls: Any, subclass: type) -> type:
-        accepted = cls._sim_own.get("_sim_accepts", lambda other: False)
-        cls._sim_own["_sim_accepts"] = lambda other: accepted(other) or issubclass(other, subclass)
+        _sim_py_classes.accepting.append((cls.__mro__, lambda other: issubclass(other, subclass)))
         return subclass
+
+    @classmethod
+    def __subclasshook__(cls, other: type) -> bool:
+        return any(accepts(other) for bases, accepts in _sim_py_classes.accepting if cls in bases and cls is not ABC)
+
+    def __class_getitem__(cls, arguments: object) -> object:
+        return cls
 
 
 ABCMeta = ABC

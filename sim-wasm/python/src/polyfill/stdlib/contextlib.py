@@ -1,4 +1,42 @@
-# Context managers. `contextmanager` is missing, because it needs generators.
+# Context managers.
+from functools import wraps
+
+
+class _GeneratorManager:
+    def __init__(self, start: Callable) -> None:
+        self._start, self._generator = start, start()
+
+    def __enter__(self) -> object:
+        try:
+            return next(self._generator)
+        except StopIteration:
+            raise RuntimeError("generator didn't yield") from None
+
+    def __exit__(self, kind: type | None, error: BaseException | None, traceback: object) -> bool:
+        try:
+            next(self._generator) if error is None else self._generator.throw(error)
+        except BaseException as raised:
+            if raised is error or (isinstance(error, StopIteration) and type(raised) is RuntimeError):
+                return False
+            if type(raised) is StopIteration:
+                return error is not None
+            raise
+        self._generator.close()
+        raise RuntimeError("generator didn't stop" if error is None else "generator didn't stop after throw()")
+
+    def __call__(self, function: Callable) -> Callable:
+        @wraps(function)
+        def inside(*args: object, **kwargs: object) -> object:
+            with _GeneratorManager(self._start):
+                return function(*args, **kwargs)
+
+        return inside
+
+
+def contextmanager(function: Callable) -> Callable:
+    return wraps(function)(lambda *args, **kwargs: _GeneratorManager(lambda: function(*args, **kwargs)))
+
+
 class suppress:
     def __init__(self, *exceptions: type) -> None:
         self._exceptions = exceptions

@@ -1,9 +1,6 @@
 # A binary min-heap in a list. Items that are tied leave it in the same order as in CPython.
-_less = _sim_py_comparisons.lt
-
-
 def _rise(heap: list, item: object, hole: int, top: int) -> None:
-    while hole > top and _less(item, heap[(hole - 1) // 2]):
+    while hole > top and item < heap[(hole - 1) // 2]:
         parent = (hole - 1) // 2
         heap[hole], heap[parent] = heap[parent], item
         hole = parent
@@ -13,7 +10,7 @@ def _sink(heap: list, top: int) -> None:
     # Most items belong near the bottom, so it takes fewer comparisons to go all the way down and back up.
     item, hole, size = heap[top], top, len(heap)
     while (child := 2 * hole + 1) < size:
-        if child + 1 < size and not _less(heap[child], heap[child + 1]):
+        if child + 1 < size and not heap[child] < heap[child + 1]:
             child += 1
         heap[hole], heap[child] = heap[child], item
         hole = child
@@ -37,7 +34,7 @@ def heapreplace(heap: list, item: object) -> object:
 
 
 def heappushpop(heap: list, item: object) -> object:
-    return heapreplace(heap, item) if heap and _less(heap[0], item) else item
+    return heapreplace(heap, item) if heap and heap[0] < item else item
 
 
 def heapify(heap: list) -> None:
@@ -46,13 +43,13 @@ def heapify(heap: list) -> None:
 
 
 def nsmallest(n: int, iterable: Iterable, key: Callable | None = None) -> list:
-    return _sim_py_sorting.sorted_(iterable, key=key)[: max(n, 0)]
+    return sorted(iterable, key=key)[: max(n, 0)]
 
 
 def nlargest(n: int, iterable: Iterable, key: Callable | None = None) -> list:
-    return _sim_py_sorting.sorted_(iterable, key=key, reverse=True)[: max(n, 0)]
+    return sorted(iterable, key=key, reverse=True)[: max(n, 0)]
 
 
 def merge(*iterables: Iterable, key: Callable | None = None, reverse: bool = False) -> Iterator:
     items = [item for iterable in iterables for item in iterable]
-    return iter(_sim_py_sorting.sorted_(items, key=key, reverse=reverse))
+    return iter(sorted(items, key=key, reverse=reverse))

@@ -10,7 +10,6 @@ from enum import IntEnum
 
 _RPC_TIMEOUT_SECONDS = 1
 
-_method_names: list[tuple[Callable, str]] = []
 
 Body = dict
 
@@ -39,12 +38,6 @@ class Error(IntEnum):
         return self.name not in ("TIMEOUT", "CRASH")
 
 
-# A bound method has no name here, so `node.handler(self.read)` runs as `node.handler(_named(self.read, "read"))`.
-def _named(method: Callable, name: str) -> Callable:
-    _method_names.append((method, name))
-    return method
-
-
 def _error(code: Error, text: str) -> Body:
     return {"type": "error", "code": code, "text": text}
 
@@ -57,8 +50,7 @@ class Node:
         self._next_id = 1
 
     def handler(self, f: Callable) -> Callable:
-        names = [name for method, name in _method_names if method is f]
-        self._handlers[names[0] if names else _sim_py_functions.attributes(f).__name__] = f
+        self._handlers[f.__name__] = f
         return f
 
     async def rpc(self, dest: str, body: Body) -> Body:

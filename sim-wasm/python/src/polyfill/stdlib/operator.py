@@ -1,8 +1,8 @@
 # Operators as functions.
 from functools import reduce
 
-lt, le = _sim_py_comparisons.lt, _sim_py_comparisons.le
-gt, ge = _sim_py_comparisons.gt, _sim_py_comparisons.ge
+lt, le = lambda a, b: a < b, lambda a, b: a <= b
+gt, ge = lambda a, b: a > b, lambda a, b: a >= b
 eq = lambda a, b: a == b
 ne = lambda a, b: a != b
 add = lambda a, b: a + b

@@ -14,6 +14,9 @@ class Full(Exception):
 
 
 class Queue:
+    def __class_getitem__(cls, arguments: object) -> object:
+        return cls
+
     def __init__(self, maxsize: int = 0) -> None:
         self.maxsize, self.unfinished_tasks = maxsize, 0
         self.queue: Any = [] if isinstance(self, (LifoQueue, PriorityQueue)) else deque()

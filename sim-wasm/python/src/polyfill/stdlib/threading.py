@@ -49,7 +49,7 @@ class RLock:
 
     def acquire(self, blocking: bool = True, timeout: float = -1) -> bool:
         # All handlers share one thread. After an `await`, the caller may be another handler.
-        caller = (get_ident(), _sim_py_clocks.resumption())
+        caller = (get_ident(), _sim_resumption())
         limit = 0 if not blocking else None if timeout < 0 else timeout
         if self._count and caller != self._owner and not _wait(lambda: not self._count, limit, "RLock.acquire"):
             return False

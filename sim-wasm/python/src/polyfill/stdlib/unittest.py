@@ -1,21 +1,35 @@
 # Test cases with the common assertions. A failure shows its exception, but no traceback.
+import re
 import sys
 from collections.abc import Callable
+from contextlib import nullcontext
 from typing import Any
 
 
+class SkipTest(Exception):
+    pass
+
+
+def skip(reason: str) -> Callable:
+    def skipped(*args: object) -> None:
+        raise SkipTest(reason)
+
+    return lambda test: setattr(test, "setUp", skipped) or test if isinstance(test, type) else skipped
+
+
 class _Raises:
-    def __init__(self, kind: Any) -> None:
-        self.kind = kind
+    def __init__(self, kind: Any, pattern: Any) -> None:
+        self.kind, self.pattern = kind, pattern
 
     def __enter__(self) -> "_Raises":
         return self
 
     def __exit__(self, kind: type | None, error: object, traceback: object) -> bool:
         if kind is None:
-            exc_type = self.kind
-            raise AssertionError(f"{exc_type.__name__} not raised")
+            raise AssertionError(f"{getattr(self.kind, '__name__', self.kind)} not raised")
         self.exception = error
+        if isinstance(error, self.kind) and not re.search(self.pattern, str(error)):
+            raise AssertionError(f'"{getattr(self.pattern, "pattern", self.pattern)}" does not match "{error}"')
         return isinstance(error, self.kind)
 
 
@@ -30,9 +44,14 @@ def _assertion(holds: Callable, failure: str) -> Callable:
     return check
 
 
+def _have_same_items(a: list, b: list) -> bool:
+    return len(a) == len(b) and all(a.count(item) == b.count(item) for item in a)
+
+
 class TestCase:
     assertEqual = _assertion(lambda a, b: a == b, "{!r} != {!r}")
-    assertListEqual = assertDictEqual = assertSetEqual = assertTupleEqual = assertEqual
+    assertListEqual = assertDictEqual = assertSetEqual = assertTupleEqual = assertMultiLineEqual = assertEqual
+    assertCountEqual = _assertion(lambda a, b: _have_same_items(list(a), list(b)), "Element counts were not equal: {!r}, {!r}")
     assertNotEqual = _assertion(lambda a, b: a != b, "{!r} == {!r}")
     assertTrue = _assertion(lambda a: a, "{!r} is not true")
     assertFalse = _assertion(lambda a: not a, "{!r} is not false")
@@ -71,10 +90,16 @@ class TestCase:
         if abs(a - b) > delta if delta is not None else round(abs(a - b), places) != 0:
             self.fail(msg or f"{a!r} != {b!r}")
 
-    def assertRaises(self, kind: object, function: Callable | None = None, *args: object, **kwargs: object) -> object:
+    def subTest(self, msg: object = None, **params: object) -> nullcontext:
+        return nullcontext()
+
+    def assertRaises(self, kind: object, *args: Any, **kwargs: object) -> object:
+        return self.assertRaisesRegex(kind, "", *args, **kwargs)
+
+    def assertRaisesRegex(self, kind: object, pattern: Any, function: Callable | None = None, *args: object, **kwargs: object) -> object:
         if function is None:
-            return _Raises(kind)
-        with _Raises(kind):
+            return _Raises(kind, pattern)
+        with _Raises(kind, pattern):
             function(*args, **kwargs)
 
 
@@ -85,6 +110,8 @@ def _failure(case: TestCase, name: str) -> Exception | None:
             getattr(case, name)()
         finally:
             case.tearDown()
+    except SkipTest:
+        pass
     except Exception as error:
         return error
     return None
@@ -92,9 +119,9 @@ def _failure(case: TestCase, name: str) -> Exception | None:
 
 def main(*, exit: bool = True, verbosity: int = 1, argv: object = None) -> None:
     count, failures = 0, []
-    for cls in sorted(getattr(TestCase, "_sim_heirs")[1:], key=lambda cls: cls.__name__):
+    for cls in sorted([cls for cls in _sim_py_classes.places if TestCase in cls.__mro__[1:]], key=lambda cls: cls.__name__):
         cls.setUpClass()
-        for name in sorted({name for base in cls._sim_mro for name in base._sim_own if name.startswith("test")}):
+        for name in sorted({name for base in cls.__mro__[:-1] for name in vars(base) if name.startswith("test")}):
             count += 1
             if (error := _failure(cls(name), name)) is not None:
                 failures.append(f"FAIL: {cls.__name__}.{name}: {type(error).__name__}: {error}")

@@ -33,6 +33,9 @@ async def _wait_while(is_blocked: Callable, line: list[Future]) -> None:
 
 
 class Queue:
+    def __class_getitem__(cls, arguments: object) -> object:
+        return cls
+
     def __init__(self, maxsize: int = 0) -> None:
         self.maxsize = maxsize
         self._queue: list = []

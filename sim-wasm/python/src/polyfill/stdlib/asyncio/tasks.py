@@ -33,6 +33,9 @@ def _raise(error: BaseException) -> None:
 
 
 class Future:
+    def __class_getitem__(cls, arguments: object) -> object:
+        return cls
+
     def __init__(self, *, loop: object = None) -> None:
         self._is_done = False
         self._is_cancelled = False

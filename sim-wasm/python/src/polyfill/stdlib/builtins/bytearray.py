@@ -33,6 +33,8 @@ def _searching(call: Callable) -> Callable:
 
 
 class bytearray:
+    _sim_buffer = b""
+
     def __init__(self, source: Any = b"", encoding: str | None = None) -> None:
         self._sim_buffer = bytes(source) if encoding is None else source.encode(encoding)
 

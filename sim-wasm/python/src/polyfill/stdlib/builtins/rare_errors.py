@@ -11,10 +11,6 @@ class SystemError(Exception):
     pass
 
 
-class GeneratorExit(BaseException):
-    pass
-
-
 class FloatingPointError(ArithmeticError):
     pass
 

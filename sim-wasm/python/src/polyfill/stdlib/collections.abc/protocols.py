@@ -8,7 +8,8 @@ _SIZED = "list tuple str bytes range deque dict defaultdict Counter set frozense
 
 def _accepts(methods: str, builtins: str = "") -> Any:
     def test(cls: type) -> bool:
-        if not hasattr(cls, "_sim_mro"):
+        cls = getattr(cls, "_sim_class", cls)
+        if not hasattr(cls, "__mro__"):
             return getattr(cls, "__name__", "") in builtins.split() or _is_builtin_iterator(cls, methods)
         return all([getattr(cls, f"__{method}__", None) is not None for method in methods.split()])
 
@@ -16,7 +17,8 @@ def _accepts(methods: str, builtins: str = "") -> Any:
 
 
 def _is_builtin_iterator(cls: type, methods: str) -> bool:
-    return methods.startswith("iter") and methods.endswith(("iter", "next")) and "iterator" in repr(cls)
+    is_iterator = "iter" in repr(cls) or cls.__name__ in ("generator", "map", "filter", "zip", "enumerate")
+    return is_iterator and methods in ("iter", "iter next")
 
 
 class Callable(ABC):

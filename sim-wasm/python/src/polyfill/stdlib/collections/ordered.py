@@ -1,9 +1,9 @@
-# `OrderedDict` for programs that can tell it from a dict. All others get a dict (see ../../object_features.rs).
+# A dict already keeps its order, so this class mostly changes how it compares and prints.
 from typing import Any
 
 
 class OrderedDict(dict):
-    _sim_data: Any
+    __value__: Any
 
     def __init__(self, other: Any = (), /, **more: object) -> None:
         self.update(other, **more)
@@ -13,12 +13,12 @@ class OrderedDict(dict):
             self.__setitem__(key, value)
 
     def move_to_end(self, key: object, last: bool = True) -> None:
-        self._sim_data.move_to_end(key, last)
+        self.__value__.move_to_end(key, last)
 
     def popitem(self, last: bool = True) -> tuple:
-        if not self._sim_data:
+        if not self.__value__:
             raise KeyError("dictionary is empty")
-        return self._sim_data.popitem(last)
+        return self.__value__.popitem(last)
 
     def copy(self) -> "OrderedDict":
         return type(self)(self)
@@ -28,7 +28,7 @@ class OrderedDict(dict):
         return cls([(key, value) for key in keys])
 
     def __eq__(self, other: object) -> bool:
-        return self._sim_data == other if not isinstance(other, OrderedDict) else list(self.items()) == list(other.items())
+        return self.__value__ == other if not isinstance(other, OrderedDict) else list(self.items()) == list(other.items())
 
     def __repr__(self) -> str:
-        return f"{type(self).__name__}({self._sim_data or ''})"
+        return f"{type(self).__name__}({self.__value__ or ''})"

@@ -3,8 +3,8 @@ from typing import Any
 
 
 class UserList(list):
-    _sim_data: list
+    __value__: list
 
     def __init__(self, items: Any = None) -> None:
         super().__init__(items or ())
-        self.data = self._sim_data
+        self.data = self.__value__

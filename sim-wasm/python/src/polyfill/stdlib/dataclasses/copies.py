@@ -1,4 +1,4 @@
-# Functions that copy a dataclass. The fields come from the interpreter or from ../../library/dataclasses.py.
+# Functions that copy a dataclass. The fields come from the interpreter or from ./options.py.
 from collections.abc import Callable
 from copy import deepcopy
 from typing import Any

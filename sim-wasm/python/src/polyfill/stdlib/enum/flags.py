@@ -20,7 +20,8 @@ class Flag(Enum):
         return self._value_.bit_count() == 1
 
     def __iter__(self: Any) -> Iterator:
-        return iter([member for member in self._sim_public if member._value_ & self._value_])
+        cls: Any = type(self)
+        return iter([member for member in cls if member._value_ & self._value_])
 
     def __contains__(self, other: "Flag") -> bool:
         return self._value_ & other._value_ == other._value_
@@ -29,16 +30,17 @@ class Flag(Enum):
         return self._value_ != 0
 
     def __or__(self: Any, other: Any) -> "Flag":
-        return self._sim_public(self._value_ | getattr(other, "_value_", other))
+        return type(self)(self._value_ | getattr(other, "_value_", other))
 
     def __and__(self: Any, other: Any) -> "Flag":
-        return self._sim_public(self._value_ & getattr(other, "_value_", other))
+        return type(self)(self._value_ & getattr(other, "_value_", other))
 
     def __xor__(self: Any, other: Any) -> "Flag":
-        return self._sim_public(self._value_ ^ getattr(other, "_value_", other))
+        return type(self)(self._value_ ^ getattr(other, "_value_", other))
 
     def __invert__(self: Any) -> "Flag":
-        return self ^ sum([member._value_ for member in self._sim_public])
+        cls: Any = type(self)
+        return self ^ sum([member._value_ for member in cls])
 
     def __str__(self) -> str:
         return f"{type(self).__name__}.{self._name_}" if self._name_ else f"{type(self).__name__}(0)"

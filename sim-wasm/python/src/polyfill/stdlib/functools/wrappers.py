@@ -1,6 +1,12 @@
 # Additions to `functools`.
 def wraps(wrapped: Callable) -> Callable:
-    return lambda wrapper: _sim_py_functions.copy_name(wrapped, wrapper)
+    def update(wrapper: Any) -> Callable:
+        wrapper.__wrapped__ = wrapped
+        if hasattr(wrapped, "__name__"):
+            wrapper.__name__ = wrapper.__qualname__ = wrapped.__name__
+        return wrapper
+
+    return update
 
 
 def cmp_to_key(compare: Callable) -> type:

@@ -1,19 +1,13 @@
-# These clocks also work inside the methods that the interpreter calls itself.
-def time() -> float:
-    return _sim_py_clocks.wall_microseconds() / 1e6
+# The interpreter computes nanoseconds from a float. These versions round them to the simulation's microseconds.
+import time
 
 
 def time_ns() -> int:
-    return _sim_py_clocks.wall_microseconds() * 1000
-
-
-def monotonic() -> float:
-    return _sim_py_clocks.monotonic_microseconds() / 1e6
+    return round(time.time() * 1e6) * 1000
 
 
 def monotonic_ns() -> int:
-    return _sim_py_clocks.monotonic_microseconds() * 1000
+    return round(time.monotonic() * 1e6) * 1000
 
 
-perf_counter = monotonic
 perf_counter_ns = monotonic_ns

@@ -16,6 +16,9 @@ class _Form:
 
     __ror__ = __or__
 
+    def __instancecheck__(self, value: object) -> bool:
+        return isinstance(value, self._sim_class)
+
     def __repr__(self) -> str:
         return f"typing.{self.__name__}"
 
