@@ -96,7 +96,7 @@ fn hash_files(path: &Path, hasher: &mut DefaultHasher) -> EmbedResult<()> {
 }
 
 fn build_site(checkout: &Path, site: &Path) -> EmbedResult<PathBuf> {
-    for source in ["common", "docs", "playground-ui", "sim-wasm", "www"] {
+    for source in ["teaching", "docs", "playground-ui", "sim-wasm", "www"] {
         println!("cargo::rerun-if-changed={}", checkout.join(source).display());
     }
     let mut build = Command::new("bash");

@@ -43,10 +43,10 @@ cd ..
 expect 0 "netsplit run 06-elections/persistent-vote" netsplit init persistent-vote
 expect 1 "FAIL" netsplit run persistent-vote
 expect 0 "2 passed, 0 failed" netsplit run echo "$checkout/tracks/01-messages/echo/solution.py"
-expect 0 "is the same as the recorded one" netsplit run 01-messages/call "$checkout/tests/drafts/01-messages/call.py" \
-  --replay "$checkout/tests/recorded/call.json"
-expect 0 "pass" netsplit check cas-register "$checkout/tests/golden/histories/formats/etcd.log"
-expect 1 "fail" netsplit check cas-register "$checkout/tests/golden/histories/formats/etcd-stale.log"
+expect 0 "is the same as the recorded one" netsplit run 01-messages/call "$checkout/tests/data/release_0_1/drafts/01-messages/call.py" \
+  --replay "$checkout/tests/data/release_0_1/recorded/call.json"
+expect 0 "pass" netsplit check cas-register "$checkout/tests/data/golden/histories/formats/etcd.log"
+expect 1 "fail" netsplit check cas-register "$checkout/tests/data/golden/histories/formats/etcd-stale.log"
 
 expect 0 "Wrote" netsplit site public
 expect 0 "" diff -r -x .trunk-lock -x '*.gz' public "$site"

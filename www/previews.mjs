@@ -15,7 +15,7 @@ const [site] = process.argv.slice(2);
 const folder = join(site, "previews");
 const source = (path) => readFileSync(new URL(path, import.meta.url));
 const font = { fontBuffers: [source("fonts/ibm-plex-sans-latin-wght-normal.woff2")] };
-const tokens = String(source("styles/tokens.css"));
+const tokens = String(source("styles/base/tokens.css"));
 
 /** Fits a picture into the frame of a preview. The renderer has no CSS variables, so this fills in the light theme. */
 function framed(svg) {

@@ -5,9 +5,9 @@ use crate::programs::temporary_folder;
 use crate::rows::BenchRow;
 use crate::{python, search};
 use netsplit::files;
-use protocol::Request;
 use std::path::Path;
 use std::process::Command;
+use worker_api::Request;
 
 const SITE: &str = "dist/index.html";
 

@@ -7,9 +7,9 @@ use netsplit::course::{CourseOption, scan_for, tasks};
 use netsplit::hunt::parse_budget;
 use netsplit::judging::on_judge_thread;
 use netsplit::report::format_diagnostics;
-use protocol::failure::{HUNT_EVENTS, HuntPlan, HuntReport, TaskProgram};
 use std::env;
 use tracks::{Mistake, PROJECTS, Task};
+use worker_api::failure::{HUNT_EVENTS, HuntPlan, HuntReport, TaskProgram};
 
 /// The faults of these scenarios come at random times. They are the baseline, with the same budget.
 const RANDOM_SCENARIOS: [&str; 11] = [
@@ -45,7 +45,7 @@ pub fn is_selected(name: &str) -> bool {
 fn hunt(name: &str, task: &Task, source: &str, scenarios: &[String]) -> Result<HuntReport, String> {
     let budget = env::var("HUNT_BUDGET").map_or(Ok(HUNT_EVENTS), |text| parse_budget(&text))?;
     let program = TaskProgram { spec: task.spec(), source: source.to_owned() };
-    let plan = HuntPlan { first_seed: protocol::FIRST_SEED, budget };
+    let plan = HuntPlan { first_seed: worker_api::FIRST_SEED, budget };
     let report =
         netsplit::hunt::run(plan, &program, scenarios).map_err(|errors| format_diagnostics(&errors))?;
     let place = report

@@ -6,9 +6,9 @@ use clap::Parser;
 use netsplit::files;
 use netsplit::maelstrom::{self, TestOptions};
 use netsplit::stopwatch::Stopwatch;
-use protocol::{ExternalFile, FIRST_SEED, Request, Response};
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use worker_api::{ExternalFile, FIRST_SEED, Request, Response};
 
 const CHALLENGE: &str = "test -w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100 --json";
 

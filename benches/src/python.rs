@@ -3,7 +3,7 @@
 use crate::rows::BenchRow;
 use netsplit::judging;
 use netsplit::stopwatch::Stopwatch;
-use protocol::{Request, TaskSpec};
+use worker_api::{Request, TaskSpec};
 
 /// This budget applies to one worker in the browser.
 const HANDLERS_PER_SECOND_MIN: f64 = 30_000.0;

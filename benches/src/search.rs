@@ -5,12 +5,12 @@ use crate::rows::{Baseline, BenchRow};
 use netsplit::judging::on_judge_thread;
 use netsplit::report::format_diagnostics;
 use netsplit::stopwatch::CpuClock;
-use protocol::failure::{FailingRun, ProgramPair, RunPlan, SearchReport, TaskProgram};
-use protocol::{FailureRequest, TaskSpec};
+use worker_api::failure::{FailingRun, ProgramPair, RunPlan, SearchReport, TaskProgram};
+use worker_api::{FailureRequest, TaskSpec};
 
-const SEARCHES: &str = include_str!("../../tests/failures/programs/searches.py");
-const PAXOS: &str = include_str!("../../tests/failures/programs/paxos.py");
-const LOCK: &str = include_str!("../../tests/failures/programs/lock.py");
+const SEARCHES: &str = include_str!("../../tests/workspace/failures/programs/searches.py");
+const PAXOS: &str = include_str!("../../tests/workspace/failures/programs/paxos.py");
+const LOCK: &str = include_str!("../../tests/workspace/failures/programs/lock.py");
 
 type NamedRequest = (&'static str, FailureRequest);
 

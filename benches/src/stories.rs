@@ -11,8 +11,6 @@ use netsplit::course::{CourseOption, tasks};
 use netsplit::files;
 use netsplit::judging::{guarded, in_parallel};
 use netsplit::report::format_diagnostics;
-use protocol::failure::{FailingRun, ProgramPair, RunPlan, Story, TaskProgram};
-use protocol::{FIRST_SEED, SEEDS_PER_RUN, Submission};
 use python::CodeStatement;
 use std::collections::BTreeMap;
 use std::env;
@@ -20,6 +18,8 @@ use std::ops::RangeInclusive;
 use std::path::Path;
 use trace::{BrokenInvariant, Diagnostic, Digest};
 use tracks::{Mistake, Task, source};
+use worker_api::failure::{FailingRun, ProgramPair, RunPlan, Story, TaskProgram};
+use worker_api::{FIRST_SEED, SEEDS_PER_RUN, Submission};
 
 const TASK_COUNT: usize = 50;
 

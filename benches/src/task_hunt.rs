@@ -8,12 +8,12 @@ use netsplit::hunt::parse_budget;
 use netsplit::judging::{guarded, in_parallel};
 use netsplit::report::{failure_reason, format_diagnostics};
 use netsplit::{files, mutate};
-use protocol::failure::{HuntPlan, HuntReport, TaskProgram, Variation, hunt_budget};
-use protocol::{FIRST_SEED, SEEDS_PER_RUN};
 use std::env;
 use std::path::Path;
 use trace::Diagnostic;
 use tracks::{FileTree, Task};
+use worker_api::failure::{HuntPlan, HuntReport, TaskProgram, Variation, hunt_budget};
+use worker_api::{FIRST_SEED, SEEDS_PER_RUN};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum ProgramSet {

@@ -11,13 +11,13 @@ use netsplit::course::{CourseOption, tasks};
 use netsplit::files;
 use netsplit::judging::{guarded, in_parallel};
 use netsplit::report::format_diagnostics;
-use protocol::failure::{HuntPlan, TaskProgram, hunt_budget};
-use protocol::{FIRST_SEED, INVARIANTS_FILE, SEEDS_PER_RUN, join_files};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use std::path::Path;
 use trace::{Diagnostic, ScenarioReport};
 use tracks::{Mistake, Replacement, Task, apply_edits};
+use worker_api::failure::{HuntPlan, TaskProgram, hunt_budget};
+use worker_api::{FIRST_SEED, INVARIANTS_FILE, SEEDS_PER_RUN, join_files};
 
 /// A right program gets this many times the budget.
 const RIGHT_BUDGET_FACTOR: u64 = 3;

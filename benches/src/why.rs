@@ -11,12 +11,12 @@ use judge::WhySession;
 use netsplit::course::{CourseOption, tasks};
 use netsplit::judging::{guarded, in_parallel};
 use netsplit::report::format_diagnostics;
-use protocol::debug::{CodeLine, RepeatedRun};
-use protocol::why::{WhyAnswer, WhyHop, WhyQuestion, WhyTopic};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 use trace::Diagnostic;
 use tracks::{Mistake, Task};
+use worker_api::debug::{CodeLine, RepeatedRun};
+use worker_api::why::{WhyAnswer, WhyHop, WhyQuestion, WhyTopic};
 
 /// This includes the click on the failure's own button.
 const CLICKS_GOAL: usize = 5;

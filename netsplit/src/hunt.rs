@@ -5,10 +5,10 @@ use crate::judging::{guarded, on_judge_thread};
 use crate::terminal;
 use crate::verify::Shard;
 use judge::Hunter;
-use protocol::failure::{HuntPlan, HuntReport, HuntRun, TaskProgram, hunt_budget};
 use serde_json::{Value as Json, json};
 use std::ops::ControlFlow;
 use trace::Diagnostic;
+use worker_api::failure::{HuntPlan, HuntReport, HuntRun, TaskProgram, hunt_budget};
 
 const EVENTS_MAX: f64 = 1e11;
 /// The largest budget has fewer runs, so no two shards share a seed.

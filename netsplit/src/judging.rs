@@ -1,10 +1,10 @@
 //! Calls the judge in parallel on all cores. A panic becomes a diagnostic.
 
 use judge::RecordedRun;
-use protocol::{ScenarioInfo, TaskSpec};
 use std::ops::ControlFlow;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use trace::{Diagnostic, Origin, ScenarioReport, Severity};
+use worker_api::{ScenarioInfo, TaskSpec};
 
 /// Calls [`judge::list`] with panic handling.
 pub fn list(spec: &TaskSpec) -> Result<Vec<ScenarioInfo>, Vec<Diagnostic>> {

@@ -27,7 +27,7 @@ pub mod mutate;
 pub mod new;
 mod operation_chart;
 pub mod program_paths;
-pub mod release1;
+pub mod release_0_1;
 pub mod report;
 pub mod run;
 mod site;

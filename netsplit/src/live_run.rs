@@ -3,10 +3,10 @@
 use crate::report::format_diagnostics;
 use crate::{course, judging};
 use links::FailureLink;
-use protocol::failure::{RunPlan, TaskProgram};
-use protocol::live::ScenarioStart;
 use trace::ScenarioReport;
 use tracks::{CourseSource, ProgramName, RunAddress, Task};
+use worker_api::failure::{RunPlan, TaskProgram};
+use worker_api::live::ScenarioStart;
 
 /// The judged run of one program of an address.
 pub struct AddressedRun {

@@ -12,11 +12,11 @@ use crate::judging::{guarded, in_parallel, list, with_progress};
 use crate::table::table;
 use crate::terminal;
 use indexmap::IndexMap;
-use protocol::TaskSpec;
 use python::{Mutant, function_names, mutants};
 use serde::Serialize;
 use trace::Digest;
 use tracks::{FileTree, MUTANTS_FILE, Task};
+use worker_api::TaskSpec;
 
 pub const EXAMPLES: &str = "\
 Examples:
@@ -239,7 +239,7 @@ fn scenario_seeds(spec: &TaskSpec) -> Result<Vec<(String, u64)>, String> {
     let scenarios =
         list(spec).map_err(|errors| errors.first().map(|error| error.message.clone()).unwrap_or_default())?;
     let with_seed = |seed| scenarios.iter().map(move |scenario| (scenario.name.clone(), seed));
-    Ok((1..=u64::from(protocol::SEEDS_PER_RUN)).flat_map(with_seed).collect())
+    Ok((1..=u64::from(worker_api::SEEDS_PER_RUN)).flat_map(with_seed).collect())
 }
 
 /// Returns the trace digest if the run passes.

@@ -1,7 +1,7 @@
 //! Maps the lines of a program to the files that the learner has. The simulator knows several files only as one text.
 
-use protocol::split_files;
 use std::path::Path;
+use worker_api::split_files;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ProgramPaths {

@@ -4,13 +4,13 @@
 use crate::fetch;
 use gloo::events::EventListener;
 use js_sys::Reflect;
-use protocol::{GivenFile, Submission};
 use serde::{Deserialize, Serialize};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use trace::{Diagnostic, Severity};
 use wasm_bindgen::prelude::*;
 use web_sys::{Element, HtmlScriptElement, HtmlTextAreaElement};
+use worker_api::{GivenFile, Submission};
 use yew::Callback;
 
 /// This path is relative to the page.

@@ -1,9 +1,9 @@
 //! Stands in for the browser while the app renders a page natively. No effect runs then, and nothing can be awaited.
 
-use protocol::{Request, Response};
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
+use worker_api::{Request, Response};
 
 pub const IS_ACTIVE: bool = !cfg!(target_arch = "wasm32");
 

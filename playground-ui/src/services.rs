@@ -5,8 +5,8 @@
 
 use crate::content::CourseLoader;
 use crate::supervisor::Supervisor;
-use protocol::live::RunStart;
 use tracks::demo::HOME_DEMO;
+use worker_api::live::RunStart;
 use yew::prelude::*;
 
 /// Pages and hooks get these from [`use_services`].

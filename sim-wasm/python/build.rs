@@ -4,16 +4,16 @@ use std::io;
 use std::path::{Path, PathBuf};
 
 fn main() -> io::Result<()> {
-    let root = Path::new("src/polyfill");
+    let root = Path::new("src/load/polyfill");
     let mut files = Vec::new();
     for folder in ["library", "stdlib"] {
-        println!("cargo::rerun-if-changed=src/polyfill/{folder}");
+        println!("cargo::rerun-if-changed=src/load/polyfill/{folder}");
         collect(&root.join(folder), &mut files)?;
     }
     let mut paths: Vec<String> = files.iter().map(|file| file.to_string_lossy().replace('\\', "/")).collect();
     paths.sort();
     let row = |path: &String| {
-        let name = path.trim_start_matches("src/polyfill/").trim_end_matches(".py");
+        let name = path.trim_start_matches("src/load/polyfill/").trim_end_matches(".py");
         format!("({name:?}, include_str!(concat!(env!(\"CARGO_MANIFEST_DIR\"), \"/{path}\"))),\n")
     };
     let table = format!("&[\n{}]", paths.iter().map(row).collect::<String>());

@@ -8,9 +8,9 @@ use crate::poster::Poster;
 use crate::project::{Project, ProjectCard};
 use crate::signature::FailureSignature;
 use crate::source;
-use protocol::failure::{ProgramPair, TaskProgram, VariationRules};
-use protocol::{GivenFile, NodePrograms, SOLUTION_FILE, Submission, TaskSpec};
 use serde::{Deserialize, Serialize};
+use worker_api::failure::{ProgramPair, TaskProgram, VariationRules};
+use worker_api::{GivenFile, NodePrograms, SOLUTION_FILE, Submission, TaskKind, TaskSpec};
 
 /// All tracks, as the home page lists them.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
@@ -182,6 +182,8 @@ pub struct Task {
     pub solution: String,
     /// The source of `scenarios.py`.
     pub scenarios: String,
+    /// The page has no parser, so a scan of the course notes this name.
+    pub first_scenario: Option<String>,
     /// The modules of `lib` that the scenarios import, as (name, source).
     pub library: Vec<(String, String)>,
     /// The changes that the hunt may make to the scenarios. A project declares its hunts instead.
@@ -208,7 +210,7 @@ pub struct Mistake {
     /// In a project, the first stage that the program fails.
     pub stage: Option<usize>,
     /// In a project, a run of a hunt that the program fails.
-    pub find: Option<protocol::failure::HuntRun>,
+    pub find: Option<worker_api::failure::HuntRun>,
 }
 
 impl Mistake {
@@ -235,6 +237,7 @@ impl Task {
         let variation = self.variation.clone().filter(|_| self.submission == Submission::Node);
         TaskSpec {
             task: self.id.clone(),
+            kind: if self.project.is_some() { TaskKind::Project } else { TaskKind::Lesson },
             scenarios: self.scenarios.clone(),
             library: self.library.clone(),
             checks: self.checks.iter().map(|(name, _)| name.clone()).collect(),

@@ -5,10 +5,10 @@
 
 use crate::course::Task;
 use crate::source;
-use protocol::{GivenFile, split_files};
 use serde::{Deserialize, Serialize};
 #[cfg(not(target_arch = "wasm32"))]
 use std::collections::BTreeMap;
+use worker_api::{GivenFile, split_files};
 
 /// The given file that holds a learner's own solutions. It loads after ours, so its functions replace them.
 pub const EARLIER_FILE: &str = "your_earlier_code.py";

@@ -1,9 +1,9 @@
 //! The pictures of a task, and the figures of its lesson. `docs/drawing.md` describes the fields.
 
 use crate::{ProgramName, Task};
-use protocol::PictureSpec;
 use serde::{Deserialize, Serialize};
 use trace::{EventId, Value};
+use worker_api::PictureSpec;
 
 /// `verify --bless` writes the data of a lesson's figures to this file of the task.
 pub const FIGURES_FILE: &str = "figures.json";

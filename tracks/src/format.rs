@@ -6,8 +6,8 @@ use crate::hunt_table::HuntTable;
 use crate::project::ProjectSession;
 use crate::source::line_of;
 use indexmap::IndexMap;
-use protocol::Submission;
 use serde::{Deserialize, de::DeserializeOwned};
+use worker_api::Submission;
 
 /// The content of `track.toml`. [`crate::Track`] and [`crate::TrackCard`] document the fields.
 #[derive(Debug, Deserialize)]
@@ -155,7 +155,7 @@ pub struct MistakeFile {
     pub why: String,
     /// The folder of the solution that the edits change. The default is the reference.
     pub of: Option<String>,
-    pub find: Option<protocol::failure::HuntRun>,
+    pub find: Option<worker_api::failure::HuntRun>,
     pub edits: Vec<Replacement>,
 }
 

@@ -1,10 +1,10 @@
 //! Reads the table `[hunt]` of `task.toml`.
 
-use protocol::failure::VariationRules;
 use serde::Deserialize;
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
 use trace::Value;
+use worker_api::failure::VariationRules;
 
 const FAULTS: [&str; 4] = ["delay", "duplicate", "loss", "restart"];
 const VALUE_KINDS: [&str; 8] = ["seen", "returned", "text", "number", "fresh", "order", "subset", "items"];

@@ -1,10 +1,10 @@
 //! `./dev pack FOLDER [--root DIR]` writes the packs of a course. With `--site FOLDER`, it writes all data that the page fetches.
 
-use protocol::{Request, TaskSpec};
 use std::error::Error;
 use std::path::Path;
 use std::process::ExitCode;
 use tracks::manual::{MANUAL_NAME, Manual};
+use worker_api::{Request, TaskSpec};
 
 fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
@@ -53,7 +53,7 @@ fn warm_up() -> std::io::Result<Request> {
 #[test]
 fn the_command_line_of_the_first_release_writes_the_packs() {
     let folder = std::env::temp_dir().join(format!("netsplit-packs-{}", std::process::id()));
-    execute(&[folder.to_str().unwrap(), "--root", "../tests/first_release_course"].map(str::to_owned))
+    execute(&[folder.to_str().unwrap(), "--root", "../tests/data/release_0_1/course"].map(str::to_owned))
         .unwrap();
     assert!(folder.join(tracks::pack_name("01-canary")).is_file());
     std::fs::remove_dir_all(folder).unwrap();

@@ -1,10 +1,10 @@
 //! Names the programs that can run in a task's scenarios, for the address of a live run.
 
 use crate::{Mistake, Task};
-use protocol::failure::TaskProgram;
-use protocol::{FIRST_SEED, NodePrograms};
 use serde::{Deserialize, Serialize};
 use std::fmt;
+use worker_api::failure::TaskProgram;
+use worker_api::{FIRST_SEED, NodePrograms};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ProgramName {

@@ -2,9 +2,9 @@
 //! `docs/live-runs.md` lists its parameters.
 
 use crate::{LessonFigure, ProgramName, Task};
-use protocol::FIRST_SEED;
 use serde::{Deserialize, Serialize};
 use std::fmt;
+use worker_api::FIRST_SEED;
 
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct RunAddress {
@@ -166,7 +166,7 @@ impl Task {
             return Some(address);
         }
         // `verify` demands that the starter fails the scenario in `opens`, or else the first one.
-        let scenario = self.opens.as_deref().or(self.scenario_names().first().copied())?;
+        let scenario = self.opens.as_deref().or(self.first_scenario.as_deref())?;
         address.programs = vec![ProgramName::Solution, ProgramName::Starter];
         Some(RunAddress { scenario: Some(scenario.to_owned()), ..address })
     }

@@ -9,10 +9,10 @@
 //! same as the learner's ([`likely_mistakes`]).
 
 use crate::course::{Mistake, Task};
-use protocol::SEEDS_PER_RUN;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use trace::{Digest, Outcome, ScenarioReport};
+use worker_api::SEEDS_PER_RUN;
 
 /// The file in a task's `mistakes/` folder that holds the signatures.
 pub const SIGNATURES_FILE: &str = "seen.toml";
@@ -94,7 +94,7 @@ impl TryFrom<String> for FailureSignature {
 /// Returns the mistakes that fail exactly like this: the same checks on the same seeds of the same scenarios, with the
 /// same names and numbers in every message. There are several only if the scenarios can't tell them apart.
 ///
-/// A similar failure is weak evidence, because many different faults break one check. `tests/advice` has examples.
+/// A similar failure is weak evidence, because many different faults break one check. `tests/workspace/advice` has examples.
 #[must_use]
 pub fn likely_mistakes<'a>(task: &'a Task, failures: &[FailureSignature]) -> Vec<&'a Mistake> {
     let observed: BTreeSet<&FailureSignature> = failures.iter().collect();

@@ -1,9 +1,9 @@
 //! The kinds of faults that a task never tests. The page warns a viewer who causes one, because the task's programs
 //! needn't survive it.
 
-use protocol::live::LiveAction;
 use serde::{Deserialize, Serialize};
 use trace::{DropReason, EventKind, FaultKind, ProcessId, ProcessKind, Trace};
+use worker_api::live::LiveAction;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]

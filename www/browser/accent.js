@@ -1,5 +1,5 @@
 // Replaces the accent colour. The colour is darkened for the light theme and lightened for the dark one, until text in
-// it has a contrast ratio of 4.5:1 on all backgrounds of styles/tokens.css.
+// it has a contrast ratio of 4.5:1 on all backgrounds of styles/base/tokens.css.
 
 const THEMES = [
   { selector: ":root", ink: 0, surface: 255, isReadable: (luminance) => luminance <= 0.12 },

@@ -1,4 +1,4 @@
-// Prepares the page for paper: light colours, and the fold-outs of the lesson open. styles/print.css does the rest.
+// Prepares the page for paper: light colours, and the fold-outs of the lesson open. styles/base/print.css does the rest.
 
 addEventListener("beforeprint", () => {
   const { dataset } = document.documentElement;

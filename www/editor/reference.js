@@ -1,4 +1,4 @@
-// The reference of `sim`, with a search. It is in the page's own DOM, and www/styles/reference.css styles it.
+// The reference of `sim`, with a search. It is in the page's own DOM, and www/styles/task/reference.css styles it.
 
 import { element, usageOf, withCode } from "./dom.js";
 

@@ -34,8 +34,8 @@ function taskPrograms(track, folder) {
   return [
     ...(isIncident ? [program("module", [`${folder}/schedule.py`])] : []),
     program("source", solution),
-    program("unfinished", [...solution, `${folder}/starter.py`, ...pythonIn(`${folder}/mistakes`), ...pythonIn(`tests/right_programs/${id}`)]),
-    program("scenarios", [`${folder}/scenarios.py`, `tests/probes/${id}.py`].filter(existsSync)),
+    program("unfinished", [...solution, `${folder}/starter.py`, ...pythonIn(`${folder}/mistakes`), ...pythonIn(`tests/data/right_programs/${id}`)]),
+    program("scenarios", [`${folder}/scenarios.py`, `tests/data/probes/${id}.py`].filter(existsSync)),
   ];
 }
 
@@ -63,7 +63,7 @@ function starterFiles(path) {
   return [...new Set(given.flatMap(filesOf)), ...(starter ? [`${dirname(path)}/${starter}`] : [])];
 }
 
-const LIBRARY = ["polyfill/library", "polyfill/stdlib", "debug", "invariants", "mirror"].map((folder) => `sim-wasm/python/src/${folder}`);
+const LIBRARY = ["load/polyfill/library", "load/polyfill/stdlib", "run/record", "inspect"].map((folder) => `sim-wasm/python/src/${folder}`);
 
 /** Declares what a file of the library uses without an import: the names in its annotations, and those from outside. */
 function libraryFile(path) {
@@ -88,7 +88,7 @@ function libraryFile(path) {
 function libraryPrograms(prefixes) {
   if (prefixes.length > 0 && !prefixes.includes("library")) return [];
   const paths = LIBRARY.flatMap((folder) => readdirSync(folder, { recursive: true }).map((name) => `${folder}/${name}`));
-  const generators = ["tests/cpython", "tests/guests", "benches/python", "www/start"].flatMap(pythonIn).map((path) => program("generator", [path]));
+  const generators = ["tests/cpython", "tests/data/guests", "benches/python", "www/start"].flatMap(pythonIn).map((path) => program("generator", [path]));
   const maelstromTest = program("module", ["netsplit/src/maelstrom/maelstrom_test.py"]);
   const raft = program("module", pythonIn("benches/python/raft"));
   return [...paths.filter((path) => path.endsWith(".py")).sort().map(libraryFile), maelstromTest, raft, ...generators];

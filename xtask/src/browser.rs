@@ -10,12 +10,12 @@ use crate::test_tools::provide;
 use std::path::PathBuf;
 use std::process::Command;
 
-/// Builds the WASI modules of `tests/guests` for a command.
+/// Builds the WASI modules of `tests/data/guests` for a command.
 fn add_guests(user: &mut Command) -> DevResult {
     need_from_rustup("target", WASI_TARGET)?;
     let go = provide(&[Go])?;
     let folder = target_folder().join("guests");
-    command("bash tests/guests/build.sh").arg(&folder).envs(go.clone()).run()?;
+    command("bash tests/data/guests/build.sh").arg(&folder).envs(go.clone()).run()?;
     user.envs(go).env("NETSPLIT_GUESTS", folder);
     Ok(())
 }

@@ -45,7 +45,7 @@ impl FakeMachine {
         machine.install("node", "[ $1 = --version ] && echo v20.19.0 || echo $CHROMIUM");
         machine.install("go", "echo go1.22.0");
         machine.install("python3", "echo Python 3.11.0");
-        machine.shell("mkdir -p tests/guests; touch tests/guests/build.sh");
+        machine.shell("mkdir -p tests/data/guests; touch tests/data/guests/build.sh");
         machine.install("trunk", "echo trunk 1.2.3");
         machine
     }

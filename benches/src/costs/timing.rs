@@ -3,10 +3,10 @@
 use crate::programs::{capture_stdout, temporary_folder};
 use netsplit::course::CourseOption;
 use netsplit::files;
-use protocol::{FIRST_SEED, Request, SEEDS_PER_RUN};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use tempfile::TempDir;
+use worker_api::{FIRST_SEED, Request, SEEDS_PER_RUN};
 
 /// The fastest round counts.
 const ROUNDS: usize = 3;

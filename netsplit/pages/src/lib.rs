@@ -21,13 +21,13 @@ use live::LiveSimulator;
 use markup::folder;
 use picture::{DrawingOptions, draw_picture};
 use playground_ui::{PageSource, RenderedPage, render_page};
-use protocol::{Request, Response};
 use publish::{MANIFEST, PAGE_TEMPLATE, START_PAGE, SiteFile};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::fmt::Display;
 use std::rc::Rc;
 use template::{PageParts, PageTemplate};
+use worker_api::{Request, Response};
 
 /// `www/boot/still.js` takes one still out of this page.
 const EMBEDS_PAGE: &str = "embeds.html";

@@ -5,11 +5,11 @@ use crate::verify::demos::{Playthrough, play_sides};
 use crate::{course, judging, live_run};
 use links::SessionLink;
 use picture::{DrawingOptions, draw_picture};
-use protocol::live::{LiveSetup, RunStart};
 use std::path::Path;
 use std::rc::Rc;
 use tracks::demo::{Demo, DemoCard, DemoStart, DemoText, ProgramRun, derive_steps};
 use tracks::{CourseSource, RunAddress, parameter, split_address};
+use worker_api::live::{LiveSetup, RunStart};
 
 /// Returns `None` if the target is only the name of a track, a task or a demo.
 pub fn draw(options: &DrawOptions) -> Result<Option<Vec<NamedDrawing>>, String> {

@@ -4,10 +4,10 @@ use crate::judging::{self, guarded};
 use crate::report::format_diagnostics;
 use judge::PictureOptions;
 use picture::{DrawingOptions, PictureHistory, draw_picture};
-use protocol::PictureSpec;
-use protocol::failure::{RunPlan, TaskProgram};
 use trace::{EventId, Outcome, ScenarioReport, Time, Value};
 use tracks::{LessonFigure, Task};
+use worker_api::PictureSpec;
+use worker_api::failure::{RunPlan, TaskProgram};
 
 pub struct DrawnRun {
     pub report: ScenarioReport,

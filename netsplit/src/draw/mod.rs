@@ -35,7 +35,7 @@ pub struct DrawOptions {
     /// The scenario [default: the first]
     #[arg(long, value_name = "NAME")]
     pub scenario: Option<String>,
-    #[arg(long, value_name = "N", default_value_t = protocol::FIRST_SEED)]
+    #[arg(long, value_name = "N", default_value_t = worker_api::FIRST_SEED)]
     pub seed: u64,
     /// The time in ms [default: the moment of the failure, or two thirds into the run]
     #[arg(long, value_name = "MS")]
@@ -86,7 +86,7 @@ fn note_task_options(options: &DrawOptions) {
     let of_tasks = [
         ("a program", options.file.is_some()),
         ("--scenario", options.scenario.is_some()),
-        ("--seed", options.seed != protocol::FIRST_SEED),
+        ("--seed", options.seed != worker_api::FIRST_SEED),
         ("--at", options.at.is_some()),
         ("--frames", options.frames),
         ("--picture", options.picture.is_some()),

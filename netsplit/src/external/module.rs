@@ -2,13 +2,13 @@
 
 use crate::program_paths::ProgramPaths;
 use crate::run::program::LocalProgram;
-use protocol::{ExternalFile, MODULE_BYTES_MAX};
 use std::fs::File;
 use std::io::Read as _;
 use std::path::Path;
 use std::sync::Arc;
 use wasi::WasiProgram;
 use wasi::runtime::Runtime;
+use worker_api::{ExternalFile, MODULE_BYTES_MAX};
 
 /// Returns `None` if the file isn't meant to be a module.
 pub fn read_module(path: &Path, arguments: &[String]) -> Result<Option<LocalProgram>, String> {

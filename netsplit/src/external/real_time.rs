@@ -4,14 +4,14 @@ use super::child::{ChildCommand, ChildOutput, ChildProcess, START_ADVICE};
 use crate::judging::guarded;
 use crate::stopwatch::Stopwatch;
 use engine::{Context, Effect, INIT_TIME_MAX, Input, Process, ProcessState, World};
-use protocol::TaskSpec;
-use protocol::failure::TaskProgram;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::mpsc::{Sender, TrySendError, channel};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 use trace::{Diagnostic, ProcessId, ScenarioReport, Time};
 use wasi::{SILENCE_TOKEN, StdioProtocol};
+use worker_api::TaskSpec;
+use worker_api::failure::TaskProgram;
 
 const TICK: Duration = Duration::from_millis(1);
 /// If the simulation itself was held up for longer, that time doesn't count against the nodes.
@@ -67,7 +67,7 @@ pub fn run_children(
         let shared = Arc::clone(&cluster);
         let create_node =
             move || Box::new(ChildNode { cluster: Arc::clone(&shared), me: None }) as Box<dyn Process>;
-        let file = protocol::ExternalFile::new("children", &[], &[]);
+        let file = worker_api::ExternalFile::new("children", &[], &[]);
         judge::register_program(&file, Ok(Arc::new(create_node)));
         let program = TaskProgram { spec: spec.clone(), source: file.text() };
         let (stopwatch, mut passed) = (Stopwatch::start(), 0);

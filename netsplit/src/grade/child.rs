@@ -4,14 +4,14 @@
 use crate::{judging, terminal};
 use grading::{Grade, GradeFailure};
 use judge::{Hunter, RunSeries};
-use protocol::TaskSpec;
-use protocol::failure::{HuntPlan, HuntReport, TaskProgram};
 use serde::{Deserialize, Serialize};
 use std::io::{self, BufReader, Write as _};
 use std::process::{Command, Stdio};
 use std::sync::mpsc::{self, RecvTimeoutError};
 use std::time::Duration;
 use trace::Diagnostic;
+use worker_api::TaskSpec;
+use worker_api::failure::{HuntPlan, HuntReport, TaskProgram};
 
 /// The hidden command with which `netsplit` starts itself.
 pub const COMMAND: &str = "grade-one";

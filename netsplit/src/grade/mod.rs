@@ -13,11 +13,11 @@ use grading::{Gradebook, GradedTask, Roster, SEEDS_MAX, Upload};
 use import::ImportOptions;
 use links::Assignment;
 use outputs::GradeOutput;
-use protocol::{FIRST_SEED, SEEDS_PER_RUN};
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 use uploads::list_upload;
+use worker_api::{FIRST_SEED, SEEDS_PER_RUN};
 
 pub const EXAMPLES: &str = "\
 Examples:

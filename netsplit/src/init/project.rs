@@ -1,8 +1,8 @@
 //! The parts of a folder that only projects have.
 
 use super::{PROGRAM_FILE, fold_outs};
-use protocol::split_files;
 use tracks::{Stage, Task};
+use worker_api::split_files;
 
 /// The reference of the project that another one starts from lies here, where nothing imports it.
 const BASE_FOLDER: &str = "given";

@@ -1,9 +1,9 @@
 //! Type stubs, from which an editor completes names and shows their documentation. They are generated from the
 //! same tables as the reference pages.
 
-use protocol::{GivenFile, Submission};
 use python::{ApiEntry, ApiPage, DIRECTOR_PAGE, FAULT_SCHEDULE, NODE, NODE_PAGE};
 use std::collections::BTreeSet;
+use worker_api::{GivenFile, Submission};
 
 const HEADER: &str = "\"\"\"The functions of the simulator. Only your editor reads this file.\"\"\"
 from typing import Any, Callable, TypeVar

@@ -1,7 +1,7 @@
 //! `netsplit test`: runs a program in one of Maelstrom's workloads, with Maelstrom's flags.
 //!
 //! It generates a scenario from the flags. The checks hold with any requests or faults left out, so shrinking needs no
-//! reference solution. The page doesn't have that scenario, so `--open` gives it the report itself (`protocol::FinishedRun`).
+//! reference solution. The page doesn't have that scenario, so `--open` gives it the report itself (`worker_api::FinishedRun`).
 
 mod nodes;
 mod options;
@@ -18,12 +18,12 @@ use crate::run::program::{self, LocalProgram};
 use crate::run::story::{ToldStory, announce_failure, tell_story};
 use crate::run::{page, run_of};
 use crate::{hunt, terminal};
-use protocol::failure::{HuntReport, ProgramPair, TaskProgram};
-use protocol::{FinishedRun, TaskSpec};
 use scenario::{HUNT, SCENARIO};
 use serde_json::json;
 use std::sync::{Mutex, PoisonError};
 use trace::{Diagnostic, DiagnosticTopic, Outcome, RunVerdict, ScenarioReport};
+use worker_api::failure::{HuntReport, ProgramPair, TaskProgram};
+use worker_api::{FinishedRun, TaskSpec};
 
 /// The summary lists this many of the seeds that fail.
 const SEEDS_LISTED_MAX: usize = 10;

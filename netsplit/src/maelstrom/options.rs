@@ -5,8 +5,8 @@ use crate::hunt::HuntOptions;
 use crate::terminal;
 use crate::verify::Shard;
 use clap::{ValueEnum, value_parser};
-use protocol::FIRST_SEED;
 use std::path::PathBuf;
+use worker_api::FIRST_SEED;
 
 pub const EXAMPLES: &str = "\
 Examples:

@@ -1,8 +1,8 @@
 //! Writes the scenario for the options of a test. `maelstrom_test.py` does the work.
 
 use super::options::{MaelstromWorkload, TestOptions};
-use protocol::TaskSpec;
 use serde_json::json;
+use worker_api::TaskSpec;
 
 pub const SCENARIO: &str = "test";
 pub const HUNT: &str = "hunt_faults";
@@ -30,7 +30,8 @@ pub fn spec(options: &TestOptions) -> Result<TaskSpec, String> {
     let checks = ["no-errors", "responses", &name, "stats"].into_iter().chain(availability);
     let checks: Vec<String> = checks.map(str::to_owned).collect();
     Ok(TaskSpec {
-        task: judge::MAELSTROM_TASK.to_owned(),
+        task: "projects/maelstrom".to_owned(),
+        kind: worker_api::TaskKind::Maelstrom,
         scenarios: source(options, &checks)?,
         library: LIBRARY.map(|(name, text)| (name.to_owned(), text.to_owned())).to_vec(),
         checks: [checks, vec!["progress".to_owned()]].concat(),

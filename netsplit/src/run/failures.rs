@@ -10,13 +10,13 @@ use crate::program_paths::ProgramPaths;
 use crate::report::{format_diagnostics_in, note_found, program_errors};
 use crate::terminal::{self, FAIL, PASS, UNDECIDED};
 use judge::SeedRunner;
-use protocol::failure::{FailingRun, ProgramPair, RunPlan, SearchEnd, SearchReport, SeedResult};
-use protocol::{ScenarioInfo, TaskSpec};
 use serde_json::{Value as Json, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 use std::ops::ControlFlow;
 use trace::{Diagnostic, Outcome};
+use worker_api::failure::{FailingRun, ProgramPair, RunPlan, SearchEnd, SearchReport, SeedResult};
+use worker_api::{ScenarioInfo, TaskSpec};
 
 pub(super) fn judged<T: Send>(
     work: impl Fn() -> Result<T, Vec<Diagnostic>> + Sync,
@@ -88,7 +88,7 @@ pub(super) fn first_story(job: &RunJob<'_>) -> Result<RunResult, RunError> {
     let mut result = summarize(job, &results);
     let mut runs = results.iter().map(|result| (&result.report, run_of(&result.report)));
     if let Some((report, failing)) =
-        runs.find(|(_, run)| !["", protocol::UNCAUGHT_ERROR].contains(&&*run.check))
+        runs.find(|(_, run)| !["", worker_api::UNCAUGHT_ERROR].contains(&&*run.check))
     {
         let errors: Vec<Diagnostic> = program_errors(report).cloned().collect();
         result.text = format_diagnostics_in(job.file, &errors, Some(&report.trace));

@@ -3,10 +3,10 @@
 
 use super::{RunJob, program};
 use crate::{files, terminal};
-use protocol::NodePrograms;
-use protocol::failure::HuntRun;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
+use worker_api::NodePrograms;
+use worker_api::failure::HuntRun;
 
 const HEADER: &str =
     "# `netsplit run` repeats these runs first, because a hunt once found a failure in each.\n";

@@ -3,7 +3,7 @@
 use super::finds::FindsFile;
 use super::{RunError, RunJob, RunOptions, RunResult, failures, scenarios};
 use crate::{hunt, terminal};
-use protocol::failure::{HuntPlan, HuntReport, HuntRun, Recheck};
+use worker_api::failure::{HuntPlan, HuntReport, HuntRun, Recheck};
 
 /// Returns an earlier find that still fails, unless the options ask for particular runs.
 pub(super) fn repeat_finds(job: &RunJob<'_>) -> Result<Option<HuntRun>, RunError> {

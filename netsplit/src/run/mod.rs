@@ -24,12 +24,12 @@ use crate::program_paths::ProgramPaths;
 use crate::report::{diagnostics_as_json, format_diagnostics_in};
 use crate::{external, terminal};
 use program::LocalProgram;
-use protocol::failure::{FailingRun, ProgramPair};
-use protocol::{FinishedRun, TaskSpec};
 use serde_json::{Value as Json, json};
 use std::path::Path;
 use trace::{Diagnostic, ScenarioReport};
 use tracks::Task;
+use worker_api::failure::{FailingRun, ProgramPair};
+use worker_api::{FinishedRun, TaskSpec};
 
 /// A program with its task and the options of the command.
 struct RunJob<'a> {

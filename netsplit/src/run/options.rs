@@ -4,8 +4,8 @@ use crate::course::CourseOption;
 use crate::hunt::HuntOptions;
 use crate::terminal;
 use crate::verify::Shard;
-use protocol::{FIRST_SEED, SEEDS_PER_RUN};
 use std::path::PathBuf;
+use worker_api::{FIRST_SEED, SEEDS_PER_RUN};
 
 pub const EXAMPLES: &str = "\
 Examples:

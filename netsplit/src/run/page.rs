@@ -6,9 +6,9 @@ use crate::program_paths::ProgramPaths;
 use crate::site::{SiteOption, open_in_browser, single};
 use crate::{external, files, terminal};
 use links::FailureLink;
-use protocol::failure::FailingRun;
-use protocol::{ExternalFile, FinishedRun};
 use std::path::Path;
+use worker_api::failure::FailingRun;
+use worker_api::{ExternalFile, FinishedRun};
 
 /// The file is in the current folder, because browsers in a sandbox can't read the temporary one.
 const PAGE_FILE: &str = "netsplit-run.html";

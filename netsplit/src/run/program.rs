@@ -4,10 +4,10 @@ use crate::files;
 use crate::init::PROGRAM_FILE;
 use crate::judging::on_judge_thread;
 use crate::program_paths::ProgramPaths;
-use protocol::{INVARIANTS_FILE, Submission};
 use std::path::{Path, PathBuf};
 use std::sync::Once;
 use tracks::{PROJECT_FILE, SOLUTION_FOLDERS, Task};
+use worker_api::{INVARIANTS_FILE, Submission};
 
 const MAIN_FILES: [&str; 2] = [PROGRAM_FILE, "main.py"];
 /// One of these lies at the top of a project.
@@ -68,7 +68,7 @@ pub fn read_with_imports(main: &Path) -> Result<LocalProgram, String> {
 /// Adds the invariants that lie beside the main file, unless the program's text has some.
 pub fn with_invariants(program: LocalProgram, main: &Path) -> Result<LocalProgram, String> {
     let path = main.with_file_name(INVARIANTS_FILE);
-    let has_file = protocol::split_files(&program.text).iter().any(|file| file.path == INVARIANTS_FILE);
+    let has_file = worker_api::split_files(&program.text).iter().any(|file| file.path == INVARIANTS_FILE);
     if path == main || has_file || !is_file(&path) {
         return Ok(program);
     }
@@ -81,7 +81,7 @@ pub fn with_invariants(program: LocalProgram, main: &Path) -> Result<LocalProgra
             return Ok(program);
         }
     };
-    let text = program.text + &protocol::join_files("", [(INVARIANTS_FILE, invariants.as_str())]);
+    let text = program.text + &worker_api::join_files("", [(INVARIANTS_FILE, invariants.as_str())]);
     Ok(LocalProgram { paths: ProgramPaths::joined(main, &text), text })
 }
 

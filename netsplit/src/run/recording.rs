@@ -3,7 +3,7 @@
 use super::scenarios::{ScenarioVerdict, select, summarize};
 use super::{RunError, RunJob, RunResult};
 use crate::judging::{self, on_judge_thread};
-use crate::{files, release1};
+use crate::{files, release_0_1};
 use std::path::Path;
 use trace::ScenarioReport;
 
@@ -30,7 +30,7 @@ pub(super) fn replay(job: &RunJob<'_>, file: &Path) -> Result<RunResult, RunErro
         )
         .into());
     }
-    let old_spec = if recorded.sources.is_none() { release1::spec(spec) } else { None };
+    let old_spec = if recorded.sources.is_none() { release_0_1::spec(spec) } else { None };
     let spec = old_spec.as_ref().unwrap_or(spec);
     let report = on_judge_thread(|| judging::replay(spec, &job.programs.own.source, &recorded))?;
     let is_same = report.digest.to_string() == recorded.trace;

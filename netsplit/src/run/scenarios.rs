@@ -5,13 +5,13 @@ use crate::course::did_you_mean;
 use crate::external::{self, ChildCommand};
 use crate::judging::{self, with_progress_on};
 use crate::report::{self, format_diagnostics, format_diagnostics_in, program_errors};
-use crate::{release1, terminal};
+use crate::{release_0_1, terminal};
 use judge::RunSeries;
-use protocol::failure::{FailingRun, RunPlan};
-use protocol::{FLOOD, ScenarioInfo, TaskSpec};
 use std::io::IsTerminal as _;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use trace::{Diagnostic, EventId, EventKind, RunVerdict, ScenarioReport};
+use worker_api::failure::{FailingRun, RunPlan};
+use worker_api::{FLOOD, ScenarioInfo, TaskSpec};
 
 /// The report that stands for a scenario in a [`RunSeries`].
 pub(super) struct ScenarioVerdict {
@@ -86,7 +86,7 @@ pub(super) fn run_all(
             return Ok(None);
         }
         let result = run_seeds(job, spec, name, children.as_ref())?;
-        if protocol::is_flood(&result.report) {
+        if worker_api::is_flood(&result.report) {
             first_flood.fetch_min(index, Ordering::Relaxed);
         }
         if names.len() > 1 && !job.options.json {
@@ -233,7 +233,7 @@ pub(super) fn select(job: &RunJob<'_>) -> Result<(TaskSpec, Vec<String>), String
         return Ok((spec, vec![name.clone()]));
     }
     let all = names.join(", ");
-    if let Some(old_spec) = release1::spec(&spec)
+    if let Some(old_spec) = release_0_1::spec(&spec)
         && names_in(&old_spec)?.contains(name)
     {
         terminal::note(&format!("{name} is a scenario of the first release; the task now has {all}"));

@@ -4,9 +4,9 @@ use super::failures::judged;
 use crate::operation_chart::format_operations;
 use crate::program_paths::ProgramPaths;
 use crate::terminal;
-use protocol::failure::{ExcerptLine, FailingRun, ProgramPair, RunSize, ShrinkProgress, Story, StoryStep};
 use serde_json::{Value as Json, json};
 use trace::{Diagnostic, Outcome, ScenarioReport};
+use worker_api::failure::{ExcerptLine, FailingRun, ProgramPair, RunSize, ShrinkProgress, Story, StoryStep};
 
 pub(crate) struct ToldStory {
     pub text: String,

@@ -2,8 +2,8 @@
 
 use super::RunOptions;
 use crate::judging::on_judge_thread;
-use protocol::{NodePrograms, SOLUTION_FILE};
 use tracks::Task;
+use worker_api::{NodePrograms, SOLUTION_FILE};
 
 const SOLUTION: &str = "solution";
 

@@ -1,8 +1,8 @@
 //! The rules for tasks that are made from another task's folder: a round of "Find the bug", and the first step of an incident.
 
 use super::probe::{TaskContext, TaskProbe};
-use protocol::FIRST_SEED;
 use tracks::Task;
+use worker_api::FIRST_SEED;
 
 /// Such a task has no mistakes of its own.
 pub fn is_derived(task: &Task) -> bool {

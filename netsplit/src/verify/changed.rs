@@ -86,7 +86,7 @@ fn is_in_folders_of(task: &Task, file: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use protocol::GivenFile;
+    use worker_api::GivenFile;
 
     #[test]
     fn a_folder_affects_all_tasks_that_are_made_from_it() {

@@ -7,11 +7,11 @@ use crate::stopwatch::CpuClock;
 use crate::verify::probe::{ProbeResult, TaskContext};
 use crate::verify::problem::Problem;
 use crate::{files, hunt};
-use protocol::failure::{HUNT_EVENTS, HuntPlan, TaskProgram, Variation, VariationRules};
-use protocol::{FIRST_SEED, SEEDS_PER_RUN, ScenarioInfo};
 use std::path::Path;
 use trace::Severity;
 use tracks::{Mistake, Task};
+use worker_api::failure::{HUNT_EVENTS, HuntPlan, TaskProgram, Variation, VariationRules};
+use worker_api::{FIRST_SEED, SEEDS_PER_RUN, ScenarioInfo};
 
 #[must_use]
 pub fn probe(context: &TaskContext<'_>) -> ProbeResult {

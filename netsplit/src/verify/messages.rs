@@ -2,9 +2,9 @@
 
 use crate::verify::problem::{CheckProblem, MistakeProblem, NoExplanationCause, Problem};
 use crate::verify::signatures::SEEDS_PER_RUN;
-use protocol::NodePrograms;
 use trace::join_with_and;
 use tracks::{INCIDENTS, REPRODUCE_SUFFIX, SIGNATURES_FILE};
+use worker_api::NodePrograms;
 
 const LISTED_SEEDS_MAX: usize = 5;
 

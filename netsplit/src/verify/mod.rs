@@ -31,11 +31,11 @@ use crate::{files, terminal};
 use cache::ProofCache;
 use probe::{ProbeResult, TaskContext, TaskProbe};
 use problem::Problem;
-use protocol::{NodePrograms, ScenarioInfo, TaskSpec};
 use results::{CourseReport, TaskReport, task_report};
 use selection::{belongs_to, select_tasks};
 use std::sync::atomic::{AtomicBool, Ordering};
 use tracks::{AuthorError, CourseScan, Task};
+use worker_api::{NodePrograms, ScenarioInfo, TaskSpec};
 
 pub use options::{EXAMPLES, VerifyOptions};
 pub use selection::Shard;
@@ -177,7 +177,7 @@ fn bless(options: &VerifyOptions) -> Result<(), String> {
 }
 
 fn seed_counts(tasks: &[&Task], options: &VerifyOptions) -> Result<Vec<u32>, String> {
-    let default_seeds = options.seeds.unwrap_or(if options.pictures { 1 } else { protocol::SEEDS_PER_RUN });
+    let default_seeds = options.seeds.unwrap_or(if options.pictures { 1 } else { worker_api::SEEDS_PER_RUN });
     if !options.changed {
         return Ok(vec![default_seeds; tasks.len()]);
     }

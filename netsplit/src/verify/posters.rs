@@ -8,11 +8,11 @@ use crate::report::format_diagnostics;
 use crate::{files, judging};
 use judge::PictureOptions;
 use picture::{DrawingOptions, draw_picture};
-use protocol::FIRST_SEED;
 use std::collections::BTreeSet;
 use std::path::Path;
 use trace::{EventKind, ProcessId, ProcessKind, ScenarioReport, Trace, Value};
 use tracks::{POSTER_FILE, Poster, Task};
+use worker_api::FIRST_SEED;
 
 /// The first scenarios of a project often have a single node, so this many are tried.
 const SCENARIOS_MAX: usize = 6;

@@ -11,13 +11,13 @@ use crate::verify::coverage::ScenarioCoverage;
 use crate::verify::problem::{MistakeProblem, Problem};
 use crate::verify::stub::StubProgram;
 use crate::{judging, report};
-use protocol::{NodePrograms, SOLUTION_FILE, ScenarioInfo, Submission, TaskSpec};
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 use trace::{Diagnostic, Origin, ScenarioReport, Severity};
 use tracks::prose::Advice;
 use tracks::{FailureSignature, Mistake, SOLUTION_FOLDERS, Task};
+use worker_api::{NodePrograms, SOLUTION_FILE, ScenarioInfo, Submission, TaskSpec};
 
 /// The data that all probes of a task share.
 #[derive(Debug)]
@@ -247,7 +247,7 @@ impl ProbeRunner<'_> {
 
     pub fn check_solution_report(&mut self, program: &'static str, report: &ScenarioReport) {
         let (scenario, seeds) = (report.scenario.clone(), vec![report.seed]);
-        if !report.passed() && check_failure(report, protocol::UNCAUGHT_ERROR).is_none() {
+        if !report.passed() && check_failure(report, worker_api::UNCAUGHT_ERROR).is_none() {
             let reason = report::failure_reason(report);
             return self.add_problem(Problem::SolutionFails { program, scenario, seeds, reason });
         }

@@ -1,8 +1,8 @@
 //! All problems that make a task invalid. Their texts are in `messages`.
 
 use crate::verify::stub::StubProgram;
-use protocol::NodePrograms;
 use tracks::AuthorError;
+use worker_api::NodePrograms;
 
 /// Something that the author of a task has to correct.
 #[derive(Debug, Clone, PartialEq, Eq)]

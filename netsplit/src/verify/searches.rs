@@ -8,7 +8,7 @@ use crate::run::failures::format_search;
 use crate::stopwatch::CpuClock;
 use crate::verify::probe::{ProbeResult, TaskContext, load_failure};
 use crate::verify::problem::Problem;
-use protocol::failure::{SearchEnd, TaskProgram};
+use worker_api::failure::{SearchEnd, TaskProgram};
 
 #[must_use]
 pub fn probe(context: &TaskContext<'_>) -> ProbeResult {

@@ -7,13 +7,13 @@ use crate::verify::MISTAKE_SEEDS_MIN;
 use crate::verify::probe::TaskContext;
 use crate::verify::problem::{MistakeProblem, NoExplanationCause, Problem};
 use crate::{files, judging};
-use protocol::ScenarioInfo;
 use std::fmt::Write as _;
 use std::path::Path;
 use tracks::{FailureSignature, Mistake, SIGNATURES_FILE, Task, likely_mistakes};
+use worker_api::ScenarioInfo;
 
 /// One press of Run on the page tries this many seeds in every scenario.
-pub const SEEDS_PER_RUN: u64 = protocol::SEEDS_PER_RUN as u64;
+pub const SEEDS_PER_RUN: u64 = worker_api::SEEDS_PER_RUN as u64;
 
 const FILE_HEADER: &str = "\
 # How each mistake fails: scenario, seed, check, and digests of the message without and with its numbers.

@@ -4,10 +4,10 @@ use super::probe::{ProbeRunner, check_failure, failed_checks};
 use super::problem::{MistakeProblem, Problem};
 use super::signatures::SEEDS_PER_RUN;
 use crate::report;
-use protocol::ScenarioInfo;
 use std::collections::BTreeSet;
 use trace::ScenarioReport;
 use tracks::{ACTIVITY, Mistake, SOLUTION_FOLDERS};
+use worker_api::ScenarioInfo;
 
 const REFUSING_PROGRAM: &str = r#"
 import json

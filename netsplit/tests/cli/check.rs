@@ -5,7 +5,7 @@ use crate::{UserFolder, checkout_file};
 fn with_histories(test: &str) -> UserFolder {
     let folder = UserFolder::empty(test);
     for (name, source) in [("good.log", "etcd.log"), ("stale.log", "etcd-stale.log")] {
-        folder.write(name, checkout_file(&format!("tests/golden/histories/formats/{source}")));
+        folder.write(name, checkout_file(&format!("tests/data/golden/histories/formats/{source}")));
     }
     folder
 }

@@ -10,14 +10,17 @@ fn no_program_of_the_course_gets_a_note_on_a_difference() {
     for task in COURSE.tracks.iter().flat_map(|track| &track.tasks) {
         let spec = task.spec();
         // A fault schedule isn't a node's program.
-        if spec.submission == protocol::Submission::FaultSchedule {
+        if spec.submission == worker_api::Submission::FaultSchedule {
             continue;
         }
         for source in [&task.starter, &task.solution] {
             let program = NodeProgram::new(&spec.given, &[], source).expect(&task.id);
             program_count += 1;
             notes.extend(
-                program.differences().map(|note| format!("{}: {} {:?}", task.id, note.message, note.frames)),
+                program
+                    .code()
+                    .differences()
+                    .map(|note| format!("{}: {} {:?}", task.id, note.message, note.frames)),
             );
         }
     }

@@ -3,10 +3,10 @@
 use crate::{COURSE, UserFolder, checkout_file};
 use netsplit::judging::{in_parallel, list, run};
 use netsplit::report::failure_reason;
-use protocol::NodePrograms;
 use serde::Deserialize;
 use std::path::Path;
 use tracks::{FileTree, Replacement, Task, apply_edits};
+use worker_api::NodePrograms;
 
 #[derive(Deserialize)]
 struct WrongProgramFile {
@@ -31,7 +31,7 @@ fn files_in(folder: &str) -> Vec<(&'static Task, String, String)> {
 /// Returns the task, a path and the source of each edited solution.
 fn wrong_programs() -> Vec<(&'static Task, String, String)> {
     let mut programs = Vec::new();
-    for (task, path, text) in files_in("tests/wrong_programs") {
+    for (task, path, text) in files_in("tests/data/wrong_programs") {
         let file: WrongProgramFile = toml::from_str(&text).expect(&path);
         let source = apply_edits(&path, &file.edits, "the solution", &task.solution).unwrap();
         programs.push((task, path.replace(".toml", ".py"), source));
@@ -41,7 +41,7 @@ fn wrong_programs() -> Vec<(&'static Task, String, String)> {
 
 fn assert_right_programs_pass(test: &str, flags: &str, expected: &str) {
     let folder = UserFolder::empty(test);
-    for (task, path, text) in files_in("tests/right_programs") {
+    for (task, path, text) in files_in("tests/data/right_programs") {
         folder.write(&path, text);
         folder.expect(&format!("run {} {path} {flags}", task.id), 0, expected);
     }
@@ -89,7 +89,7 @@ fn overlapping_requests_do_not_hide_a_refused_value() {
 
 #[test]
 fn a_job_is_done_exactly_when_all_its_keys_have_results() {
-    let right = checkout_file("tests/right_programs/projects/mapreduce/task_per_key.py");
+    let right = checkout_file("tests/data/right_programs/projects/mapreduce/task_per_key.py");
     let folder = UserFolder::empty("finished-jobs");
     folder.write("never.py", right.replace("key not in self.results", "not self.results.get(key)"));
     folder.expect("run projects/mapreduce never.py --scenario zero_results --seed 1", 1, "got no response");
@@ -99,7 +99,7 @@ fn a_job_is_done_exactly_when_all_its_keys_have_results() {
 
 #[test]
 fn solutions_and_modules_pass_their_probes() {
-    in_parallel(&files_in("tests/probes"), |(task, path, probes)| {
+    in_parallel(&files_in("tests/data/probes"), |(task, path, probes)| {
         let task = Task { scenarios: format!("{}\n\n{probes}", task.scenarios), ..(*task).clone() };
         let mut scenarios = list(&task.spec()).unwrap();
         scenarios.retain(|scenario| scenario.name.starts_with("probe_"));

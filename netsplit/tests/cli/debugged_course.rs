@@ -2,9 +2,9 @@
 //! `./dev test --all`.
 
 use crate::COURSE;
-use protocol::debug::{DebugQuery, DebugRequest, RepeatedRun};
-use protocol::failure::{RunPlan, TaskProgram};
 use trace::EventId;
+use worker_api::debug::{DebugQuery, DebugRequest, RepeatedRun};
+use worker_api::failure::{RunPlan, TaskProgram};
 
 const RECORDED_EVENTS: u32 = 200;
 

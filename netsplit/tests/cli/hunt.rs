@@ -149,14 +149,14 @@ fn a_hunt_that_cannot_tell_counts_nothing_against_the_program() {
 #[test]
 fn a_right_program_survives_although_it_cannot_be_compared_with_the_solution() {
     let (folder, id) = (UserFolder::empty("hunt-own-design"), "11-proxies/reverse-proxy");
-    folder.write("own.py", checkout_file(&format!("tests/right_programs/{id}/hashes_client.py")));
+    folder.write("own.py", checkout_file(&format!("tests/data/right_programs/{id}/hashes_client.py")));
     folder.expect(&format!("run {id} own.py --hunt --budget 20k"), 0, "Survived ");
 }
 
 #[test]
 fn a_test_hunts_with_partitions_unless_it_names_other_faults() {
     let folder = UserFolder::empty("hunt-test");
-    folder.write("flood.py", checkout_file("tests/guests/flood.py"));
+    folder.write("flood.py", checkout_file("tests/data/guests/flood.py"));
     let test = "test -w broadcast --bin flood.py --node-count 3 --time-limit 3 --hunt --budget 10k";
     folder.expect(test, 1, "The hunt found a failure");
     folder.expect(&format!("{test} --nemesis reorder"), 0, "Survived ");
@@ -169,9 +169,9 @@ fn the_hunt_in_the_manual_accepts_the_reference_and_finds_a_lost_add() {
     let course = netsplit::course::CourseOption { root: None };
     let task = course.find_task("projects/counter").unwrap();
     let finds_failure = |source: &String| {
-        let spec = protocol::TaskSpec { scenarios: example.to_owned(), ..task.spec() };
-        let program = protocol::failure::TaskProgram { spec, source: source.clone() };
-        let plan = protocol::failure::HuntPlan { first_seed: 1, budget: 20_000 };
+        let spec = worker_api::TaskSpec { scenarios: example.to_owned(), ..task.spec() };
+        let program = worker_api::failure::TaskProgram { spec, source: source.clone() };
+        let plan = worker_api::failure::HuntPlan { first_seed: 1, budget: 20_000 };
         netsplit::hunt::run(plan, &program, &[]).unwrap().find.is_some()
     };
     let mistake = task.mistakes.iter().find(|mistake| mistake.slug == "no-journal").unwrap();

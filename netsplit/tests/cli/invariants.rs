@@ -45,11 +45,11 @@ fn a_grade_ignores_invariants_in_a_file_and_in_a_program() {
     let folder = UserFolder::empty("invariant-grade");
     folder.write("class/first/my_long_named_generator.py", PROGRAM);
     folder.write("class/first/invariants.py", BELOW_TWO);
-    folder.write("class/second/main.py", protocol::join_files(PROGRAM, [("invariants.py", BELOW_TWO)]));
+    folder.write("class/second/main.py", worker_api::join_files(PROGRAM, [("invariants.py", BELOW_TWO)]));
     folder.write("class/third/my_long_named_generator.py", PROGRAM);
     folder.write("class/third/invariants.py", b"# caf\xe9");
     let long = "count = {}\n".repeat(25_000);
-    folder.write("class/fourth/main.py", protocol::join_files(PROGRAM, [("invariants.py", &*long)]));
+    folder.write("class/fourth/main.py", worker_api::join_files(PROGRAM, [("invariants.py", &*long)]));
     folder.run("grade class --task projects/unique-ids:2 --hunt --budget 5k", 0);
 }
 
@@ -67,7 +67,7 @@ fn another_encoding_gives_a_note_and_other_line_ends_hide_no_file() {
     let folder = with_invariants("invariant-encoding", "");
     folder.write("student/invariants.py", b"# caf\xe9");
     folder.expect(RUN, 0, "Save the file as UTF-8");
-    let joined = protocol::join_files(PROGRAM, [("invariants.py", BELOW_TWO)]);
+    let joined = worker_api::join_files(PROGRAM, [("invariants.py", BELOW_TWO)]);
     folder.write("student/my_generator.py", joined.replace('\n', "\r"));
     folder.expect(RUN, 0, "broke the invariant small");
 }

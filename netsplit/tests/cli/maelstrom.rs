@@ -95,7 +95,7 @@ READ = lambda key: send(node.id, {"type": "all", "values": [0] * 100_000}) or {"
 #[test]
 fn the_figures_are_those_of_maelstrom_and_every_fault_happens() {
     let folder = UserFolder::empty("figures");
-    folder.write("node.py", checkout_file("tests/guests/flood.py"));
+    folder.write("node.py", checkout_file("tests/data/guests/flood.py"));
     let test = "test -w broadcast --bin node.py --time-limit 4 --rate 50 --latency 100 --json";
     let run = &folder.json(&format!("{test} --node-count 5 --topology line"), 0)["run"];
     let figure = |name: &str| {

@@ -32,7 +32,7 @@ fn a_go_program_grows_from_its_start_and_its_bug_is_found_and_told() {
     build(&folder, &instructions);
     folder.expect("test -w echo --bin node.wasm --node-count 1 --time-limit 2", 0, "The test passed.");
     folder.expect("run projects/broadcast node.wasm --stage 1", 1, "no handler for");
-    folder.write("main.go", checkout_file("tests/guests/broadcast.go"));
+    folder.write("main.go", checkout_file("tests/data/guests/broadcast.go"));
     build(&folder, &instructions);
     folder.expect("run projects/broadcast node.wasm --stage 2 --seed 1", 0, "3 passed, 0 failed");
     let [first, again, other] =
@@ -65,7 +65,7 @@ fn a_rust_program_gets_the_simulated_disk_clock_and_random_numbers() {
     };
     build(&folder, &instructions);
     folder.run(&test("echo"), 0);
-    folder.write("src/main.rs", checkout_file("tests/guests/durable.rs"));
+    folder.write("src/main.rs", checkout_file("tests/data/guests/durable.rs"));
     build(&folder, &instructions);
     let crashes = test("g-set") + " --rate 20 --nemesis kill --nemesis-interval 0.5 --seeds 3";
     assert_eq!(digest(&folder, &crashes), digest(&folder, &crashes));

@@ -162,7 +162,7 @@ def read(msg):
 #[test]
 fn a_write_must_not_take_effect_if_it_is_refused_after_its_timeout() {
     let task = netsplit::course::CourseOption { root: None }.find_task("projects/primary-backup").unwrap();
-    let spec = protocol::TaskSpec { scenarios: WRITE_THEN_READ.to_owned(), ..task.spec() };
+    let spec = worker_api::TaskSpec { scenarios: WRITE_THEN_READ.to_owned(), ..task.spec() };
     let [unknown, refused] = ["13", "11"].map(|code| {
         let program = RESPONDS_LATE.replace("CODE", code);
         netsplit::judging::on_judge_thread(|| judge::run(&spec, &program, "late", 1)).unwrap()

@@ -103,7 +103,7 @@ fn a_one_way_fault_loses_values_and_each_node_gets_one_topology() {
     let folder = UserFolder::empty("one-way");
     folder.write(
         "node.py",
-        checkout_file("tests/guests/flood.py")
+        checkout_file("tests/data/guests/flood.py")
             .replace("    neighbours.ext", "    assert not neighbours\n    neighbours.ext"),
     );
     let test = "test -w broadcast --bin node.py --node-count 2 --concurrency 4 --time-limit 2 --rate 20";
@@ -153,7 +153,7 @@ fn the_advice_for_a_script_fits_the_command() {
 #[test]
 fn a_missing_feature_gives_the_command_for_cpython() {
     let folder = UserFolder::empty("cpython-advice");
-    for program in ["import argparse", "def f():\n    yield", "print(input())", CAUGHT_WAIT] {
+    for program in ["import argparse", "async def f():\n    yield", "print(input())", CAUGHT_WAIT] {
         folder.write("a$b.py", program);
         let command = "netsplit test -w echo --nodes n1 --nemesis loss --bin python3 -- 'a$b.py'";
         folder.expect("test -w echo --bin a$b.py --nodes n1 --nemesis clock,loss", 2, command);

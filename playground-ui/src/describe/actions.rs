@@ -1,7 +1,7 @@
 //! Describes a viewer's action in the past tense, so that it continues a sentence after "you".
 
-use protocol::live::LiveAction;
 use trace::{MessageRef, ProcessId, Trace};
+use worker_api::live::LiveAction;
 
 pub fn action_phrase(trace: &Trace, action: &LiveAction) -> String {
     let name = |process: &ProcessId| trace.process_name(*process);

@@ -2,9 +2,9 @@
 
 use super::use_job;
 use crate::state::{DebugOutcome, DebuggerAction, DebuggerState};
-use protocol::Request;
-use protocol::debug::{DebugQuery, DebugRequest, RepeatedRun};
-use protocol::why::WhyRequest;
+use worker_api::Request;
+use worker_api::debug::{DebugQuery, DebugRequest, RepeatedRun};
+use worker_api::why::WhyRequest;
 use yew::prelude::*;
 
 #[hook]

@@ -3,7 +3,7 @@
 use crate::services::use_services;
 use crate::state::with_whole_reports;
 use crate::supervisor::{JobUpdate, Supervisor};
-use protocol::Request;
+use worker_api::Request;
 use yew::prelude::*;
 
 /// Submits a request whenever `key` changes, and cancels the previous one. The worker ends with `None`.

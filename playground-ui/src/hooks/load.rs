@@ -7,7 +7,6 @@ use crate::services::use_services;
 use crate::state::CourseProgress;
 use crate::store::{HuntRecord, TaskProgress};
 use grading::GradedTask;
-use protocol::FinishedRun;
 use serde::de::DeserializeOwned;
 use std::cell::RefCell;
 use std::future::Future;
@@ -17,6 +16,7 @@ use std::task::{Context, Waker};
 use tracks::Track;
 use tracks::demo::{Demo, DemoCard};
 use tracks::search::SearchIndex;
+use worker_api::FinishedRun;
 use yew::prelude::*;
 
 #[derive(Debug, PartialEq)]

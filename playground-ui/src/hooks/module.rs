@@ -5,10 +5,10 @@ use crate::store;
 use crate::strings::{external as texts, with_cause};
 use crate::supervisor::{JobOutcome, JobUpdate};
 use js_sys::Uint8Array;
-use protocol::{ExternalFile, Request, Response};
 use std::cell::Cell;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{File, FileList};
+use worker_api::{ExternalFile, Request, Response};
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Default)]

@@ -10,10 +10,10 @@ use crate::store::{Draft, TaskProgress};
 use crate::strings::external::finished as texts;
 use crate::strings::figures::amount;
 use crate::strings::task::{output, results};
-use protocol::{FinishedRun, ScenarioInfo};
 use std::rc::Rc;
 use trace::Figure;
 use tracks::Task;
+use worker_api::{FinishedRun, ScenarioInfo};
 use yew::prelude::*;
 
 #[component]

@@ -1,10 +1,10 @@
 //! The part of the player that says which picture of the data belongs to the clock's place.
 
 use super::{MomentTone, Player};
-use protocol::PictureFrame;
 use std::cmp::Reverse;
 use std::rc::Rc;
 use trace::Value;
+use worker_api::PictureFrame;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum PictureBox {

@@ -73,7 +73,7 @@ fn the_clock_of_a_silent_live_cluster_does_not_race() {
 #[test]
 fn a_playing_picture_stays_for_a_moment_and_a_paused_one_is_exact() {
     let player = crashing_cluster();
-    let frame = |(event, ms, text)| protocol::PictureFrame {
+    let frame = |(event, ms, text)| worker_api::PictureFrame {
         event: EventId(event),
         at: Time::from_ms(ms),
         source: None,

@@ -4,12 +4,12 @@ use super::StepPhase;
 use super::state::{SeekGoal, SessionState, cluster_start};
 use crate::describe::actions::action_phrase;
 use crate::strings::session::status as texts;
-use protocol::live::{
-    LiveAction, LiveRun, LiveSetup, Place, PlacedAction, RunStart, SessionRecord, TooManyActions,
-};
 use std::rc::Rc;
 use trace::Time;
 use tracks::demo::Guide;
+use worker_api::live::{
+    LiveAction, LiveRun, LiveSetup, Place, PlacedAction, RunStart, SessionRecord, TooManyActions,
+};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum SessionCommand {

@@ -7,13 +7,13 @@ use crate::route::Route;
 use crate::state::{SharedReport, failure_event};
 use crate::strings::{cluster, live_run as texts};
 use picture::RunCursor;
-use protocol::failure::{RunPlan, TaskProgram};
-use protocol::live::{LiveAction, Place, RunChange, RunStart, ScenarioStart};
-use protocol::{PictureSpec, Request, RunBadges};
 use std::rc::Rc;
 use trace::{CheckReport, DiskCrash, EventId, Outcome, Time, Value, ViewChange};
 use tracks::demo::Demo;
 use tracks::{FaultClass, Poster, RunAddress};
+use worker_api::failure::{RunPlan, TaskProgram};
+use worker_api::live::{LiveAction, Place, RunChange, RunStart, ScenarioStart};
+use worker_api::{PictureSpec, Request, RunBadges};
 
 /// Each event of a witness costs a drawing, so a long one is cut short.
 const DRAWN_WITNESS_MAX: usize = 8;

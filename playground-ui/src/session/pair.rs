@@ -5,8 +5,8 @@ use crate::describe::difference::{MessageDifference, first_difference};
 use crate::player::{KeyMoment, MomentTone};
 use crate::strings::live_run as texts;
 use picture::{Playhead, RunCursor};
-use protocol::live::Place;
 use trace::Trace;
+use worker_api::live::Place;
 
 impl LiveSession {
     pub fn program_name(&self) -> String {

@@ -8,15 +8,15 @@ use crate::strings::live_run;
 use crate::strings::session::problems;
 use links::SessionLink;
 use picture::RunCursor;
-use protocol::ExternalFile;
-use protocol::live::{
-    LiveRun, LiveSetup, LiveSlice, Place, RunStart, SessionRecord, TIME_MAX, ViewTransition,
-};
 use std::cell::RefCell;
 use std::rc::Rc;
 use trace::EventKind;
 use trace::{Digest, Time};
 use tracks::demo::{Demo, DemoButton, Guide};
+use worker_api::ExternalFile;
+use worker_api::live::{
+    LiveRun, LiveSetup, LiveSlice, Place, RunStart, SessionRecord, TIME_MAX, ViewTransition,
+};
 
 /// The run is known at least this far ahead, so that the messages on screen have a known end.
 const LOOKAHEAD: Time = Time::from_ms(250);

@@ -7,11 +7,11 @@ use super::state::{SeekGoal, SessionState};
 use super::{SessionCommand, StepPhase};
 use crate::strings::session::{guide, status};
 use picture::RunCursor;
-use protocol::live::{Place, PlacedAction, StepStart, TooManyActions};
 use std::cell::RefCell;
 use std::rc::Rc;
 use trace::Time;
 use tracks::demo::{Demo, DemoStep, Guide, StepOutcome, StepScene};
+use worker_api::live::{Place, PlacedAction, StepStart, TooManyActions};
 
 /// How a page uses the steps of its demo.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]

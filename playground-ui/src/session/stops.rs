@@ -2,9 +2,9 @@
 //! the cursor wherever the viewer drags it, and end when the viewer acts.
 
 use super::state::{SeekGoal, SessionState};
-use protocol::live::{Place, PlacedAction, SessionRecord, StepStart};
 use trace::Time;
 use tracks::demo::{DemoStep, StepMoment, StepOutcome};
+use worker_api::live::{Place, PlacedAction, SessionRecord, StepStart};
 
 impl SessionState {
     /// Returns whether the viewer has changed a run whose steps name fixed moments.

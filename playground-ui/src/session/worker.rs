@@ -4,10 +4,10 @@
 use super::LiveSession;
 use crate::player::PictureBox;
 use crate::supervisor::{JobId, JobOutcome, JobUpdate, Supervisor};
-use protocol::live::RunStart;
-use protocol::{Request, Response};
 use std::rc::Rc;
 use trace::Time;
+use worker_api::live::RunStart;
+use worker_api::{Request, Response};
 use yew::Callback;
 
 /// If this many workers die without getting further, the session itself must be the cause.

@@ -2,8 +2,8 @@
 //! does next takes a part of it back. A result that has lost the run view waits behind a button.
 
 use super::{Column, FailureFocus, RunViewTab, SharedReport, StoryState, TaskState};
-use protocol::UNCAUGHT_ERROR;
-use protocol::failure::{FailingRun, RunPlan};
+use worker_api::UNCAUGHT_ERROR;
+use worker_api::failure::{FailingRun, RunPlan};
 
 /// Something that the learner asks for, and that a worker delivers later.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -106,7 +106,7 @@ impl CourseProgress {
             task.card.minutes /= project.stages.len() as u16;
             task.stages.truncate(number);
             task.progress.seeds =
-                if task.stages[number - 1].is_passed() { protocol::SEEDS_PER_RUN } else { 0 };
+                if task.stages[number - 1].is_passed() { worker_api::SEEDS_PER_RUN } else { 0 };
         }
         Some(task)
     }

@@ -5,10 +5,10 @@ use super::attention::{Attention, Awaited};
 use super::failures::PlannedReport;
 use super::{Column, RunConfig, RunViewAction, RunViewTab, SharedReport, TaskState};
 use crate::supervisor::JobUpdate;
-use protocol::Response;
-use protocol::failure::RunPlan;
 use std::rc::Rc;
 use tracks::{LessonFigure, Task};
+use worker_api::Response;
+use worker_api::failure::RunPlan;
 
 /// A figure that the learner has clicked, until its run has arrived.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -5,8 +5,8 @@
 
 use crate::store::tabs::SavedTabs;
 use crate::strings::project::files as texts;
-use protocol::{ProgramFile, join_files, split_files};
 use std::rc::Rc;
+use worker_api::{ProgramFile, join_files, split_files};
 
 /// The loader prefers Netsplit's own modules of these names.
 const RESERVED: [&str; 2] = ["sim.py", "maelstrom.py"];

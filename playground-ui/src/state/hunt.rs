@@ -3,8 +3,8 @@
 use super::attention::{Awaited, LateResult};
 use super::{RunResults, ScenarioStatus, SharedReport, TaskState, ToolProblem};
 use crate::supervisor::JobUpdate;
-use protocol::Response;
-use protocol::failure::{HuntReport, OrderedRuns, Recheck, hunt_budget};
+use worker_api::Response;
+use worker_api::failure::{HuntReport, OrderedRuns, Recheck, hunt_budget};
 
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct HuntState {

@@ -3,13 +3,13 @@
 
 use super::RunConfig;
 use crate::supervisor::JobUpdate;
-use protocol::Response;
 use std::cell::RefCell;
 use std::ops::Deref;
 use std::rc::Rc;
 use trace::{
     Diagnostic, Digest, Event, EventId, EventKind, Origin, ScenarioReport, Severity, Statistics, Time, Trace,
 };
+use worker_api::Response;
 use yew::Callback;
 
 #[derive(Debug, Clone)]

@@ -4,10 +4,10 @@
 use super::report::SharedReport;
 use crate::describe::{EventCategory, EventDescriber};
 use picture::{Axis, TraceIndex, Viewport};
-use protocol::live::SessionRecord;
 use std::cell::LazyCell;
 use std::rc::Rc;
 use trace::{CheckReport, EventId, Outcome, ProcessId, Variable};
+use worker_api::live::SessionRecord;
 
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct RunViewState {

@@ -3,12 +3,12 @@
 
 use super::report::SharedReport;
 use crate::supervisor::{JobOutcome, JobUpdate};
-use protocol::failure::ProgramPair;
-use protocol::{ExternalFile, NodePrograms, Response, ScenarioInfo, TaskSpec};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use trace::{Diagnostic, Figure, Origin, ProcessKind, RunVerdict, ScenarioReport};
 use tracks::{EarlierSolution, Task};
+use worker_api::failure::ProgramPair;
+use worker_api::{ExternalFile, NodePrograms, Response, ScenarioInfo, TaskSpec};
 
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct RunResults {
@@ -56,7 +56,7 @@ pub enum RunStatus {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RunConfig {
     pub program: Rc<str>,
-    /// The first of [`protocol::SEEDS_PER_RUN`] consecutive seeds.
+    /// The first of [`worker_api::SEEDS_PER_RUN`] consecutive seeds.
     pub seed: u64,
     pub node_programs: NodePrograms,
     /// The functions that are taken from the reference solution.

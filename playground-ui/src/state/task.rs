@@ -12,12 +12,12 @@ use super::task_visits::{BugReplay, VisitAction};
 use super::workbench::{Column, Reading, Workbench, WorkbenchAction};
 use crate::store::{BestResults, Draft, TaskProgress};
 use crate::supervisor::JobUpdate;
-use protocol::debug::{CodeLine, RepeatedRun};
-use protocol::failure::RunPlan;
-use protocol::{ExternalFile, NodePrograms, Response};
 use std::rc::Rc;
 use trace::EventId;
 use tracks::{EarlierSolution, Task};
+use worker_api::debug::{CodeLine, RepeatedRun};
+use worker_api::failure::RunPlan;
+use worker_api::{ExternalFile, NodePrograms, Response};
 use yew::Reducible;
 
 #[derive(Debug, Clone, PartialEq)]

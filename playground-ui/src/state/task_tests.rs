@@ -4,8 +4,8 @@ use super::*;
 use crate::state::report::sample_report;
 use crate::state::{HuntPhase, RunViewTab, ScenarioStatus, Screen};
 use crate::supervisor::JobOutcome;
-use protocol::ScenarioInfo;
-use protocol::failure::{HUNT_EVENTS, HuntReport};
+use worker_api::ScenarioInfo;
+use worker_api::failure::{HUNT_EVENTS, HuntReport};
 
 fn state() -> TaskState {
     let mut state = TaskState::new(Draft { text: "pass".to_owned() }, 7, TaskProgress::default());

@@ -7,10 +7,10 @@ use super::{
 use super::{FailureFocus, StoryState, failure_event};
 use crate::supervisor::JobUpdate;
 use picture::RunCursor;
-use protocol::debug::{CodeLine, DebugQuery};
-use protocol::failure::{FailingRun, RunPlan};
-use protocol::why::WhyQuestion;
 use trace::{EventId, Outcome};
+use worker_api::debug::{CodeLine, DebugQuery};
+use worker_api::failure::{FailingRun, RunPlan};
+use worker_api::why::WhyQuestion;
 
 impl TaskState {
     /// The debugger would show the code of the solution in a figure's run, and a WASI module has no lines.

@@ -4,8 +4,8 @@ use super::attention::{Attention, Awaited, LateResult};
 use super::failures::FailureTools;
 use super::{Column, RunConfig, RunStatus, RunViewAction, SharedReport, TaskState, Workbench};
 use crate::supervisor::{JobOutcome, JobUpdate};
-use protocol::{FIRST_SEED, Response};
 use std::rc::Rc;
+use worker_api::{FIRST_SEED, Response};
 
 /// The repetition of the run in which an open bug was found. It changes neither the results nor the progress.
 #[derive(Debug, Clone, PartialEq, Eq)]

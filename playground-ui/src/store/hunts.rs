@@ -2,10 +2,10 @@
 //! are part of the saved JSON format.
 
 use super::local;
-use protocol::failure::{HuntRun, Recheck, hunt_budget};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use tracks::TaskCard;
+use worker_api::failure::{HuntRun, Recheck, hunt_budget};
 
 /// An invariant that breaks in a Run counts as the find of a hunt with this name and the stage's number. No such hunt
 /// exists, because the next Run repeats that scenario anyway.

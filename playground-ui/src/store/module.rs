@@ -4,10 +4,10 @@
 use super::{read_text, write_text};
 use crate::view::has_tab_storage;
 use js_sys::Uint8Array;
-use protocol::ExternalFile;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use wasm_bindgen::prelude::*;
+use worker_api::ExternalFile;
 
 #[wasm_bindgen(js_namespace = netsplitModuleFiles)]
 extern "C" {

@@ -1,8 +1,8 @@
 //! Remembers a task's running hunt, so that it can start again after its tab was closed.
 
 use super::{HuntRecord, local};
-use protocol::failure::Recheck;
 use serde::{Deserialize, Serialize};
+use worker_api::failure::Recheck;
 
 #[derive(PartialEq, Eq, Serialize, Deserialize)]
 pub struct UnfinishedHunt {

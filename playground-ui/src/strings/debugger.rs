@@ -1,6 +1,6 @@
 //! The words of the debugger.
 
-use protocol::debug::HANDLER_STEPS_MAX;
+use worker_api::debug::HANDLER_STEPS_MAX;
 
 pub const TITLE: &str = "Debugger";
 pub const OPEN: &str = "Debug";

@@ -1,6 +1,6 @@
 //! The texts of the tools that find and explain failures.
 
-use protocol::failure::{RunSize, ShrinkProgress};
+use worker_api::failure::{RunSize, ShrinkProgress};
 
 /// Writes a number with commas between thousands, and its noun.
 fn count(number: u64, noun: &str) -> String {

@@ -1,6 +1,6 @@
 //! The texts of the exercise "Is this history linearizable?".
 
-use protocol::{RegisterAccess, TimedAccess};
+use worker_api::{RegisterAccess, TimedAccess};
 
 pub const TITLE: &str = "Is this history linearizable?";
 pub const LEAD: &str =

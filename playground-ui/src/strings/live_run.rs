@@ -1,8 +1,8 @@
 //! The texts of a task's run that a viewer can take over.
 
-use protocol::SOLUTION_FILE;
 use trace::capitalize;
 use tracks::FaultClass;
+use worker_api::SOLUTION_FILE;
 
 pub const SOLUTION: &str = "solution";
 pub const STARTER: &str = "starter";

@@ -1,6 +1,6 @@
 //! The texts about passed tasks, open bugs, survived hunts and achievements.
 
-use protocol::failure::counted;
+use worker_api::failure::counted;
 
 pub const PASSED: &str = "Passed";
 pub const OPEN_BUG: &str = "Open bug";

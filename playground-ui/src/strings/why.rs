@@ -1,6 +1,6 @@
 //! The words of the debugger's "Why?".
 
-use protocol::why::{HopRole, TrailEnd, WhyTopic};
+use worker_api::why::{HopRole, TrailEnd, WhyTopic};
 
 pub const WHY: &str = "Why?";
 pub const FAILURE_TITLE: &str = "Go to the line that this failure is about, and follow its values back";

@@ -4,8 +4,8 @@
 //! are recognised by their generation and ignored.
 
 use crate::strings::causes;
-use protocol::Response;
 use std::collections::VecDeque;
+use worker_api::Response;
 
 /// If the worker is silent for this long, the page offers to stop the run.
 pub const SLOW_AFTER_MS: f64 = 3_000.0;

@@ -12,11 +12,11 @@ pub use self::core::{JobId, JobOutcome, JobUpdate};
 use self::core::{Generation, SupervisorCore, SupervisorEffect, SupervisorInput};
 use crate::{fetch, prerender};
 use gloo::timers::callback::Interval;
-use protocol::{ExternalFile, Request};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use worker::{WorkerCode, WorkerHandle};
+use worker_api::{ExternalFile, Request};
 use yew::Callback;
 
 /// The interval between timeout checks while a job is running.

@@ -7,9 +7,9 @@
 use crate::strings::{external as texts, with_cause};
 use crate::{fetch, store};
 use js_sys::{Array, Uint8Array, WebAssembly};
-use protocol::ExternalFile;
 use std::cell::RefCell;
 use wasm_bindgen::JsValue;
+use worker_api::ExternalFile;
 
 thread_local! {
     static RUNTIME: RefCell<Option<WebAssembly::Module>> = RefCell::default();

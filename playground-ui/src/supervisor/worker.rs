@@ -6,12 +6,12 @@ use super::modules::SentModules;
 use crate::fetch::{self, error_message};
 use crate::strings::causes;
 use js_sys::{Array, Uint8Array};
-use protocol::{ExternalFile, Response};
 use serde::Deserialize;
 use std::rc::Rc;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::{JsFuture, future_to_promise, spawn_local};
 use web_sys::{Blob, BlobPropertyBag, ErrorEvent, Event, MessageEvent, Url, Worker};
+use worker_api::{ExternalFile, Response};
 use yew::Callback;
 
 const BOOTSTRAP: &str = include_str!("../../../www/worker/bootstrap.js");

@@ -5,7 +5,7 @@
 //!
 //! A [`Check`] has a name, the evidence that it needs, its settings, its definition, and a pure function. The table is
 //! the source of `check.NAME(...)` and `measure.NAME(...)` in scenarios, of `docs/checks.md`, and of
-//! `netsplit check NAME FILES`. Each check has histories under `tests/golden/histories` that it must pass and fail.
+//! `netsplit check NAME FILES`. Each check has histories under `tests/data/golden/histories` that it must pass and fail.
 //! A finding that passes lists its blind spots: the anomalies that the check can't see with its settings.
 //!
 //! There are three kinds of evidence:

@@ -1,4 +1,4 @@
-//! Runs each check on its golden files in `tests/golden/histories`. Files in `ok/<check>/` must pass, those
+//! Runs each check on its golden files in `tests/data/golden/histories`. Files in `ok/<check>/` must pass, those
 //! in `bad/<check>/` must fail, and those in `unknown/<check>/` must be unknown. `BLESS=1` updates the
 //! expected messages.
 //!

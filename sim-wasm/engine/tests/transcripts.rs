@@ -1,4 +1,4 @@
-//! Golden tests with one scenario per fault, in `tests/golden/engine/`. Each file has a claim that holds
+//! Golden tests with one scenario per fault, in `tests/data/golden/engine/`. Each file has a claim that holds
 //! without the fault and fails with it, and the transcripts of both runs.
 //!
 //! `BLESS=1 ./dev unit transcripts` regenerates the transcripts, except for
@@ -98,7 +98,7 @@ const FAULTS: &[&str] = &[
 ];
 
 fn folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/golden/engine")
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/data/golden/engine")
 }
 
 fn read(name: &str) -> String {

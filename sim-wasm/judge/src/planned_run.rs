@@ -10,16 +10,16 @@
 //! own clock.
 
 use crate::orders::MoveRun;
-use crate::prepared::PreparedTask;
+use crate::programs::prepared::PreparedTask;
 use crate::run::build_report;
 use engine::{Chooser, Engine, Limits, PartChooser, Random, StopReason, World};
-use protocol::failure::{RunPlan, RunSize};
 use python::ScriptDirector;
 use std::collections::BTreeSet;
 use trace::{
     BrokenInvariant, CheckReport, Diagnostic, EventId, Outcome, PartSelection, RunPart, ScenarioReport,
     Statistics, Time,
 };
+use worker_api::failure::{RunPlan, RunSize};
 
 /// Loading a scenario and starting its nodes takes about as long as this many events.
 pub const START_WORK: u64 = 3_000;

@@ -1,13 +1,13 @@
 //! Records the random choices of a run, stores them as JSON, and replays them with any program for the same
 //! scenario.
 
-use crate::prepared::PreparedTask;
+use crate::programs::prepared::PreparedTask;
 use crate::run::build_report;
 use engine::{Choice, Limits, Random, RecordedChoices, Recording};
-use protocol::TaskSpec;
 use serde::{Deserialize, Serialize};
 use std::sync::mpsc;
 use trace::{Diagnostic, Digest, ScenarioReport};
+use worker_api::TaskSpec;
 
 /// Identifies the file format and its version.
 const FORMAT: &str = "netsplit storm 2";

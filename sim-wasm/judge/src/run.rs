@@ -1,24 +1,24 @@
 //! Runs one scenario with one seed and builds its report.
 //!
-//! 1. [`crate::prepared`] parses the program and the scenarios. It creates a `World` with a `Chooser`, which makes all random
+//! 1. [`crate::programs::prepared`] parses the program and the scenarios. It creates a `World` with a `Chooser`, which makes all random
 //!    choices, from a seed or from a recording.
 //! 2. The engine starts the director, which is the scenario's Python code. It adds nodes, clients and actors, sends
 //!    messages, injects faults and evaluates checks.
 //! 3. The report has an outcome for each check that the scenario declares. `Unknown` never counts as passed. If the run
-//!    is cut short, a check that hasn't failed is `Unknown`. If all pass, [`crate::uncaught`] looks for a programming error.
-//! 4. [`crate::refusal`] withdraws the failures that a gap in our Python can explain. [`ScenarioReport::verdict`] then says
+//!    is cut short, a check that hasn't failed is `Unknown`. If all pass, [`crate::verdict::uncaught`] looks for a programming error.
+//! 4. [`crate::verdict::refusal`] withdraws the failures that a gap in our Python can explain. [`ScenarioReport::verdict`] then says
 //!    what the run counts as. Every seeded run gets its report here, however it was started.
 //!
 //! Only [`run_paced`] can follow the real clock, for child processes. A seed decides every other run.
 
-use crate::outcomes::check_reports;
 use crate::planned_run::PlannedRun;
-use crate::prepared::PreparedTask;
+use crate::programs::prepared::PreparedTask;
+use crate::verdict::outcomes::check_reports;
 use engine::{Engine, Limits, Random, StopReason, World};
-use protocol::TaskSpec;
-use protocol::failure::{RunPlan, TaskProgram};
 use python::ScriptDirector;
 use trace::{Diagnostic, DiagnosticTopic, Digest, Origin, ScenarioReport, Severity, Time};
+use worker_api::TaskSpec;
+use worker_api::failure::{RunPlan, TaskProgram};
 
 /// Runs a program in a scenario and evaluates the checks.
 ///
@@ -140,7 +140,7 @@ pub(crate) fn build_report_without_digest(
 fn settle_verdict(report: &mut ScenarioReport, refusal: Option<Diagnostic>) {
     // Other failed checks say more, and the page recognises a known mistake by them.
     if report.checks.iter().all(|check| check.outcome.is_pass()) {
-        report.checks.extend(crate::uncaught::failed_check(&report.diagnostics, &report.trace));
+        report.checks.extend(crate::verdict::uncaught::failed_check(&report.diagnostics, &report.trace));
     }
     if report.passed() {
         // These notes could only explain a failure. A burst of requests also makes a right program queue them.
@@ -149,12 +149,12 @@ fn settle_verdict(report: &mut ScenarioReport, refusal: Option<Diagnostic>) {
         };
         report.diagnostics.retain(|found| found.severity != Severity::Note || !explains_failure(found));
     } else if let Some(refusal) = refusal {
-        crate::refusal::excuse(report, refusal);
+        crate::verdict::refusal::excuse(report, refusal);
     }
 }
 
 fn adapt_to_project(report: &mut ScenarioReport) {
-    report.diagnostics.extend(crate::flood::note(report));
+    report.diagnostics.extend(crate::verdict::flood::note(report));
     // The brief says what is required, and a learner can't change the settings that these sentences name.
     report.checks.iter_mut().for_each(|check| check.blind_spots.clear());
 }

@@ -44,7 +44,7 @@ impl RunSeries {
         let is_first_broken =
             report.broken_invariant.is_some() && self.with_broken_invariant.insert(scenario.clone());
         self.passed &= report.passed();
-        if protocol::is_flood(report) {
+        if worker_api::is_flood(report) {
             self.queue.clear();
         } else if report.passed() && earlier + 1 < self.seeds {
             let position = if earlier == 0 { self.queue.len() } else { 0 };

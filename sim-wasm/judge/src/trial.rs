@@ -5,7 +5,7 @@
 //! sends other messages. So it gets everything that the scenario asks for, except what the program's run left out.
 
 use crate::planned_run::SeededRun;
-use crate::prepared::PreparedTask;
+use crate::programs::prepared::PreparedTask;
 use engine::{Limits, PartChooser};
 use std::collections::BTreeMap;
 use trace::{Outcome, PartSelection, RunPart, Statistics, Time};

@@ -2,8 +2,8 @@
 
 use crate::common::handler::{SCENARIO, assert_passes, program};
 use crate::common::{first_error, format_diagnostics, spec};
-use protocol::{Submission, TaskSpec};
 use trace::ScenarioReport;
+use worker_api::{Submission, TaskSpec};
 
 const OLD_SCENARIO: &str = r#"
 from sim import activity, actor, check, client, cluster, fault, moment, net, scenario, sleep, trace, workload

@@ -1,12 +1,12 @@
 //! Tests what the debugger records for a handler and for a line, and the conditions that it can search for.
 
-use protocol::debug::{
+use trace::{EventId, EventKind, ScenarioReport};
+use worker_api::debug::{
     CodeLine, ConditionResult, DebugAnswer, DebugQuery, DebugRequest, HANDLER_STEPS_MAX, HandlerSteps,
     LineStep, RepeatedRun,
 };
-use protocol::failure::{RunPlan, TaskProgram};
-use protocol::{GivenFile, TaskSpec};
-use trace::{EventId, EventKind, ScenarioReport};
+use worker_api::failure::{RunPlan, TaskProgram};
+use worker_api::{GivenFile, TaskSpec};
 
 const SCENARIOS: &str = r#"
 from sim import activity, client, cluster, constant, scenario, sleep

@@ -1,8 +1,8 @@
 //! Tests the fault schedules that learners submit: they can only inject faults, and errors name their lines.
 //! Also tests clusters whose nodes run modules.
 
-use protocol::{GivenFile, NodePrograms, Submission, TaskSpec};
 use trace::{Origin, ScenarioReport};
+use worker_api::{GivenFile, NodePrograms, Submission, TaskSpec};
 
 const SCENARIOS: &str = r#"
 from sim import activity, check, client, cluster, gather, heal, scenario, sleep, schedule, trace

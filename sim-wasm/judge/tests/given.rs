@@ -2,8 +2,8 @@
 //! reference solution can replace a function.
 
 use crate::common::first_error;
-use protocol::{GivenFile, TaskSpec};
 use trace::{Diagnostic, ScenarioReport, Severity};
+use worker_api::{GivenFile, TaskSpec};
 
 const SCENARIOS: &str = r#"
 from sim import activity, check, client, cluster, constant, scenario, sleep

@@ -1,6 +1,6 @@
 //! Tests the services that model load: a queue server with limited capacity, an open-loop load driver, and a runner of jobs.
 
-use protocol::TaskSpec;
+use worker_api::TaskSpec;
 
 fn assert_passes(body: &str) {
     let body: String = body.lines().map(|line| format!("    {line}\n")).collect();

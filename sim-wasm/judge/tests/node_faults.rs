@@ -101,7 +101,7 @@ async def go(msg):
     disk.append("log", b"\xff" * 3000)
 "#;
     let crash_and_restart = |world: &mut World| {
-        world.set_crash_policy(N1, engine::CrashPolicy::Torn);
+        world.change_disk(N1, |rules| rules.crash = engine::CrashPolicy::Torn);
         world.kill_with(N1, CrashMode::default());
         world.restart(N1);
     };

@@ -1,10 +1,10 @@
 //! Tests programs of several files. The expected output is that of CPython for the same files in a folder.
 
 use crate::common::{first_error, format_diagnostics, printed, spec};
-use protocol::debug::RepeatedRun;
-use protocol::failure::{RunPlan, TaskProgram};
-use protocol::{GivenFile, TaskSpec};
 use trace::{Diagnostic, ScenarioReport, Severity};
+use worker_api::debug::RepeatedRun;
+use worker_api::failure::{RunPlan, TaskProgram};
+use worker_api::{GivenFile, TaskSpec};
 
 const SCENARIOS: &str = r#"
 from sim import activity, check, client, cluster, scenario

@@ -2,9 +2,9 @@
 
 use crate::common::{format_diagnostics, spec};
 use judge::{PictureOptions, RunPictures};
-use protocol::PictureSpec;
-use protocol::failure::{RunPlan, TaskProgram};
 use trace::{EventId, EventKind};
+use worker_api::PictureSpec;
+use worker_api::failure::{RunPlan, TaskProgram};
 
 const SCENARIOS: &str = r#"
 from sim import activity, check, client, cluster, fault, scenario, sleep

@@ -1,9 +1,9 @@
 //! Tests that correct and broken programs get a report or a helpful diagnostic from `judge::run`.
 
 use crate::common::outcome;
-use protocol::TaskSpec;
-use protocol::debug::RepeatedRun;
 use trace::{Diagnostic, EventKind, Outcome, ScenarioReport, Severity, Value};
+use worker_api::TaskSpec;
+use worker_api::debug::RepeatedRun;
 
 const SCENARIOS: &str = r#"
 from sim import scenario, cluster, client, net, fault, check, activity, heal, sleep, view, trace, gather, exponential, constant
@@ -221,8 +221,8 @@ fn waiting_handlers_do_not_block_the_next_message() {
 }
 
 fn variables_at(event: u32) -> judge::NodeVariables {
-    let program = protocol::failure::TaskProgram { spec: spec(), source: CORRECT_PROGRAM.to_owned() };
-    judge::inspect(&RepeatedRun::planned(program, protocol::failure::RunPlan::whole("lossy", 1)), event)
+    let program = worker_api::failure::TaskProgram { spec: spec(), source: CORRECT_PROGRAM.to_owned() };
+    judge::inspect(&RepeatedRun::planned(program, worker_api::failure::RunPlan::whole("lossy", 1)), event)
         .unwrap()
 }
 

@@ -2,7 +2,7 @@
 //! with other programs.
 
 use judge::RecordedRun;
-use protocol::TaskSpec;
+use worker_api::TaskSpec;
 
 const SCENARIOS: &str = r#"
 from sim import activity, check, client, cluster, exponential, fault, heal, net, scenario, sleep

@@ -2,7 +2,7 @@
 
 use crate::common::handler::{SCENARIO, program};
 use crate::common::spec;
-use protocol::UNCAUGHT_ERROR;
+use worker_api::UNCAUGHT_ERROR;
 
 /// Returns the failed checks. The statement runs in a timer, so the client still gets its response.
 fn failed_checks(statement: &str, fault: &str) -> Vec<String> {

@@ -1,9 +1,9 @@
 //! Tests what a run counts as: a limit of Netsplit is no verdict, and every way to start a run agrees.
 
 use crate::common::{assert_clean, format_diagnostics, spec};
-use protocol::TaskSpec;
-use protocol::failure::{RunPlan, TaskProgram};
 use trace::{RunVerdict, ScenarioReport};
+use worker_api::TaskSpec;
+use worker_api::failure::{RunPlan, TaskProgram};
 
 const SCENARIOS: &str = include_str!("invariants/scenarios.py");
 const HUNT: &str = "hunt_few";
@@ -41,7 +41,7 @@ fn program(statement: &str, on_error: &str) -> String {
 /// Checks the verdict of the run alone, from a plan, and in a hunt.
 #[track_caller]
 fn assert_verdict(scenarios: &str, source: &str, expected: RunVerdict) -> ScenarioReport {
-    let spec = TaskSpec { task: "projects/test".to_owned(), ..spec(scenarios) };
+    let spec = TaskSpec { kind: worker_api::TaskKind::Project, ..spec(scenarios) };
     let report = judge::run(&spec, source, HUNT, 1).unwrap();
     assert_eq!(report.verdict(), expected, "{source}\n{}", format_diagnostics(&report.diagnostics));
     let program = TaskProgram { spec, source: source.to_owned() };
@@ -60,7 +60,7 @@ fn a_refusal_gives_no_verdict_and_names_its_line_even_if_it_is_caught() {
             assert_eq!(report.refusal().unwrap().line(), Some(6), "{statement}, {on_error}");
         }
     }
-    assert_verdict(SCENARIOS, "def numbers():\n    yield 1\n", RunVerdict::Undecided);
+    assert_verdict(SCENARIOS, "async def numbers():\n    yield 1\n", RunVerdict::Undecided);
 }
 
 #[test]
@@ -100,7 +100,7 @@ fn a_check_that_failed_before_the_refusal_stays_failed() {
 fn a_run_that_reaches_a_limit_has_no_verdict_with_or_without_invariants() {
     let storm = program("for _ in range(4000): send('n2', {'type': 'add'})", "raise");
     let broken = "# file: invariants.py\nfrom sim import invariant\n@invariant\ndef never(): assert False\n";
-    assert!(protocol::is_flood(&assert_verdict(SCENARIOS, &storm, RunVerdict::Undecided)));
+    assert!(worker_api::is_flood(&assert_verdict(SCENARIOS, &storm, RunVerdict::Undecided)));
     assert_verdict(SCENARIOS, &(storm + broken), RunVerdict::Undecided);
     assert_verdict(SCENARIOS, &program("'x' * 300_000_000", "pass"), RunVerdict::Undecided);
 }

@@ -1,9 +1,9 @@
 //! A failing run as text for an address. The task is in the address itself.
 
 use crate::text::{self, LinkError};
-use protocol::NodePrograms;
-use protocol::failure::FailingRun;
 use serde::{Deserialize, Serialize};
+use worker_api::NodePrograms;
+use worker_api::failure::FailingRun;
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FailureLink {

@@ -2,9 +2,11 @@
 //! scenario's run has no setup, because the rest of the address names the task, the scenario and the program.
 
 use crate::text::{self, LinkError};
-use protocol::live::{LiveRun, LiveSetup, Place, PlacedAction, RunStart, SessionRecord, StepStart, TIME_MAX};
 use serde::{Deserialize, Serialize};
 use trace::Digest;
+use worker_api::live::{
+    LiveRun, LiveSetup, Place, PlacedAction, RunStart, SessionRecord, StepStart, TIME_MAX,
+};
 
 /// The fields that follow the setup.
 type LinkedActions = (Vec<PlacedAction>, Vec<StepStart>, Place, Option<Digest>);

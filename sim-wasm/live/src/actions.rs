@@ -3,9 +3,9 @@
 use crate::clients::LiveClients;
 use engine::ProcessState::{Dead, Paused, Running, Starting};
 use engine::{Engine, Latency, LinkScope, Links, Probability, ProcessState, World, links_between};
-use protocol::live::LiveAction;
 use std::collections::BTreeSet;
 use trace::{EventKind, FaultId, FaultKind, ProcessId, ProcessKind, Time};
+use worker_api::live::LiveAction;
 
 /// All links that the viewer has cut. They form one fault, which is replaced whenever they change.
 #[derive(Debug, Clone, Default)]

@@ -1,8 +1,8 @@
 //! Lists the modules, services, workloads and topologies that a setup can name.
 
 use modules::{FAMILIES, ModuleRole};
-use protocol::live::{Catalog, CatalogEntry, CatalogOption};
 use settings::Setting;
+use worker_api::live::{Catalog, CatalogEntry, CatalogOption};
 use workloads::{TOPOLOGIES, WORKLOADS};
 
 #[must_use]

@@ -2,10 +2,10 @@
 
 use crate::scenario::LiveScenario;
 use engine::{Director, DirectorInput, Notice, ProcessState, Socket, StreamRules, World};
-use protocol::live::SentContent;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use trace::{OpId, OpOutcome, Payload, ProcessId, Time, Value};
+use worker_api::live::SentContent;
 use workloads::{Load, TIMEOUT, is_definite};
 
 /// A load that is ended early still runs for this long, or for this many operations. So checks have enough to judge.

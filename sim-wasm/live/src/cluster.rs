@@ -6,9 +6,9 @@ use crate::playback::LivePlayback;
 use crate::scenario::ScenarioLoader;
 use engine::{Engine, Limits, Process, Random, World};
 use modules::{Module, ModuleFamily, ModuleRole};
-use protocol::live::{EVENTS_MAX, LiveSetup, LoadSetup, ProcessSetup, RunStart, TIME_MAX};
 use spelling::nearest;
 use trace::{Diagnostic, ProcessId, ProcessInfo, Time, Value};
+use worker_api::live::{EVENTS_MAX, LiveSetup, LoadSetup, ProcessSetup, RunStart, TIME_MAX};
 use workloads::{FinishMode, Load, LoadPlan, Rate, Topology, build_workload};
 
 /// Creates this many processes that run a learner's source.

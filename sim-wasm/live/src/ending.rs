@@ -4,8 +4,8 @@
 
 use crate::cluster::{LivePrograms, build};
 use crate::playback::limit_message;
-use protocol::live::{EVENTS_MAX, Place, SessionRecord, TIME_MAX};
 use trace::{Diagnostic, EventId, Time, Trace};
+use worker_api::live::{EVENTS_MAX, Place, SessionRecord, TIME_MAX};
 use workloads::{ClientOperation, Load};
 
 /// The replay looks this often whether the load has ended.

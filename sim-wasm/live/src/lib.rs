@@ -1,5 +1,5 @@
 //! The worker's side of live sessions: simulates a cluster slice by slice while a viewer acts on it.
-//! [`protocol::live`] has the data and the page's side.
+//! [`worker_api::live`] has the data and the page's side.
 //!
 //! `cluster` builds a world from a setup or a `scenario`, `actions` changes it, and `playback` performs each action at its
 //! place. [`LiveSimulator`] keeps snapshots, and goes back to one when the viewer changes the past. `ending` plays

@@ -5,8 +5,8 @@ use crate::clients::LiveClients;
 use crate::cluster::{LivePrograms, build_engine};
 use crate::scenario::{LoadedScenario, StateReader};
 use engine::{Engine, Process, StopReason, World};
-use protocol::live::{ActionResult, LiveSetup, Place, PlacedAction, ScenarioSlice, TIME_MAX};
 use trace::{EventId, Time};
+use worker_api::live::{ActionResult, LiveSetup, Place, PlacedAction, ScenarioSlice, TIME_MAX};
 use workloads::Load;
 
 pub struct LivePlayback {

@@ -1,9 +1,9 @@
 //! The interface between a live session and the scenario of a task. `judge` implements it, so this crate needs no Python.
 
 use engine::{DirectorInput, World};
-use protocol::RunBadges;
-use protocol::live::ScenarioStart;
 use trace::{Diagnostic, ProcessId};
+use worker_api::RunBadges;
+use worker_api::live::ScenarioStart;
 
 pub type ScenarioLoader = fn(&ScenarioStart) -> Result<LoadedScenario, Vec<Diagnostic>>;
 

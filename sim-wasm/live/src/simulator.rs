@@ -7,11 +7,11 @@ use crate::ending::{self, EndedLoad};
 use crate::playback::{LivePlayback, limit_message};
 use crate::scenario::ScenarioLoader;
 use modules::{FAMILIES, HOME_FAMILIES};
-use protocol::live::{
-    LiveRun, LiveSlice, Place, RunStart, SLICE_EVENTS_MAX, SessionRecord, SliceRequest, TIME_MAX,
-};
 use std::ops::RangeInclusive;
 use trace::{Origin, Time};
+use worker_api::live::{
+    LiveRun, LiveSlice, Place, RunStart, SLICE_EVENTS_MAX, SessionRecord, SliceRequest, TIME_MAX,
+};
 
 /// Snapshots are at least this many events apart.
 const SNAPSHOT_INTERVAL_MIN: u64 = 200;
@@ -48,7 +48,7 @@ impl LiveSimulator {
         Self { programs, session: None }
     }
 
-    /// Returns a simulator for the setups that [`protocol::live::LiveSetup::is_like_home_page`] accepts.
+    /// Returns a simulator for the setups that [`worker_api::live::LiveSetup::is_like_home_page`] accepts.
     #[must_use]
     pub const fn for_home_page() -> Self {
         Self::new(LivePrograms::of(HOME_FAMILIES))

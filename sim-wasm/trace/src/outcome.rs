@@ -44,15 +44,6 @@ impl Outcome {
         Self::Fail { witness, reason, subject: Box::default() }
     }
 
-    /// Returns `None` unless the check has failed.
-    #[must_use]
-    pub fn failure_subject(&self) -> Option<&FailureSubject> {
-        match self {
-            Self::Fail { subject, .. } => Some(subject),
-            Self::Pass | Self::Unknown { .. } => None,
-        }
-    }
-
     #[must_use]
     pub const fn is_pass(&self) -> bool {
         matches!(self, Self::Pass)

@@ -1,9 +1,9 @@
 //! The connection to the page, which both workers share: requests arrive as bytes, and responses leave as bytes.
 
 use js_sys::{Reflect, Uint8Array};
-use protocol::{Request, Response};
 use wasm_bindgen::prelude::*;
 use web_sys::DedicatedWorkerGlobalScope;
+use worker_api::{Request, Response};
 
 /// Tells the page that the worker is ready, and reports any later panic to it.
 pub fn open() {

@@ -2,9 +2,9 @@
 
 use crate::session::{ResponseSink, post_in_parts};
 use judge::Hunter;
-use protocol::failure::{BreakingMove, HuntPlan, HuntRun, RunPlan, TaskProgram};
-use protocol::{FailureRequest, Response};
 use trace::Diagnostic;
+use worker_api::failure::{BreakingMove, HuntPlan, HuntRun, RunPlan, TaskProgram};
+use worker_api::{FailureRequest, Response};
 
 type ToolResult<T> = Result<T, Vec<Diagnostic>>;
 

@@ -3,9 +3,9 @@
 mod channel;
 
 use live::LiveSimulator;
-use protocol::{Request, Response};
 use std::cell::RefCell;
 use wasm_bindgen::prelude::*;
+use worker_api::{Request, Response};
 
 thread_local! {
     static SIMULATOR: RefCell<LiveSimulator> = RefCell::default();

@@ -5,11 +5,11 @@
 //! the interpreter takes over.
 
 use crate::guest_ends::ENDS;
-use protocol::ExternalFile;
 use std::sync::Arc;
 use wasi::runtime::{Guest, GuestEnd, ModuleNeeds, Runtime, SystemCall};
 use wasi::{Errno, WasiProgram};
 use wasm_bindgen::prelude::*;
+use worker_api::ExternalFile;
 
 #[wasm_bindgen]
 extern "C" {

@@ -2,8 +2,8 @@
 
 use crate::failures::FailureSession;
 use live::LiveSimulator;
-use protocol::{Request, Response, ScenarioInfo, TaskSpec};
 use trace::{Diagnostic, ScenarioReport};
+use worker_api::{Request, Response, ScenarioInfo, TaskSpec};
 
 pub type ResponseSink<'a> = dyn FnMut(Response) + 'a;
 

@@ -1,8 +1,8 @@
 //! Tests the sequence of responses to each kind of request.
 
 use super::*;
-use protocol::debug::RepeatedRun;
-use protocol::failure::{RunPlan, TaskProgram};
+use worker_api::debug::RepeatedRun;
+use worker_api::failure::{RunPlan, TaskProgram};
 
 const SCENARIOS: &str = r#"
 from sim import scenario, cluster, client, check, activity, heal, random

@@ -5,7 +5,7 @@ import { expect, test } from "../support/harness.mjs";
 import { CLIPBOARD, SANDBOX, button, clock, configure, copyLink, keys, node, openSession } from "../support/session.mjs";
 import { replayWith, says, settled, withoutOfflineCopy } from "../support/session.mjs";
 
-const COUNTER = readFileSync(new URL("../../live/counter.py", import.meta.url), "utf8");
+const COUNTER = readFileSync(new URL("../../workspace/live/counter.py", import.meta.url), "utf8");
 const loadClients = (page) => node(page, "c2").or(node(page, "c3")).or(node(page, "c4"));
 const counterCheck = (page, outcome) => page.locator(`[data-check=g_counter][data-outcome=${outcome}]`);
 

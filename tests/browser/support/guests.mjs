@@ -1,4 +1,4 @@
-// Test helpers for WASI modules: those of tests/guests/build.sh, and tiny ones that misbehave.
+// Test helpers for WASI modules: those of tests/data/guests/build.sh, and tiny ones that misbehave.
 
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";

@@ -32,7 +32,7 @@ test("using functions of the reference solution does not solve the task", async 
 });
 
 test.always("a draft of the first release opens completely and passes", async ({ page, context, open }) => {
-  const text = readFileSync(new URL(`../../drafts/${task}.py`, import.meta.url), "utf8");
+  const text = readFileSync(new URL(`../../data/release_0_1/drafts/${task}.py`, import.meta.url), "utf8");
   const record = JSON.stringify({ text, ranges: [[0, 10]], unlocked: false });
   await context.addInitScript(([key, value]) => localStorage.setItem(key, value), [`netsplit:1:draft:${task}`, record]);
   await openTask(page, open, task);

@@ -10,10 +10,29 @@ const task = tasks[0];
 
 const programWithHandler = (body) => `from sim import node, emit\n\n\n@node.raw\ndef receive(text):\n${body}\n`;
 
+// Each of these calls takes a part of the worker's own stack, which is much smaller than that of the command line.
+const NESTED_CALLS = `    class Link:
+        def __repr__(self): return f"{self!r:>9}"
+        def __eq__(self, other): return Link() in [other]
+        def __lt__(self, other): return sorted([self, other])
+        def __hash__(self): return len({self})
+    def walk(): return any(walk() for _ in [1])
+    def order(item): return max(map(lambda _: sorted([1], key=order), [1]))
+    def chain(): yield from list(chain())
+    calls = [Link().__repr__, lambda: Link() == Link(), lambda: Link() < Link(), Link().__hash__, walk, lambda: order(1), lambda: list(chain())]
+    caught = 0
+    for call in calls:
+        try:
+            call()
+        except RecursionError:
+            caught += 1
+    raise ValueError(f"{caught} of {len(calls)} were caught")`;
+
 const HOSTILE_PROGRAMS = [
   ["loops forever", programWithHandler("    while True:\n        pass"), /didn't end/, "6"],
   ["does not parse", "from sim import node\n\ndef receive(text)\n    pass\n", /SyntaxError/, "3"],
   ["raises", programWithHandler("    return text.nope"), /AttributeError/, "6"],
+  ["nests the calls of built-in functions", programWithHandler(NESTED_CALLS), /7 of 7 were caught/, null],
   ["exhausts memory", programWithHandler("    items = [text]\n    while True:\n        items = items + items"), /ran out of memory/, null],
 ];
 

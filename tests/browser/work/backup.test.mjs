@@ -11,7 +11,7 @@ const work = (current, seeds = 0, others = []) => ({ program: { current, others 
 
 test.always("all data of the first release opens, and moves to another site in a file", async ({ page, open, serveSite }) => {
   await open();
-  const [folder, expected] = [new URL("../../drafts/", import.meta.url), {}];
+  const [folder, expected] = [new URL("../../data/release_0_1/drafts/", import.meta.url), {}];
   for (const name of readdirSync(folder, { recursive: true }).filter((name) => name.endsWith(".py"))) {
     const [task, text] = [name.slice(0, -3), readFileSync(new URL(name, folder), "utf8")];
     const draft = { text, ranges: [[0, 5]], unlocked: false };

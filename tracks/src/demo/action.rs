@@ -4,10 +4,10 @@
 use super::facts::ProcessActivity::{self, Crashed, Paused, Running};
 use super::scope::DemoScope;
 use super::{DemoStep, Selector, tables};
-use protocol::live::{LiveAction, Place, PlacedAction};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use trace::{MessageRef, ProcessId, ProcessKind, Time, Value};
+use worker_api::live::{LiveAction, Place, PlacedAction};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]

@@ -4,9 +4,9 @@ use super::facts::DemoFacts;
 use super::scope::{DemoScope, SelectedItem};
 use super::template::{fill, in_words};
 use super::{Demo, Selector};
-use protocol::live::ViewTransition;
 use serde::{Deserialize, Serialize};
 use trace::Trace;
+use worker_api::live::ViewTransition;
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]

@@ -3,11 +3,11 @@
 use super::StepMoment;
 use super::recording::{quoted, toml_value};
 use crate::RunAddress;
-use protocol::live::{LiveSetup, ProcessSetup};
 use serde::Deserialize;
 use std::ops::Range;
 use toml::Spanned;
 use trace::Value;
+use worker_api::live::{LiveSetup, ProcessSetup};
 
 #[must_use]
 pub fn settings_of_run(title: &str, address: &RunAddress) -> String {

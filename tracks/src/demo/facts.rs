@@ -1,12 +1,12 @@
 //! The state of a cluster after some events, as far as selectors and conditions can ask about it.
 
-use protocol::live::LiveRun;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use trace::{
     CurrentViews, Event, EventKind, FaultId, FaultKind, MessageId, MessageRef, OpId, OpOutcome, Payload,
     ProcessId, Trace, Value,
 };
+use worker_api::live::LiveRun;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ProcessActivity {

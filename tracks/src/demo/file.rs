@@ -7,11 +7,11 @@ use crate::demo::{
 use crate::number_ranges::plain_message;
 use crate::source::line_of;
 use indexmap::IndexMap;
-use protocol::live::{LiveSetup, LoadSetup, ProcessSetup};
 use serde::Deserialize;
 use std::fmt;
 use toml::Spanned;
 use toml::de::{DeTable, Deserializer};
+use worker_api::live::{LiveSetup, LoadSetup, ProcessSetup};
 
 const CLUSTER_SLOWDOWN: u32 = 100;
 

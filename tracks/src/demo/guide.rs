@@ -7,9 +7,9 @@ use super::action::{ResolvedStep, resolve, resolve_step};
 use super::facts::{DemoFacts, end_of_handler};
 use super::scope::{DemoScope, SelectedItem};
 use super::{Demo, DemoButton, DemoStep, StepCondition, StepMoment, StepScene, UNKNOWN_VALUE};
-use protocol::live::{LiveRun, Place, PlacedAction, StepStart, TooManyActions};
 use std::rc::Rc;
 use trace::{ProcessId, Time, Value};
+use worker_api::live::{LiveRun, Place, PlacedAction, StepStart, TooManyActions};
 
 /// Going back in time reads at most this many events again.
 const CHECKPOINT_EVENTS: usize = 4_096;

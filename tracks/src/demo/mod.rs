@@ -38,9 +38,9 @@ pub use template::UNKNOWN_VALUE;
 pub use text::{DemoText, FILE_BYTES_MAX, NEW_DEMO};
 
 use crate::RunAddress;
-use protocol::live::LiveSetup;
 use serde::{Deserialize, Serialize};
 use trace::{EventId, Trace};
+use worker_api::live::LiveSetup;
 
 /// The folder of the demos, inside the course's folder.
 pub const DEMOS_FOLDER: &str = "demos";

@@ -1,8 +1,8 @@
 //! A fixed moment of a run, as a step names it: `"300 ms"`, or `"12.5 ms, event 3"` within one instant.
 
-use protocol::live::{Place, TIME_MAX};
 use serde::{Deserialize, Serialize};
 use trace::{Time, Trace};
+use worker_api::live::{Place, TIME_MAX};
 
 const WHOLE_INSTANT: u32 = u32::MAX;
 const EVENT_WORD: &str = ", event ";

@@ -1,8 +1,8 @@
 //! Writes the actions that a viewer has performed by hand as steps or as a button, in the format of a demo's file.
 
 use super::StepMoment;
-use protocol::live::{LiveAction, Place, PlacedAction, SentContent};
 use trace::{EventKind, MessageRef, Payload, ProcessId, Time, Trace, Value};
+use worker_api::live::{LiveAction, Place, PlacedAction, SentContent};
 
 /// A step plays this long after its last action, unless the author has let the clock run.
 const DEFAULT_FOR_MS: u64 = 200;

@@ -6,8 +6,8 @@ use super::{
 };
 use crate::source::line_of;
 use crate::{ProgramName, RunAddress, parameter};
-use protocol::live::LiveSetup;
 use toml::Spanned;
+use worker_api::live::LiveSetup;
 
 /// A broken rule. Its line is the first one after the byte `start` that has the text `near`.
 pub struct BrokenRule {

@@ -3,7 +3,7 @@
 //! A step has one entry in the session's record. That entry first covers the actions of the scene, and grows
 //! when the viewer goes on. So the record is the same whether or not the step has stopped at its scene.
 
-use protocol::live::{LiveRun, Place, PlacedAction, TooManyActions};
+use worker_api::live::{LiveRun, Place, PlacedAction, TooManyActions};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct StepScene {

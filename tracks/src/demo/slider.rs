@@ -8,10 +8,10 @@ use super::action::resolve_step;
 use super::facts::DemoFacts;
 use super::scope::DemoScope;
 use super::{Demo, DemoStep};
-use protocol::live::{LiveSetup, Place, SessionRecord, StepStart};
 use serde::{Deserialize, Serialize};
 use toml::Spanned;
 use toml::de::{DeInteger, DeValue};
+use worker_api::live::{LiveSetup, Place, SessionRecord, StepStart};
 
 const PLACEHOLDER: &str = "{value}";
 /// The other fields of a slider and its step hold only text.

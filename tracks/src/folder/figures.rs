@@ -4,6 +4,7 @@ use super::{CourseReader, CourseSource};
 use crate::error::{AuthorError, LintRule};
 use crate::figure::{FIGURE_SCHEME, FIGURES_FILE, LessonFigure};
 use crate::format::{FigureFile, FigureProgram};
+use crate::run_names::first_scenario;
 use crate::{POSTER_FILE, Poster, Task, source};
 use indexmap::IndexMap;
 use trace::{EventId, Value};
@@ -34,8 +35,8 @@ impl CourseReader {
             LessonFigure {
                 scenario: file
                     .scenario
-                    .unwrap_or_else(|| task.scenario_names().first().copied().unwrap_or_default().to_owned()),
-                seed: file.seed.unwrap_or(protocol::FIRST_SEED),
+                    .unwrap_or_else(|| first_scenario(&task.scenarios).unwrap_or_default().to_owned()),
+                seed: file.seed.unwrap_or(worker_api::FIRST_SEED),
                 is_starter: file.program == FigureProgram::Starter,
                 picture: file.picture.or_else(|| task.picture.clone()).unwrap_or_default(),
                 at_ms: file.at_ms,

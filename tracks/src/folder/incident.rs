@@ -5,7 +5,7 @@ use super::project::stage_bounds;
 use super::project_programs::apply_edits;
 use crate::format::{IncidentFile, TaskFile};
 use crate::{AuthorError, CaseCard, CaseTexts, INCIDENTS, LintRule, REPRODUCE_SUFFIX, Task, TaskCard, lint};
-use protocol::{GivenFile, Submission};
+use worker_api::{GivenFile, Submission};
 
 const INCIDENT_FILES: [&str; 2] = ["schedule.py", "story.md"];
 

@@ -30,6 +30,7 @@ use crate::error::{AuthorError, LintRule};
 use crate::format::TrackFile;
 use crate::glossary::Glossary;
 use crate::project::PROJECTS;
+use crate::run_names::first_scenario;
 use crate::syllabus::Syllabus;
 use crate::{BUG_ROUNDS, INCIDENTS, is_lesson_track, lint};
 use library::ModuleFiles;
@@ -199,7 +200,10 @@ impl CourseReader {
         }
         self.check_task_list(&path, if slug == BUG_ROUNDS { &[] } else { &file.tasks });
         self.check_builds_on(slug, &file.builds_on);
-        let tasks = self.read_tasks(slug, &file);
+        let mut tasks = self.read_tasks(slug, &file);
+        for task in &mut tasks {
+            task.first_scenario = first_scenario(&task.scenarios).map(str::to_owned);
+        }
         self.errors.extend(lint::check_track(&format!("{path}/track.toml"), &file));
         let card = TrackCard {
             slug: slug.to_owned(),

@@ -5,6 +5,7 @@ use crate::course::{Task, TaskCard};
 use crate::error::{AuthorError, LintRule};
 use crate::format::{ProjectFile, StageFile};
 use crate::project::{PROJECTS, Project, ProjectCard, Stage};
+use crate::run_names::hunt_names;
 use crate::{lint, source};
 
 pub const PROJECT_FILE: &str = "project.toml";
@@ -134,16 +135,11 @@ fn cut_into_stages(
                 .chain(hunt_names(code))
                 .map(str::to_owned)
                 .collect(),
-            hunts: hunt_names(code).map(str::to_owned).collect(),
+            hunts: hunt_names(code).into_iter().map(str::to_owned).collect(),
             scenarios_end: parts[index + 1],
         }
     };
     Ok((brief[..sections[0]].trim_end().to_owned(), files.iter().enumerate().map(stage).collect()))
-}
-
-/// Returns the names in the top-level calls of `hunt`.
-fn hunt_names(code: &str) -> impl Iterator<Item = &str> {
-    code.split("\nhunt(").skip(1).filter_map(|arguments| arguments.split(['"', '\'']).nth(1))
 }
 
 /// Returns the offset of each line that consists of the marker, a number and perhaps a title, and then the end of the

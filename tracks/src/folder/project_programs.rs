@@ -31,14 +31,14 @@ impl CourseReader {
         }
         files.sort_keys();
         for FolderEntry { name, .. } in self.read_folder(&folder) {
-            if name == protocol::INVARIANTS_FILE {
+            if name == worker_api::INVARIANTS_FILE {
                 files.extend(self.read_text(&format!("{folder}/{name}")).map(|text| (name, text)));
             } else if name != MAIN_FILE && !files.contains_key(&name) {
                 self.report_unexpected_file(&format!("{folder}/{name}"), "the solution doesn't import it");
             }
         }
 
-        protocol::join_files(&main, files.iter().map(|(path, text)| (path.as_str(), text.as_str())))
+        worker_api::join_files(&main, files.iter().map(|(path, text)| (path.as_str(), text.as_str())))
     }
 
     pub(super) fn read_edited_programs(&mut self, path: &str, solutions: &[String; 2]) -> Vec<Mistake> {
@@ -79,7 +79,7 @@ fn edited_program(path: &str, file: &MistakeFile, solutions: &[String; 2]) -> Re
     // The checks alone must catch a mistake, so it lacks the invariants, which are the last file.
     let solution = &solutions[index];
     let invariants =
-        protocol::split_files(solution).into_iter().find(|file| file.path == protocol::INVARIANTS_FILE);
+        worker_api::split_files(solution).into_iter().find(|file| file.path == worker_api::INVARIANTS_FILE);
     let line_count = invariants.map_or(usize::MAX, |file| file.line_offset - 1);
     let program: String = solution.split_inclusive('\n').take(line_count).collect();
     apply_edits(path, &file.edits, &format!("{name}/"), &program)

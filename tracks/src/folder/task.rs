@@ -7,7 +7,7 @@ use crate::format::TaskFile;
 use crate::signature::{FailureSignature, MUTANTS_FILE, SIGNATURES_FILE};
 use crate::{FIGURES_FILE, POSTER_FILE, lint, source};
 use indexmap::IndexMap;
-use protocol::GivenFile;
+use worker_api::GivenFile;
 
 /// The files that every task has.
 const TASK_FILES: [&str; 4] = ["task.toml", "lesson.md", "starter.py", "scenarios.py"];

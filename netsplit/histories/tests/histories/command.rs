@@ -84,7 +84,7 @@ const CHECKS: &[Family] = &[Family {
 }];
 
 fn folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/golden/histories/formats")
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/data/golden/histories/formats")
 }
 
 /// Runs `check` with these arguments. Those that contain a dot are files in [`folder`].

@@ -8,13 +8,13 @@ pub use playthrough::Playthrough;
 use super::VerifyOptions;
 use super::pictures::is_stored_as;
 use crate::live_run;
-use protocol::live::LiveSetup;
 use serde::Serialize;
 use std::path::Path;
 use std::rc::Rc;
 use trace::Value;
 use tracks::CourseSource;
 use tracks::demo::{DEMOS_FOLDER, Demo, DemoStart};
+use worker_api::live::LiveSetup;
 
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct DemoReport {

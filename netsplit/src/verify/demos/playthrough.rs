@@ -6,15 +6,15 @@ use crate::verify::pictures::check_drawing;
 use judge::PictureOptions;
 use live::LiveSimulator;
 use picture::PictureHistory;
-use protocol::failure::RunPlan;
-use protocol::live::{LiveRun, LiveSetup, Place, SessionRecord, ViewTransition};
-use protocol::{PICTURE_FIELD, PictureFrame};
 use std::rc::Rc;
 use trace::{CurrentViews, Diagnostic, ProcessId, Severity, Time, Value};
 use tracks::demo::{
     Demo, DemoAction, DemoButton, DemoCaption, DemoStep, Guide, StepMoment, StepOutcome, StepScene,
     UNKNOWN_VALUE,
 };
+use worker_api::failure::RunPlan;
+use worker_api::live::{LiveRun, LiveSetup, Place, SessionRecord, ViewTransition};
+use worker_api::{PICTURE_FIELD, PictureFrame};
 
 const SLICE: Time = Time::from_ms(100);
 /// The cluster gets this time to react to a button.

@@ -32,8 +32,7 @@ fn task(id: &str) -> &'static Task {
 }
 
 fn projects() -> Vec<&'static Task> {
-    let projects: Vec<_> =
-        netsplit::course::tasks(&COURSE).filter(|task| task.id.starts_with("projects/")).collect();
+    let projects: Vec<_> = netsplit::course::tasks(&COURSE).filter(|task| task.project.is_some()).collect();
     assert!(projects.len() >= 12);
     projects
 }

@@ -6,8 +6,8 @@ use super::text::Font;
 use crate::StagePoint;
 use html_escape::encode_text as escape;
 
-const TOKENS: &str = include_str!("../../../../www/styles/tokens.css");
-const STYLES: &str = include_str!("../../../../www/styles/picture.css");
+const TOKENS: &str = include_str!("../../../../www/styles/base/tokens.css");
+const STYLES: &str = include_str!("../../../../www/styles/run/picture.css");
 
 /// The page renders this as `<svg class="drawing">` with one `<g>` per group, in this order.
 #[derive(Debug, Clone, PartialEq, Default)]

@@ -150,7 +150,7 @@ fn a_chart_shrinks_before_the_rows_of_another_picture_are_folded() {
 
 #[test]
 fn the_style_sheet_has_the_font_sizes_that_the_layout_assumes() {
-    let styles = include_str!("../../../../www/styles/picture.css");
+    let styles = include_str!("../../../../www/styles/run/picture.css");
     let sizes: Vec<&str> =
         styles.lines().filter_map(|line| line.trim().strip_prefix("font-size: ")).collect();
     assert_eq!(sizes, ["14px;", "13px;", "12px;", "11px;"]);

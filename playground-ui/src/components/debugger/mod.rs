@@ -10,13 +10,13 @@ use crate::components::controls::dom::{self, focus, has_modifier, targets};
 use crate::components::protect_code;
 use crate::state::{DebuggerAction, DebuggerState, FileLines};
 use crate::strings::debugger as texts;
-use protocol::why::WhyQuestion;
 use search::SearchPanel;
 pub use step::traced_lines;
 use trace::{EventKind, Payload, Value};
 use web_sys::{Element, HtmlInputElement};
 use why::AnswerView;
 pub use why::why_button;
+use worker_api::why::WhyQuestion;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq, Clone)]

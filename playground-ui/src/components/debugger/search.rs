@@ -7,9 +7,9 @@ use crate::components::controls::markdown::render_code_spans;
 use crate::state::{DebugOutcome, DebugSearch, DebuggerAction, DebuggerState, FileLines, StepTarget};
 use crate::strings::debugger as texts;
 use crate::strings::why::ask_not;
-use protocol::debug::{ConditionResult, DebugQuery, LineStep};
-use protocol::why::WhyTopic;
 use std::ops::Range;
+use worker_api::debug::{ConditionResult, DebugQuery, LineStep};
+use worker_api::why::WhyTopic;
 use yew::prelude::*;
 
 const PAGE_ROWS: usize = 50;

@@ -8,11 +8,11 @@ use crate::editor::TracedLine;
 use crate::state::{DebuggerAction, DebuggerState, FileLines, RunHandlers, StepAnchor, StepTarget};
 use crate::strings::debugger as texts;
 use crate::strings::why;
-use protocol::debug::{CodeLine, HandlerSteps, LinePhase, LineStep, StepEffect, ValueChange};
-use protocol::why::{ValueRoot, WhyTopic};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use trace::EventId;
+use worker_api::debug::{CodeLine, HandlerSteps, LinePhase, LineStep, StepEffect, ValueChange};
+use worker_api::why::{ValueRoot, WhyTopic};
 use yew::prelude::*;
 
 /// Returns the lines of a file that the handler ran. Those up to the current step have their latest results.

@@ -4,10 +4,10 @@
 use crate::components::controls::dom::{find_in_page, focus};
 use crate::state::DebuggerAction;
 use crate::strings::why as texts;
-use protocol::why::{WhyQuestion, WhyTopic};
 use trace::ShownValue;
 use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlElement};
+use worker_api::why::{WhyQuestion, WhyTopic};
 use yew::prelude::*;
 
 /// A longer value is folded.

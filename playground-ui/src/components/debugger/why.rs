@@ -4,9 +4,9 @@ use super::values::{go, value_row};
 use crate::components::controls::markdown::render_code_spans;
 use crate::state::{DebuggerAction, DebuggerState, FileLines};
 use crate::strings::{debugger, why as texts};
-use protocol::debug::CodeLine;
-use protocol::why::{HopRole, LineInput, TrailEnd, WhyHop, WhyQuestion, WhyTopic};
 use trace::EventId;
+use worker_api::debug::CodeLine;
+use worker_api::why::{HopRole, LineInput, TrailEnd, WhyHop, WhyQuestion, WhyTopic};
 use yew::prelude::*;
 
 /// Opens the debugger at the line behind a failed check.

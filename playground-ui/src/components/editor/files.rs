@@ -12,11 +12,11 @@ use crate::state::{EditorFile, EditorFiles, FileLines, LineJump, TaskAction, fil
 use crate::store;
 use crate::strings::project::files as texts;
 use crate::strings::task::editor as editor_texts;
-use protocol::debug::CodeLine;
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use tracks::Task;
+use worker_api::debug::CodeLine;
 use yew::prelude::*;
 
 /// The files with their editors. Edits can arrive faster than the page renders, so they change this state at once.

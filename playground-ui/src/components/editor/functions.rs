@@ -3,9 +3,9 @@
 
 use crate::store::assignment;
 use crate::strings::task::editor as texts;
-use protocol::Submission;
 use std::rc::Rc;
 use tracks::{Task, source};
+use worker_api::Submission;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

@@ -5,7 +5,7 @@ use crate::components::controls::dom::{find, focus, reveal};
 use crate::components::{Notice, NoticeLevel};
 use crate::hooks::{ModuleInput, ModuleStatus, use_file_drops, use_module_check};
 use crate::strings::{common, external as texts};
-use protocol::ExternalFile;
+use worker_api::ExternalFile;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

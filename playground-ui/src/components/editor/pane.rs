@@ -12,10 +12,10 @@ use crate::state::{LineJump, TaskAction};
 use crate::strings::external;
 use crate::strings::task::editor as texts;
 use crate::view::{PageView, has_tab_storage};
-use protocol::debug::CodeLine;
-use protocol::{ExternalFile, GivenFile};
 use std::rc::Rc;
 use tracks::{Task, source};
+use worker_api::debug::CodeLine;
+use worker_api::{ExternalFile, GivenFile};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq, Clone)]

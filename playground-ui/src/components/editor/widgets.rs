@@ -5,8 +5,8 @@ use super::{BundleStatus, use_bundle};
 use crate::components::controls::code::CodeBlock;
 use crate::editor::BundleWidget;
 use crate::strings::widgets as texts;
-use protocol::Submission;
 use web_sys::Element;
+use worker_api::Submission;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq, Eq)]

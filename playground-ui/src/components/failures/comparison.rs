@@ -6,7 +6,7 @@ use crate::components::controls::icon::{Icon, IconKind};
 use crate::components::render_message;
 use crate::state::StoryAction;
 use crate::strings::failures::{comparison as texts, story};
-use protocol::failure::{AlignedSteps, ReplayVerdict, RunComparison};
+use worker_api::failure::{AlignedSteps, ReplayVerdict, RunComparison};
 use yew::prelude::*;
 
 pub fn comparison_view(comparison: &RunComparison, context: &ToolContext) -> Html {

@@ -4,7 +4,7 @@ use super::ToolContext;
 use crate::components::{Icon, IconKind};
 use crate::state::{HuntAction, HuntPhase, HuntState, RunConfig, RunResults};
 use crate::strings::failures::{hunt as texts, invariant};
-use protocol::failure::HuntReport;
+use worker_api::failure::HuntReport;
 use yew::prelude::*;
 
 /// Only the phase is announced, because the progress changes every second.

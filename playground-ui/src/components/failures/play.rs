@@ -4,7 +4,7 @@ use super::ToolContext;
 use crate::components::render_message;
 use crate::state::{FailureAction, PlayAction, PlayState};
 use crate::strings::failures::{self, play as texts};
-use protocol::failure::{BreakingMove, Move, MoveOption};
+use worker_api::failure::{BreakingMove, Move, MoveOption};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

@@ -8,9 +8,9 @@ use crate::components::results::check::outcome_look;
 use crate::components::results::diagnostics::Diagnostics;
 use crate::state::{FailureAction, SearchPanel};
 use crate::strings::failures::{self, search as texts};
-use protocol::ScenarioInfo;
-use protocol::failure::{PropertyReport, SearchEnd};
 use trace::Outcome;
+use worker_api::ScenarioInfo;
+use worker_api::failure::{PropertyReport, SearchEnd};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

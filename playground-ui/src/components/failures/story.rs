@@ -9,9 +9,9 @@ use crate::components::controls::icon::{Icon, IconKind};
 use crate::components::{protect_code, render_message};
 use crate::state::{FailureAction, FileLines, StoryAction, StoryPhase, StoryState};
 use crate::strings::failures::{comparison as comparison_texts, story as texts};
-use protocol::failure::{ExcerptLine, Story, StoryStep};
 use std::rc::Rc;
 use trace::{BrokenInvariant, EventId};
+use worker_api::failure::{ExcerptLine, Story, StoryStep};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

@@ -2,10 +2,10 @@
 
 use crate::components::dom;
 use crate::hooks::use_width;
-use protocol::failure::Story;
 use std::rc::Rc;
 use wasm_bindgen::JsCast as _;
 use web_sys::HtmlElement;
+use worker_api::failure::Story;
 use yew::prelude::*;
 
 /// Scrolls to the step that breaks an invariant, the marked step, or else the last one.

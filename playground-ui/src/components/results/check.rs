@@ -8,11 +8,11 @@ use crate::components::protect_code;
 use crate::state::SharedReport;
 use crate::strings::failures::{EXPLAIN, EXPLAIN_TITLE, invariant};
 use crate::strings::task::results as texts;
-use protocol::failure::SAME_AS_SOLUTION;
-use protocol::{Submission, UNCAUGHT_ERROR};
 use std::rc::Rc;
 use trace::{BrokenInvariant, CheckReport, EventId, Outcome};
 use tracks::Task;
+use worker_api::failure::SAME_AS_SOLUTION;
+use worker_api::{Submission, UNCAUGHT_ERROR};
 use yew::prelude::*;
 
 /// The check that every scenario has.

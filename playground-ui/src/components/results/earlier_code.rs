@@ -8,9 +8,9 @@ use crate::state::{CulpritSearch, RunConfig, RunStatus, SharedReport, TaskAction
 use crate::store;
 use crate::strings::earlier as texts;
 use crate::supervisor::JobUpdate;
-use protocol::{Request, Response, SEEDS_PER_RUN};
 use std::rc::Rc;
 use tracks::{EARLIER_FILE, EarlierSolution, EarlierTask, Task};
+use worker_api::{Request, Response, SEEDS_PER_RUN};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

@@ -26,12 +26,12 @@ use crate::store::BestResults;
 use crate::strings::project;
 use crate::strings::task::results as texts;
 use notices::RunNotices;
-use protocol::{NodePrograms, Submission};
 use scenario::{ScenarioPreview, ScenarioRow};
 use stages::scenario_list;
 use std::rc::Rc;
 use trace::TracebackFrame;
 use tracks::Task;
+use worker_api::{NodePrograms, Submission};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq, Clone)]

@@ -7,10 +7,10 @@ use crate::state::TaskAction;
 use crate::store::assignment;
 use crate::strings::task::node_programs as texts;
 use crate::supervisor::JobUpdate;
-use protocol::{NodePrograms, Request, Response};
 use std::rc::Rc;
 use tracks::Task;
 use web_sys::HtmlSelectElement;
+use worker_api::{NodePrograms, Request, Response};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -24,7 +24,7 @@ pub struct NodeProgramsSelectProps {
 #[component]
 pub fn NodeProgramsSelect(props: &NodeProgramsSelectProps) -> Html {
     let (mut programs, node) = (props.task.other_programs(), use_node_ref());
-    programs.retain(|name| *name != protocol::SOLUTION_FILE || assignment::offers_solution(&props.task.id));
+    programs.retain(|name| *name != worker_api::SOLUTION_FILE || assignment::offers_solution(&props.task.id));
     let can_mix = use_can_mix(&props.task, &node);
     if programs.is_empty() {
         return Html::default();

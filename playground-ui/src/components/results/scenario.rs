@@ -8,10 +8,10 @@ use crate::editor::EditorHandle;
 use crate::state::{RunFigures, RunViewAction, ScenarioResult, ScenarioStatus, SharedReport, TaskAction};
 use crate::store::BestResult;
 use crate::strings::task::results as texts;
-use protocol::ScenarioInfo;
 use std::rc::Rc;
 use trace::{CheckReport, Diagnostic, Outcome, TracebackFrame};
 use tracks::Task;
+use worker_api::ScenarioInfo;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

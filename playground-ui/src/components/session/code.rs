@@ -22,10 +22,10 @@ use crate::strings::external;
 use crate::strings::session::code as texts;
 use crate::strings::task::editor as editor_texts;
 use crate::view::PageView;
-use protocol::live::{LiveRun, LiveSetup};
 use std::rc::Rc;
 use trace::EventKind;
 use web_sys::HtmlSelectElement;
+use worker_api::live::{LiveRun, LiveSetup};
 use yew::prelude::*;
 
 const PRINTED_LINES_MAX: usize = 5;

@@ -17,10 +17,10 @@ use crate::session::{LiveSession, SessionCommand, SessionOptions};
 use crate::strings::session::{problems, status};
 use crate::view::{PageView, go_to};
 use links::{LINK_BYTES_MAX, LinkError, SessionLink};
-use protocol::live::LiveAction;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use web_sys::Element;
+use worker_api::live::LiveAction;
 use yew::prelude::*;
 
 #[derive(Debug, Clone, PartialEq)]

@@ -17,11 +17,11 @@ use crate::session::{LiveSession, SessionCommand, SessionState};
 use crate::strings::cluster::AS_TEXT;
 use crate::strings::live_run;
 use crate::strings::session::{forms as texts, menu};
-use protocol::live::LiveAction;
 use std::ops::Range;
 use std::rc::Rc;
 use trace::{ProcessId, ProcessKind};
 use tracks::demo::DemoAction;
+use worker_api::live::LiveAction;
 use yew::prelude::*;
 
 const LATENCY_MS_MAX: i64 = 10_000;

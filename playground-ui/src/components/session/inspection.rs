@@ -7,9 +7,9 @@ use crate::hooks::{use_debugger_jobs, use_player, use_trace_copies, use_width};
 use crate::session::LiveSession;
 use crate::state::{DebuggerAction, DebuggerState, RunViewAction, RunViewState};
 use picture::{Axis, Viewport};
-use protocol::debug::RepeatedRun;
 use std::rc::Rc;
 use trace::Trace;
+use worker_api::debug::RepeatedRun;
 use yew::prelude::*;
 
 /// The timeline opens with this much room per event, in pixels.

@@ -7,8 +7,8 @@ use crate::hooks::use_session;
 use crate::session::SessionCommand;
 use crate::strings::common;
 use crate::strings::failures::invariant as texts;
-use protocol::live::Place;
 use std::rc::Rc;
+use worker_api::live::Place;
 use yew::prelude::*;
 
 #[component]

@@ -8,8 +8,8 @@ use crate::strings::session::{menu as texts, status};
 use crate::strings::{cluster, live_run, presenter};
 use crate::view::PageView;
 use picture::{ClusterState, ClusterTarget, DowntimeReason, Flight, ProcessPicture};
-use protocol::live::LiveAction;
 use trace::{MessageRef, ProcessId, ProcessKind, Trace};
+use worker_api::live::LiveAction;
 
 const DELAYS_MS: [(&str, u32); 2] = [("W", 50), ("L", 500)];
 const MESSAGES_MAX: usize = 100;

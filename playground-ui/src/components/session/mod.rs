@@ -46,10 +46,10 @@ use items::MenuKind;
 use menu::ActionMenu;
 use pair::SideTitle;
 use picture::ClusterTarget;
-use protocol::live::LiveAction;
 use slides::SessionPresenter;
 use std::rc::Rc;
 use trace::ProcessId;
+use worker_api::live::LiveAction;
 use yew::prelude::*;
 
 /// Give the component a new key for each new session.

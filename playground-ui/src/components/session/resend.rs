@@ -7,10 +7,10 @@ use crate::describe::cluster::shorten;
 use crate::session::{LiveSession, SessionState};
 use crate::strings::live_run as texts;
 use crate::strings::session::forms;
-use protocol::live::{LiveAction, SentContent, scenario_requests};
 use std::rc::Rc;
 use trace::{ProcessId, ProcessKind, Time};
 use web_sys::HtmlSelectElement;
+use worker_api::live::{LiveAction, SentContent, scenario_requests};
 use yew::prelude::*;
 
 /// The list has this many requests on each side of the clock.

@@ -11,10 +11,10 @@ use crate::strings::session::guide;
 use crate::strings::{cluster::PAUSE, presenter as texts};
 use crate::view::{is_framed, return_keys};
 use picture::DowntimeReason;
-use protocol::live::LiveAction;
 use std::cell::Cell;
 use std::rc::Rc;
 use trace::ProcessId;
+use worker_api::live::LiveAction;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

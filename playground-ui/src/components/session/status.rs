@@ -8,8 +8,8 @@ use crate::strings::common;
 use crate::strings::live_run;
 use crate::strings::session::{code, problems, status as texts};
 use crate::supervisor::JobOutcome;
-use protocol::live::LiveSetup;
 use std::rc::Rc;
+use worker_api::live::LiveSetup;
 use yew::prelude::*;
 
 pub fn status_bar(controls: &Rc<SessionControls>) -> Html {

@@ -17,8 +17,8 @@ use crate::strings::session::problems;
 use crate::supervisor::JobOutcome;
 use grading::{Grade, Gradebook, GradedTask, SEEDS_MAX};
 use links::Assignment;
-use protocol::{FIRST_SEED, SEEDS_PER_RUN};
 use std::rc::Rc;
+use worker_api::{FIRST_SEED, SEEDS_PER_RUN};
 use yew::prelude::*;
 
 #[component]

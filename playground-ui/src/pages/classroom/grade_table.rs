@@ -4,7 +4,7 @@ use crate::components::{CodeBlock, Dialog, Icon, IconKind, protect_code, render_
 use crate::strings::classroom::grade as texts;
 use grading::{CommonFailure, Grade, GradeFailure, Gradebook, GradedTask, StudentRow};
 use links::FailureLink;
-use protocol::NodePrograms;
+use worker_api::NodePrograms;
 use yew::prelude::*;
 
 /// Highlighting a longer program would block the page.

@@ -4,11 +4,11 @@ use crate::hooks::ExtraWorker;
 use crate::strings::classroom::grade as texts;
 use crate::supervisor::{JobOutcome, JobUpdate, Supervisor};
 use grading::{Grade, GradeFailure, Gradebook};
-use protocol::failure::{HuntPlan, TaskProgram, hunt_budget};
-use protocol::{FailureRequest, Request, Response};
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
 use std::rc::Rc;
+use worker_api::failure::{HuntPlan, TaskProgram, hunt_budget};
+use worker_api::{FailureRequest, Request, Response};
 use yew::Callback;
 
 /// Each worker can take some hundred megabytes.

@@ -3,8 +3,8 @@
 use super::placement::PointPlacement;
 use super::puzzles::END;
 use crate::strings::linearizable as texts;
-use protocol::TimedAccess;
 use web_sys::HtmlInputElement;
+use worker_api::TimedAccess;
 use yew::prelude::*;
 
 /// `wrong` is the index of the call whose point doesn't fit.

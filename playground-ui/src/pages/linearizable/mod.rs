@@ -12,9 +12,9 @@ use crate::services::use_services;
 use crate::strings::{linearizable as texts, with_cause};
 use crate::supervisor::{JobUpdate, Supervisor};
 use placement::PointPlacement;
-use protocol::{Request, Response};
 use puzzles::PUZZLES;
 use std::collections::BTreeSet;
+use worker_api::{Request, Response};
 use yew::prelude::*;
 
 #[derive(Clone)]

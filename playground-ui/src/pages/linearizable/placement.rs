@@ -1,7 +1,7 @@
 //! A learner's points in one history, and the questions that the checker gets about them.
 
 use super::puzzles::{END, PUZZLES};
-use protocol::{RegisterAccess, TimedAccess};
+use worker_api::{RegisterAccess, TimedAccess};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PointPlacement {

@@ -1,7 +1,7 @@
 //! The histories of the exercise. They don't say whether they are linearizable, because the checker decides that.
 
-use protocol::RegisterAccess::{self, Read, Swap, Write};
-use protocol::TimedAccess;
+use worker_api::RegisterAccess::{self, Read, Swap, Write};
+use worker_api::TimedAccess;
 
 /// Times run from 0 to this, and those of one history all differ.
 pub const END: u32 = 100;

@@ -55,7 +55,7 @@ pub fn DemoEditors(DemoEditorsProps { slot, draft, session }: &DemoEditorsProps)
                 <Editor text={draft.parts.program.clone()} is_covered={*tab != MakerTab::Program} label={editor_texts::LABEL}
                     marks={Vec::new()} editor={program.clone()} on_event={on_event(draft, &tab, MakerTab::Program)} />
                 if *tab == MakerTab::Sentences { <SentenceEditor draft={draft.clone()} session={session.clone()} editor={settings.clone()} /> }
-                if *tab == MakerTab::Reference { <ApiReference submission={protocol::Submission::Node} /> }
+                if *tab == MakerTab::Reference { <ApiReference submission={worker_api::Submission::Node} /> }
             </div>
             <div class="session-findings">
                 { draft.error.as_ref().map(|error| error_notice(error, settings.clone())) }

@@ -3,9 +3,9 @@
 use crate::hooks::FetchState;
 use crate::services::use_services;
 use crate::supervisor::JobUpdate;
-use protocol::live::Catalog;
-use protocol::{Request, Response};
 use std::rc::Rc;
+use worker_api::live::Catalog;
+use worker_api::{Request, Response};
 use yew::prelude::*;
 
 /// Asks each time that `is_due` turns true, until it has the catalog. The callback asks again after a failure.

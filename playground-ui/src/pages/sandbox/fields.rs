@@ -4,8 +4,8 @@ use super::setup::{entry, option_name, runs_own_code};
 use crate::components::form::{checkbox, labelled, number_field, select_field, select_option};
 use crate::components::{latency_fields, render_code_spans};
 use crate::strings::session::sandbox as texts;
-use protocol::live::{CLIENTS_MAX, Catalog, CatalogEntry, CatalogOption, LiveSetup, NODES_MAX, RATE_MAX};
 use trace::Value;
+use worker_api::live::{CLIENTS_MAX, Catalog, CatalogEntry, CatalogOption, LiveSetup, NODES_MAX, RATE_MAX};
 use yew::prelude::*;
 
 /// JavaScript's numbers are exact up to here.

@@ -21,13 +21,13 @@ use catalog::use_catalog;
 use choice::SandboxChoice;
 use incident::IncidentSandbox;
 use project::ProjectSandbox;
-use protocol::ExternalFile;
-use protocol::live::Catalog;
 use start::SandboxStart;
 use std::rc::Rc;
 use tracks::demo::Demo;
 use verdict::LoadVerdictPanel;
 use web_sys::{HtmlFormElement, HtmlSelectElement};
+use worker_api::ExternalFile;
+use worker_api::live::Catalog;
 use yew::prelude::*;
 
 #[component]

@@ -11,11 +11,11 @@ use crate::pages::frame::SlugProps;
 use crate::route::{Link, Route};
 use crate::strings::project::session as texts;
 use crate::strings::task;
-use protocol::live::{LiveSetup, ProcessSetup};
 use std::rc::Rc;
 use trace::Value;
 use tracks::demo::{Demo, DemoAction, DemoButton, Selector};
 use tracks::{PROJECTS, ProjectSession, Task};
+use worker_api::live::{LiveSetup, ProcessSetup};
 use yew::prelude::*;
 
 #[component]

@@ -2,8 +2,8 @@
 
 use crate::components::form::{CURLY_QUOTES, FormValues};
 use crate::strings::session::{forms, sandbox as texts};
-use protocol::live::{Catalog, CatalogEntry, CatalogOption, LiveSetup, LoadSetup, ProcessSetup};
 use trace::Value;
+use worker_api::live::{Catalog, CatalogEntry, CatalogOption, LiveSetup, LoadSetup, ProcessSetup};
 
 /// Each client of a load talks to one node. More than this many would crowd the picture.
 const DEFAULT_LOAD_CLIENTS_MAX: usize = 3;

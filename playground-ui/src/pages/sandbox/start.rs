@@ -4,8 +4,8 @@ use crate::hooks::ProgramSlot;
 use crate::session::SessionOptions;
 use crate::strings::session::sandbox as texts;
 use crate::view::{PageView, parameter};
-use protocol::live::{LiveSetup, NODES_MAX};
 use tracks::demo::{Demo, DemoCard, DemoCast, DemoStart};
+use worker_api::live::{LiveSetup, NODES_MAX};
 
 pub const DEFAULT_MODULE: &str = "raft";
 const MODULE_NODES: usize = 5;

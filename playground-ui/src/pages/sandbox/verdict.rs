@@ -10,11 +10,11 @@ use crate::strings::task::results::SHOW;
 use crate::strings::{common, with_cause};
 use crate::supervisor::JobUpdate;
 use crate::view::PageView;
-use protocol::live::{LiveAction, LoadCheck, LoadSetup, LoadVerdict, Place, PlacedAction, SessionRecord};
-use protocol::{Request, Response};
 use std::cell::RefCell;
 use std::rc::Rc;
 use trace::{CheckReport, Outcome, Time};
+use worker_api::live::{LiveAction, LoadCheck, LoadSetup, LoadVerdict, Place, PlacedAction, SessionRecord};
+use worker_api::{Request, Response};
 use yew::prelude::*;
 
 /// The viewer's last action has this long to take effect before the assumed end of the load heals it.

@@ -16,12 +16,12 @@ use crate::store::{self, BestResults, Draft, HuntRecord};
 use crate::supervisor::{JobId, JobOutcome, JobUpdate, Supervisor};
 use crate::view::{PageView, fragment, has_tab_storage, parameter};
 use links::FailureLink;
-use protocol::{ExternalFile, FIRST_SEED, FailureRequest, Request, SEEDS_PER_RUN, TaskSpec};
 use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::rc::Rc;
 use trace::EventId;
 use tracks::Task;
+use worker_api::{ExternalFile, FIRST_SEED, FailureRequest, Request, SEEDS_PER_RUN, TaskSpec};
 use yew::prelude::*;
 
 /// The state of the page, and the commands that have side effects.

@@ -4,9 +4,9 @@ use crate::hooks::use_job;
 use crate::route::use_fragment;
 use crate::state::{FailureAction, FailureFocus, RunConfig, TaskAction, TaskState};
 use crate::view::{fragment, parameter};
-use protocol::{FailureRequest, Request};
 use std::rc::Rc;
 use tracks::Task;
+use worker_api::{FailureRequest, Request};
 use yew::prelude::*;
 
 /// Each worker needs about 50 MB.

@@ -5,9 +5,9 @@ use crate::hooks::use_job;
 use crate::state::{RunFigures, SharedReport};
 use crate::store::BestResults;
 use crate::supervisor::JobUpdate;
-use protocol::{Request, Response};
 use std::rc::Rc;
 use tracks::Task;
+use worker_api::{Request, Response};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

@@ -7,12 +7,12 @@ use crate::state::{HuntAction, HuntState, RunConfig, TaskState, with_whole_repor
 use crate::store::{HuntRecord, PassedProgram, Passes, Survival, UnfinishedHunt};
 use crate::supervisor::{JobOutcome, JobUpdate, Supervisor};
 use gloo::timers::callback::Interval;
-use protocol::failure::{HuntPlan, HuntRun, TaskProgram};
-use protocol::{FailureRequest, Request};
 use std::cell::RefCell;
 use std::ops::Range;
 use std::rc::Rc;
 use tracks::Task;
+use worker_api::failure::{HuntPlan, HuntRun, TaskProgram};
+use worker_api::{FailureRequest, Request};
 use yew::prelude::*;
 
 /// The page shows the results this often. Painting after each seed can cost more than the seed itself.

@@ -5,9 +5,9 @@ use crate::components::{FigureContext, dom};
 use crate::services::use_services;
 use crate::state::{FigurePlan, TaskAction, with_whole_reports};
 use crate::supervisor::Supervisor;
-use protocol::Request;
 use std::rc::Rc;
 use tracks::Task;
+use worker_api::Request;
 use yew::prelude::*;
 
 /// The run view can cover the lesson, so the focus moves there with the figure's run.

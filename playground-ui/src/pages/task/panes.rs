@@ -10,9 +10,9 @@ use crate::components::{
 use crate::editor::{EditorHandle, EditorMark};
 use crate::route::Route;
 use crate::state::{FileLines, RunConfig, Screen, TaskAction, WorkbenchAction};
-use protocol::{FIRST_SEED, NodePrograms};
 use std::rc::Rc;
 use tracks::{Task, TrackCard};
+use worker_api::{FIRST_SEED, NodePrograms};
 use yew::prelude::*;
 
 pub struct Panes<'a> {

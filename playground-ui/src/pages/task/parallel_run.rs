@@ -4,10 +4,10 @@ use crate::hooks::ExtraWorker;
 use crate::state::{TaskAction, with_whole_reports};
 use crate::supervisor::{JobId, JobOutcome, JobUpdate, Supervisor};
 use gloo::timers::callback::Timeout;
-use protocol::{Request, Response};
 use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
+use worker_api::{Request, Response};
 use yew::Callback;
 
 /// A shorter Run would end before another worker has parsed the program.
@@ -88,7 +88,9 @@ impl ParallelRun {
                     }
                     Response::Judged { passed: true } => self.unpassed.update(|count| count - 1),
                     Response::LoadFailed { .. } => self.queue.borrow_mut().clear(),
-                    Response::Report(report) if protocol::is_flood(report) => self.queue.borrow_mut().clear(),
+                    Response::Report(report) if worker_api::is_flood(report) => {
+                        self.queue.borrow_mut().clear()
+                    }
                     _ => {}
                 }
                 self.dispatch.emit(TaskAction::WorkerResponse(number, response));

@@ -16,8 +16,8 @@ use crate::state::{
 use crate::strings::failures::search;
 use crate::strings::task::{figure, results, run};
 use crate::strings::{project, standing};
-use protocol::Submission;
-use protocol::failure::RunPlan;
+use worker_api::Submission;
+use worker_api::failure::RunPlan;
 use yew::prelude::*;
 
 impl Panes<'_> {

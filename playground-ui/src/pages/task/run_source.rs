@@ -4,9 +4,9 @@ use crate::pages::task_run::run_source;
 use crate::session::RunSource;
 use crate::state::{FailureFocus, TaskState};
 use links::FailureLink;
-use protocol::failure::FailingRun;
 use std::rc::Rc;
 use tracks::{ProgramName, RunAddress, Task};
+use worker_api::failure::FailingRun;
 use yew::prelude::*;
 
 #[hook]

@@ -5,9 +5,9 @@ use crate::state::{Standing, TaskState, stages_passed};
 use crate::store::{HuntRecord, TaskProgress};
 use crate::view::{fragment, parameter};
 use links::FailureLink;
-use protocol::failure::RunPlan;
 use std::rc::Rc;
 use tracks::{Task, stage_id};
+use worker_api::failure::RunPlan;
 use yew::prelude::*;
 
 /// Returns the stage that the address asks for, or else that of an open bug, or else the first one that the learner hasn't

@@ -8,10 +8,10 @@ use crate::session::SessionOptions;
 use crate::state::{BugReplay, RunConfig, TaskAction, TaskState, VisitAction};
 use crate::store::HuntRecord;
 use crate::view::{PageView, fragment, history_entry, parameter, set_parameter};
-use protocol::{FIRST_SEED, FailureRequest, Request};
 use std::cell::RefCell;
 use std::rc::Rc;
 use tracks::Task;
+use worker_api::{FIRST_SEED, FailureRequest, Request};
 use yew::prelude::*;
 
 /// A visit holds a trace for each scenario, which can take many megabytes.

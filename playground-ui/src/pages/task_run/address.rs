@@ -7,9 +7,9 @@ use crate::state::RunConfig;
 use crate::store::assignment;
 use crate::strings::live_run as texts;
 use links::FailureLink;
-use protocol::failure::{FailingRun, RunPlan, TaskProgram};
-use protocol::{FIRST_SEED, NodePrograms, ScenarioInfo, Submission};
 use tracks::{ProgramName, RunAddress, Task};
+use worker_api::failure::{FailingRun, RunPlan, TaskProgram};
+use worker_api::{FIRST_SEED, NodePrograms, ScenarioInfo, Submission};
 
 /// Returns the link that the address carries. Fails with a sentence for the viewer.
 pub fn shared_link(address: &RunAddress) -> Result<Option<FailureLink>, String> {

@@ -8,11 +8,11 @@ use crate::store::assignment;
 use crate::strings::live_run as texts;
 use crate::strings::session::guide;
 use crate::view::{fragment, go_to};
-use protocol::ScenarioInfo;
 use std::rc::Rc;
 use trace::{ScenarioReport, capitalize};
 use tracks::{ProgramName, RunAddress, Task};
 use web_sys::HtmlSelectElement;
+use worker_api::ScenarioInfo;
 use yew::prelude::*;
 
 pub fn choices(

@@ -8,14 +8,14 @@ use crate::session::{JudgedStart, RunSource};
 use crate::state::{SharedReport, with_whole_reports};
 use crate::supervisor::{JobUpdate, Supervisor};
 use links::FailureLink;
-use protocol::failure::RunPlan;
-use protocol::{Request, Response, RunBadges, ScenarioInfo};
 use std::cell::RefCell;
 use std::rc::Rc;
 use std::task::{Poll, Waker};
 use trace::{PartSelection, ScenarioReport};
 use tracks::demo::Demo;
 use tracks::{MistakePrograms, RunAddress, Task, mistakes_pack_name};
+use worker_api::failure::RunPlan;
+use worker_api::{Request, Response, RunBadges, ScenarioInfo};
 use yew::Callback;
 
 #[derive(PartialEq)]

@@ -4,12 +4,12 @@ use super::opening::{OpenedRun, OpenedRuns};
 use crate::session::RunOffer;
 use crate::strings::live_run as texts;
 use picture::{DrawingOptions, PictureHistory, draw_picture};
-use protocol::failure::RunPlan;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 use trace::{Value, capitalize};
 use tracks::demo::{CaptionedMoment, Demo, DemoCard, DemoStart, ProgramRun, StepMoment, derive_steps};
 use tracks::{Poster, ProgramName};
+use worker_api::failure::RunPlan;
 
 /// Comparing two pictures means drawing both, so a pair that stays equal is given up after this many changes.
 const COMPARISONS_MAX: usize = 400;

@@ -1,9 +1,9 @@
 //! Finds the handler behind an event, the handlers around it, and the step within a handler that an event is about.
 
 use crate::state::IndexedRun;
-use protocol::debug::{CodeLine, HandlerSteps, LinePhase, LineStep, LineVisit, StepEffect};
 use std::rc::Rc;
 use trace::{Event, EventId, EventKind, ProcessId, ProcessKind, StreamEvent};
+use worker_api::debug::{CodeLine, HandlerSteps, LinePhase, LineStep, LineVisit, StepEffect};
 
 /// A step of a handler, which may not have been recorded yet.
 #[derive(Debug, Clone, PartialEq, Eq)]

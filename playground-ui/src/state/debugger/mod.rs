@@ -15,13 +15,13 @@ pub use search::{DebugOutcome, DebugSearch};
 
 use super::{IndexedRun, RunViewAction, RunViewState};
 use crate::supervisor::JobUpdate;
-use protocol::Response;
-use protocol::debug::{DebugAnswer, DebugQuery, HandlerSteps, LineStep, StepEffect};
-use protocol::why::WhyQuestion;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use trace::EventId;
 use why::WhyState;
+use worker_api::Response;
+use worker_api::debug::{DebugAnswer, DebugQuery, HandlerSteps, LineStep, StepEffect};
+use worker_api::why::WhyQuestion;
 
 /// The first replay records few handlers, because the learner waits for it.
 const FIRST_REACH: isize = 8;

@@ -1,10 +1,10 @@
 //! The debugger's two searches: every time that a line ran, and the first moment at which a condition holds.
 
 use super::handlers::{StepAnchor, StepTarget, is_visit};
-use protocol::debug::{
+use std::rc::Rc;
+use worker_api::debug::{
     CodeLine, ConditionResult, DebugAnswer, DebugQuery, HandlerSteps, LinePhase, LineStep,
 };
-use std::rc::Rc;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DebugSearch {
@@ -66,7 +66,7 @@ impl LineVisits {
         }
         let step_count: usize = handlers.iter().map(|handler| handler.steps.len()).sum();
         let is_cut =
-            step_count >= protocol::debug::LINE_VISITS_MAX || handlers.iter().any(|handler| handler.is_cut);
+            step_count >= worker_api::debug::LINE_VISITS_MAX || handlers.iter().any(|handler| handler.is_cut);
         Self { statement, visits, is_cut }
     }
 }

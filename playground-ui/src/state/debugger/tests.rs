@@ -4,10 +4,10 @@ use super::*;
 use crate::state::SharedReport;
 use crate::state::report::sample_report;
 use crate::supervisor::JobOutcome;
-use protocol::debug::{CodeLine, LinePhase, LineVisit, StepEffect};
-use protocol::why::{HopRole, TrailEnd, WhyAnswer, WhyHop, WhyTopic};
 use std::sync::Arc;
 use trace::{Event, EventKind, MessageId, Payload, ProcessId, ProcessInfo, ProcessKind, Time, Trace, Value};
+use worker_api::debug::{CodeLine, LinePhase, LineVisit, StepEffect};
+use worker_api::why::{HopRole, TrailEnd, WhyAnswer, WhyHop, WhyTopic};
 
 const ROUNDS: u32 = 200;
 

@@ -2,10 +2,10 @@
 
 use super::{DebuggerState, StepAnchor, StepTarget};
 use crate::supervisor::JobUpdate;
-use protocol::Response;
-use protocol::debug::{CodeLine, LinePhase};
-use protocol::why::{HandlerPoint, HopRole, WhyAnswer, WhyHop, WhyQuestion, WhyTopic};
 use std::rc::Rc;
+use worker_api::Response;
+use worker_api::debug::{CodeLine, LinePhase};
+use worker_api::why::{HandlerPoint, HopRole, WhyAnswer, WhyHop, WhyQuestion, WhyTopic};
 
 /// The way back has this many places.
 const HISTORY_MAX: usize = 100;

@@ -15,10 +15,10 @@ pub use story::{StoryAction, StoryPhase, StoryState};
 use super::{RunConfig, SharedReport};
 use crate::supervisor::{JobOutcome, JobUpdate};
 use links::{FailureLink, LinkError};
-use protocol::failure::{FailingRun, Move, RunPlan};
-use protocol::{Response, ScenarioInfo};
 use std::rc::Rc;
 use trace::{Diagnostic, EventId};
+use worker_api::failure::{FailingRun, Move, RunPlan};
+use worker_api::{Response, ScenarioInfo};
 
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct FailureTools {

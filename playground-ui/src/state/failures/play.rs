@@ -3,11 +3,11 @@
 use super::{PlannedReport, RunToShow, ToolProblem};
 use crate::state::{RunConfig, SharedReport};
 use crate::supervisor::JobUpdate;
-use protocol::failure::{BreakingMove, FailingRun, Move, NextMoves, RunPlan};
-use protocol::{FailureRequest, Response, ScenarioInfo};
 use std::rc::Rc;
 use trace::EventId;
 use tracks::Task;
+use worker_api::failure::{BreakingMove, FailingRun, Move, NextMoves, RunPlan};
+use worker_api::{FailureRequest, Response, ScenarioInfo};
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct PlayState {

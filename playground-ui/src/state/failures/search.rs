@@ -3,10 +3,10 @@
 use super::ToolProblem;
 use crate::state::RunConfig;
 use crate::supervisor::JobUpdate;
-use protocol::failure::{FailingRun, PropertyReport, RunPlan, SearchReport};
-use protocol::{FailureRequest, Response, ScenarioInfo};
 use std::rc::Rc;
 use tracks::Task;
+use worker_api::failure::{FailingRun, PropertyReport, RunPlan, SearchReport};
+use worker_api::{FailureRequest, Response, ScenarioInfo};
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct SearchPanel {

@@ -4,11 +4,11 @@ use super::{PlannedReport, RunToShow, ToolProblem};
 use crate::state::{RunConfig, SharedReport};
 use crate::supervisor::JobUpdate;
 use links::FailureLink;
-use protocol::failure::{FailingRun, RunComparison, ShrinkProgress, Story};
-use protocol::{FailureRequest, Response};
 use std::rc::Rc;
 use trace::EventId;
 use tracks::{EarlierSolution, Task};
+use worker_api::failure::{FailingRun, RunComparison, ShrinkProgress, Story};
+use worker_api::{FailureRequest, Response};
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct StoryState {

@@ -1,8 +1,8 @@
 //! Tests that the tools open links, and ignore jobs which they have replaced.
 
 use super::*;
-use protocol::failure::{RunSize, ShrinkProgress};
 use trace::PartSelection;
+use worker_api::failure::{RunSize, ShrinkProgress};
 
 fn config() -> RunConfig {
     RunConfig::new("x = 1", 1)

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use trace::Value;
 
 pub fn golden_folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/golden/histories")
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/data/golden/histories")
 }
 
 /// Returns the sorted paths of a check's histories of one kind: `ok`, `bad` or `unknown`.

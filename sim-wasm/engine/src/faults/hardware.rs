@@ -1,7 +1,7 @@
 //! Configuration and fault injection for the hardware of a process: its clock, CPU cores and disk.
 
 use super::triggers::CrashMode;
-use crate::disk::{CrashPolicy, DiskRules, FileId};
+use crate::disk::{DiskRules, FileId};
 use crate::process::clock::Clock;
 use crate::process::cores::Cores;
 use crate::world::World;
@@ -87,10 +87,6 @@ impl World {
 
     pub fn change_disk(&mut self, process: ProcessId, change: impl FnOnce(&mut DiskRules)) {
         change(self.processes[process.index()].drive.disk_mut().rules_mut());
-    }
-
-    pub fn set_crash_policy(&mut self, process: ProcessId, policy: CrashPolicy) {
-        self.change_disk(process, |rules| rules.crash = policy);
     }
 
     /// Sets the capacity of a disk to zero, or restores it.

@@ -47,10 +47,6 @@ impl World {
         }
     }
 
-    pub fn set_link_latency(&mut self, from: ProcessId, to: ProcessId, latency: Latency) {
-        self.set_link(from, to, |rules| rules.latency = Some(latency));
-    }
-
     /// Limits the total outgoing bandwidth of a process. `None` removes the limit.
     pub fn set_uplink(&mut self, process: ProcessId, bandwidth: Option<Bandwidth>) {
         self.network.set_uplink(process, bandwidth);

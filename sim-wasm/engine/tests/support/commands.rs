@@ -297,15 +297,14 @@ fn disk_command(words: &[&str], world: &mut World) -> bool {
     let ["disk", name, rest @ ..] = words else { return false };
     let process = process_id(name, world);
     match rest {
-        ["crash", policy] => world.set_crash_policy(
-            process,
-            match *policy {
+        ["crash", policy] => world.change_disk(process, |rules| {
+            rules.crash = match *policy {
                 "lost" => CrashPolicy::Lost,
                 "kept" => CrashPolicy::Kept,
                 "torn" => CrashPolicy::Torn,
                 other => panic!("unknown crash policy {other:?}"),
-            },
-        ),
+            };
+        }),
         ["sector", bytes] => world.change_disk(process, |rules| rules.sector = number(bytes)),
         ["sync", time] => world.change_disk(process, |rules| rules.sync_time = ms(time)),
         ["write", time] => world.change_disk(process, |rules| rules.write_time = ms(time)),

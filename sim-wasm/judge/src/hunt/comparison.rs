@@ -6,9 +6,9 @@
 use super::fields::{content_of, describe_body, differing_field, is_same_body};
 use super::traffic::{Traffic, TrafficMessage};
 use engine::Engine;
-use protocol::failure::VariationRules;
 use python::{ScriptDirector, TraceOracle};
 use trace::{EventId, Outcome, Time, Trace, with_commas};
+use worker_api::failure::VariationRules;
 
 /// A fixed message may be this much earlier or later than that of the solution, for example because of a sync.
 const MESSAGE_SLACK: Time = Time::from_ms(20);

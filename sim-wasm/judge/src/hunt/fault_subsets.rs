@@ -1,11 +1,11 @@
 //! Runs a program with seed after seed, each with its own subset of the scenario's kinds of faults: swarm testing.
 
-use crate::prepared::PreparedTask;
+use crate::programs::prepared::PreparedTask;
 use crate::trial::{Trial, failures, is_confirmed};
 use engine::Limits;
-use protocol::failure::{FailingRun, ProgramPair, RunPlan, SeedResult};
 use python::ScenarioKind;
 use trace::{Diagnostic, Origin, PartSelection, Severity};
+use worker_api::failure::{FailingRun, ProgramPair, RunPlan, SeedResult};
 
 /// Keeps the parsed programs between seeds.
 pub struct SeedRunner {
@@ -96,7 +96,7 @@ impl SeedRunner {
 
 /// One program may send far more messages than the other, or end the scenario early.
 fn limits_for_both(scenario: &str, own: &PreparedTask, reference: &PreparedTask) -> Limits {
-    let whole = Trial::new(scenario, protocol::FIRST_SEED, PartSelection::All);
+    let whole = Trial::new(scenario, worker_api::FIRST_SEED, PartSelection::All);
     let mut limits = whole.limits_for(own);
     let other = whole.limits_for(reference);
     limits.events_max = limits.events_max.max(other.events_max);

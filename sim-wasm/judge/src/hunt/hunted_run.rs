@@ -1,12 +1,12 @@
 //! One run of a hunt: its verdict, its cost, and the counts for the summary.
 
-use crate::prepared::PreparedTask;
-use crate::programs::TaskPrograms;
+use crate::programs::prepared::PreparedTask;
+use crate::programs::provider::TaskPrograms;
 use crate::run::build_report_without_digest;
 use engine::{Limits, Random, StopReason};
-use protocol::failure::{HuntReport, Variation};
 use std::collections::BTreeSet;
 use trace::{EventKind, FaultKind, RunVerdict, ScenarioReport};
+use worker_api::failure::{HuntReport, Variation};
 
 /// One run that floods the network must not use up the budget.
 const DECLARED_EVENTS_MAX: u64 = 200_000;
@@ -63,7 +63,7 @@ impl HuntedRun {
             && self.report.verdict() == RunVerdict::Failed
             && self.stop_reason != StopReason::Aborted
         {
-            names.insert(protocol::UNCAUGHT_ERROR.to_owned());
+            names.insert(worker_api::UNCAUGHT_ERROR.to_owned());
         }
         names
     }

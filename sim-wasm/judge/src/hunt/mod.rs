@@ -14,12 +14,12 @@ mod variations;
 pub use comparison::SolutionOracle;
 pub use fault_subsets::SeedRunner;
 
-use crate::prepared::PreparedTask;
+use crate::programs::prepared::PreparedTask;
 use hunted_run::{HuntVerdict, HuntedRun};
-use protocol::failure::{HuntPlan, HuntReport, HuntRun, TaskProgram, Variation};
 use python::ScenarioKind;
 use trace::Diagnostic;
 use variations::VariedHunts;
+use worker_api::failure::{HuntPlan, HuntReport, HuntRun, TaskProgram, Variation};
 
 /// A shorter run takes about as long, because of its start.
 const RUN_EVENTS_MIN: u64 = 300;

@@ -4,14 +4,14 @@
 use super::comparison::{Mismatch, first_difference};
 use super::hunted_run::{HuntVerdict, HuntedRun, START_EVENTS};
 use super::traffic::Traffic;
-use crate::prepared::PreparedTask;
-use crate::programs::TaskPrograms;
-use protocol::failure::{HuntReport, Variation, VariationRules};
-use protocol::{FIRST_SEED, UNCAUGHT_ERROR};
+use crate::programs::prepared::PreparedTask;
+use crate::programs::provider::TaskPrograms;
 use python::ScenarioKind;
 use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::Diagnostic;
+use worker_api::failure::{HuntReport, Variation, VariationRules};
+use worker_api::{FIRST_SEED, UNCAUGHT_ERROR};
 
 /// The events that a find may spend on other seeds, to rule out bad luck.
 const SECOND_FAILURE_EVENTS: u64 = 40_000;

@@ -11,9 +11,9 @@ mod rules;
 use crate::live_simulator;
 use checkers::{CheckError, Evidence, History, MalformedEvidence, Verdict, find_check};
 use live::EndedLoad;
-use protocol::live::{LoadCheck, LoadVerdict, Place, SessionRecord};
 use rules::{FORMAT, LoadRule, RULES, STATS};
 use trace::{CheckReport, EventId, EventKind, Outcome};
+use worker_api::live::{LoadCheck, LoadVerdict, Place, SessionRecord};
 
 /// Replays a session to the end of its load, and runs the checks of its workload.
 #[must_use]
@@ -42,7 +42,10 @@ fn check_format(load: &EndedLoad) -> Option<LoadCheck> {
 
 fn report(rule: &LoadRule, mut outcome: Outcome, EndedLoad { trace, refusal, .. }: &EndedLoad) -> LoadCheck {
     if let Some(refusal) = refusal {
-        crate::refusal::withdraw(&mut outcome, &format!("Netsplit refused something ({})", refusal.message));
+        crate::verdict::refusal::withdraw(
+            &mut outcome,
+            &format!("Netsplit refused something ({})", refusal.message),
+        );
     }
     let last = if let Outcome::Fail { witness, .. } = &outcome { witness.iter().max() } else { None };
     let place = |id: &EventId| Some(Place::new(trace, trace.time_of(*id)?, id.index() + 1));

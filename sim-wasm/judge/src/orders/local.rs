@@ -2,7 +2,7 @@
 //! state meets an input. The process gets into that state by a replay, because the browser can't copy an interpreter.
 
 use super::setup::body_of;
-use crate::programs::scenario_error;
+use crate::programs::provider::scenario_error;
 use engine::{ManualRun, World};
 use std::collections::BTreeMap;
 use std::rc::Rc;

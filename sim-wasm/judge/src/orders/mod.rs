@@ -19,11 +19,11 @@ pub(crate) use play::with_completion;
 pub use play::{next_moves, suggest_move};
 pub(crate) use replay::MoveRun;
 
-use crate::prepared::PreparedTask;
+use crate::programs::prepared::PreparedTask;
 use model::{ClusterModel, SearchState};
-use protocol::failure::{PropertyReport, SearchEnd, SearchReport, TaskProgram};
 use search::{PropertyKind, Search, SearchOptions, SearchStatus};
 use trace::{Diagnostic, Outcome};
+use worker_api::failure::{PropertyReport, SearchEnd, SearchReport, TaskProgram};
 
 /// This many states take about 100 MB.
 const STATES_MAX: u64 = 1_000_000;

@@ -4,7 +4,7 @@ use super::history::{ClientHistories, HistoryId};
 use super::local::{ContentId, LocalId, LocalInput, LocalStates, LocalTransition, MessageContent};
 use super::setup::{self, MoveBudget, SearchSetup, body_of};
 use super::symmetry::NodeSymmetry;
-use crate::prepared::PreparedTask;
+use crate::programs::prepared::PreparedTask;
 use engine::Engine;
 use python::ScriptDirector;
 use search::{Model, PropertyKind, fingerprint};

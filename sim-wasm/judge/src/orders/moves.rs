@@ -3,9 +3,9 @@
 use super::local::{ContentId, LocalInput};
 use super::model::{ClusterModel, SearchAction, SearchActionKind, SearchState};
 use super::setup::body_of;
-use protocol::failure::{ChosenMessage, Move};
 use search::{Model, PropertyKind};
 use trace::Value;
+use worker_api::failure::{ChosenMessage, Move};
 
 /// A cluster that isn't quiet after this many moves without faults never will be.
 const SETTLING_MOVES_MAX: usize = 500;

@@ -4,11 +4,11 @@ use super::local::LocalInput;
 use super::model::{ClusterModel, SearchAction, SearchActionKind};
 use super::run_to_end;
 use super::setup::MoveBudget;
-use crate::prepared::PreparedTask;
+use crate::programs::prepared::PreparedTask;
 use crate::story::describe_message;
-use protocol::failure::{BreakingMove, Move, MoveOption, NextMoves, SearchEnd, TaskProgram};
 use search::{PropertyKind, SearchOptions};
 use trace::Diagnostic;
+use worker_api::failure::{BreakingMove, Move, MoveOption, NextMoves, SearchEnd, TaskProgram};
 
 /// A player waits for the suggestion, so its search is smaller.
 const STATES_MAX: u64 = 200_000;

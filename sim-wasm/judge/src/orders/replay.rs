@@ -2,12 +2,12 @@
 
 use super::model::ClusterModel;
 use super::setup::{SearchSetup, body_of};
-use crate::prepared::PreparedTask;
+use crate::programs::prepared::PreparedTask;
 use engine::{HeldMessage, ManualRun};
-use protocol::failure::{ChosenMessage, Move};
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 use trace::{CheckReport, Diagnostic, Digest, EventId, OpId, Outcome, ProcessId, ScenarioReport, Time};
+use worker_api::failure::{ChosenMessage, Move};
 
 #[derive(Debug)]
 pub struct MoveRun {

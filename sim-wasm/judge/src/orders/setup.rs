@@ -1,7 +1,7 @@
 //! Runs the function of a search, and reads what it has described.
 
-use crate::prepared::PreparedTask;
-use crate::programs::scenario_error;
+use crate::programs::prepared::PreparedTask;
+use crate::programs::provider::scenario_error;
 use engine::{Engine, Limits, Random, World};
 use python::ScriptDirector;
 use search::PropertyKind;

@@ -4,13 +4,13 @@
 mod renumber;
 mod shape;
 
-use crate::prepared::PreparedTask;
+use crate::programs::prepared::PreparedTask;
 use crate::trial::{ReferenceTrials, Trial, limits_beyond};
-use protocol::failure::{FailingRun, ProgramPair, RunPlan, RunSize, ShrinkProgress};
 use renumber::MessageOrigins;
 use shape::FailureShape;
 use std::collections::BTreeSet;
 use trace::{BrokenInvariant, Diagnostic, PartSelection, RunPart};
+use worker_api::failure::{FailingRun, ProgramPair, RunPlan, RunSize, ShrinkProgress};
 
 /// If every delay of a long run matters, proving that would take many minutes.
 const RUNS_MAX: u32 = 2_000;

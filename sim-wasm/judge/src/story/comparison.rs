@@ -6,13 +6,13 @@ use super::sentences::StepTeller;
 use super::steps::{RunEnd, RunStep, SteppedRun};
 use crate::orders::with_completion;
 use crate::planned_run::SeededRun;
-use crate::prepared::PreparedTask;
+use crate::programs::prepared::PreparedTask;
 use crate::trial::{Trial, failures, is_confirmed, limits_beyond};
 use engine::Limits;
-use protocol::failure::{
+use trace::{CheckReport, Diagnostic, Outcome, PartSelection, ScenarioReport};
+use worker_api::failure::{
     AlignedSteps, FailingRun, ProgramPair, ReplayVerdict, RunComparison, RunPlan, TaskProgram,
 };
-use trace::{CheckReport, Diagnostic, Outcome, PartSelection, ScenarioReport};
 
 /// This many equal steps are shown before the first difference.
 const CONTEXT_ROWS: usize = 3;

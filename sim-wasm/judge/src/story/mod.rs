@@ -29,20 +29,20 @@ pub use clues::ClueMark;
 pub use comparison::compare;
 pub(crate) use sentences::describe_message;
 
-use crate::prepared::PreparedTask;
+use crate::programs::prepared::PreparedTask;
 use crate::trial::limits_beyond;
 use clues::{ClueFacts, StoryCause};
 use difference::StepDifference;
 use engine::Limits;
 use failure::StoryFailure;
-use protocol::failure::{FailingRun, ProgramPair, RunPlan, Story, StoryGap, StoryStep};
-use protocol::{ExternalFile, NodePrograms, SOLUTION_FILE};
 use selection::StepSelection;
 use sentences::StepTeller;
 use std::collections::BTreeSet;
 use steps::{RunEnd, SteppedRun};
 use trace::{BrokenInvariant, Diagnostic, PartSelection, ScenarioReport, Time};
 use value::{FollowedValue, ValueLife};
+use worker_api::failure::{FailingRun, ProgramPair, RunPlan, Story, StoryGap, StoryStep};
+use worker_api::{ExternalFile, NodePrograms, SOLUTION_FILE};
 
 const GAP_STEPS_MAX: usize = 500;
 
@@ -109,7 +109,7 @@ impl<'a> ExplainedRun<'a> {
             run.add_details(&programs.own, failing, value.as_ref())?;
         }
         let is_external = ExternalFile::parse(&programs.own.source).is_some();
-        let has_own_design = task.is_project || task.is_maelstrom || is_external;
+        let has_own_design = task.is_project || is_external;
         let is_about_invariant = BrokenInvariant::is_check_name(&failing.check);
         Ok(Self { programs, plan: &failing.plan, is_about_invariant, run, failure, value, has_own_design })
     }

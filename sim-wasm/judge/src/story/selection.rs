@@ -3,10 +3,10 @@
 use super::clues::ClueFacts;
 use super::steps::SteppedRun;
 use super::value::ValueLife;
-use protocol::failure::RunPlan;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use trace::EventKind;
+use worker_api::failure::RunPlan;
 
 /// Beside its faults, the story of a task has at most this many steps.
 const TASK_STEPS_MAX: usize = 9;

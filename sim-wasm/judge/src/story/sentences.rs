@@ -4,12 +4,12 @@ use super::notation::{python_text, shorten};
 use super::outline::outline;
 use super::queries::{ID_FIELDS, StepMessage};
 use super::steps::{RunStep, SteppedRun};
-use protocol::failure::{StoryGap, StoryStep};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use trace::{
     DiskOp, DropReason, EventKind, FaultId, FaultKind, Payload, ProcessId, Time, Value, join_with_and,
 };
+use worker_api::failure::{StoryGap, StoryStep};
 
 const MESSAGE_CHARS_MAX: usize = 150;
 /// A step lists this many changes and this many outputs, or twice as many if it is told in detail.

@@ -4,11 +4,11 @@ use super::changes::VariableChange;
 use super::recorder::{StepDetail, StepRecorder};
 use super::value::{FollowedValue, Sighting};
 use crate::planned_run::PlannedRun;
-use crate::prepared::PreparedTask;
+use crate::programs::prepared::PreparedTask;
 use engine::Limits;
-use protocol::failure::{FailingRun, RunPlan, TaskProgram};
 use std::collections::BTreeSet;
 use trace::{Diagnostic, EventId, ProcessId, ScenarioReport, Time};
+use worker_api::failure::{FailingRun, RunPlan, TaskProgram};
 
 /// A message is late if it takes this much longer than twice the median.
 const LATE_MARGIN: Time = Time::from_ms(25);
@@ -115,7 +115,7 @@ impl SteppedRun {
     ) -> Result<(), Vec<Diagnostic>> {
         // The nodes of a fault schedule run given code. And reporting lines makes an endless loop take several times as long.
         let has_lines =
-            program.spec.submission == protocol::Submission::Node && self.report.fatal_error().is_none();
+            program.spec.submission == worker_api::Submission::Node && self.report.fatal_error().is_none();
         let report_lines = |parsed: &mut python::NodeProgram| {
             if has_lines {
                 parsed.report_lines(&program.source);

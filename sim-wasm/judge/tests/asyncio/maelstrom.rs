@@ -2,8 +2,8 @@
 
 use crate::common::assert_clean;
 use crate::director_api::support::spec;
-use protocol::{GivenFile, TaskSpec};
 use trace::ScenarioReport;
+use worker_api::{GivenFile, TaskSpec};
 
 const ECHO_AND_IDS: &str = include_str!("programs/echo_and_ids.py");
 
@@ -73,7 +73,7 @@ works(broken.body["codes"] == {"1": 0} and not broken.body["is_definite"] and no
         report.diagnostics.iter().map(|error| error.frames.last().unwrap().code.as_str()).collect();
     let failed = report.checks.iter().filter(|check| !check.outcome.is_pass());
     assert!(
-        failed.map(|check| check.name.as_str()).eq([protocol::UNCAUGHT_ERROR])
+        failed.map(|check| check.name.as_str()).eq([worker_api::UNCAUGHT_ERROR])
             && lines == ["return request.body[\"missing\"]"],
         "{:?}\n{lines:?}",
         report.checks

@@ -3,8 +3,8 @@
 pub mod handler;
 pub mod timeline;
 
-use protocol::TaskSpec;
 use trace::{Diagnostic, EventKind, Outcome, ScenarioReport, Severity};
+use worker_api::TaskSpec;
 
 pub fn spec(scenarios: &str) -> TaskSpec {
     TaskSpec { task: "test/test".into(), scenarios: scenarios.into(), ..TaskSpec::default() }

@@ -2,8 +2,8 @@
 //! programs of their demos. `NETSPLIT_RUNS` sets the number of seeds.
 
 use crate::common::assert_no_error;
-use protocol::{NodePrograms, TaskSpec};
 use trace::ScenarioReport;
+use worker_api::{NodePrograms, TaskSpec};
 
 const RUNS: u64 = 1_000;
 /// Python nodes are slower, so they get only one in this many seeds.

@@ -2,8 +2,8 @@
 //! leaders, messages, files and variables, and the reference makes far more events.
 
 use judge::SeedRunner;
-use protocol::TaskSpec;
-use protocol::failure::{
+use worker_api::TaskSpec;
+use worker_api::failure::{
     FailingRun, ProgramPair, ReplayVerdict, RunPlan, RunSize, ShrinkProgress, TaskProgram,
 };
 
@@ -15,7 +15,7 @@ const FIRST_VALUE: (&str, &str) = ("split()[-1]", "split()[0]");
 
 fn program(source: &str) -> TaskProgram {
     let scenarios = include_str!("scenarios.py").to_owned();
-    let spec = TaskSpec { task: "projects/register".to_owned(), scenarios, ..TaskSpec::default() };
+    let spec = TaskSpec { kind: worker_api::TaskKind::Project, scenarios, ..TaskSpec::default() };
     TaskProgram { spec, source: source.to_owned() }
 }
 

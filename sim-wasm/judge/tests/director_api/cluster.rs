@@ -166,7 +166,7 @@ except ValueError as error:
 #[test]
 fn the_example_of_the_reference_page_runs() {
     let scenarios = include_str!("../../../python/src/api/director/example.py").to_owned();
-    let spec = protocol::TaskSpec { scenarios, ..spec("pass") };
+    let spec = worker_api::TaskSpec { scenarios, ..spec("pass") };
     let counter = r#"
 from sim import node, reply, disk
 

@@ -2,7 +2,7 @@
 
 use crate::director_api::support::assert_passes;
 use judge::Hunter;
-use protocol::failure::{HuntReport, TaskProgram};
+use worker_api::failure::{HuntReport, TaskProgram};
 
 #[test]
 fn an_action_is_unusual_only_after_a_quiet_time() {

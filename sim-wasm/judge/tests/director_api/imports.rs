@@ -2,8 +2,8 @@
 //! and the scenario's.
 
 use crate::director_api::support::NODE;
-use protocol::TaskSpec;
 use trace::{Diagnostic, Origin, ScenarioReport, Severity};
+use worker_api::TaskSpec;
 
 /// A module whose functions call each other, with names that scenarios commonly define too.
 const PROBE: &str = r#"from sim import client

@@ -204,10 +204,10 @@ fault.kill("n1", disk="erase")
 works(True, "")
 "#;
     let events = assert_passes(body).statistics.events;
-    let program = protocol::failure::TaskProgram { spec: spec(body), source: NODE.to_owned() };
+    let program = worker_api::failure::TaskProgram { spec: spec(body), source: NODE.to_owned() };
     let badges = judge::badges(
         &program,
-        &protocol::failure::RunPlan::whole("play", 1),
+        &worker_api::failure::RunPlan::whole("play", 1),
         events,
         judge::PictureOptions::default(),
     )

@@ -1,8 +1,8 @@
 //! Tests what a scenario sees of a node's program, and which rules it can set for the program.
 
 use crate::director_api::support::{assert_passes, spec};
-use protocol::{NodePrograms, TaskSpec};
 use trace::{EventKind, ScenarioReport};
+use worker_api::{NodePrograms, TaskSpec};
 
 fn run(program: &str, body: &str) -> ScenarioReport {
     judge::run(&spec(body), program, "play", 1).expect("the program and the scenario load")

@@ -1,7 +1,7 @@
 //! Runs a snippet of Python as a scenario, with the nodes running `node.py`.
 
-use protocol::TaskSpec;
 use trace::{Diagnostic, EventKind, FaultKind, ScenarioReport, Severity};
+use worker_api::TaskSpec;
 
 /// A node with one request type for each action that the tests need.
 pub const NODE: &str = include_str!("node.py");

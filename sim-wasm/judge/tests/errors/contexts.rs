@@ -1,8 +1,8 @@
 //! Tests repeated errors, and errors in given code, fault schedules and scenarios.
 
 use crate::errors::{diagnostics, marked_code, task};
-use protocol::{Submission, TaskSpec};
 use trace::Diagnostic;
+use worker_api::{Submission, TaskSpec};
 
 fn lines_and_counts(requests: &[&str], program: &str) -> Vec<(Option<u32>, u32)> {
     diagnostics(&task(requests, ""), program).iter().map(|error| (error.line(), error.count)).collect()

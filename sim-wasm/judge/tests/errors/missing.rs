@@ -1,8 +1,8 @@
-//! Tries the names in `tests/golden/errors/cpython_names.txt`. None of them may be taken for a mistake.
+//! Tries the names in `tests/data/golden/errors/cpython_names.txt`. None of them may be taken for a mistake.
 
 use crate::errors::{diagnostics, task};
 
-const NAMES: &str = include_str!("../../../../tests/golden/errors/cpython_names.txt");
+const NAMES: &str = include_str!("../../../../tests/data/golden/errors/cpython_names.txt");
 
 /// An owner is a module, or `=` and an expression for a value.
 fn program(owner: &str, name: &str) -> String {

@@ -5,8 +5,8 @@ mod missing;
 mod table;
 mod tracebacks;
 
-use protocol::{GivenFile, TaskSpec};
 use trace::Diagnostic;
+use worker_api::{GivenFile, TaskSpec};
 
 const SCENARIO: &str = r#"
 from sim import scenario, cluster, client, check, activity, sleep, view

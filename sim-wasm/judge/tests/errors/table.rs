@@ -1,14 +1,14 @@
-//! Runs the mistakes in `tests/golden/errors`.
+//! Runs the mistakes in `tests/data/golden/errors`.
 
 use crate::errors::{diagnostics, marked_code, task};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-const FIFTY: &str = include_str!("../../../../tests/golden/errors/fifty.toml");
+const FIFTY: &str = include_str!("../../../../tests/data/golden/errors/fifty.toml");
 
-const VARIATIONS: &str = include_str!("../../../../tests/golden/errors/variations.toml");
+const VARIATIONS: &str = include_str!("../../../../tests/data/golden/errors/variations.toml");
 
-const MISSING: &str = include_str!("../../../../tests/golden/errors/missing.toml");
+const MISSING: &str = include_str!("../../../../tests/data/golden/errors/missing.toml");
 
 #[derive(PartialEq, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]

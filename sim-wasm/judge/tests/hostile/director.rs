@@ -3,8 +3,8 @@
 
 use super::resources::on_worker_stack;
 use crate::director_api::support::{NODE, assert_passes, spec};
-use protocol::TaskSpec;
 use trace::{Origin, ScenarioReport};
+use worker_api::TaskSpec;
 
 /// This code runs before each call.
 const SETUP: &str = "cluster(nodes=3)\nc = client()\nactor('spy', print)\nawait c.rpc('n1', {'type': 'put', 'file': 'wal', 'text': 'abc'})";

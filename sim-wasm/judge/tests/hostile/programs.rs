@@ -3,7 +3,7 @@
 
 use super::cases::{HostileCase, SCENARIO, check_cases, check_exhausting_cases, parse_cases};
 use crate::common::spec;
-use protocol::debug::RepeatedRun;
+use worker_api::debug::RepeatedRun;
 
 #[test]
 #[ignore = "slow: ./dev test --all runs it"]
@@ -87,19 +87,19 @@ fn invalid_sources() -> Vec<(&'static str, String, &'static str)> {
 fn objects_that_pose_as_polyfills_can_be_inspected() {
     let program =
         "class Odd: pass\na, b, c = Odd(), Odd(), Odd()\na.__value__, b._sim_message, c._name_ = a, b, 'x'\n";
-    let program = protocol::failure::TaskProgram { spec: spec(SCENARIO), source: program.to_owned() };
-    let run = RepeatedRun::planned(program, protocol::failure::RunPlan::whole("visit", 1));
+    let program = worker_api::failure::TaskProgram { spec: spec(SCENARIO), source: program.to_owned() };
+    let run = RepeatedRun::planned(program, worker_api::failure::RunPlan::whole("visit", 1));
     let nodes = judge::inspect(&run, 5).expect("the program loads");
     let texts: Vec<_> = nodes[0].1.iter().map(|variable| variable.value.as_text().unwrap()).collect();
-    assert_eq!(texts, ["…", "Odd(…)", "Odd(_name_=\"x\")"]);
+    assert_eq!(texts, ["…", "Odd()", "Odd(_name_=\"x\")"]);
 }
 
 #[test]
 fn inspected_variables_are_truncated() {
     let program = "v = [1]\nfor i in range(60):\n    v = [v, v]\nw = 'x' * 10000000\nf = lambda: v\n";
-    let program = protocol::failure::TaskProgram { spec: spec(SCENARIO), source: program.to_owned() };
+    let program = worker_api::failure::TaskProgram { spec: spec(SCENARIO), source: program.to_owned() };
     let nodes =
-        judge::inspect(&RepeatedRun::planned(program, protocol::failure::RunPlan::whole("visit", 1)), 5)
+        judge::inspect(&RepeatedRun::planned(program, worker_api::failure::RunPlan::whole("visit", 1)), 5)
             .expect("the program loads");
     let sizes: Vec<usize> = nodes[0].1.iter().map(|variable| variable.value.to_json().len()).collect();
     assert_eq!(

@@ -2,8 +2,8 @@
 
 use super::{COUNTER, SCENARIOS, message, run};
 use crate::common::{assert_clean, spec};
-use protocol::{INVARIANTS_FILE, PROGRAM_BYTES_MAX, join_files};
 use trace::ScenarioReport;
+use worker_api::{INVARIANTS_FILE, PROGRAM_BYTES_MAX, join_files};
 
 fn run_files(main: &str, others: &[(&str, &str)]) -> ScenarioReport {
     judge::run(&spec(SCENARIOS), &join_files(main, others.iter().copied()), "few", 1).unwrap()

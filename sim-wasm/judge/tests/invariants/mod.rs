@@ -5,9 +5,9 @@ mod files;
 mod raft;
 
 use crate::common::{assert_clean, format_diagnostics, spec};
-use protocol::failure::{FailingRun, ProgramPair, ReplayVerdict, RunPlan, TaskProgram};
-use protocol::{NodePrograms, SOLUTION_FILE, TaskSpec};
 use trace::ScenarioReport;
+use worker_api::failure::{FailingRun, ProgramPair, ReplayVerdict, RunPlan, TaskProgram};
+use worker_api::{NodePrograms, SOLUTION_FILE, TaskSpec};
 
 const SCENARIOS: &str = include_str!("scenarios.py");
 

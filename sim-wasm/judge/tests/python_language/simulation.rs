@@ -3,7 +3,7 @@
 
 use crate::common::handler::{SCENARIO, assert_passes, error_and_line, program, run};
 use crate::common::{assert_clean, format_diagnostics, spec};
-use protocol::{GivenFile, TaskSpec};
+use worker_api::{GivenFile, TaskSpec};
 
 const EMPTY_CLASS: &str = "class Empty:\n    def __len__(self):\n        return 0\n";
 

@@ -2,10 +2,10 @@
 //! what CPython 3.14 prints. `attempt(f)` returns the result of `f()`, or the name of the exception.
 
 use crate::common::{format_diagnostics, spec};
-use protocol::debug::RepeatedRun;
-use protocol::failure::{RunPlan, TaskProgram};
-use protocol::{GivenFile, Submission, TaskSpec};
 use trace::EventKind;
+use worker_api::debug::RepeatedRun;
+use worker_api::failure::{RunPlan, TaskProgram};
+use worker_api::{GivenFile, Submission, TaskSpec};
 
 /// Returns the tables whose file names contain `$NETSPLIT_SNIPPETS`, by default all.
 fn tables() -> Vec<String> {

@@ -1,7 +1,7 @@
 //! Tests what no task asks of the storage modules: scans, deletes that shrink a B-tree, and a whole file system.
 
 use crate::common::assert_no_error;
-use protocol::{NodePrograms, TaskSpec};
+use worker_api::{NodePrograms, TaskSpec};
 
 fn assert_passes(scenario: &str, module: &str) {
     let node_programs = NodePrograms::Module(module.into());

@@ -1,11 +1,11 @@
 //! Tests the hunt of a task, with edits of a small store that all pass its scenario.
 
 use judge::Hunter;
-use protocol::TaskSpec;
-use protocol::failure::{
+use trace::Value;
+use worker_api::TaskSpec;
+use worker_api::failure::{
     FailingRun, HuntRun, ProgramPair, RunPlan, SAME_AS_SOLUTION, TaskProgram, VariationRules,
 };
-use trace::Value;
 
 const STORE: &str = include_str!("store.py");
 const SEEDS: u64 = 60;

@@ -4,10 +4,10 @@ mod losses;
 mod trails;
 
 use judge::WhySession;
-use protocol::debug::{CodeLine, DebugAnswer, DebugQuery, DebugRequest, LinePhase, RepeatedRun};
-use protocol::failure::{RunPlan, TaskProgram};
-use protocol::why::{HandlerPoint, TrailEnd, ValueRoot, WhyAnswer, WhyHop, WhyQuestion, WhyTopic};
 use trace::{EventId, EventKind, FailureSubject, Outcome};
+use worker_api::debug::{CodeLine, DebugAnswer, DebugQuery, DebugRequest, LinePhase, RepeatedRun};
+use worker_api::failure::{RunPlan, TaskProgram};
+use worker_api::why::{HandlerPoint, TrailEnd, ValueRoot, WhyAnswer, WhyHop, WhyQuestion, WhyTopic};
 
 const SCENARIOS: &str = r#"
 from sim import activity, client, cluster, constant, fault, scenario, service, sleep

@@ -4,7 +4,7 @@
 //! `cluster(without=...)` or the restrictions on fault schedules.
 //!
 //! The functions that a prelude implements in Python handle their old keywords and result keys there.
-//! `tests/first_release.rs` tests the old names.
+//! `tests/workspace/release_0_1.rs` tests the old names.
 
 use super::{Export, internal_name};
 

@@ -1,7 +1,7 @@
 //! Generates `www/editor/api.json`, from which the editor takes its completions and the page its reference.
 
+use super::FORBIDDEN_IN_SCHEDULE;
 use super::{ApiEntry, ApiSection, DIRECTOR_PAGE, Export, FAULT_SCHEDULE, NODE, NODE_PAGE};
-use crate::director::FORBIDDEN_IN_SCHEDULE;
 use expect_test::expect_file;
 use trace::Value;
 

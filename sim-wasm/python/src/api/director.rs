@@ -100,3 +100,16 @@ const RESERVED_NAMES: [&str; 3] = ["is", "from", "of"];
 pub fn keyword_for_setting(setting: &str) -> String {
     if RESERVED_NAMES.contains(&setting) { format!("{setting}_") } else { setting.to_owned() }
 }
+
+/// These functions would make a fault schedule's task trivial. Most of them could break any protocol.
+pub const FORBIDDEN_IN_SCHEDULE: [&str; 9] = [
+    "net.replay",
+    "net.authenticated",
+    "net.tap",
+    "net.through",
+    "fault.byzantine",
+    "fault.honest",
+    "fault.steal",
+    "fault.leave",
+    "fault.replace",
+];

@@ -8,8 +8,8 @@ mod director;
 mod node;
 mod reference;
 
-pub use director::{DIRECTOR, DIRECTOR_PAGE, FAULT_SCHEDULE, keyword_for_setting};
-pub use node::{NODE, NODE_PAGE};
+pub use director::{DIRECTOR, DIRECTOR_PAGE, FAULT_SCHEDULE, FORBIDDEN_IN_SCHEDULE, keyword_for_setting};
+pub use node::{INVARIANTS, NODE, NODE_PAGE};
 pub use reference::reference;
 
 /// A name that a program may import.

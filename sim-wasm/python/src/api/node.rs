@@ -63,3 +63,9 @@ pub const NODE_PAGE: ApiPage = ApiPage {
     ],
     example: include_str!("node/example.py"),
 };
+
+/// The names that a file of invariants may import.
+pub const INVARIANTS: &[Export] = &[
+    Export { name: "invariant", internal_name: "_sim_invariant" },
+    Export { name: "raft_invariants", internal_name: "_sim_raft_invariants" },
+];

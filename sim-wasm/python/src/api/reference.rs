@@ -85,7 +85,7 @@ fn render_check(check: &Check, text: &mut String) {
 mod tests {
     use super::*;
     use crate::api::{Export, NODE};
-    use crate::prelude::{public_fields, public_methods};
+    use crate::syntax::public_members::{public_fields, public_methods};
     use expect_test::expect_file;
 
     #[test]
@@ -119,7 +119,7 @@ mod tests {
         }
     }
 
-    const PRELUDE: &str = include_str!("../prelude/node.py");
+    const PRELUDE: &str = include_str!("../run/prelude/node.py");
 
     #[test]
     fn prelude_members_and_entries_match() {

@@ -1,9 +1,9 @@
 //! Says what to do about an exception.
 
-use super::index::CodeSpan;
 use super::limits::TOO_MANY_EFFECTS_ADVICE;
 use super::{RaisedError, attributes, calls, missing, names};
-use crate::error::CONNECTION_ERROR;
+use crate::interpreter::error::CONNECTION_ERROR;
+use crate::syntax::index::CodeSpan;
 use monty_types::ExcType;
 use ruff_text_size::Ranged;
 

@@ -1,11 +1,11 @@
 //! Advice for an attribute or a key that a value doesn't have.
 
-use super::index::SyntaxIndex;
-use super::names::similar;
 use super::{NO_SUCH_KEY, RaisedError, missing};
 use crate::api::{self, NODE_PAGE};
-use crate::polyfill::{class_members, module_members};
-use crate::scan::{has_word, methods_of};
+use crate::load::polyfill::{class_members, module_members};
+use crate::syntax::index::SyntaxIndex;
+use crate::syntax::scan::similar;
+use crate::syntax::scan::{has_word, methods_of};
 use ruff_python_ast::{Expr, StmtClassDef};
 use ruff_text_size::Ranged;
 

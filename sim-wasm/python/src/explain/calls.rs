@@ -2,10 +2,10 @@
 //! frame of the call, so the call is searched for in the source.
 
 use super::RaisedError;
-use super::index::{CodeSpan, SyntaxIndex};
-use super::names::similar;
 use super::own_files::is_module;
 use crate::api::{DIRECTOR_PAGE, NODE, NODE_PAGE};
+use crate::syntax::index::{CodeSpan, SyntaxIndex};
+use crate::syntax::scan::similar;
 use ruff_python_ast::{Expr, ExprCall, Stmt, StmtFunctionDef};
 use ruff_text_size::Ranged;
 
@@ -182,7 +182,10 @@ fn definition_advice(error: &RaisedError<'_>, file: &SyntaxIndex<'_>, function: 
     }
     match error.spans.iter().rev().nth(1).filter(|call| call.text().starts_with(name)) {
         Some(call) => {
-            format!("Give `{name}` the parameters for this call: `{}`.", super::shorten_line(call.text()))
+            format!(
+                "Give `{name}` the parameters for this call: `{}`.",
+                crate::syntax::scan::shorten_line(call.text())
+            )
         }
         None => format!("Give `{name}` one parameter for each argument that its caller passes."),
     }

@@ -1,7 +1,7 @@
 //! Completes the advice for a `KeyError` with what the dict had at that moment.
 
-use super::names::similar;
-use crate::snapshot::SnapshotReader;
+use crate::interpreter::snapshot::SnapshotReader;
+use crate::syntax::scan::similar;
 use monty::PeekedValue;
 use trace::{Diagnostic, join_with_and};
 

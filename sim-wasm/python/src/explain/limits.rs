@@ -1,10 +1,10 @@
 //! Explains why a limit stopped a program.
 
 use super::RaisedError;
-use crate::error::PythonError;
-use crate::host::TOO_MANY_CALLS;
-use crate::node::TOO_MANY_WAKEUPS;
-use crate::resource_limits::{TOO_MANY_INSTRUCTIONS, TOO_SLOW};
+use crate::interpreter::error::PythonError;
+use crate::interpreter::host::TOO_MANY_CALLS;
+use crate::interpreter::resource_limits::TOO_MANY_WAKEUPS;
+use crate::interpreter::resource_limits::{TOO_MANY_INSTRUCTIONS, TOO_SLOW};
 use monty_types::ExcType;
 use ruff_text_size::Ranged;
 use trace::{Diagnostic, DiagnosticTopic, Origin, Severity};

@@ -1,8 +1,8 @@
 //! Formats the text of a diagnostic, without the names that only Netsplit and its interpreter use.
 
-use crate::director::demangle;
-use crate::error::PythonError;
-use crate::scan::has_word;
+use crate::interpreter::error::PythonError;
+use crate::syntax::scan::demangle;
+use crate::syntax::scan::has_word;
 use trace::DiagnosticTopic;
 
 /// Programs raise other exceptions on purpose, to give up on a request.
@@ -11,16 +11,6 @@ const PROGRAMMING_ERRORS: &str = "AssertionError AttributeError ImportError Inde
 const PARSING_ERRORS: &str = "JSONDecodeError UnicodeDecodeError ValueError";
 /// Python has no type of its own for these cases of `RuntimeError`, so the interpreter's text is the only source.
 const CHANGES_DURING_LOOPS: [&str; 2] = ["dictionary changed size", "Set changed size"];
-
-/// Trims a source line and truncates it for display.
-pub fn shorten_line(line: &str) -> String {
-    const CODE_CHARS_MAX: usize = 200;
-    let line = line.trim_start_matches('\u{FEFF}').trim();
-    match line.char_indices().nth(CODE_CHARS_MAX) {
-        None => line.to_owned(),
-        Some((end, _)) => format!("{}…", &line[..end]),
-    }
-}
 
 /// Returns the text of an exception as the author should read it.
 pub fn public_text(exception: &PythonError) -> String {

@@ -4,9 +4,9 @@
 //! resembles one that exists. A test compares this rule with the real names.
 
 use super::RaisedError;
-use super::names::similar;
-use crate::polyfill::{class_members, module_names};
-use crate::scan::has_word;
+use crate::load::polyfill::{class_members, module_names};
+use crate::syntax::scan::has_word;
+use crate::syntax::scan::similar;
 use trace::{Diagnostic, DiagnosticTopic, Severity};
 
 /// The modules of CPython 3.14 that may be missing, besides those in [`REPLACEMENTS`].

@@ -1,21 +1,14 @@
-//! Turns errors in Python into diagnostics: a message, the author's source lines, and advice.
+//! Turns exceptions into diagnostics: a message, the author's source lines, and advice.
 //!
-//! - `syntax`, `brackets` and `characters` explain a source that doesn't parse.
-//! - `warnings` finds mistakes that raise no exception.
-//! - `differences` finds the lines that work differently in CPython.
 //! - `traceback` and `calls` find the code that raised an exception.
 //! - `advice` says what to do about it, with `names`, `attributes`, `keys`, `calls`, `missing` and `own_files`.
 //! - `limits` explains why the interpreter stopped a program, and `refusals` tells its gaps from mistakes.
 //!
-//! `tests/golden/errors` lists the mistakes with their lines and messages.
+//! `tests/data/golden/errors` lists the mistakes with their lines and messages.
 
 mod advice;
 mod attributes;
-mod brackets;
 mod calls;
-mod characters;
-mod differences;
-mod index;
 mod keys;
 mod limits;
 mod message;
@@ -23,23 +16,18 @@ mod missing;
 mod names;
 mod own_files;
 mod refusals;
-mod syntax;
 mod traceback;
-mod warnings;
 
-pub use differences::{ProgramKinds, notes_on_differences};
 pub use keys::{MissedLookup, NO_SUCH_KEY};
 pub use limits::{limit_explanation, limit_topic, too_many_effects};
-pub use message::{exception_topic, format_exception, shorten_line};
+pub use message::{exception_topic, format_exception};
 pub use missing::is_missing_feature;
 pub use refusals::may_be_refusal;
-pub use syntax::syntax_error;
-pub use warnings::warnings;
 
 use crate::api::Export;
-use crate::error::PythonError;
-use crate::source::PythonScript;
-use index::{CodeSpan, SyntaxIndex};
+use crate::interpreter::error::PythonError;
+use crate::load::script::PythonScript;
+use crate::syntax::index::{CodeSpan, SyntaxIndex};
 use monty_types::ExcType;
 use trace::{Diagnostic, DiagnosticTopic, Origin, Severity};
 
@@ -69,7 +57,7 @@ impl<'a> RaisedError<'a> {
     fn in_node(exception: &PythonError, files: &'a [SyntaxIndex<'a>], spans: Vec<CodeSpan<'a>>) -> Self {
         Self {
             kind: exception.exc_type(),
-            class_name: crate::director::demangle(exception.class_name()),
+            class_name: crate::syntax::scan::demangle(exception.class_name()),
             has_own_class: exception.own_class.is_some(),
             text: message::public_text(exception),
             origin: Origin::Program,

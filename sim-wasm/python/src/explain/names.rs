@@ -1,12 +1,13 @@
 //! Advice for a name that is undefined or has no value yet.
 
 use super::RaisedError;
-use super::index::{CodeSpan, SyntaxIndex};
 use super::own_files::is_module;
 use crate::api;
-use crate::outline::{Outline, assigned_names};
-use crate::polyfill::{module_members, module_names};
-use crate::scan::has_word;
+use crate::load::polyfill::{module_members, module_names};
+use crate::syntax::index::{CodeSpan, SyntaxIndex};
+use crate::syntax::outline::{Outline, assigned_names};
+use crate::syntax::scan::has_word;
+use crate::syntax::scan::similar;
 use ruff_python_ast::Stmt;
 use ruff_text_size::Ranged;
 use trace::Origin;
@@ -17,19 +18,6 @@ const BUILTINS: &str = "True False None abs all any bool bytes dict divmod enume
 
 /// A program often has variables of these names.
 const AMBIGUOUS_MODULES: &str = "array numbers queue secrets string types warnings";
-
-/// Returns the candidate of which `word` is most likely a misspelling.
-pub fn similar<'a>(word: &str, candidates: &[&'a str]) -> Option<&'a str> {
-    let lowercase = word.to_ascii_lowercase();
-    let typos = |candidate: &str| {
-        let distance = spelling::distance(&lowercase, &candidate.to_ascii_lowercase());
-        let has_same_letters = word.len() == candidate.len()
-            && word.chars().all(|letter| word.matches(letter).count() == candidate.matches(letter).count());
-        if has_same_letters && distance == 2 { 1 } else { distance }
-    };
-    let best = candidates.iter().copied().filter(|other| *other != word).min_by_key(|other| typos(other))?;
-    (typos(best) <= (word.len().max(best.len()) + 1) / 4 && typos(best) <= 2).then_some(best)
-}
 
 pub fn undefined_name_advice(error: &RaisedError<'_>) -> Option<String> {
     let (name, span) = (error.quoted(0)?, error.span()?);

@@ -1,9 +1,9 @@
 //! Advice for errors that come from dividing a program into files.
 
 use super::RaisedError;
-use super::index::SyntaxIndex;
-use super::names::similar;
-use crate::outline::Outline;
+use crate::syntax::index::SyntaxIndex;
+use crate::syntax::outline::Outline;
+use crate::syntax::scan::similar;
 use monty_types::ExcType;
 use trace::Origin;
 
@@ -43,7 +43,7 @@ fn other_file_advice(error: &RaisedError<'_>) -> Option<String> {
     let (name, here) = (error.quoted(0)?, error.span()?.file);
     let defines = |file: &&SyntaxIndex<'_>| Outline::of(file.body).definitions.contains(name);
     let is_importable = crate::api::internal_name(error.exports, name).is_some()
-        || crate::polyfill::module_names().contains(&name);
+        || crate::load::polyfill::module_names().contains(&name);
     if is_importable || defines(&here) {
         return None;
     }

@@ -2,7 +2,7 @@
 //! so only their type, their text and their place tell.
 
 use super::{RaisedError, attributes, missing};
-use crate::scan::words_of;
+use crate::syntax::scan::words_of;
 use monty_types::ExcType;
 use ruff_text_size::Ranged;
 

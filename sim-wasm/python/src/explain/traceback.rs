@@ -1,13 +1,13 @@
 //! Maps the interpreter's traceback to the author's text, and corrects it where it names the wrong code.
 
-use super::index::{CodeSpan, SyntaxIndex};
 use super::{RaisedError, calls, limits};
-use crate::director::demangle;
-use crate::error::PythonError;
-use crate::host::TOO_MANY_CALLS;
-use crate::own_files::without_namespaces;
-use crate::resource_limits::{TOO_MANY_INSTRUCTIONS, TOO_SLOW};
-use crate::source::PythonScript;
+use crate::interpreter::error::PythonError;
+use crate::interpreter::host::TOO_MANY_CALLS;
+use crate::interpreter::resource_limits::{TOO_MANY_INSTRUCTIONS, TOO_SLOW};
+use crate::load::own_files::without_namespaces;
+use crate::load::script::PythonScript;
+use crate::syntax::index::{CodeSpan, SyntaxIndex};
+use crate::syntax::scan::demangle;
 use monty_types::{ExcType, StackFrame};
 use ruff_python_ast::ExprName;
 use ruff_text_size::{Ranged, TextLen, TextRange};

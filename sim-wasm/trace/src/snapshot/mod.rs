@@ -176,11 +176,6 @@ impl<'a> SnapshotValue<'a> {
     }
 
     #[must_use]
-    pub fn to_snapshot(self) -> Snapshot {
-        Snapshot(self.0.to_vec())
-    }
-
-    #[must_use]
     pub const fn byte_count(self) -> usize {
         self.0.len()
     }

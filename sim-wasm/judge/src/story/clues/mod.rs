@@ -10,7 +10,7 @@ mod values;
 use super::failure::StoryFailure;
 use super::steps::SteppedRun;
 use super::value::ValueLife;
-use crate::uncaught::first_programming_error;
+use crate::verdict::uncaught::first_programming_error;
 
 type ClueFinder = fn(&ClueFacts<'_>) -> Option<StoryCause>;
 

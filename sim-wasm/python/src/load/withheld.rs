@@ -1,0 +1,37 @@
+//! Finds where a source uses a function that its task withholds, by an import or by an internal name.
+
+use crate::api::aliases::{canonical_name, contains_name};
+use crate::api::{NODE, internal_name};
+use crate::load::script::PythonScript;
+use ruff_python_ast::token::TokenKind;
+use ruff_python_parser::Mode;
+use ruff_python_parser::lexer::lex;
+
+/// Returns a withheld name that the file uses, and the line of that use.
+pub fn find_use<'a>(file: &'a PythonScript, withheld: &'a [String]) -> Option<(&'a str, u32)> {
+    if let Some((name, line)) = file.imports.iter().find(|(name, _)| contains_name(withheld, name)) {
+        return Some((name, *line));
+    }
+    withheld.iter().find_map(|name| {
+        let offset = find_identifier(&file.original, internal_name(NODE, canonical_name(name))?)?;
+        Some((name.as_str(), file.source().position(offset).0))
+    })
+}
+
+/// Returns the byte offset of an identifier outside of comments and strings.
+fn find_identifier(source: &str, identifier: &str) -> Option<usize> {
+    // This runs for every node, and hardly any source needs the lexer.
+    if !source.contains(identifier) {
+        return None;
+    }
+    let mut lexer = lex(source, Mode::Module);
+    loop {
+        match lexer.next_token() {
+            TokenKind::EndOfFile => return None,
+            TokenKind::Name if &source[lexer.current_range()] == identifier => {
+                return Some(lexer.current_range().start().to_usize());
+            }
+            _ => {}
+        }
+    }
+}

@@ -1,0 +1,17 @@
+//! The tests that need several crates or the whole repository.
+
+#![cfg(test)]
+
+mod advice;
+mod architecture;
+mod canary;
+mod failures;
+mod live;
+mod module_layers;
+mod release_0_1;
+mod swapping;
+
+fn built_in_task(id: &str) -> tracks::Task {
+    let track = netsplit::course::built_in_course().scan_track(id.split('/').next().unwrap());
+    netsplit::course::tasks(&track).find(|task| task.id == id).unwrap().clone()
+}
