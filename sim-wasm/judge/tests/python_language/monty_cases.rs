@@ -77,5 +77,5 @@ fn the_patched_interpreter_passes_the_published_cases() {
 
 #[test]
 fn each_patch_passes_its_cases() {
-    assert_cases_pass(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../monty/cases"), 12);
+    assert_cases_pass(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../monty/cases"), 16);
 }

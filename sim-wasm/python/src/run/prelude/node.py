@@ -22,7 +22,7 @@ _sim_tuple, _sim_bytes, _sim_builtin_hash = tuple, bytes, hash
 _sim_missing = ["missing"]
 
 # The interpreter has no `callable`, so these types are rejected as handlers by name.
-_sim_uncallable_types = ("NoneType", "bool", "int", "float", "str", "bytes", "list", "tuple", "dict", "set", "coroutine", "type")
+_sim_uncallable_types = {"NoneType", "bool", "int", "float", "str", "bytes", "list", "tuple", "dict", "set", "coroutine", "type"}
 
 
 def _sim_check_handler(handler, usage):
