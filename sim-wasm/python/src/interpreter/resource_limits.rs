@@ -30,7 +30,7 @@ pub const TOO_SLOW: &str = "wall time limit exceeded";
 const MEMORY_MAX: usize = 256 * 1024 * 1024;
 
 /// Bounds the depth of calls and of nested data. Comparing or printing such data uses native stack, and a web worker
-/// has little of it. The interpreter has a fixed limit of 12 for the calls that it makes itself, such as `__eq__`.
+/// has little of it. The interpreter has a fixed limit of 100 for the calls that it makes itself, such as `__eq__`.
 const RECURSION_MAX: usize = 200;
 
 static OTHER_MEMORY: AtomicUsize = AtomicUsize::new(0);
