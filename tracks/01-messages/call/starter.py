@@ -1,31 +1,33 @@
-async def call(dest, body, timeout):
-    """Send a request to `dest`, wait for its response, and return the response's body.
-
-    - Send a copy of `body` with a `msg_id` that this node has never used, not even before a restart.
-      If `body` already has a `msg_id`, the new one replaces it.
-    - Return the response's body, even if its type is "error".
-    - Raise TimeoutError if no response arrives within `timeout` ms.
-    - When the call is over, its entry in `open_calls` is gone.
-    """
-    send(dest, {**body, "msg_id": 1})
-    return None  # The response hasn't arrived yet.
-
-
 @node.on_reply
 def settle(msg):
-    """Give a response's body to the call that waits for it. Ignore the response if no call does.
+    """Give a response's body to the call that waits for it, if any."""
+    # Step 1: look up msg["body"]["in_reply_to"] in open_calls.
+    # If there is a mailbox, put the body into it.
 
-    This handler gets every message with an `in_reply_to`, which is the `msg_id` of the request.
+
+async def call(dest, body, timeout):
+    """Send a request to `dest`, and return the response's body.
+
+    Raise TimeoutError if no response arrives within `timeout` ms.
     """
+    # The ID is random, because a counter would repeat after a restart.
+    msg_id = random.randint(1, 10**15)
+    box = mailbox()
+    open_calls[msg_id] = box
+    send(dest, {**body, "msg_id": msg_id})  # a copy with the new ID
+    try:
+        # Step 2: wait for the response in `box`, and return it.
+        return None
+    finally:
+        # This runs after a return, and also after a TimeoutError.
+        open_calls.pop(msg_id, None)
 
 
 @node.on("relay")
 async def relay(msg):
-    """Forward a client's request: {"type": "relay", "to": "n3", "ask": {...}, "timeout": 200}.
-
-    Reply {"type": "relay_ok", "answer": <the response's body>},
-    or {"type": "error", "code": 0} after a timeout.
-    """
+    """Send a client's request on to another shop, and reply once."""
     request = msg["body"]
-    answer = await call(request["to"], request["ask"], request["timeout"])
+    shop, ask = request["to"], request["ask"]
+    # Step 3: after a TimeoutError, reply {"type": "error", "code": 0}.
+    answer = await call(shop, ask, request["timeout"])
     reply(msg, {"type": "relay_ok", "answer": answer})
