@@ -1,5 +1,5 @@
 def append_request(peer: str) -> dict:
-    """Return a request with the next entries that `peer` seems to lack."""
+    """Return a request with the entries that `peer` seems to lack."""
     return {
         "type": "append_entries",
         "term": current_term,

@@ -4,5 +4,5 @@ def apply(amount: int) -> int | None:
 
 
 def apply_committed() -> None:
-    """Every committed entry runs once, and its client gets the result."""
+    """Run each committed entry once. Its client gets the result."""
     global last_applied

@@ -1,5 +1,5 @@
 def vote_request() -> dict:
-    """Return a request that describes this candidate's last log entry."""
+    """Return a request that describes this candidate's last entry."""
     return {
         "type": "request_vote",
         "term": current_term,
@@ -11,5 +11,5 @@ def vote_request() -> dict:
 
 
 def up_to_date(request: dict) -> bool:
-    """Whether the candidate's log is at least as up to date as this one."""
+    """Whether the candidate is at least as up to date as this node."""
     return True

@@ -1,5 +1,5 @@
 def on_elected() -> None:
-    """Prepare this term, so that the inherited entries get committed."""
+    """Prepare this term, so that inherited entries get committed."""
     for peer in node.peers:
         next_index.setdefault(peer, 1)
         match_index.setdefault(peer, 0)

@@ -1,19 +1,27 @@
 def store_entries(first: int, entries: list[dict]) -> None:
-    """Store entries from index `first` on. Only a conflict removes any."""
+    """Store the entries from index `first` on."""
     for index, entry in enumerate(entries, first):
+        # Step 1: also handle a conflict at this index.
         if index > last_index():
             log.append(entry)
 
 
-def find_conflict(request: dict) -> int:
-    """Return the index at which the leader should continue."""
-    return request["prev_log_index"]
-
-
 def update_progress(peer: str, response: dict) -> None:
-    """Update both indexes of `peer`. The response may be outdated."""
+    """Update both indexes of `peer`."""
+    # Step 2: an outdated response must not undo a newer one.
     if response["success"]:
         match_index[peer] = response["match"]
-        next_index[peer] = response["match"] + 1
+        next_index[peer] = match_index[peer] + 1
     else:
-        next_index[peer] = max(1, next_index[peer] - 1)
+        next_index[peer] = response["conflict_index"]
+
+
+def find_conflict(request: dict) -> int:
+    """Return where the leader should continue. This one is finished."""
+    index = request["prev_log_index"]
+    if index > last_index():
+        return last_index() + 1
+    # Skipping a whole term saves one request per entry.
+    while index > 1 and term_at(index - 1) == term_at(index):
+        index -= 1
+    return index

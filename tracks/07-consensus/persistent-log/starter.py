@@ -1,5 +1,5 @@
 async def save_entries(first: int) -> None:
-    """Make the entries from index `first` on survive a power failure."""
+    """Make the entries from index `first` on survive a crash."""
 
 
 def load_entries(records: list[dict]) -> None:
