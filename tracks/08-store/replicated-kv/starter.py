@@ -1,10 +1,10 @@
 async def serve(command: dict) -> dict:
-    """Return the response that a single machine would give, or an error."""
+    """Return the response of a single machine, or an error."""
     return execute(command)
 
 
 def execute(command: dict) -> dict:
-    """Run a read, write, append or cas on `store`. Return the response."""
+    """Run read, write, append or cas on `store`. Return a response."""
     kind, key = command["type"], command["key"]
     if kind == "write":
         store[key] = command["value"]
