@@ -3,14 +3,17 @@
 
 // The interpreter limits a handler's wall time, and reads this clock many times per second. After a long gap between two
 // readings, the computer has probably slept. So one gap counts for less than that limit.
+// The page ends a worker that computes in silence for a minute. So a much longer gap was certainly sleep, and counts nothing.
 {
   const GAP_MS_MAX = 10_000;
+  const SLEEP_MS_MIN = 300_000;
   const realNow = performance.now.bind(performance);
   let readAtMs = 0;
   let awakeMs = 0;
   performance.now = () => {
     const nowMs = realNow();
-    awakeMs += Math.min(nowMs - readAtMs, GAP_MS_MAX);
+    const gapMs = nowMs - readAtMs;
+    if (gapMs < SLEEP_MS_MIN) awakeMs += Math.min(gapMs, GAP_MS_MAX);
     readAtMs = nowMs;
     return awakeMs;
   };
