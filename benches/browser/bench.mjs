@@ -43,7 +43,8 @@ async function filesOfFirstVisit(page, open) {
   await withoutOfflineCopy(page.context());
   page.on("request", (request) => files.add(new URL(request.url()).pathname.slice(1) || "index.html"));
   await open("#/");
-  await page.locator("[data-test=start]").click();
+  await page.locator("[data-test=start]").waitFor();
+  await open("#/01-messages/echo");
   await page.locator("[data-test=editor][data-state=ready]").waitFor();
   return files;
 }

@@ -8,6 +8,7 @@ mod engine;
 mod histories;
 mod hunt;
 mod modules;
+mod openings;
 mod peers;
 mod programs;
 mod python;
@@ -58,6 +59,7 @@ enum BenchmarkName {
     HuntPrograms,
     Stories,
     Why,
+    Openings,
     Unseen,
     UnseenAlarms,
 }
@@ -74,6 +76,7 @@ impl BenchmarkName {
                 | Self::HuntPrograms
                 | Self::Stories
                 | Self::Why
+                | Self::Openings
                 | Self::Unseen
                 | Self::UnseenAlarms
         )
@@ -87,6 +90,7 @@ impl BenchmarkName {
             Self::Search => search::row().map(|row| vec![row]),
             Self::Histories => histories::rows(),
             Self::Why => why::rows(),
+            Self::Openings => openings::rows(),
             Self::Unseen => unseen::bug_rows(),
             Self::UnseenAlarms => unseen::false_alarm_row().map(|row| vec![row]),
             Self::Peers => peers::rows(),

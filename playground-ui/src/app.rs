@@ -5,7 +5,7 @@ use crate::hooks::{Theme, use_restart_after_removal, use_theme_root, use_unload_
 use crate::pages::task::BackgroundHunts;
 use crate::pages::{
     AppPart, AssignmentPage, CasesPage, CoursePage, DemoPage, DemosPage, FinishedRunPage, GlossaryPage, Home,
-    Lazy, NotFound, ProjectsPage, TaskOrRunPage, TrackPage, lazy,
+    Lazy, NotFound, PathDemo, ProjectsPage, TaskOrRunPage, TrackPage, lazy,
 };
 use crate::route::{CurrentFragment, Route};
 use crate::services::AppServices;
@@ -105,8 +105,9 @@ fn site_page(route: Route) -> Html {
 
 fn routed_page(route: Route) -> Html {
     match route {
-        Route::Demo { .. } | Route::SharedDemo => player_page(route),
         _ if view::is_player() => player_page(route),
+        Route::SharedDemo => player_page(route),
+        Route::Demo { slug } => html! { <PathDemo key={slug.clone()} slug={slug.clone()} /> },
         Route::Home => html! { <Home key="home" /> },
         Route::Course => html! { <CoursePage key="course" /> },
         Route::Projects => html! { <ProjectsPage key="projects" /> },

@@ -72,6 +72,7 @@ pub struct EditorConfig<'a> {
     pub read_only: bool,
     /// The text is the settings of a demo, and not Python.
     pub is_toml: bool,
+    pub is_invariants: bool,
     pub dark: bool,
     /// The accessible name, for screen readers.
     pub label: &'a str,

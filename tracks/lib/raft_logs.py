@@ -107,7 +107,7 @@ async def judge_logs(name: str, raft: Raft, within: int = REPAIR_MS) -> None:
         for i in [i for i, entry in enumerate(expected) if log[i:i + 1] != [entry]][:1]:
             found = log[i] if i < len(log) else "no entry"
             reason = f"At {now():,.0f} ms, {follower} still has {found} at index {i + 1}, "
-            check(name, False, reason + f"where {leader} has {expected[i]}.", trace.messages(dest=follower)[-1:])
+            check(name, False, reason + f"where {leader} has {expected[i]}.", [*trace.messages(dest=follower)[-1:], latest_event()])
     check(name, raft.leader() is not None, f"All nodes are connected, but have no leader at {now():,.0f} ms.")
 
 

@@ -4,6 +4,7 @@ use crate::case::{CaseCard, CaseTexts};
 use crate::demo::DemoCard;
 use crate::earlier::EarlierTask;
 use crate::figure::LessonFigure;
+use crate::path::LearningPath;
 use crate::poster::Poster;
 use crate::project::{Project, ProjectCard};
 use crate::signature::FailureSignature;
@@ -12,7 +13,7 @@ use serde::{Deserialize, Serialize};
 use worker_api::failure::{ProgramPair, TaskProgram, VariationRules};
 use worker_api::{GivenFile, NodePrograms, SOLUTION_FILE, Submission, TaskKind, TaskSpec};
 
-/// All tracks, as the home page lists them.
+/// All tracks, as the page of the course lists them.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct Course {
     /// The tracks in course order.
@@ -20,19 +21,6 @@ pub struct Course {
     /// The short path comes first.
     pub paths: Vec<LearningPath>,
     pub demos: Vec<DemoCard>,
-}
-
-/// A selection of tasks that leads to one goal.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct LearningPath {
-    /// The name of its file in `paths/`. It is empty for the short path.
-    #[serde(default)]
-    pub slug: String,
-    pub title: String,
-    pub summary: String,
-    /// The IDs of the tasks, projects and stages, in the order of learning.
-    pub tasks: Vec<String>,
 }
 
 /// A track without its tasks' texts.
@@ -159,6 +147,8 @@ pub struct Task {
     pub given: Vec<GivenFile>,
     /// The tasks whose solutions are part of `given`, in course order. Only a scan of the whole course finds them.
     pub earlier: Vec<EarlierTask>,
+    /// The learner's solutions of those tasks run in place of ours, unless the learner has chosen otherwise.
+    pub prefers_earlier_code: bool,
     pub submission: Submission,
     /// The modules that implement the task's protocol. Each can run on all nodes or on every second one.
     pub modules: Vec<String>,
@@ -222,13 +212,22 @@ impl Mistake {
 }
 
 impl Task {
-    /// Returns the lesson without the fold-out that lists the steps of the solution.
+    /// Returns the steps of the solution. They are a fold-out in the lesson's file, and the last hint in the page.
+    #[must_use]
+    pub fn recipe(&self) -> Option<&str> {
+        self.split_at_recipe().map(|[_, recipe, _]| recipe)
+    }
+
     #[must_use]
     pub fn lesson_without_recipe(&self) -> String {
-        let parts = self.lesson.split_once("<details><summary>Stuck? Show the steps</summary>");
-        let without =
-            parts.and_then(|(before, rest)| Some(before.to_owned() + rest.split_once("</details>")?.1));
-        without.unwrap_or_else(|| self.lesson.clone())
+        self.split_at_recipe()
+            .map_or_else(|| self.lesson.clone(), |[before, _, after]| [before, after].concat())
+    }
+
+    fn split_at_recipe(&self) -> Option<[&str; 3]> {
+        let (before, rest) = self.lesson.split_once("<details><summary>Stuck? Show the steps</summary>")?;
+        let (recipe, after) = rest.split_once("</details>")?;
+        Some([before, recipe, after])
     }
 
     /// Returns the parts of the task that the judge needs.

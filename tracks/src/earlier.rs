@@ -8,7 +8,7 @@ use crate::source;
 use serde::{Deserialize, Serialize};
 #[cfg(not(target_arch = "wasm32"))]
 use std::collections::BTreeMap;
-use worker_api::{GivenFile, split_files};
+use worker_api::{GivenFile, INVARIANTS_FILE, split_files};
 
 /// The given file that holds a learner's own solutions. It loads after ours, so its functions replace them.
 pub const EARLIER_FILE: &str = "your_earlier_code.py";
@@ -83,9 +83,15 @@ impl Task {
     }
 
     /// Returns `None` unless the program is one file that defines the earlier task's functions. It keeps the learner's
-    /// helpers and variables, and leaves out what has changed since, and what the given code runs itself.
+    /// helpers and variables, and leaves out the invariants, what has changed since, and what the given code runs itself.
     #[must_use]
     pub fn earlier_solution(&self, earlier: &EarlierTask, mut program: String) -> Option<EarlierSolution> {
+        if let [main, other] = split_files(&program)[..]
+            && other.path == INVARIANTS_FILE
+            && !source::imported_files(main.text).iter().any(|file| file == INVARIANTS_FILE)
+        {
+            program.truncate(main.text.len());
+        }
         source::take_docstring(&mut program);
         let defined = source::functions(&program);
         if split_files(&program).len() > 1 || earlier.functions.iter().any(|name| !defined.contains(&&**name))

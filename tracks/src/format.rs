@@ -60,6 +60,8 @@ pub struct TaskFile {
     pub badges: Vec<String>,
     pub opens: Option<String>,
     #[serde(default)]
+    pub prefers_earlier_code: bool,
+    #[serde(default)]
     pub untested: Vec<crate::FaultClass>,
     pub picture: Option<String>,
     #[serde(default)]

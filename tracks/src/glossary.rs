@@ -24,6 +24,9 @@ pub struct GlossaryTerm {
     /// If there are any, the name has this meaning only in these tracks and tasks.
     #[serde(default)]
     pub only_in: Vec<String>,
+    /// The name is also an everyday word, such as "run", so no lesson marks it.
+    #[serde(default)]
+    pub unmarked: bool,
 }
 
 /// The forms of the terms that one lesson can use, sorted by their first letter and then by priority.
@@ -47,7 +50,7 @@ impl<'a> TermFinder<'a> {
                 term.only_in.iter().filter(|scope| *scope == task || task.split('/').next() == Some(scope));
             scopes.map(String::len).max().or(term.only_in.is_empty().then_some(0))
         };
-        let terms = glossary.terms.iter().filter(|term| scope(term).is_some());
+        let terms = glossary.terms.iter().filter(|term| !term.unmarked && scope(term).is_some());
         let mut forms: Vec<_> = terms
             .flat_map(|term| term.also.iter().chain([&term.name]).map(move |form| (form.as_str(), term)))
             .collect();

@@ -15,6 +15,7 @@ pub mod glossary;
 pub mod manual;
 mod number_ranges;
 mod pack;
+mod path;
 mod poster;
 mod program_name;
 mod project;
@@ -46,9 +47,7 @@ mod site;
 pub use case::{
     BUG_ROUND_PREFIX, BUG_ROUNDS, CaseCard, CaseTexts, INCIDENTS, REPRODUCE_SUFFIX, is_lesson_track,
 };
-pub use course::{
-    Category, Citation, Course, InterviewQuestion, LearningPath, Mistake, Task, TaskCard, Track, TrackCard,
-};
+pub use course::{Category, Citation, Course, InterviewQuestion, Mistake, Task, TaskCard, Track, TrackCard};
 pub use earlier::{EARLIER_FILE, EarlierSolution, EarlierTask};
 #[cfg(not(target_arch = "wasm32"))]
 pub use error::{AuthorError, LintRule};
@@ -63,6 +62,7 @@ pub use format::Replacement;
 #[cfg(not(target_arch = "wasm32"))]
 pub use lint::{ACTIVITY, HINT_COUNT, LESSON_WORDS_MAX, MISTAKES_MIN, PLACEHOLDER, is_slug, is_track_slug};
 pub use pack::{INDEX_NAME, PACKS_FOLDER, PackError, decode, encode, pack_name};
+pub use path::{DEMO_MINUTES, LearningPath, PathNotes};
 pub use poster::{POSTER_FILE, Poster};
 pub use program_name::{MistakePrograms, ProgramName, mistakes_pack_name};
 pub use project::{PROJECTS, Project, ProjectCard, ProjectSession, Stage, split_stage, stage_id};

@@ -19,6 +19,8 @@ function load(page) {
 }
 
 const apis = Object.fromEntries(Object.entries(pages).map(([submission, page]) => [submission, load(page)]));
+// A node can't import these names, but its author looks them up in the same reference.
+apis.node.sections.push(...apis.invariants.sections);
 
-/** `submission` is "node" or "fault-schedule". */
+/** `submission` is "node", "fault-schedule" or "invariants". */
 export const apiFor = (submission) => apis[submission];

@@ -10,7 +10,7 @@ import { wrapping } from "./wrapping.js";
 
 const SIDE_BY_SIDE_PX_MIN = 700;
 const OWN = "Your program";
-const REFERENCE = "Reference solution";
+const REFERENCE = "Our solution";
 
 // Both programs may be right, so the colours are not those of a failure and a pass.
 const colours = EditorView.theme({

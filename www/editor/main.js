@@ -91,7 +91,7 @@ const writable = [history(), signatureHelp, checking, tools(formatCommand)];
 
 const forPython = (options) => [
   options.readOnly ? readOnly(options) : writable,
-  projectFacet.of(new Project({ ...options, ownText })),
+  projectFacet.of(new Project({ ...options, ownText, texts })),
   navigation(options.onEvent),
   keyBindings(options.onEvent),
   codeFolding(),

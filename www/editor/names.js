@@ -3,6 +3,7 @@
 import { closeCompletion, ifNotIn, insertCompletionText, pickedCompletion, selectedCompletion, snippet } from "@codemirror/autocomplete";
 import { globalCompletion, pythonLanguage } from "@codemirror/lang-python";
 import { card } from "./describe.js";
+import { invariantsStart } from "./invariants.js";
 import { pathBefore, projectFacet, treeOf } from "./project.js";
 
 const NAME = /^[\p{L}\d_]*$/u;
@@ -14,9 +15,11 @@ const KEYWORDS = "and assert async await break continue del elif else except fin
   .split(" ")
   .map((label) => ({ label }));
 
-/** Returns the change that imports a name from `sim`. */
-export function importChange(state, name) {
-  const statements = treeOf(state).topNode.getChildren("Statement");
+/** Returns the change that imports a name from `sim` for the code at `position`. */
+export function importChange(state, name, position = 0) {
+  const marker = invariantsStart(state.doc.toString());
+  const start = position > marker ? state.doc.lineAt(marker).to + 1 : 0;
+  const statements = treeOf(state).topNode.getChildren("Statement").filter(({ from }) => from > marker === position > marker);
   const textOf = ({ from, to }) => state.sliceDoc(from, to);
   const existing = statements.find((node) => /^from sim import [\w, ]*\w$/.test(textOf(node)));
   if (existing) return { from: existing.to, insert: `, ${name}` };
@@ -24,7 +27,7 @@ export function importChange(state, name) {
   const end = statements.findIndex((node, index) => !isHead(node, index));
   const last = (end < 0 ? statements : statements.slice(0, end)).at(-1);
   const line = `from sim import ${name}`;
-  return last ? { from: state.doc.lineAt(last.to).to, insert: `\n${line}` } : { from: 0, insert: `${line}\n\n` };
+  return last ? { from: state.doc.lineAt(last.to).to, insert: `\n${line}` } : { from: start, insert: `${line}\n\n` };
 }
 
 // A function of `sim` comes with a placeholder for each required parameter, and with `await` if it needs that.
@@ -40,7 +43,7 @@ const applySim = (definition, needsImport) => (view, completion, from, to) => {
   const text = template(definition, view.state.sliceDoc(line.from, from), view.state.sliceDoc(to, line.to));
   if (text.includes("${")) snippet(text)(view, completion, from, to);
   else view.dispatch({ ...insertCompletionText(view.state, text, from, to), annotations: pickedCompletion.of(completion) });
-  if (needsImport) view.dispatch({ changes: importChange(view.state, definition.name), userEvent: "input.complete" });
+  if (needsImport) view.dispatch({ changes: importChange(view.state, definition.name, from), userEvent: "input.complete" });
 };
 
 function option(project, label, definition, { needsImport = false, isPlain = false } = {}) {
@@ -59,11 +62,11 @@ function option(project, label, definition, { needsImport = false, isPlain = fal
 function options(project, { state, pos }, path, from) {
   const optionsOf = (entries, settings) => [...entries].map(([label, definition]) => option(project, label, definition, settings));
   const before = state.sliceDoc(state.doc.lineAt(pos).from, pos);
-  if (SIM_IMPORT.test(before)) return optionsOf(project.api.exports, { isPlain: true });
+  if (SIM_IMPORT.test(before)) return optionsOf(project.exportsAt(state, pos), { isPlain: true });
   const names = project.namesAt(state, pos);
   if (path.length > 1) return optionsOf(project.membersOf(project.resolve(path.slice(0, -1), names), names));
   const others = [...names].filter(([, definition]) => definition.file !== null || definition.from !== from);
-  const missing = [...project.api.exports].filter(([name]) => !names.has(name));
+  const missing = [...project.exportsAt(state, pos)].filter(([name]) => !names.has(name));
   return [...optionsOf(others), ...optionsOf(missing, { needsImport: true }), ...KEYWORDS];
 }
 

@@ -100,8 +100,8 @@ function unknownName(state, project, given, { from, to }) {
   }
   // Python doesn't evaluate annotations, and Ruff doesn't see a `*` import in the given code.
   if (given.has("*") || isInside(state, from, "TypeDef")) return undefined;
-  if (project.api.exports.has(name)) {
-    const actions = [action("Add the import", (now) => importChange(now, name))];
+  if (project.exportsAt(state, from).has(name)) {
+    const actions = [action("Add the import", (now) => importChange(now, name, from))];
     return { message: `\`${name}\` isn't imported yet. Add \`from sim import ${name}\` at the top.`, actions };
   }
   const meant = OTHER_LANGUAGES.get(name) ?? nearest(name, [...project.namesAt(state, to).keys()]);

@@ -6,6 +6,7 @@ import { ensureSyntaxTree } from "@codemirror/language";
 import { Facet } from "@codemirror/state";
 import { apiFor } from "./api.js";
 import { definitionsIn, isScope } from "./definitions.js";
+import { copiedNode, invariantsStart } from "./invariants.js";
 
 // This ends the search in classes that inherit from each other in a circle.
 const BASES_DEPTH_MAX = 8;
@@ -23,11 +24,28 @@ export class Project {
   #sources;
   #ownSource = parse("", null);
 
-  /** `file` is the index of the given file that the editor shows, or null. `ownText` returns the learner's program. */
-  constructor({ given = [], submission = "node", file = null, ownText }) {
+  /**
+   * `file` is the index of the given file that the editor shows, or null. `ownText` returns the learner's program, and
+   * `texts` all of its files.
+   */
+  constructor({ given = [], submission = "node", file = null, isInvariants = false, ownText, texts }) {
     // Given code always runs on the nodes, so a fault schedule sees none of its names.
     const kind = file === null ? submission : "node";
-    Object.assign(this, { given: kind === "node" ? given : [], api: apiFor(kind), file, ownText });
+    Object.assign(this, { given: kind === "node" ? given : [], api: apiFor(kind), file, isInvariants, ownText, texts });
+  }
+
+  #isInInvariants(state, position) {
+    return this.isInvariants || (this.file === null && position > invariantsStart(this.#own(state).text));
+  }
+
+  /** Returns the names that code at `position` can import from `sim`. */
+  exportsAt(state, position) {
+    return (this.#isInInvariants(state, position) ? apiFor("invariants") : this.api).exports;
+  }
+
+  #namesOfNodes({ text }) {
+    const files = this.isInvariants ? this.texts().filter((other) => other !== text) : [text.slice(0, invariantsStart(text))];
+    return [...this.givenNames, ...files.flatMap((file) => this.#topLevel(parse(file, null)))];
   }
 
   // Given files are parsed at the first question, so that they don't delay the editor's start.
@@ -45,7 +63,7 @@ export class Project {
   #imported(definition) {
     if (definition.module !== "sim") return [[definition.name, definition]];
     if (definition.name === "*") return [...this.api.exports];
-    return [[definition.name, this.api.exports.get(definition.original) ?? definition]];
+    return [[definition.name, this.api.exports.get(definition.original) ?? apiFor("invariants").exports.get(definition.original) ?? definition]];
   }
 
   #namesIn(source, scope) {
@@ -70,13 +88,16 @@ export class Project {
       // A method doesn't see the names of its class.
       if (isScope(node) && (node.name !== "ClassDefinition" || scopes.length === 0)) scopes.unshift(node);
     }
-    return new Map([...this.givenNames, ...this.#topLevel(own), ...scopes.flatMap((scope) => this.#namesIn(source, scope))]);
+    const names = new Map([...this.givenNames, ...this.#topLevel(own), ...scopes.flatMap((scope) => this.#namesIn(source, scope))]);
+    if (names.has("node") && this.#isInInvariants(state, position)) names.set("node", copiedNode(names.get("node"), this.#namesOfNodes(own)));
+    return names;
   }
 
   /** Returns what can follow a dot after `definition`, by name. */
   membersOf(definition, names, depth = 0) {
     if (!definition || depth > BASES_DEPTH_MAX) return new Map();
     const { kind, name, type, module, original, parameters } = definition;
+    if (definition.fields) return byName(definition.fields);
     if (kind === "sim") return parameters || definition.owner ? new Map() : this.api.membersOf(name);
     if (kind === "import") return !module && original === "sim" ? this.api.exports : new Map();
     if (kind === "class") {

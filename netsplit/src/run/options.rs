@@ -15,7 +15,7 @@ Examples:
   netsplit run projects/broadcast --stage 2       run the first two stages of a project
   netsplit run projects/broadcast node.wasm       run a program in Go, Rust or C
   netsplit run projects/counter --hunt            run, and then hunt for a rare failure
-  netsplit run flood mine.py --mix solution       run the reference solution on every second node
+  netsplit run flood mine.py --mix solution       run our solution on every second node
   netsplit run persistent-vote mine.py --story    shrink the first failure, and tell it step by step
   netsplit run call mine.py --scenario slow_network --record run.json
   netsplit run call fixed.py --replay run.json";

@@ -84,12 +84,7 @@ fn format_story(story: &Story, check: &str, source: &str, file: &ProgramPaths) -
         let untold = step.gap_before.count;
         let is_marked = story.suspect == Some(index);
         lines.extend((untold > 0).then(|| indented(&format!("({untold} more)"))));
-        lines.push(format!(
-            "{} {:>10}  {}",
-            if is_marked { '*' } else { ' ' },
-            step.at.to_string(),
-            step.text
-        ));
+        lines.push(format!("{} {:>10}  {}", if is_marked { '*' } else { ' ' }, step.at.label(), step.text));
         lines.extend(step.note.as_deref().map(indented));
         lines.extend(is_marked.then(|| indented(&format!("The likely cause: {}", story.cause))));
         if is_marked && !step.lines.is_empty() {

@@ -7,17 +7,49 @@ fn tasks() -> impl Iterator<Item = &'static Task> {
     netsplit::course::tasks(&COURSE)
 }
 
-#[test]
-fn each_further_path_takes_8_to_12_hours_and_ends_in_a_project() {
-    let minutes = |id: &String| {
+fn minutes(ids: &[String]) -> usize {
+    let of_task = |id: &String| {
+        if id.starts_with("demo/") {
+            return usize::from(tracks::DEMO_MINUTES);
+        }
         let (id, stage) = split_stage(id);
         let task = tasks().find(|task| task.id == id).unwrap();
         assert!(!task.card.is_elective, "{id}");
         usize::from(task.card.minutes) / stage.map_or(1, |_| task.stages().len())
     };
+    ids.iter().map(of_task).sum()
+}
+
+#[test]
+fn each_chapter_of_the_short_path_takes_about_an_hour_and_names_its_result() {
+    let path = &COURSE.paths[0];
+    for chapter in path.chapters() {
+        assert!((45..=80).contains(&minutes(chapter)), "{chapter:?} takes {} minutes", minutes(chapter));
+        assert!(!path.notes[chapter.last().unwrap()].after.is_empty(), "{chapter:?}");
+    }
+}
+
+#[test]
+fn the_starters_of_the_short_path_fit_the_72_columns_of_the_editor() {
+    for task in tasks().filter(|task| COURSE.paths[0].tasks.contains(&task.id)) {
+        assert_eq!(task.starter.lines().find(|line| line.chars().count() > 72), None, "{}", task.id);
+    }
+}
+
+#[test]
+fn each_path_has_a_demo_an_incident_and_a_project() {
+    for path in &COURSE.paths {
+        for kind in ["demo", tracks::INCIDENTS, PROJECTS] {
+            assert!(path.tasks.iter().any(|id| id.starts_with(kind)), "{} lacks {kind}", path.title);
+        }
+    }
+}
+
+#[test]
+fn each_further_path_takes_8_to_12_hours_and_ends_in_a_project() {
     assert_eq!(COURSE.paths.len(), 4);
     for path in &COURSE.paths[1..] {
-        let total: usize = path.tasks.iter().map(minutes).sum();
+        let total = minutes(&path.tasks);
         assert!((8 * 60..=12 * 60).contains(&total), "{} takes {total} minutes", path.slug);
         assert!(path.tasks.last().unwrap().starts_with(PROJECTS), "{}", path.slug);
     }

@@ -34,13 +34,29 @@ fn our_own_solutions_of_the_earlier_tasks_leave_every_run_as_it_is() {
 }
 
 #[test]
-fn the_short_path_has_the_tasks_that_its_later_ones_build_on() {
+fn the_short_path_has_the_tasks_that_its_later_ones_build_on_except_snapshots() {
     let path = &COURSE.paths[0].tasks;
     let tasks = tasks();
-    let needed: Vec<&String> =
-        path.iter().flat_map(|id| &find(&tasks, id).earlier).map(|earlier| &earlier.id).collect();
-    let missing: Vec<_> = needed.iter().filter(|id| !path.contains(id)).collect();
-    assert!(!needed.is_empty() && missing.is_empty(), "{missing:?}");
+    let needed = tasks.iter().filter(|task| path.contains(&task.id)).flat_map(|task| &task.earlier);
+    let mut missing: Vec<_> = needed.map(|earlier| &earlier.id).filter(|id| !path.contains(id)).collect();
+    missing.sort();
+    missing.dedup();
+    assert_eq!(
+        missing,
+        ["07-consensus/install-snapshot", "07-consensus/log-compaction", "08-store/kv-snapshots"]
+    );
+}
+
+#[test]
+fn a_solution_with_invariants_runs_in_later_tasks_without_them() {
+    let tasks = tasks();
+    let (task, vote) = (find(&tasks, "08-store/read-index"), find(&tasks, "06-elections/request-vote"));
+    let earlier = task.earlier.iter().find(|earlier| earlier.id == vote.id).unwrap();
+    let program = format!("{}\n# file: invariants.py\nleaders = []\n", vote.solution);
+    assert_eq!(
+        task.earlier_solution(earlier, program).unwrap(),
+        task.earlier_solution(earlier, vote.solution.clone()).unwrap()
+    );
 }
 
 #[test]

@@ -45,7 +45,8 @@ pub use editor::widgets::{ApiReference, SolutionDiff};
 pub use embed::poster::RunPoster;
 pub use embed::{EmbedForm, EmbedFormProps, EmbedMenu, EmbedStart, link_box};
 pub use failures::{
-    FocusPane, SearchList, StorySteps, ToolContext, find_notice, hunt_progress, story_reason,
+    FocusPane, InvariantButton, InvariantOffer, SearchList, SimilarMistakes, StorySteps, ToolContext,
+    find_notice, hunt_progress, story_reason,
 };
 pub use header::Header;
 pub use header::backup::BackupForm;
@@ -70,8 +71,8 @@ pub use results::run_options::RunOptions;
 pub use results::scenario::ScenarioRow;
 pub use run_view::RunView;
 pub use session::{
-    BesideRun, GuidePanel, PrintedLines, ScenePair, SessionDebugger, SessionEditor, SessionEditorProps,
-    SessionProps, SessionTimeline, SessionToolProps, SessionView, latency_fields,
+    BesideRun, DemoOnPath, GuidePanel, PrintedLines, ScenePair, SessionDebugger, SessionEditor,
+    SessionEditorProps, SessionProps, SessionTimeline, SessionToolProps, SessionView, latency_fields,
 };
 pub use standing::{
     achievement, open_bug_notice, standing_bar, standing_counts, standing_icon, standing_label,

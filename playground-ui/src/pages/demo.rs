@@ -10,7 +10,7 @@ use super::frame::SlugProps;
 use super::glossary::with_glossary;
 use super::{AppPart, DemoList, Lazy};
 use crate::components::{
-    BesideRun, GuidePanel, Header, Notice, NoticeLevel, SessionProps, SessionView, TextWithTerms,
+    BesideRun, DemoOnPath, GuidePanel, Header, Notice, NoticeLevel, SessionProps, SessionView, TextWithTerms,
     load_failure, third_party_tag,
 };
 use crate::hooks::{FetchState, HEADING_ID, use_demo, use_new_session, use_page, use_session, use_view};
@@ -28,12 +28,16 @@ use yew::prelude::*;
 pub fn DemoPage(SlugProps { slug }: &SlugProps) -> Html {
     let (demo, retry) = use_demo(slug);
     use_page(demo.ready().as_ref().map_or(texts::TITLE, |demo| &demo.card.title));
-    session_page(match demo {
+    let breadcrumbs = use_context::<Option<DemoOnPath>>().flatten().map(|path| path.breadcrumbs);
+    let content = match demo {
         FetchState::Ready(demo) => any_demo(yew::props!(DemoProps { demo, route: Route::demo(slug) })),
         FetchState::NotFound => return html! { <DemoList is_fallback=true /> },
         FetchState::Failed(reason) => load_failure(texts::FAILED, &reason, &retry),
         FetchState::Loading => loading(),
-    })
+    };
+    let header =
+        breadcrumbs.map_or_else(|| html! { <Header /> }, |links| html! { <Header>{ links }</Header> });
+    page_under(header, content)
 }
 
 #[component]
@@ -127,7 +131,11 @@ pub fn use_session_options() -> SessionOptions {
 }
 
 pub fn session_page(content: Html) -> Html {
-    html! { <><Header /><main class="session-page" id="content">{ content }</main></> }
+    page_under(html! { <Header /> }, content)
+}
+
+fn page_under(header: Html, content: Html) -> Html {
+    html! { <>{ header }<main class="session-page" id="content">{ content }</main></> }
 }
 
 pub fn session_heading(title: &str) -> Html {

@@ -1,7 +1,7 @@
-//! The home page, which begins with a live demo and goes on with the course.
+//! The home page, which begins with a live demo and goes on with the short path.
 
-use super::course::course_overview;
-use super::course::tasks::{choose_list, task_route};
+use super::course::tasks::{choose_list, progress_line};
+use super::course::{course_overview, path_card, path_rows};
 use super::inline_demo::InlineDemo;
 use crate::components::{Footer, Header, Notice, NoticeLevel};
 use crate::hooks::{HEADING_ID, use_course_progress, use_page};
@@ -33,32 +33,61 @@ pub fn Home() -> Html {
                     <Notice key="storage" level={NoticeLevel::Warning} title={common::STORAGE_BLOCKED}
                         test_id="storage-blocked" />
                 }
-                <h2 class="course-title">{ strings::course::TITLE }</h2>
-                { course_overview(&progress, &retry) }
+                { progress.ready().as_deref().and_then(first_path).unwrap_or_else(|| course_overview(&progress, &retry)) }
             </main>
             <Footer key="footer" />
         </>
     }
 }
 
+/// An open bug comes first, but doesn't keep the learner from going on.
 fn next_step(progress: &CourseProgress) -> Html {
     let last_opened = store::read_text(store::LAST_TASK_KEY);
-    let Some((task, has_begun)) = progress.resume(last_opened.as_deref(), store::followed_path().as_deref())
-    else {
+    let bug = progress.open_bug(last_opened.as_deref());
+    let resumed = progress.resume(last_opened.as_deref(), store::followed_path().as_deref());
+    let is_newcomer = matches!(resumed, Some((_, false)));
+    let mut offers = Vec::from_iter(bug.map(|task| (task.id.clone(), texts::open_bug(&task.card.title))));
+    if let Some((task, has_begun)) = resumed.filter(|(task, _)| bug.is_none_or(|bug| bug.id != task.id)) {
+        offers.push((
+            task.id,
+            if has_begun { texts::resume(&task.card.title) } else { texts::START.to_owned() },
+        ));
+    }
+    if offers.is_empty() {
         return html! { <p class="lead">{ texts::ALL_DONE }</p> };
+    }
+    let button = |(index, (id, label)): (usize, (String, String))| {
+        let class = classes!("button", "is-big", (index == 0).then_some("is-primary"));
+        html! { <a href={format!("#/{id}")} {class}><span data-test={(index == 0).then_some("start")}>{ label }</span></a> }
     };
-    let label = if has_begun { texts::resume(&task.card.title) } else { texts::START.to_owned() };
-    let path = progress.entrance().filter(|_| !has_begun).map(|(path, _)| path);
-    let onclick = path.map(|path| choose_list(Some(path.slug.clone())));
+    let onclick = progress
+        .course
+        .paths
+        .first()
+        .filter(|_| is_newcomer)
+        .map(|path| choose_list(Some(path.slug.clone())));
     html! {
         <>
-            <p class="next-step" {onclick}>
-                <Link to={task_route(task)} classes="button is-primary is-big">
-                    <span data-test="start">{ label }</span>
-                </Link>
-                <Link to={Route::Sandbox} classes="button is-big">{ texts::SANDBOX }</Link>
-            </p>
+            <p class="next-step" {onclick}>{ for offers.into_iter().enumerate().map(button) }</p>
             <p class="quiet">{ texts::size(progress.tracks().count(), progress.tasks.len()) }</p>
         </>
     }
+}
+
+fn first_path(progress: &CourseProgress) -> Option<Html> {
+    let path = progress.course.paths.first()?;
+    let chapter = |(number, ids): (usize, &[String])| {
+        let tasks = progress.on_path(ids);
+        let title = path
+            .chapter_at(&ids[0])
+            .map_or(strings::course::PATH_TASKS.to_owned(), |title| format!("{number}. {title}"));
+        html! { <details class="chapter"><summary>{ progress_line(&title, &Vec::from_iter(&tasks)) }</summary>{ path_rows(&tasks) }</details> }
+    };
+    Some(html! {
+        <div class="course">
+            { super::classroom::current_assignment(progress) }
+            { path_card(path, (1..).zip(path.chapters()).map(chapter).collect()) }
+            <p><Link to={Route::Course} classes="button">{ texts::CATALOGUE }</Link></p>
+        </div>
+    })
 }

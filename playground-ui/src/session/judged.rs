@@ -112,7 +112,7 @@ impl JudgedStart {
         let mut exact = Vec::from_iter(report.exception().and_then(|(_, event)| event));
         exact.extend(source.figure.as_ref().map(|(event, _)| *event));
         exact.extend(demo.fixed_events(&report.trace));
-        for check in &report.checks {
+        for check in &report.checks_with_invariant() {
             if let Outcome::Fail { witness, .. } = &check.outcome {
                 exact.extend(witness.iter().copied().take(DRAWN_WITNESS_MAX).chain(failure_event(witness)));
             }
@@ -145,8 +145,8 @@ impl JudgedStart {
     /// the viewer opens one, the clock runs on to the exception, which is more likely the cause.
     pub(super) fn failures(&self) -> Vec<KeyMoment> {
         let (report, opened) = (&self.report, self.opened_check.as_ref());
-        let (first, rest): (Vec<_>, Vec<_>) =
-            report.checks.iter().partition(|check| Some(&check.name) == opened);
+        let checks = report.checks_with_invariant();
+        let (first, rest): (Vec<_>, Vec<_>) = checks.iter().partition(|check| Some(&check.name) == opened);
         let exception = report.exception().and_then(|(_, event)| event).filter(|_| opened.is_none());
         let failures = first.into_iter().chain(rest).filter_map(|check| self.failure(check));
         failures.filter(|moment| exception.is_none() || moment.cursor.last_event() > exception).collect()

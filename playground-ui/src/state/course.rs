@@ -3,7 +3,10 @@
 use super::Standing;
 use crate::store::{HuntRecord, TaskProgress};
 use std::rc::Rc;
-use tracks::{Course, LearningPath, PROJECTS, TaskCard, TrackCard, is_lesson_track, split_stage, stage_id};
+use tracks::demo::DemoCard;
+use tracks::{
+    Course, DEMO_MINUTES, LearningPath, PROJECTS, TaskCard, TrackCard, is_lesson_track, split_stage, stage_id,
+};
 
 #[derive(Debug, PartialEq)]
 pub struct CourseProgress {
@@ -12,6 +15,7 @@ pub struct CourseProgress {
     pub tasks: Vec<CourseTask>,
     pub cases: Vec<CourseTask>,
     pub projects: Vec<CourseTask>,
+    demos: Vec<CourseTask>,
 }
 
 #[derive(Debug, Clone, PartialEq)]
@@ -27,6 +31,20 @@ pub struct CourseTask {
 }
 
 impl CourseTask {
+    fn of_demo(demo: &DemoCard, progress_of: impl Fn(&str) -> Option<TaskProgress>) -> Self {
+        let id = format!("demo/{}", demo.slug);
+        let progress = progress_of(&id).unwrap_or_default();
+        let (slug, title) = (demo.slug.clone(), demo.title.clone());
+        Self {
+            id,
+            track: "demo".to_owned(),
+            track_title: crate::strings::course::DEMO.to_owned(),
+            card: TaskCard { slug, title, level: 1, minutes: DEMO_MINUTES, ..TaskCard::default() },
+            progress,
+            stages: vec![if progress.is_solved() { Standing::Passed } else { Standing::NotPassed }],
+        }
+    }
+
     pub fn standing(&self) -> Standing {
         Standing::of_whole(&self.stages)
     }
@@ -76,7 +94,8 @@ impl CourseProgress {
         }
         let (projects, tasks): (_, Vec<_>) = tasks.into_iter().partition(|task| task.track == PROJECTS);
         let (cases, tasks) = tasks.into_iter().partition(|task| task.card.case.is_some());
-        Self { course, tasks, cases, projects }
+        let demos = course.demos.iter().map(|demo| CourseTask::of_demo(demo, &progress_of)).collect();
+        Self { course, tasks, cases, projects, demos }
     }
 
     /// The order is that of the search index.
@@ -116,35 +135,34 @@ impl CourseProgress {
         ids.iter().filter_map(|id| self.find(id)).collect()
     }
 
-    /// The stages of a project count as the project.
-    pub fn on_path(&self, path: &LearningPath) -> Vec<&CourseTask> {
-        let mut ids: Vec<&str> = path.tasks.iter().map(|id| split_stage(id).0).collect();
-        ids.dedup();
-        ids.into_iter().filter_map(|id| self.all().find(|task| task.id == id)).collect()
+    /// Like [`Self::find`], but a path can also have demos.
+    pub fn find_on_path(&self, id: &str) -> Option<CourseTask> {
+        self.demos.iter().find(|demo| demo.id == id).cloned().or_else(|| self.find(id))
     }
 
-    /// Returns the path of this slug, if it has the task.
-    pub fn path_with(&self, slug: &str, id: &str) -> Option<&LearningPath> {
-        self.course.paths.iter().find(|path| path.slug == slug && path.tasks.iter().any(|task| task == id))
+    pub fn on_path(&self, ids: &[String]) -> Vec<CourseTask> {
+        ids.iter().filter_map(|id| self.find_on_path(id)).collect()
     }
 
-    /// Returns the path on which a newcomer starts, and its first task.
-    pub fn entrance(&self) -> Option<(&LearningPath, &CourseTask)> {
-        let path = self.course.paths.first()?;
-        Some((path, *self.on_path(path).first()?))
+    pub fn path(&self, slug: &str) -> Option<&LearningPath> {
+        self.course.paths.iter().find(|path| path.slug == slug)
     }
 
-    /// Returns the first task that needs work, from the last opened one on, and whether the learner has begun. In a
+    /// Prefers the task that was opened last.
+    pub fn open_bug(&self, last_opened: Option<&str>) -> Option<&CourseTask> {
+        let with_bug = self.all().filter(|task| task.standing() == Standing::OpenBug);
+        with_bug.min_by_key(|task| Some(task.id.as_str()) != last_opened)
+    }
+
+    /// Returns the first task that isn't passed, from the last opened one on, and whether the learner has begun. In a
     /// browser that only has a backup, the furthest tried task counts as the last opened one. A learner who
     /// follows a path stays on it, and one who works on a project returns to it.
-    pub fn resume(&self, last_opened: Option<&str>, path: Option<&str>) -> Option<(&CourseTask, bool)> {
+    pub fn resume(&self, last_opened: Option<&str>, path: Option<&str>) -> Option<(CourseTask, bool)> {
         let is_last = |task: &CourseTask| Some(task.id.as_str()) == last_opened;
-        let is_open = |task: &&CourseTask| task.needs_work();
-        let path = path.zip(last_opened).and_then(|(slug, id)| self.path_with(slug, id));
-        let mut on_path = path.map(|path| self.on_path(path)).unwrap_or_default();
-        let position = on_path.iter().position(|task| is_last(task));
-        on_path.rotate_left(position.unwrap_or_default());
-        if let Some(task) = self.all().filter(|task| is_last(task)).chain(on_path).find(is_open) {
+        let is_open = |task: &&CourseTask| !task.progress.is_solved();
+        let on_path = path.zip(last_opened).and_then(|(slug, id)| self.resume_path(self.path(slug)?, id));
+        if let Some(task) = on_path.or_else(|| self.all().filter(|task| is_last(task)).find(is_open).cloned())
+        {
             return Some((task, true));
         }
         let start = self
@@ -153,12 +171,20 @@ impl CourseProgress {
             .position(is_last)
             .or_else(|| self.tasks.iter().rposition(|task| task.progress.tried));
         if start.is_none()
-            && let Some((_, task)) = self.entrance()
+            && let Some(first) = self.course.paths.first().and_then(|path| path.tasks.first())
         {
-            return Some((task, false));
+            return Some((self.find_on_path(first)?, false));
         }
         let (earlier, later) = self.tasks.split_at(start.unwrap_or_default());
-        Some((later.iter().chain(earlier).find(is_open)?, start.is_some()))
+        Some((later.iter().chain(earlier).find(is_open)?.clone(), start.is_some()))
+    }
+
+    /// After the end of a path come the tasks that the learner has skipped, and then the path's next step.
+    fn resume_path(&self, path: &LearningPath, last_opened: &str) -> Option<CourseTask> {
+        let position = path.tasks.iter().position(|id| split_stage(id).0 == last_opened)?;
+        let (earlier, later) = path.tasks.split_at(position);
+        let ids = later.iter().chain(earlier).chain(&path.next);
+        ids.filter_map(|id| self.find_on_path(id)).find(|task| !task.progress.is_solved())
     }
 }
 
@@ -183,7 +209,7 @@ mod tests {
             let progress_of = |id: &str| solved.contains(id).then(|| TaskProgress::default().with_run(3));
             let progress = CourseProgress::new(Rc::clone(&course), progress_of, |_| HuntRecord::default());
             assert_eq!(
-                progress.resume(last, None).map(|(task, has_begun)| (task.id.as_str(), has_begun)),
+                progress.resume(last, None).as_ref().map(|(task, has_begun)| (task.id.as_str(), *has_begun)),
                 expected
             );
         }

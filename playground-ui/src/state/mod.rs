@@ -8,6 +8,7 @@ mod failures;
 mod figure;
 mod files;
 mod hunt;
+mod invariant_example;
 mod report;
 mod run_effects;
 mod run_view;
@@ -32,6 +33,7 @@ pub use failures::{
 pub use figure::{AwaitedFigure, FigurePlan};
 pub use files::{EditorFile, EditorFiles, FileLines, file_name, program_files};
 pub use hunt::{HuntAction, HuntPhase, HuntState};
+pub use invariant_example::invariant_example;
 pub use report::{OutputLine, SharedReport, with_whole_reports};
 pub use run_view::{
     EventFilter, IndexedRun, Inspection, RunViewAction, RunViewState, RunViewTab, ViewportChange,

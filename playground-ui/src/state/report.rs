@@ -79,6 +79,10 @@ impl SharedReport {
         let line = OutputLine::all(self).find(|line| line.is_error && line.text == exception.message);
         Some((exception, line.map(|line| line.event)))
     }
+
+    pub fn opening_event(&self) -> Option<EventId> {
+        self.exception().and_then(|(_, event)| event).or_else(|| self.failure_moment())
+    }
 }
 
 /// Something that a process printed, logged or raised.

@@ -193,9 +193,9 @@ impl RunViewState {
         let run = IndexedRun::new(report.clone());
         let is_same_scenario = self.run.as_ref().is_some_and(|old| old.report.scenario == report.scenario);
         let filter = if is_same_scenario { std::mem::take(&mut self.filter) } else { EventFilter::default() };
-        let witness = first_witness(report);
-        let viewport = Viewport::folded_run(&report.trace, self.axis).fit_events(&report.trace, witness);
-        let selected = report.exception().and_then(|(_, event)| event).or_else(|| failure_event(witness));
+        let witness = first_witness(report).unwrap_or_default();
+        let viewport = Viewport::folded_run(&report.trace, self.axis).fit_events(&report.trace, &witness);
+        let selected = report.opening_event();
         let viewport = selected.map_or(viewport, |event| viewport.scrolled_to(&report.trace, event));
         *self = Self {
             run: Some(run),
@@ -258,6 +258,12 @@ impl RunViewState {
         if !matches!(self.inspection, Inspection::Loaded(at, _) | Inspection::Pending(at) if at == event) {
             self.inspection = Inspection::NotRequested;
         }
+    }
+
+    /// Returns the events that the diagram and the table mark.
+    pub fn marked_events(&self) -> Option<Rc<[EventId]>> {
+        let opened = self.witness.as_ref().map(|witness| Rc::clone(&witness.events));
+        opened.or_else(|| first_witness(self.judged.as_ref().filter(|_| self.record.is_none())?))
     }
 
     /// Selects the events that show why a check failed.
@@ -334,13 +340,10 @@ fn witness_of(checks: &[CheckReport], name: &str) -> Option<Rc<[EventId]>> {
     })
 }
 
-/// Returns the first non-empty witness of a failed check, or an empty slice.
-fn first_witness(report: &SharedReport) -> &[EventId] {
-    let witness = report.checks.iter().find_map(|check| match &check.outcome {
-        Outcome::Fail { witness, .. } if !witness.is_empty() => Some(witness.as_slice()),
-        Outcome::Fail { .. } | Outcome::Pass | Outcome::Unknown { .. } => None,
-    });
-    witness.unwrap_or_default()
+/// Returns the witness of the failure that leads the verdict.
+fn first_witness(report: &SharedReport) -> Option<Rc<[EventId]>> {
+    let Outcome::Fail { witness, .. } = report.first_failure()?.outcome else { return None };
+    Some(witness.into())
 }
 
 impl EventFilter {

@@ -29,6 +29,12 @@ fn run_view(witness: Vec<u32>) -> RunViewState {
     run_view
 }
 
+fn passed_run_view() -> RunViewState {
+    let mut run_view = RunViewState::default();
+    run_view.show(&sample_report(report(Vec::new()).trace.clone(), Vec::new()).into());
+    run_view
+}
+
 fn is_visible(run_view: &RunViewState, event: u32) -> bool {
     let (Some(viewport), Some(run)) = (run_view.viewport, &run_view.run) else { return false };
     (0.0..=1.0).contains(&viewport.fraction_of(&run.report.trace, EventId(event)))
@@ -38,7 +44,7 @@ fn is_visible(run_view: &RunViewState, event: u32) -> bool {
 fn a_failed_run_opens_at_the_end_of_its_witness() {
     let failed = run_view(vec![300, 500]);
     assert!(failed.selected == Some(EventId(500)) && is_visible(&failed, 500));
-    let passed = run_view(Vec::new());
+    let passed = passed_run_view();
     assert!(passed.selected.is_none() && is_visible(&passed, 0));
 }
 
@@ -59,16 +65,16 @@ fn stepping_through_a_witness_keeps_the_selection_visible() {
 }
 
 #[test]
-fn a_check_without_witnesses_selects_nothing() {
+fn a_check_without_witnesses_is_about_the_end_of_its_run() {
     let mut run_view = run_view(Vec::new());
     run_view.show_witness("echoed");
     run_view.show_witness("nonexistent");
-    assert_eq!(run_view.selected, None);
+    assert_eq!(run_view.selected, Some(EventId(599)));
 }
 
 #[test]
 fn a_filter_keeps_only_matching_events() {
-    let run_view = run_view(Vec::new());
+    let run_view = passed_run_view();
     let run = run_view.run.unwrap();
     let count = |filter: EventFilter| filter.rows(&run).len();
     assert_eq!(count(EventFilter::default()), 600);
@@ -80,7 +86,7 @@ fn a_filter_keeps_only_matching_events() {
 
 #[test]
 fn stepping_follows_the_filtered_rows() {
-    let mut run_view = run_view(Vec::new());
+    let mut run_view = passed_run_view();
     let rows = Rc::new(vec![EventId(3), EventId(6), EventId(9)]);
     let mut step = |by| {
         run_view.apply(RunViewAction::Step(Rc::clone(&rows), by));
@@ -96,14 +102,14 @@ fn stepping_follows_the_filtered_rows() {
 
 #[test]
 fn a_nonexistent_event_cannot_be_selected() {
-    let mut run_view = run_view(Vec::new());
+    let mut run_view = passed_run_view();
     run_view.select(EventId(600));
     assert_eq!(run_view.selected, None);
 }
 
 #[test]
 fn rerunning_a_scenario_keeps_the_filter() {
-    let mut run_view = run_view(Vec::new());
+    let mut run_view = passed_run_view();
     let filter = EventFilter { process: Some(N2), ..EventFilter::default() };
     run_view.apply(RunViewAction::Filter(filter.clone()));
     run_view.show(&report(vec![5]));
@@ -112,7 +118,7 @@ fn rerunning_a_scenario_keeps_the_filter() {
 
 #[test]
 fn selecting_another_event_clears_the_variables() {
-    let mut run_view = run_view(Vec::new());
+    let mut run_view = passed_run_view();
     run_view.select(EventId(4));
     run_view.inspection = Inspection::Loaded(EventId(4), Rc::from([]));
     run_view.select(EventId(4));

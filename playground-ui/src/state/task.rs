@@ -119,6 +119,7 @@ pub enum TaskAction {
     ShowRun(SharedReport),
     /// Brings a run into view, and then changes its selection.
     ShowInRun(SharedReport, RunViewAction),
+    DebugEvent(SharedReport, EventId),
     /// Shows the witness of the failed check with this name.
     ShowWitness(SharedReport, String),
     /// Tells the story of the failed check with this name.
@@ -236,8 +237,9 @@ impl TaskState {
             TaskAction::SetSolution(solution) => self.solution = solution,
             TaskAction::OpenFigure(name) => self.await_figure(name),
             TaskAction::FigureUpdate(plan, update) => self.handle_figure_update(plan, update),
-            TaskAction::ShowRun(report) => _ = self.show(&report),
+            TaskAction::ShowRun(report) => self.show_run(&report),
             TaskAction::ShowInRun(report, action) => self.show(&report).apply(action),
+            TaskAction::DebugEvent(report, event) => self.debug_event(&report, event),
             TaskAction::ShowWitness(report, check) => self.show_witness(&report, &check),
             TaskAction::Explain(report, check) => self.explain(&report, check),
             TaskAction::Failure(action) => self.apply_to_tools(action),

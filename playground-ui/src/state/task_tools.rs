@@ -4,10 +4,9 @@ use super::attention::{Attention, Awaited, LateResult};
 use super::{
     Column, DebuggerAction, FailureAction, RunViewAction, RunViewState, RunViewTab, SharedReport, TaskState,
 };
-use super::{FailureFocus, StoryState, failure_event};
+use super::{FailureFocus, StoryState};
 use crate::supervisor::JobUpdate;
-use picture::RunCursor;
-use trace::{EventId, Outcome};
+use trace::EventId;
 use worker_api::debug::{CodeLine, DebugQuery};
 use worker_api::failure::{FailingRun, RunPlan};
 use worker_api::why::WhyQuestion;
@@ -83,6 +82,20 @@ impl TaskState {
         &mut self.run_view
     }
 
+    /// A run that is in view already returns to its failure.
+    pub(super) fn show_run(&mut self, report: &SharedReport) {
+        let was_shown = self.run_view.run.as_ref().is_some_and(|run| run.report == *report);
+        let view = self.show(report);
+        if let Some(event) = report.opening_event().filter(|_| was_shown) {
+            view.apply(RunViewAction::Select(event));
+        }
+    }
+
+    pub(super) fn debug_event(&mut self, report: &SharedReport, event: EventId) {
+        self.show(report).apply(RunViewAction::Select(event));
+        self.apply_to_debugger(DebuggerAction::Open);
+    }
+
     pub(super) fn show_witness(&mut self, report: &SharedReport, check: &str) {
         self.show(report).show_witness(check);
         if self.run_view.tab == RunViewTab::Output {
@@ -100,7 +113,7 @@ impl TaskState {
     /// Returns the moment of the failed check whose reason stands at the top of the column.
     pub fn told_failure(&self) -> Option<EventId> {
         let report = self.run_view.judged.as_ref()?;
-        let mut failed = report.checks.iter().filter(|check| check.outcome.is_fail());
+        let mut failed = report.checks_with_invariant().into_iter().filter(|check| check.outcome.is_fail());
         let told = match self.shown_story() {
             Some(story) => failed.find(|check| check.name == story.run.check)?,
             None if self.shown_plan().is_some() || report.exception().is_some() => return None,
@@ -109,8 +122,7 @@ impl TaskState {
         if self.run_view.witness.as_ref().is_some_and(|opened| opened.check != told.name) {
             return None;
         }
-        let Outcome::Fail { witness, .. } = &told.outcome else { return None };
-        failure_event(witness).or_else(|| RunCursor::after(&report.trace, usize::MAX).last_event())
+        told.outcome.moment(&report.trace)
     }
 
     /// Asks about the check whose story or witness is open, or else about the first failed one.
@@ -123,7 +135,7 @@ impl TaskState {
             .checks_with_invariant()
             .into_iter()
             .filter(|check| opened.is_none_or(|name| check.name == name));
-        checks.find_map(|check| WhyQuestion::of_failure(&check.outcome))
+        checks.find_map(|check| WhyQuestion::of_failure_in(&report.trace, &check.outcome))
     }
 
     pub(super) fn explain(&mut self, report: &SharedReport, check: String) {

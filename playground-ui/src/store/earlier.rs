@@ -9,8 +9,10 @@ use tracks::{EarlierSolution, EarlierTask, Task};
 
 const KEY: &str = "uses-earlier-code";
 
-pub fn uses_earlier_code() -> bool {
-    local::read_text(KEY).is_some_and(|text| text == "true")
+/// Returns the solutions that a task runs with, according to the learner's choice or else to its own default.
+pub fn used_earlier_solutions(task: &Task) -> Rc<[EarlierSolution]> {
+    let uses = local::read_text(KEY).map_or(task.prefers_earlier_code, |text| text == "true");
+    if uses { earlier_solutions(task) } else { Rc::default() }
 }
 
 pub fn set_uses_earlier_code(uses: bool) {

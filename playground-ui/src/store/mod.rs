@@ -24,7 +24,7 @@ mod versions;
 
 pub use backup::{Backup, BackupError, ImportSummary};
 pub use best::{BestResult, BestResults};
-pub use earlier::{earlier_solutions, set_uses_earlier_code, uses_earlier_code};
+pub use earlier::{earlier_solutions, set_uses_earlier_code, used_earlier_solutions};
 pub use hunts::HuntRecord;
 pub use local::{
     ask_to_persist, has_unsaved_work, is_available, mark_backed_up, read_text, was_removed, write_text,

@@ -20,7 +20,7 @@ pub const DATA_ONLY: &str = "Data only";
 pub const SHOW_BOTH: &str = "Show both";
 pub const AT_START: &str = "Press Play to watch the run, or step through it one event at a time.";
 pub const WHILE_PLAYING: &str = "Each dot is a message: filled for a request, hollow for a response.";
-pub const AT_FAILURE: &str = "The check fails at this moment.";
+pub const AT_FAILURE: &str = "The failed check points to this moment.";
 pub const BEFORE_FAILURE: &str = "Go back to see what led to it.";
 pub const AT_END: &str = "The run is over.";
 pub const DRAWING: &str = "Drawing the picture…";
@@ -113,7 +113,7 @@ pub fn calls(node: &str) -> String {
 }
 
 pub fn timeout_at(ms: u64) -> String {
-    format!("timeout at {ms} ms")
+    format!("timeout at {} ms", trace::with_commas(ms))
 }
 
 pub fn linked_to(names: &[&str]) -> String {
@@ -125,7 +125,7 @@ pub fn cannot_reach(names: &[&str]) -> String {
 }
 
 pub fn at_time(ms: u64) -> String {
-    format!("At {ms} ms: ")
+    format!("At {} ms: ", trace::with_commas(ms))
 }
 
 pub fn absent(field: &str) -> String {

@@ -24,6 +24,7 @@ pub const MORE: &str = "Show more";
 pub const DEMOS: &str = "Demos:";
 pub const WATCH_FIRST: &str = "Or watch a demo first:";
 pub const PATH_START: &str = "Start the path";
+pub const DEMO: &str = "Demo";
 pub const PATH_TASKS: &str = "All tasks of the path";
 pub const THEORY: &str = "Limits and guarantees";
 pub const THEORY_LEAD: &str =

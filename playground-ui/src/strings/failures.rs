@@ -11,28 +11,26 @@ fn count(number: u64, noun: &str) -> String {
 pub const STOP: &str = "Stop";
 pub const EXPLAIN: &str = "Explain";
 pub const EXPLAIN_TITLE: &str = "Find the shortest run that fails like this, and tell it step by step";
+pub const DEBUG_STEP: &str = "Debug this step";
 pub const PROBLEM: &str = "This couldn't be finished.";
 pub const EDITED: &str = "You have changed the program since then.";
 
 pub mod story {
     use super::{RunSize, ShrinkProgress, count};
 
-    pub const TITLE: &str = "Why it fails";
+    pub const TITLE: &str = "The story of the failure";
     pub const PASSING_TITLE: &str = "Your run";
     pub const SHRINKING: &str = "Looking for the shortest run that fails like this…";
     pub const USE_THIS: &str = "Use the shortest run so far";
     pub const EXPLAINING: &str = "Repeating the run…";
-    pub const MINIMAL: &str = "Shrinking found nothing more to leave out.";
+    pub const MINIMAL: &str = "Netsplit found nothing more to leave out.";
     pub const NOT_MINIMAL: &str = "An even shorter run may exist.";
     pub const PASSES: &str =
         "This run doesn't fail with this program. The task may have changed since the link was made.";
     pub const NO_FAILURE: &str = "No check fails in this run. Press Play to watch it.";
     pub const STEPS: &str = "The steps that lead to the failure";
-    pub const SHOW_CAUSE: &str = "Show the likely cause";
     pub const GUESS: &str = "The likely cause. This is a guess.";
     pub const FIRST_LINES: &str = "Read these lines first:";
-    pub const LINES: &str = "All lines that ran in this step";
-    pub const HAS_RUN: &str = "(ran)";
     pub const LINK: &str = "Link to this run";
     pub const LINK_HAS_PROGRAM: &str =
         "The link contains the program. Opening it doesn't change anybody's own program.";
@@ -48,7 +46,7 @@ pub mod story {
             (size.nodes, "node"),
             (size.requests, "request"),
             (size.faults, "fault"),
-            (size.delays, "unusual delay"),
+            (size.delays, "random delay"),
         ];
         let parts: Vec<_> = parts
             .into_iter()
@@ -139,6 +137,10 @@ pub mod comparison {
 }
 
 pub mod invariant {
+    pub const ADD: &str = "Add an invariant";
+    pub const OPEN: &str = "Open your invariants";
+    pub const PURPOSE: &str =
+        "An invariant is a rule about your variables. Every run then finds the first step that breaks it.";
     pub const BROKEN: &str = "An invariant broke";
     pub const KEEPS_PASS: &str =
         "The scenarios pass, but one of their runs breaks an invariant. You keep your progress.";
@@ -157,7 +159,7 @@ pub mod hunt {
 
     pub const RUNNING: &str = "A hunt now looks for rare failures. It goes on if you open another task.";
     pub const CHECKING: &str = "The hunt is checking whether the bug is gone. An edit can also just make it rarer, so this hunt takes longer.";
-    pub const OLD_RUN_PASSES: &str = "The old run passes, but the bug is still open";
+    pub const OLD_RUN_PASSES: &str = "The old run passes. A hunt must still close the bug";
     pub const PROGRESS: &str = "Progress of the hunt";
     pub const STOP: &str = "Stop the hunt";
     pub const RESUME: &str = "Continue the hunt";
@@ -179,7 +181,7 @@ pub mod hunt {
 
     pub mod background {
         pub const RUNNING: &str = "The hunt goes on";
-        pub const SURVIVED: &str = "The hunt found no failure";
+        pub const SURVIVED: &str = "An earlier hunt found no failure";
         pub const FOUND: &str = "The hunt found a bug";
         pub const UNDECIDED: &str = "The hunt couldn't tell";
         /// Joins one of these to the title of a task.

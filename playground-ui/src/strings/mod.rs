@@ -84,7 +84,7 @@ pub mod home {
     pub const LEAD: &str = "Learn distributed systems by building them. You write a few functions in Python, \
         and a cluster runs them in this page while the network fails.";
     pub const START: &str = "Start the course";
-    pub const SANDBOX: &str = "Open the sandbox";
+    pub const CATALOGUE: &str = "See all tasks, projects and incidents";
     pub const ALL_DONE: &str = "You have solved all tasks. You can open any of them again.";
     pub const LOADING: &str = "Loading the tasks…";
     pub const FAILED: &str = "Couldn't load the list of tasks. Check your connection and try again.";
@@ -94,6 +94,10 @@ pub mod home {
     pub fn size(tracks: usize, tasks: usize) -> String {
         let (tasks, tracks) = (trace::pluralize(tasks, "task"), trace::pluralize(tracks, "track"));
         format!("{tasks} in {tracks}. No account, nothing to install, and your code stays in your browser.")
+    }
+
+    pub fn open_bug(task: &str) -> String {
+        format!("See your open bug: {task}")
     }
 
     pub fn resume(task: &str) -> String {
@@ -227,7 +231,7 @@ pub mod cases {
 pub mod widgets {
     pub const LOADING: &str = "Loading…";
     pub const NO_REFERENCE: &str = "Couldn't load the reference. Check your connection and reload the page.";
-    pub const NO_DIFF: &str = "Couldn't load the comparison, so this is only the reference solution.";
+    pub const NO_DIFF: &str = "Couldn't load the comparison, so this is only our solution.";
 }
 
 pub mod help {

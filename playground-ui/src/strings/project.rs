@@ -19,8 +19,8 @@ pub const INTRO: &str = "Press Run to test your program. The scenarios of this s
 pub const SOLVED: &str = "All stages passed";
 pub const BREAK: &str = "Break it by hand";
 pub const BREAK_TITLE: &str = "Open your program as a live cluster, which you can crash, split and share";
-pub const SOLUTION: &str = "The reference solution";
-pub const SOLUTION_READ: &str = "Read the reference solution";
+pub const SOLUTION: &str = "Our solution";
+pub const SOLUTION_READ: &str = "Read our solution";
 pub const SOLUTION_NOTE: &str = "This is one of many right designs. It passes all stages.";
 
 pub fn stage(number: usize, title: &str) -> String {
@@ -57,7 +57,7 @@ pub mod empty {
     }
 
     pub const OWN: &str = "Copy my program";
-    pub const REFERENCE: &str = "Copy its reference solution";
+    pub const REFERENCE: &str = "Copy our solution";
 }
 
 pub mod files {
@@ -65,7 +65,7 @@ pub mod files {
     pub const ADD: &str = "Add a file";
     pub const NAME: &str = "File name";
     pub const EXAMPLE: &str = "log.py";
-    pub const NOTE: &str = "A file runs only if your program imports it, as in `import log` for `log.py`.";
+    pub const NOTE: &str = "A file runs only if your program imports it, as in `import log` for `log.py`. Only `invariants.py` needs no import.";
     pub const CREATE: &str = "Add";
     pub const RENAME: &str = "Rename";
     pub const DELETE: &str = "Delete the file";
@@ -91,13 +91,13 @@ pub mod figures {
     pub const FIGURE: &str = "Figure";
     pub const OWN: &str = "This run";
     pub const BEST: &str = "Your best";
-    pub const REFERENCE: &str = "Reference";
+    pub const REFERENCE: &str = "Ours";
     pub const PENDING: &str = "…";
     pub const MISSING: &str = "–";
-    pub const FAILED: &str = "Couldn't run the reference solution. Press Run to try again.";
+    pub const FAILED: &str = "Couldn't run our solution. Press Run to try again.";
 
     pub fn caption(seed: u64) -> String {
-        format!("Your system and the reference, with seed\u{a0}{seed}")
+        format!("Your system and our solution, with seed\u{a0}{seed}")
     }
 }
 

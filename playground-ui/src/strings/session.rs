@@ -209,7 +209,7 @@ pub mod code {
     }
 
     pub fn skipped(ms: u64, phrase: &str) -> String {
-        format!("At {ms} ms, you {phrase}.")
+        format!("At {} ms, you {phrase}.", trace::with_commas(ms))
     }
 }
 

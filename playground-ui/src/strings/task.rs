@@ -40,14 +40,13 @@ pub mod lesson {
     pub const TITLE: &str = "Lesson";
     pub const REFERENCE: &str = "Reference";
     pub const HIDE: &str = "Hide the lesson";
-    pub const CONCEPTS: &str = "Concepts in this task";
     pub const HINTS: &str = "Hints";
     pub const HINT_FIRST: &str = "Show a hint";
     pub const HINT_NEXT: &str = "Show the next hint";
     pub const SOURCES: &str = "Sources";
-    pub const SOLUTION: &str = "Your program and the reference solution";
+    pub const SOLUTION: &str = "Your program and our solution";
     pub const SOLUTION_SHOW: &str = "Show the solution";
-    pub const SOLUTION_COMPARE: &str = "Compare with the reference";
+    pub const SOLUTION_COMPARE: &str = "Compare with our solution";
     pub const SOLUTION_NOTE: &str =
         "A task has many correct solutions, so a difference is not always a mistake.";
     pub const SOLUTION_CONFIRM_TITLE: &str = "Show the solution?";
@@ -75,14 +74,15 @@ pub mod editor {
     pub const PLAIN: &str = "Couldn't load the code editor, so this is a plain text field. You can write and run your \
         program in it, or reload the page.";
     pub const FILES: &str = "Files of the program";
+    pub const GIVEN: &str = "Given code";
     pub const GIVEN_TITLE: &str = "This file is given code. Your program can use everything in it.";
     pub const EDIT_FUNCTION: &str = "Edit this function";
     pub const YOU_WRITE: &str = "You write";
     pub const GO_TO_FUNCTION: &str = "Go to this function";
     pub const YOURS: &str = "yours";
-    pub const REFERENCE: &str = "reference";
-    pub const REFERENCE_TITLE: &str = "Choose whose version of each function runs: yours, or the one from the reference \
-        solution. The task is solved when all functions are yours.";
+    pub const REFERENCE: &str = "ours";
+    pub const REFERENCE_TITLE: &str = "Choose whose version of each function runs: yours or ours. \
+        The task is solved when all functions are yours.";
     pub const RESET: &str = "Reset code";
     pub const RESET_TITLE: &str =
         "Replace your code with the starter code. Your code is kept as another version.";
@@ -105,7 +105,7 @@ pub mod editor {
     }
 
     pub fn use_reference(function: &str) -> String {
-        format!("Run the reference solution's {function}()")
+        format!("Run our solution's {function}()")
     }
 }
 
@@ -206,7 +206,7 @@ pub mod results {
     pub const UNKNOWN: &str = "Unknown";
     pub const NOT_RUN: &str = "Not run";
     pub const SAME_AS_SOLUTION: &str =
-        "Where the lesson fixes a result, yours is the same as that of the reference solution.";
+        "Where the lesson fixes a result, yours is the same as that of our solution.";
     pub const FOLLOWS_LESSON: &str = "Your nodes keep the rules and the promises of the lesson.";
     pub const UNCAUGHT_ERROR: &str =
         "Your program raises no programming error, such as `KeyError` or `TypeError`.";
@@ -237,7 +237,7 @@ pub mod results {
     }
 
     pub fn raised(node: &str, at: trace::Time, scenario: &str) -> String {
-        format!("On {node} at {at}, in \"{scenario}\".")
+        format!("On {node} at {}, in \"{scenario}\".", at.label())
     }
 
     pub fn times(count: u32) -> String {
@@ -282,10 +282,10 @@ pub mod output {
 
 /// The offer to explain a common mistake, after a run that failed in the same way.
 pub mod similar_mistakes {
-    pub fn offer(count: usize) -> &'static str {
+    pub fn heading(count: usize) -> &'static str {
         match count {
-            1 => "This looks like a common mistake. Show the explanation",
-            _ => "This looks like one of these common mistakes. Show the explanations",
+            1 => "Your program fails like this common mistake:",
+            _ => "Your program fails like these common mistakes:",
         }
     }
 }
@@ -295,7 +295,7 @@ pub mod node_programs {
     pub const LABEL: &str = "Nodes run";
     pub const TITLE: &str = "Run a working program in place of yours, to compare the two. In a mix, both must use \
         the same messages. To solve the task, run your own program on all nodes.";
-    pub const SOLUTION: &str = "the reference solution";
+    pub const SOLUTION: &str = "our solution";
     pub const LEARNER_ONLY: &str = "your program";
     pub const PASSED_WITH_REFERENCE: &str = "All checks passed, but some functions came from the reference \
         solution. To solve the task, switch them to yours and run again.";

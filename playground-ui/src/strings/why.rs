@@ -44,12 +44,12 @@ pub fn prevented(line: &str) -> String {
 }
 
 pub fn outside(at: &str, event: &str) -> String {
-    format!("The trail ends at {at}: {event}")
+    format!("The list ends at {at}: {event}")
 }
 
 pub const fn trail_title(topic: &WhyTopic) -> &'static str {
     match topic {
-        WhyTopic::Value { .. } => "The value's trail, back to its origin",
+        WhyTopic::Value { .. } => "The lines that the value passed, latest first",
         WhyTopic::Ran | WhyTopic::Condition(_) => "The lines that led there",
         WhyTopic::NotRan(_) => "The lines that kept it from running, latest first",
         WhyTopic::Failure { .. } => "The lines behind the check's events",
@@ -80,11 +80,12 @@ pub const fn role(role: &HopRole, has_detail: bool) -> &'static str {
         HopRole::Left => "left the block",
         HopRole::Unfinished => "was still waiting, or had raised an exception",
         HopRole::RanLast => "ran last",
+        HopRole::OwnRanLast => "was your last one on this node before the line that the check is about",
         HopRole::Ran => "did run here",
         HopRole::SetEarlier => "had stored",
         HopRole::RemovedEarlier => "had removed the entry",
         HopRole::SentInVain => "had sent a message that was dropped:",
-        HopRole::UnsyncedFile => "had written, with no finished sync before a crash, to the file",
+        HopRole::UnsyncedFile => "wrote data that a crash found unsynced, in the file",
     }
 }
 
@@ -95,7 +96,7 @@ pub const fn end(end: TrailEnd) -> Option<&'static str> {
         TrailEnd::NotCalled => {
             "It hasn't run on this node, and the debugger found no condition that prevented it."
         }
-        TrailEnd::Continues => "The trail goes on. Select its last line, and ask again.",
+        TrailEnd::Continues => "The list goes on. Select its last line, and ask again.",
         TrailEnd::Unknown => {
             "The debugger can't follow this further, because it records only the lines of your program."
         }

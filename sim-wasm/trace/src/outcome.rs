@@ -44,6 +44,14 @@ impl Outcome {
         Self::Fail { witness, reason, subject: Box::default() }
     }
 
+    /// Returns the event that a failure is about, which completes its witness. Without a witness, that is the run's last event.
+    #[must_use]
+    pub fn moment(&self, trace: &crate::Trace) -> Option<EventId> {
+        let Self::Fail { witness, .. } = self else { return None };
+        let last = (trace.events.len() as u32).checked_sub(1).map(EventId);
+        witness.iter().max().copied().or(last)
+    }
+
     #[must_use]
     pub const fn is_pass(&self) -> bool {
         matches!(self, Self::Pass)

@@ -84,6 +84,17 @@ impl ScenarioReport {
         invariant.chain(self.checks.iter().cloned()).collect()
     }
 
+    /// Returns the failure that leads the verdict.
+    #[must_use]
+    pub fn first_failure(&self) -> Option<CheckReport> {
+        self.checks_with_invariant().into_iter().find(|check| check.outcome.is_fail())
+    }
+
+    #[must_use]
+    pub fn failure_moment(&self) -> Option<EventId> {
+        self.first_failure()?.outcome.moment(&self.trace)
+    }
+
     /// Returns the first note that says why an invariant wasn't checked.
     #[must_use]
     pub fn unchecked_invariant(&self) -> Option<&Diagnostic> {

@@ -45,6 +45,15 @@ impl Sub for Time {
     }
 }
 
+impl Time {
+    /// Formats a time for readers, as in `11,304.5 ms`. [`fmt::Display`] has no commas, because its text is part of traces.
+    #[must_use]
+    pub fn label(self) -> String {
+        let below_one_ms = Self(self.0 % 1_000).to_string();
+        crate::with_commas(self.as_ms()) + below_one_ms.trim_start_matches('0')
+    }
+}
+
 impl fmt::Display for Time {
     /// Writes milliseconds without trailing zeros, such as `12.5 ms`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -66,6 +75,14 @@ mod tests {
         assert_eq!(Time(12_500).to_string(), "12.5 ms");
         assert_eq!(Time(12_000).to_string(), "12 ms");
         assert_eq!(Time(7).to_string(), "0.007 ms");
+    }
+
+    #[test]
+    fn a_label_has_commas() {
+        assert_eq!(
+            [0, 7, 11_304_500].map(|micros| Time(micros).label()),
+            ["0 ms", "0.007 ms", "11,304.5 ms"]
+        );
     }
 
     #[test]

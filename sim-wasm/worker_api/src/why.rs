@@ -2,7 +2,7 @@
 
 use crate::debug::{CodeLine, LineVisit, RepeatedRun};
 use serde::{Deserialize, Serialize};
-use trace::{EventId, Outcome, ShownValue, Time, Value};
+use trace::{EventId, Outcome, ShownValue, Time, Trace, Value};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WhyRequest {
@@ -134,6 +134,8 @@ pub enum HopRole {
     UnsyncedFile,
     /// The line kept this other line from running, which might have changed the value or ended the wait.
     Prevented(CodeLine),
+    /// A failure is about given code, and this line of the learner's ran last before that.
+    OwnRanLast,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -167,6 +169,14 @@ impl WhyQuestion {
             topic: WhyTopic::Failure { events, value: subject.value.clone() },
         })
     }
+
+    /// Like [`Self::of_failure`], but a failure without events is about the end of its run.
+    #[must_use]
+    pub fn of_failure_in(trace: &Trace, outcome: &Outcome) -> Option<Self> {
+        let event = outcome.moment(trace)?;
+        let topic = WhyTopic::Failure { events: vec![event], value: None };
+        Self::of_failure(outcome).or(Some(Self { event, point: HandlerPoint::End, topic }))
+    }
 }
 
 impl WhyHop {
@@ -196,6 +206,7 @@ impl HopRole {
                 | Self::SentInVain
                 | Self::UnsyncedFile
                 | Self::Prevented(_)
+                | Self::OwnRanLast
         )
     }
 }

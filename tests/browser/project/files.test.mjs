@@ -128,7 +128,7 @@ test("a project that continues another one offers the learner's program and the 
   await button(page, "Copy my program").click();
   await expectSaved(page, withStore(STORE), `projects/${slug}`);
   await button(page, "Add a file").click();
-  await button(page, "Copy its reference solution").click();
+  await button(page, "Copy our solution").click();
   await expectShown(page, "raft_store.py");
   await expect(tab(page, "raft.py")).toBeVisible();
   await tab(page, "main.py").click();

@@ -3,6 +3,7 @@
 import { assertAccessible } from "../support/accessibility.mjs";
 import { openTask, run, setProgram } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
+import { idProgram } from "../support/projects.mjs";
 import { LAPTOP, SANDBOX, button, keys, openSession, part, replayWith, says } from "../support/session.mjs";
 
 const withInvariant = (condition) => `from sim import node, reply
@@ -86,4 +87,16 @@ test("a live session shows a broken invariant from its step on", async ({ page, 
   await assertAccessible(page);
   await part(page, "broken-invariant").getByRole("button", { name: "Close" }).click();
   await expect(part(page, "broken-invariant")).toHaveCount(0);
+}, LAPTOP);
+
+test("a brief adds an example over the learner's variables, which holds and which the editor completes", async ({ page, open }) => {
+  await openTask(page, open, "projects/unique-ids?stage=1");
+  await setProgram(page, idProgram("len(sent)"));
+  await button(page, "Add an invariant").click();
+  await expect(part(page, "editor")).toContainText("after = node.sent");
+  await run(page);
+  await says(page, "held-invariants", "my_rule");
+  await part(page, "editor").locator(".cm-content").press("End");
+  await page.keyboard.type(" + node.");
+  await expect(part(page, "editor").getByRole("option")).toHaveText(["has_sent", "id", "restarts", "sent"]);
 }, LAPTOP);

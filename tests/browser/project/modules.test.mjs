@@ -2,7 +2,7 @@
 
 import { join } from "node:path";
 import { assertAccessible } from "../support/accessibility.mjs";
-import { openTask, run, setProgram } from "../support/course.mjs";
+import { openTask, run, setProgram, toggleMenu } from "../support/course.mjs";
 import { temporaryFolder } from "../support/folders.mjs";
 import { BROADCAST, dropFiles, guest, guestPath, nativeRuns, tinyModule } from "../support/guests.mjs";
 import { expect, test } from "../support/harness.mjs";
@@ -27,6 +27,7 @@ test("a module solves a stage, outlasts a reload, and leaves the Python program 
   await setProgram(page, "my draft");
   await run(page);
   expect(downloads).toHaveLength(0);
+  await toggleMenu(page);
   const [chooser] = await Promise.all([page.waitForEvent("filechooser"), button(page, "Use a .wasm file").press("Enter")]);
   await chooser.setFiles(guestPath("rust.wasm"));
   await expect(part(page, "module-card")).toContainText("rust.wasm");

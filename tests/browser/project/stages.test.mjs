@@ -101,7 +101,7 @@ test("another stage ends the run, and keeps the editor with its undo", async ({ 
   await expect(part(page, "empty-program")).toBeVisible();
 }, LAPTOP);
 
-test("the reference solution runs on all nodes or on none, and passes no stage for the learner", async ({ page, open }) => {
+test("our solution runs on all nodes or on none, and passes no stage for the learner", async ({ page, open }) => {
   await openTask(page, open, `${BROADCAST}?stage=2`);
   await chooseNodePrograms(page, { index: 1 });
   await run(page);
@@ -123,7 +123,7 @@ test("the last stage earns the achievement, and compares the figures with the re
   expect(best).toBe(own);
   expect(own, "longer batches need fewer messages").toBeLessThan(reference);
   await assertAccessible(page);
-  await button(page, "Read the reference solution").click();
+  await button(page, "Read our solution").click();
   await says(page, "solution", "BATCH_MS = 80");
   await expect(part(page, "solution-diff")).toHaveCount(0);
   await open("#/course");
@@ -132,7 +132,7 @@ test("the last stage earns the achievement, and compares the figures with the re
 }, LAPTOP);
 
 test("the home page, a track and its last task lead to projects, which the course doesn't count", async ({ page, open }) => {
-  await open("#/");
+  await open("#/course");
   await expect(page.locator(".hero")).toContainText(`${tasks.length} tasks in ${tracks.length} tracks`);
   await expect(part(page, "projects").locator("[data-project]")).toHaveCount(projects.length);
   await storeRecords(page, { [`progress:${BROADCAST}?stage=3`]: PASSED });

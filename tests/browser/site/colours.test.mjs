@@ -1,6 +1,6 @@
 // Tests the page with colour blindness, a contrast theme and Dark Reader.
 
-import { openTask, run, showTab } from "../support/course.mjs";
+import { openDebugger, openTask, run, showTab } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { openSession, part } from "../support/session.mjs";
 import { ECHO } from "../support/work.mjs";
@@ -49,7 +49,7 @@ test("in a contrast theme, lines mark the completion, the selected event and the
   await run(page);
   await showTab(page, "Events");
   await expect(page.locator(".event.is-selected")).toHaveCSS("outline-style", "dashed");
-  await part(page, "debug-button").click();
+  await openDebugger(page);
   await expect(page.locator(".cm-traced-current")).toHaveCSS("outline-style", "solid");
   await expect(page.locator(".cm-traced").first()).toHaveCSS("border-left-width", "3px");
 }, { forcedColors: "active" });

@@ -2,7 +2,7 @@
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { run } from "../support/course.mjs";
+import { openDebugger, run } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { WITH_COPY } from "../support/offline.mjs";
 import { dist } from "../support/paths.mjs";
@@ -35,7 +35,7 @@ if (existsSync(join(dist, "parts"))) {
     allowProblem(/parts\/|Failed to fetch/);
     await assertRuns(page, open);
     expect(requested).toHaveLength(0);
-    await page.locator("[data-test=debug-button]").click();
+    await openDebugger(page);
     await expect(page.locator("[data-test=load-failed]")).toContainText("A part of the app is missing");
     await page.unroute("**/parts/*");
     await page.locator("[data-test=load-failed] button").click();

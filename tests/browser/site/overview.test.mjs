@@ -17,7 +17,7 @@ const titleOf = (task) => toml(`${task}/task`).title;
 
 test.always("all tracks are listed, and only a search loads its index", async ({ page, open, site }) => {
   const downloads = () => site.requests.filter((path) => /search\.pack|\d\d-.*\.pack/.test(path)).length;
-  await open();
+  await open("#/course");
   await field(page).waitFor();
   await expect(page.locator("[data-track]")).toHaveCount(tracks.length);
   assert.equal(downloads(), 0);
@@ -90,7 +90,7 @@ test("search results fit a phone, and axe finds nothing", async ({ page, open })
 
 test("every link to the next task stays on the list that the learner chose", async ({ page, open }) => {
   const path = toml("path").tasks;
-  const skip = path.findIndex((task, index) => tasks[tasks.indexOf(task) + 1] !== path[index + 1]);
+  const skip = path.findIndex((task, index) => [task, path[index + 1]].every((id) => tasks.includes(id)) && tasks[tasks.indexOf(task) + 1] !== path[index + 1]);
   const targets = () => page.locator(".neighbour:last-child, .next-link, [data-test=solved] a").evaluateAll((all) => all.map((link) => link.hash));
   await open("#/course");
   await part(page, "path").locator("summary").click();
@@ -130,19 +130,8 @@ test("an achievement is a goal on its track until the task has survived its hunt
   await open(`#/${track}`);
   await page.locator("[data-earned=false]", { hasText: titleOf(task) }).waitFor();
   await storeRecords(page, { [`progress:${task}`]: SOLVED, [`hunts:${task}`]: { finds: [], survived: 1 } });
-  for (const [route, parent] of [["", ".course"], [track, ".track-page"], [task, ".lesson"]]) {
+  for (const [route, parent] of [["course", ".course"], [track, ".track-page"], [task, ".lesson"]]) {
     await open(`#/${route}`);
     await page.locator(`${parent} [data-earned=true]`).waitFor();
   }
 });
-
-test("a phone's first screen starts the short path", async ({ page, open }) => {
-  const path = toml("path").tasks;
-  await open();
-  await expect(part(page, "start")).toBeInViewport({ ratio: 1 });
-  await part(page, "start").tap();
-  for (const task of path.slice(0, 5)) {
-    await expect(page.locator("#page-title")).toHaveText(titleOf(task));
-    await page.locator(".next-link").tap();
-  }
-}, { ...PHONE, viewport: { width: 390, height: 664 } });

@@ -90,7 +90,8 @@ test("from a page's address, the app goes on with such addresses and no reload",
   expect(await page.evaluate(() => navigator.clipboard.readText())).toContain(`${site.url}demo/gossip/#?speed=`);
   await link(page, "Netsplit").click();
   await expect(page).toHaveURL(site.url);
-  await part(page, "start").click();
+  await page.locator(".chapter summary").first().click();
+  await page.locator('[data-task="01-messages/echo"] a').click();
   await expect(page).toHaveURL(`${site.url}01-messages/echo/`);
   await run(page);
   await page.evaluate(() => history.go(-2));

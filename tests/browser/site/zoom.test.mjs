@@ -1,7 +1,7 @@
 // Tests the page for readers who magnify it or choose a large font, and that no sticky bar hides the focus.
 
 import { assertInReach } from "../support/accessibility.mjs";
-import { openTask, run, showTab } from "../support/course.mjs";
+import { openDebugger, openTask, run, showTab } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { RAFT, SANDBOX, SMALL_LAPTOP, WHOLE, openSession, part } from "../support/session.mjs";
 import { ECHO } from "../support/work.mjs";
@@ -31,7 +31,7 @@ test("the focus stays in view in a run, and the debugger keeps its room at 400% 
   await openTask(page, open, ECHO);
   await run(page);
   await assertInReach(page, SIZES);
-  await part(page, "debug-button").click();
+  await openDebugger(page);
   await part(page, "debugger-variables").first().waitFor({ state: "attached" });
   await assertInReach(page, SIZES);
   const lines = (body) => body.clientHeight / Number.parseFloat(getComputedStyle(body).lineHeight);

@@ -117,6 +117,14 @@ export async function fromMenu(page, name) {
   await page.locator(".more-panel").getByRole("button", { name, exact: true }).click();
 }
 
+// While a failure is in view, this button is in the menu.
+export async function openDebugger(page) {
+  const button = page.locator("[data-test=debug-button]");
+  await button.waitFor({ state: "attached" });
+  if (await button.isHidden()) await toggleMenu(page);
+  await button.click();
+}
+
 // While the cluster is shown, the rare tabs are in the menu.
 export async function showTab(page, name) {
   await rendered(page);

@@ -1,6 +1,6 @@
 // Tests that a busy learner keeps the view, the focus and the keys.
 
-import { fromMenu, openTask, run, setProgram, showAllResults, showColumn, showOptions, showTab, toggleMenu, waitUntilIdle } from "../support/course.mjs";
+import { fromMenu, openDebugger, openTask, run, setProgram, showAllResults, showColumn, showOptions, showTab, toggleMenu, waitUntilIdle } from "../support/course.mjs";
 import { workerDelays } from "../support/delays.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { WRAPPING, idProgram } from "../support/projects.mjs";
@@ -77,7 +77,7 @@ test("a debugger that opens during a Run stays with the earlier program", async 
   await setProgram(page, idProgram('"NEW"'));
   await workers.holdAll();
   await part(page, "run-button").click();
-  await button(page, "Debug").click();
+  await openDebugger(page);
   await workers.release();
   await waitUntilIdle(page);
   await says(page, "debugger", "OLD");

@@ -19,9 +19,9 @@ async function watch({ page, open }, task, name) {
   return part(page, "stage");
 }
 
-test("a failed run plays up to its failure, and the check leads back there", async ({ page, open }) => {
+test("a failed run plays up to its failure, and its scenario leads back there", async ({ page, open }) => {
   const stage = await watch({ page, open }, FLOOD, "starter");
-  await waitForCaption(page, "The check fails at this moment");
+  await waitForCaption(page, "The failed check points to this moment");
   await waitForPlaying(page, false);
   const failedAt = await clock(page);
   await expect(part(page, "caption"), "the reason stands once").not.toContainText((await failureReason(page)).slice(0, 40));
@@ -30,7 +30,7 @@ test("a failed run plays up to its failure, and the check leads back there", asy
   await stage.press("Home");
   await expect.poll(marked).toEqual([]);
   await expect.poll(() => clock(page)).toBe(0);
-  await page.locator("[data-check][data-outcome=fail] button").first().click();
+  await page.locator(".scenario.is-selected .scenario-head").click();
   await expect.poll(() => clock(page)).toBe(failedAt);
 }, MOVING);
 

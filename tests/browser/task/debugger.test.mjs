@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { assertAccessible } from "../support/accessibility.mjs";
-import { mistakes, openTask, program, run, setProgram, showTab } from "../support/course.mjs";
+import { mistakes, openDebugger, openTask, program, run, setProgram, showTab } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { LAPTOP, PHONE, button, part, says } from "../support/session.mjs";
 
@@ -55,7 +55,7 @@ test.always("a line lists its runs, and the debugger steps from one to the line 
 
 test("a condition leads to the line that made it true, and solving the task closes the debugger", async ({ page, open }) => {
   await runProgram(page, open, WRONG);
-  await part(page, "debug-button").press("Enter");
+  await openDebugger(page);
   await expect(button(page, "Next line")).toBeFocused();
   await button(page, "Search").click();
   await find(page, "vectr", "no node has a top-level variable vectr");
@@ -78,8 +78,7 @@ test("on a phone, an exception opens at its line with the local variables", asyn
   await button(page, "Code").click();
   await setProgram(page, WRONG.replace(COPYING, "vector[name] += count"));
   await run(page);
-  await part(page, "exception").getByRole("button", { name: "Show this moment" }).click();
-  await part(page, "debug-button").click();
+  await part(page, "exception").getByRole("button", { name: "Debug this step" }).click();
   await says(page, "debugger-line", /vector\[name\] \+= count raises an exception/);
   await says(page, "debugger-effects", "KeyError");
   await says(page, "debugger-variables", /name"n\d"/);
@@ -88,7 +87,8 @@ test("on a phone, an exception opens at its line with the local variables", asyn
 
 test.always("Why? leads from a failure to the guilty line, through a message, and back by keyboard", async ({ page, open }) => {
   await runProgram(page, open, WRONG);
-  await part(page, "why-button").click();
+  await openDebugger(page);
+  await button(page, "Start at the failure").click();
   await says(page, "debugger-line", "on_receive(");
   await part(page, "why-inputs").getByRole("row", { name: /on_receive/ }).getByRole("button", { name: '"n1": 1' }).click();
   await says(page, "why-status", /Why is on_receive\(…\)\["n1"\] = 1\? This line stored 1/);

@@ -30,7 +30,7 @@ test("a solved task offers the learner's earlier solutions, and then runs and sh
   await page.getByRole("button", { name: /^Output/ }).click();
   await page.getByText("my terms").first().waitFor();
   await page.reload();
-  await page.locator("[data-file='your_earlier_code.py']").click();
+  await page.getByRole("combobox", { name: "Given code" }).selectOption("your_earlier_code.py");
   await page.locator("[data-test=given-code]").getByText("def observe_term").waitFor();
   await showOptions(page);
   await expect(page.locator("[data-test=earlier-code] [data-own=true]")).toContainText("observe_term");

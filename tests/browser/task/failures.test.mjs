@@ -36,11 +36,9 @@ test.always("a failure becomes a story, and the same faults judge each edit", as
   await explainFirstFailure(page);
   await says(page, "shrink-status", "nothing more to leave out");
   await says(page, "story", "crashes");
-  await button(page, "Show the likely cause").click();
-  await expect(page.locator(".is-suspect")).toBeFocused();
+  await expect(page.locator(".is-suspect > .story-step")).toBeFocused();
+  await expect(part(page.locator(".is-suspect"), "similar-mistakes")).toBeVisible();
   await expect(part(page, "first-lines").getByRole("button")).toHaveCount(3);
-  await page.getByText("All lines that ran in this step").click();
-  await says(page, "story-lines", "reply(msg");
   await page.locator(".story-step").first().click();
   await repeatWith(page, `${wrong}\n# Only a comment.\n`, "Still fails");
   await says(page, "comparison", "your edit changed nothing");
@@ -54,14 +52,26 @@ test("a story opens at its marked step, and the arrow keys lead the debugger thr
   await explainFirstFailure(page);
   const [marked, current] = [page.locator(".is-suspect > .story-step"), page.locator(".story-step[aria-current]")];
   await expect(marked).toBeFocused();
-  for (const shown of [marked, part(page, "first-lines"), part(page, "story-reason")]) await expect(shown).toBeInViewport({ ratio: 0.99 });
-  await button(page, "Debug").click();
+  for (const shown of [marked, part(page, "stage"), part(page, "story-reason")]) await expect(shown).toBeInViewport({ ratio: 0.99 });
+  await button(page, "Debug this step").click();
   await showTab(page, "Story");
   await marked.press("ArrowDown");
   await expect(current).toContainText("crashes");
   await expect(current).toBeFocused();
   await page.keyboard.press("ArrowUp");
   await expect(page.locator(".cm-traced-current")).toContainText("disk.sync");
+}, SMALL_LAPTOP);
+
+test.always("a failure has one button, and Why? then opens in the learner's code", async ({ page, open }) => {
+  await openTask(page, open, "06-elections/request-vote");
+  await run(page);
+  await expect(page.locator(".check-reason button:visible, .debug-button:visible")).toHaveText(["Explain"]);
+  await explainFirstFailure(page);
+  const blamed = (await part(page, "story-reason").innerText()).match(/n\d/)[0];
+  await button(page, "Why?").click();
+  await says(page, "why-status", "was your last one on this node");
+  await says(page, "debugger-title", `${blamed} handles`);
+  await expect(part(page, "editor").locator(".cm-traced-current")).toBeVisible();
 }, SMALL_LAPTOP);
 
 test("a link opens the same story and leaves the visitor's program alone", async ({ page, open, context }) => {
@@ -177,3 +187,34 @@ test("a project's failure is drawn as bars, told without the reference, and repe
   await expect(part(page, "focus-pane").locator(".operations-bar")).toHaveCount(2);
   await repeatWith(page, FORGETFUL_BROADCAST.replace("memory.kept = [msg", "memory.kept += [msg"), "This run passes");
 }, LAPTOP);
+
+const OVERWRITING_COUNTER = `from sim import every, node, reply, send
+counts = {}
+
+@node.on("add")
+def add(msg):
+    counts[node.id] = counts.get(node.id, 0) + msg["body"]["delta"]
+    reply(msg, {"type": "add_ok"})
+
+@node.on("read")
+def read(msg):
+    reply(msg, {"type": "read_ok", "value": sum(counts.values())})
+
+@node.on("gossip")
+def on_gossip(msg):
+    counts.update(msg["body"]["counts"])
+
+def gossip():
+    for peer in node.peers:
+        send(peer, {"type": "gossip", "counts": counts})
+
+every(200, gossip)
+`;
+
+test("a story tells the step that lowers a count, and offers an invariant because it knows no cause", async ({ page, open }) => {
+  await runProgram(page, open, "projects/counter?stage=2", OVERWRITING_COUNTER);
+  await explainFirstFailure(page);
+  await says(page, "story", /from 4 to 7.*from 7 to 4/);
+  await button(part(page, "focus-pane"), "Add an invariant").click();
+  await expect(part(page, "editor")).toContainText("after = node.counts");
+}, SMALL_LAPTOP);

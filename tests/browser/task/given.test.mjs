@@ -1,15 +1,14 @@
-// Tests a task's given code: its tabs, copying its functions, and running functions of the reference solution.
+// Tests a task's given code: its list, copying its functions, and running functions of the reference solution.
 
 import { readFileSync } from "node:fs";
 import { openTask, program, run, showOptions, toml, waitUntilAllPass } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
 
 const task = "01-messages/call";
-const tabs = (page) => page.locator(".file-tab");
 
-test("given code is shown in a tab, and a copied function becomes part of the program", async ({ page, open }) => {
+test("given code opens from one list, and a copied function becomes part of the program", async ({ page, open }) => {
   await openTask(page, open, task);
-  await tabs(page).nth(1).click();
+  await page.getByRole("combobox", { name: "Given code" }).selectOption({ index: 1 });
   const given = page.locator("[data-test=given-code][data-state=ready]");
   await given.waitFor();
   const button = given.locator(".cm-edit-function").first();
@@ -19,7 +18,7 @@ test("given code is shown in a tab, and a copied function becomes part of the pr
   await page.locator("[data-test=editor]").getByText(`def ${name}`).first().waitFor();
 });
 
-test("using functions of the reference solution does not solve the task", async ({ page, open }) => {
+test("using functions of our solution does not solve the task", async ({ page, open }) => {
   await openTask(page, open, task);
   const functions = page.locator("[data-reference]");
   await expect(functions).toHaveCount(toml(`${task}/task`).functions.length);

@@ -81,7 +81,7 @@ for (const [name, device] of [["laptop", SMALL_LAPTOP], ["phone", PHONE]]) {
     await open(`#/${tasks[0]}`);
     await code(page).waitFor({ state: "attached" });
     await showColumn(page, "code");
-    for (const hasText of ["def receive", "log("]) await expect(code(page).locator(".cm-line", { hasText })).toBeInViewport(WHOLE);
+    for (const hasText of ["def receive", "print("]) await expect(code(page).locator(".cm-line", { hasText })).toBeInViewport(WHOLE);
   }, device);
 }
 

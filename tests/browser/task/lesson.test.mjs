@@ -1,20 +1,20 @@
 // Tests the recipe and the terms of a lesson, and the verdict on a program that raises.
 
 import { assertAccessible } from "../support/accessibility.mjs";
-import { checks, openTask, program, run, setProgram } from "../support/course.mjs";
+import { checks, openTask, program, run, setProgram, toml } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { LAPTOP, link, part, says } from "../support/session.mjs";
 
 const TASK = "17-transactions/two-phase-commit";
 
-test("the recipe stays closed until the learner asks for it", async ({ page, open }) => {
+test("the recipe is the last hint, and no part of the lesson", async ({ page, open }) => {
   await open(`#/${TASK}`);
-  const step = part(page, "lesson").locator("details li").first();
-  await step.waitFor({ state: "attached" });
-  await expect(step).toBeHidden();
   await expect(page.getByRole("heading", { name: "If the coordinator crashes" })).toBeVisible();
-  await page.getByText("Stuck? Show the steps").click();
-  await expect(step).toBeVisible();
+  await expect(part(page, "lesson")).not.toContainText("Stuck?");
+  await page.getByRole("button", { name: "Hints" }).click();
+  for (let shown = 0; shown <= toml(`${TASK}/task`).hints.length; shown += 1) await part(page, "hint-button").click();
+  await expect(part(page, "hint").last().locator("li").last()).toBeVisible();
+  await expect(part(page, "hint-button")).toBeDisabled();
 });
 
 test("a term opens its definition, and the glossary finds it", async ({ page, open }) => {
@@ -46,6 +46,7 @@ test("an uncaught KeyError fails a run, and earlier progress stays", async ({ pa
 
 test("a table doesn't break a name in two", async ({ page, open }) => {
   await openTask(page, open, "07-consensus/log-matching");
+  await page.getByText("How does find_conflict save requests?").click();
   const name = part(page, "lesson").locator("th code", { hasText: "prev_log_index" });
   await expect.poll(() => name.evaluate((code) => code.getClientRects().length)).toBe(1);
 }, LAPTOP);
@@ -54,5 +55,7 @@ test("an untouched starter is no common mistake", async ({ page, open }) => {
   await openTask(page, open, "03-gossip/flood");
   await run(page);
   await says(page, "run-progress", "did not pass");
+  await page.getByRole("button", { name: "Explain" }).click();
+  await part(page, "story").waitFor();
   await expect(part(page, "similar-mistakes")).toHaveCount(0);
 });

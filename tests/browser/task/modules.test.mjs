@@ -23,26 +23,26 @@ test("the solution passes in a cluster that also runs a module", async ({ page, 
   await page.locator("[data-test=assisted-pass]").waitFor();
 });
 
-test("the reference solution can run in every task, and is mixed only where there are two nodes", async ({ page, open }) => {
+test("our solution can run in every task, and is mixed only where there are two nodes", async ({ page, open }) => {
   await openTask(page, open, "25-time/vector-clocks");
-  await chooseNodePrograms(page, { label: "your program, and the reference solution on n2, n4, …" });
+  await chooseNodePrograms(page, { label: "your program, and our solution on n2, n4, …" });
   await openTask(page, open, "16-indexes/btree-insert");
   await expect(page.locator("#page-title")).toContainText("B-tree");
-  await chooseNodePrograms(page, { label: "the reference solution on all nodes" });
+  await chooseNodePrograms(page, { label: "our solution on all nodes" });
   await run(page);
   await page.locator("[data-test=assisted-pass]").waitFor();
   await expect(page.locator("[data-test=solved]")).toHaveCount(0);
   await expect(page.locator("[data-test=node-programs] option")).toHaveText([
-    "your program", "the prebuilt btree-store on all nodes", "the reference solution on all nodes",
+    "your program", "the prebuilt btree-store on all nodes", "our solution on all nodes",
   ]);
 });
 
 test("a mix opens a scenario with both programs, and one button leads back", async ({ page, open }) => {
   await openTask(page, open, "01-messages/echo");
   await setProgram(page, program("01-messages/echo", "solution"));
-  await chooseNodePrograms(page, { label: "your program, and the reference solution on n2, n4, …" });
+  await chooseNodePrograms(page, { label: "your program, and our solution on n2, n4, …" });
   await run(page);
-  await expect(page.locator("[data-test=swapped]")).toContainText("the reference solution on n2");
+  await expect(page.locator("[data-test=swapped]")).toContainText("our solution on n2");
   await expect(page.locator(".stage [data-process=n2]").first()).toBeVisible();
   await page.getByRole("button", { name: "Run your program on all nodes" }).click();
   await expect(page.locator("[data-test=solved]")).toBeVisible();

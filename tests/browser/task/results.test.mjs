@@ -78,12 +78,12 @@ test("on a tall screen, Explain keeps the cluster in view, and success replaces 
   await expect(part(page, "solved")).toBeInViewport(WHOLE);
   await expect(part(page, "focus-pane")).toHaveCount(0);
   await expect(part(page, "solved").getByRole("link")).toHaveCount(1);
-  await button(page, "Compare with the reference").press("Enter");
+  await button(page, "Compare with our solution").press("Enter");
   await part(page, "solution").getByText("# My own words.").waitFor();
   expect((await part(page, "solution").boundingBox()).width).toBeGreaterThan(1300);
   await assertAccessible(page);
   await page.keyboard.press("Escape");
-  await expect(button(page, "Compare with the reference")).toBeFocused();
+  await expect(button(page, "Compare with our solution")).toBeFocused();
   await showColumn(page, "lesson");
   await button(page, "Hints").click();
   await part(page, "solution-button").click();

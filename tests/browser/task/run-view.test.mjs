@@ -10,7 +10,7 @@ test("a click on a failed check leads to its witness in the diagram and in the t
   await openTask(page, open, task);
   await run(page);
   await page.locator("[data-check][data-outcome=fail] button").first().click();
-  await page.locator("[data-test=witness-bar]").waitFor();
+  await page.locator("[data-test=story]").waitFor();
   await showTab(page, "Timeline");
   await page.locator("[data-test=diagram] .is-witness-mark, [data-test=diagram] .is-witness").first().waitFor();
   await showTab(page, "Events");

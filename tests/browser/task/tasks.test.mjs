@@ -23,9 +23,10 @@ async function mistakeIsExplained(page, { slug, explanation, text }) {
   await setProgram(page, text);
   await run(page);
   const offer = part(page, "similar-mistakes");
+  // An exception and a fault schedule have no story, so their results tell the mistake.
+  if ((await offer.count()) === 0) await page.getByRole("button", { name: "Explain" }).first().click();
   const item = offer.locator("li").filter({ hasText: explanation.replaceAll("`", "") }).first();
   await expect(item, `the page offers the explanation of ${slug}`).toHaveText(explanation.replaceAll("`", ""));
-  if (await item.isHidden()) await offer.locator("summary").click();
   await expect(item).toBeVisible();
 }
 

@@ -22,7 +22,7 @@ test.always("all data of the first release opens, and moves to another site in a
   await expect(page.locator(".printed-program")).toHaveAttribute("data-text", expected[ECHO].program.current);
   const backup = await saveBackup(page);
   assert.deepEqual(backup.tasks, expected);
-  await page.goto((await serveSite()).url);
+  await page.goto(`${(await serveSite()).url}#/course`);
   assert.match(await loadBackup(page, JSON.stringify(backup)), /31 tasks/);
   await waitForSolved(page, 15);
   assert.deepEqual(await saveBackup(page), backup);

@@ -52,7 +52,7 @@ test("a tab that is opened later can't replace the program of an open one", asyn
 });
 
 test("a failed run doesn't undo a success in another tab", async ({ page, open, context, site }) => {
-  await open();
+  await open("#/course");
   const [solver, other] = [await openTab(context, site), await openTab(context, site)];
   await setProgram(solver, program(ECHO, "solution"));
   await run(solver);

@@ -19,7 +19,7 @@ async function pasteOver(field, text) {
 
 async function takeSolution(page) {
   await run(page);
-  await press(page, "Compare with the reference");
+  await press(page, "Compare with our solution");
   await part(page, "solution-take").click();
 }
 

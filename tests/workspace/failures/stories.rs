@@ -25,7 +25,7 @@ fn a_story_names_the_crash_and_the_lines_that_ran() {
         code.contains(&"disk.write(\"updates.new\", json.dumps(updates))") && !code.contains(&"values = {}"),
         "{code:#?}"
     );
-    assert_eq!(story.cause, "Instead, the reference solution starts to sync `updates.new`.");
+    assert_eq!(story.cause, "Instead, our solution starts to sync `updates.new`.");
     assert_eq!(
         (report.checks.len(), report.trace.processes.len()),
         (1, 2),
@@ -63,10 +63,7 @@ fn a_difference_deep_inside_a_long_message_is_named() {
         reply(msg, {'type': 'dump_ok', 'pages': [{'keys': [0]}] * 40 + [{'keys': [1, 2]}]})\n";
     let failing = FailingRun { plan: RunPlan::whole("a", 1), check: "same".to_owned() };
     let (_, story) = judge::explain(&planted(scenarios, source, "[1, 2]", "[1]"), &failing).unwrap();
-    assert_eq!(
-        story.cause,
-        "In the reference solution's `dump_ok`, `pages[40][\"keys\"]` is [1, 2]. Here it is [1]."
-    );
+    assert_eq!(story.cause, "In our solution's `dump_ok`, `pages[40][\"keys\"]` is [1, 2]. Here it is [1].");
 }
 
 #[test]

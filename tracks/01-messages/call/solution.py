@@ -19,9 +19,11 @@ def settle(msg):
 @node.on("relay")
 async def relay(msg):
     request = msg["body"]
+    shop, ask = request["to"], request["ask"]
     try:
-        answer = await call(request["to"], request["ask"], request["timeout"])
+        answer = await call(shop, ask, request["timeout"])
     except TimeoutError:
-        reply(msg, {"type": "error", "code": 0, "text": f"{request['to']} did not respond in time"})
+        text = f"{shop} did not respond in time"
+        reply(msg, {"type": "error", "code": 0, "text": text})
         return
     reply(msg, {"type": "relay_ok", "answer": answer})

@@ -47,7 +47,7 @@ async def no_faults():
     requests = [message for message in trace.messages(type="request_vote") if message["sent_at"] > since]
     for request in requests[:1]:
         reason = f"{leader} was the leader at {since:,.0f} ms and nothing failed, but {request['src']} started another "
-        check("stable-leader", False, reason + f"election at {request['sent_at']:,.0f} ms.", requests)
+        check("stable-leader", False, reason + f"election at {request['sent_at']:,.0f} ms.", request)
     check("stable-leader", not requests)
     judge_rate(raft.others(leader)[0])
     happened(messages=1)

@@ -38,7 +38,7 @@ async def alone():
             # The sync of the vote and the rounding of now() can each add or remove 1 ms.
             check("timeout-range", 148 <= gap <= 302, reason, request)
         reason = f"{name} heard nothing, but started no election between {times[-1]:,.0f} and {now():,.0f} ms."
-        check("timeout-range", now() - times[-1] <= 302, reason, requests[-1:])
+        check("timeout-range", now() - times[-1] <= 302, reason, [*requests[-1:], latest_event()])
         reason = f"{name} used the timeouts {gaps[1:6]} in a row (expected: a new random one each time)."
         check("new-draw", len(gaps) < 6 or len(set(gaps[1:])) > 1, reason, requests[:6])
     await heal(0)

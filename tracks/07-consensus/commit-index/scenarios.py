@@ -5,7 +5,7 @@ from lib.election_script import Script
 from lib.evidence import happened
 from lib.inputs import large
 from lib.node_model import model_hunt
-from lib.raft import HEARTBEAT_MS, ROUND_TRIP_MS, state
+from lib.raft import HEARTBEAT_MS, ROUND_TRIP_MS, latest_event, state
 from lib.raft_log_model import LogModel
 from lib.raft_logs import Customer, deposits_under_faults, diverge, judge_balances, last_index, start_bank
 from sim import check, heal, net, now, scenario, sleep, trace, wait_for
@@ -14,7 +14,7 @@ from sim import check, heal, net, now, scenario, sleep, trace, wait_for
 def judge_commit(name, expected):
     commit = state(name).get("commit")
     reason = f"A majority stores {expected} entries, but the commit index of the {state(name).get('role')} {name} is "
-    check("commits", commit == expected, reason + f"{commit} at {now():,.0f} ms.", trace.messages(dest=name)[-1:])
+    check("commits", commit == expected, reason + f"{commit} at {now():,.0f} ms.", [*trace.messages(dest=name)[-1:], latest_event()])
 
 
 async def shrinking_group(size):

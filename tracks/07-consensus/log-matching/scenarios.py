@@ -100,7 +100,7 @@ async def late_request():
     for _ in range(4):
         await wait_for(sent="append_entries_response", src="n2", timeout=100)
         reason = f"n2 had confirmed {before} entries. After a late request, it had {last_index('n2')} "
-        check("no-lost-entries", last_index("n2") >= before, reason + f"at {now():,.0f} ms.", late)
+        check("no-lost-entries", last_index("n2") >= before, reason + f"at {now():,.0f} ms.", [late, latest_event()])
     judge_resends("n1", "n2")
 
 

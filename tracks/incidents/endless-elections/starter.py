@@ -36,7 +36,8 @@ async def save() -> None:
 async def tick() -> None:
     if role == "leader":
         replicate()
-        if 1 + sum(now() - at < 400 for at in seen_at.values()) < MAJORITY:
+        reachable = sum(now() - at < 400 for at in seen_at.values())
+        if 1 + reachable < MAJORITY:
             follow()
     elif now() >= deadline:
         await campaign()
@@ -75,7 +76,8 @@ async def campaign() -> None:
 @node.on("request_vote")
 async def on_request_vote(msg: dict) -> None:
     global voted_for
-    if accept_term(msg) and not voted_for and msg["body"]["end"] >= log_end():
+    is_up_to_date = msg["body"]["end"] >= log_end()
+    if accept_term(msg) and not voted_for and is_up_to_date:
         voted_for = msg["src"]
         follow()
         await save()
@@ -102,7 +104,8 @@ async def propose(entry: dict) -> None:
 
 
 def replicate() -> None:
-    body = {"type": "append", "term": term, "log": log, "commit": commit}
+    body = {"type": "append", "term": term, "log": log,
+            "commit": commit}
     for peer in node.peers:
         send(peer, body)
 
@@ -139,7 +142,8 @@ def on_append_ok(msg: dict) -> None:
 def respond(msg: dict) -> None:
     body: dict = {"type": msg["body"]["type"] + "_ok"}
     if body["type"] == "read_ok":
-        body["values"] = [e["value"] for e in log[:commit] if "value" in e]
+        entries = log[:commit]
+        body["values"] = [e["value"] for e in entries if "value" in e]
     reply(msg, body)
 
 
@@ -166,4 +170,5 @@ def view() -> dict:
             "color": e["term"]} for e in log]
     picture = {"kind": "logs", "title": "Logs", "rows": {node.id: row},
                "commit": {node.id: commit}, "notes": {node.id: role}}
-    return {"role": role, "term": term, "commit": commit, "picture": picture}
+    return {"role": role, "term": term, "commit": commit,
+            "picture": picture}

@@ -65,6 +65,8 @@ class Clients:
         reason += f"The sum of all confirmed adds is {sum([op.request['delta'] for op in confirmed])}."
         if len(totals) > 1:
             reason += f" With the adds that weren't confirmed, the total could be {min(totals)} to {max(totals)}."
+            if min(totals) < read.body["value"] < max(totals):
+                reason += f" But no choice of those adds gives {value_of(read)}."
         if 1 < len(reads) <= 5:
             reason += " The nodes returned " + ", ".join([f"{value_of(op)} ({op.node})" for op in reads]) + "."
         # A sum doesn't say which add is lost, unless only one has the missing amount.

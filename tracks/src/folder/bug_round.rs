@@ -94,6 +94,7 @@ fn bug_round(track: &str, task: &Task, mistake: &Mistake) -> Task {
         functions: Vec::new(),
         modules: Vec::new(),
         opens: None,
+        prefers_earlier_code: false,
         figures: Vec::new(),
         mistakes: Vec::new(),
         ..task.clone()

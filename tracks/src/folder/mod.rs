@@ -25,7 +25,8 @@ pub use file_tree::{FileTree, FolderEntry};
 pub use project::{PROJECT_FILE, SOLUTION_FOLDERS};
 pub use project_programs::apply_edits;
 
-use crate::course::{LearningPath, Task, Track, TrackCard};
+use crate::LearningPath;
+use crate::course::{Task, Track, TrackCard};
 use crate::error::{AuthorError, LintRule};
 use crate::format::TrackFile;
 use crate::glossary::Glossary;

@@ -3,8 +3,9 @@
 
 use super::CourseReader;
 use super::files::BASE_NAME;
-use crate::course::{LearningPath, Track};
+use super::syllabi::has_demo;
 use crate::error::{AuthorError, LintRule};
+use crate::{LearningPath, Task, Track};
 
 pub const PATH_FILE: &str = "path.toml";
 pub const PATHS_FOLDER: &str = "paths";
@@ -27,20 +28,31 @@ impl CourseReader {
 
     fn read_path(&mut self, file: &str, slug: &str, tracks: &[Track]) -> Option<LearningPath> {
         let path: LearningPath = self.read_toml(file)?;
-        for (index, id) in path.tasks.iter().enumerate() {
-            let (whole, stage) = crate::split_stage(id);
-            let is_named = |task: &crate::Task| task.id == whole && task.card.title_at(stage).is_some();
-            let problem = if tracks.iter().flat_map(|track| &track.tasks).any(is_named) {
+        for (index, id) in path.tasks.iter().chain(&path.next).enumerate() {
+            let problem = if self.can_be_on_path(id, tracks) {
                 path.tasks[..index].contains(id).then_some("is listed twice")
             } else {
                 Some("isn't a readable task")
             };
             if let Some(problem) = problem {
-                let fix = "list each task once, as <track>/<task>";
+                let fix = "list each task once, as <track>/<task> or demo/<demo>";
                 self.report(AuthorError::new(LintRule::TaskList, file, format!("{id:?} {problem}"), fix));
             }
         }
+        for id in path.notes.keys().filter(|id| !path.tasks.contains(id)) {
+            let message = format!("{id:?} has notes, but isn't in `tasks`");
+            self.report(AuthorError::new(LintRule::TaskList, file, message, "list it, or remove its notes"));
+        }
         Some(LearningPath { slug: slug.to_owned(), ..path })
+    }
+
+    fn can_be_on_path(&self, id: &str, tracks: &[Track]) -> bool {
+        if let Some(slug) = id.strip_prefix("demo/") {
+            return self.source.base.iter().chain([&self.source.files]).any(|files| has_demo(files, slug));
+        }
+        let (whole, stage) = crate::split_stage(id);
+        let is_named = |task: &Task| task.id == whole && task.card.title_at(stage).is_some();
+        tracks.iter().flat_map(|track| &track.tasks).any(is_named)
     }
 
     /// A track can build only on earlier ones, which rules out cycles. All tracks of the base count as earlier.

@@ -36,8 +36,7 @@ impl CourseReader {
         // All files are read before the first early return, so that all missing files are reported together.
         let names = ["lesson.md", "starter.py", "scenarios.py"];
         let [lesson, starter, scenarios] = names.map(|name| self.read_text(&format!("{path}/{name}")));
-        let library =
-            self.read_library(&format!("{path}/scenarios.py"), scenarios.as_deref().unwrap_or_default());
+        let library = self.read_library(&format!("{path}/scenarios.py"), scenarios.as_deref().unwrap_or(""));
         let (mistakes, file) = (self.read_mistakes(path), file?);
         let (given, solution) = self.read_given_and_solution(path, &file);
         let mut task = Task {
@@ -53,6 +52,7 @@ impl CourseReader {
             modules: file.modules,
             badges: file.badges,
             opens: file.opens,
+            prefers_earlier_code: file.prefers_earlier_code,
             idea: file.idea,
             roles: file.roles.into_iter().collect(),
             untested: file.untested,

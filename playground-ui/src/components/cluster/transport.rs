@@ -2,7 +2,6 @@
 
 use super::PlayerProps;
 use crate::components::controls::icon::{Icon, IconKind};
-use crate::components::run_view::statistics::group_digits;
 use crate::components::{InMenu, MenuGroup};
 use crate::hooks::use_player;
 use crate::player::{MomentTone, Player};
@@ -86,7 +85,7 @@ fn Scrubber(props: &PlayerProps) -> Html {
             player.pause();
         }
     });
-    let time = format!("{} ms", group_digits(ms));
+    let time = Time::from_ms(ms).label();
     html! {
         <>
             <div class="scrubber"><div class="self-contained">

@@ -165,7 +165,7 @@ fn title(debugger: &DebuggerState) -> Option<Html> {
     let (text, content) = delivery.unwrap_or((summary.description, String::new()));
     Some(html! {
         <>
-            <span class="numeric">{ event.at.to_string() }</span>{ " " }{ protect_code(&text) }{ " " }
+            <span class="numeric">{ event.at.label() }</span>{ " " }{ protect_code(&text) }{ " " }
             <code title={content.clone()}>{ content }</code>
         </>
     })

@@ -82,7 +82,7 @@ fn summary(debugger: &DebuggerState, lines: &FileLines) -> Option<Html> {
         }
         DebugOutcome::Condition(ConditionResult::HoldsAfter(event)) => {
             let describer = debugger.run()?.describer();
-            texts::holds(&describer.event(*event)?.at.to_string(), &describer.summary(*event).description)
+            texts::holds(&describer.event(*event)?.at.label(), &describer.summary(*event).description)
         }
     };
     Some(html! { { text } })
@@ -125,7 +125,7 @@ fn visit_button(props: &SearchPanelProps, (target, step): &(StepTarget, LineStep
     let describer = run.describer();
     let process = describer.name(run.trace_index.process_of(describer.trace, event)?);
     let is_current = props.debugger.target.as_ref().is_some_and(|current| current.handler == event);
-    let at = describer.event(event)?.at.to_string();
+    let at = describer.event(event)?.at.label();
     Some(html! {
         <button type="button" aria-current={is_current.then_some("true")}
             onclick={props.on_action.reform(move |_| DebuggerAction::GoTo(target.clone()))}>

@@ -1,6 +1,7 @@
 //! Shows the answer to "Why?": what the current line has to do with it, what that line read, and the whole trail.
 
 use super::values::{go, value_row};
+use crate::components::controls::icon::{Icon, IconKind};
 use crate::components::controls::markdown::render_code_spans;
 use crate::state::{DebuggerAction, DebuggerState, FileLines};
 use crate::strings::{debugger, why as texts};
@@ -12,8 +13,8 @@ use yew::prelude::*;
 /// Opens the debugger at the line behind a failed check.
 pub fn why_button(question: WhyQuestion, on_action: &Callback<DebuggerAction>) -> Html {
     html! {
-        <button type="button" class="button is-small debug-button" data-test="why-button" title={texts::FAILURE_TITLE}
-            onclick={on_action.reform(move |_| DebuggerAction::Ask(question.clone()))}>{ texts::WHY }</button>
+        <button type="button" class="check-show" data-test="why-button" title={texts::FAILURE_TITLE}
+            onclick={on_action.reform(move |_| DebuggerAction::Ask(question.clone()))}>{ texts::WHY }<Icon icon={IconKind::Right} /></button>
     }
 }
 
@@ -102,13 +103,13 @@ impl AnswerView<'_> {
     fn end(&self, end: TrailEnd) -> Option<String> {
         let TrailEnd::Outside(event) = end else { return texts::end(end).map(str::to_owned) };
         let describer = self.debugger.run()?.describer();
-        Some(texts::outside(&describer.event(event)?.at.to_string(), &describer.summary(event).description))
+        Some(texts::outside(&describer.event(event)?.at.label(), &describer.summary(event).description))
     }
 
     fn sender(&self, handler: EventId) -> Option<String> {
         let describer = self.debugger.run()?.describer();
         let process = self.debugger.handlers.as_ref()?.process(handler)?;
-        Some(texts::sender(describer.name(process), &describer.event(handler)?.at.to_string()))
+        Some(texts::sender(describer.name(process), &describer.event(handler)?.at.label()))
     }
 
     fn messages(&self) -> Option<Html> {
@@ -173,7 +174,7 @@ impl AnswerView<'_> {
             <li>
                 <button type="button" tabindex="-1" data-row="" aria-current={is_current.then_some("true")}
                     onclick={move |_| go(&on_action, DebuggerAction::GoToHop(index))}>
-                    <span class="numeric">{ hop.at.to_string() }</span>{ " " }
+                    <span class="numeric">{ hop.at.label() }</span>{ " " }
                     <span class="event-process">{ describer.name(process) }</span>{ " " }
                     <code>{ &hop.code }</code>{ " " }
                     <span class="why-role">{ self.place(&hop.place) }{ " " }{ self.role(hop) }</span>

@@ -96,7 +96,7 @@ fn shape_note(run: &IndexedRun) -> Option<Html> {
 }
 
 fn describe_event(run: &IndexedRun, event: EventId) -> String {
-    let at = run.report.trace.events.get(event.index()).map_or(String::new(), |event| event.at.to_string());
+    let at = run.report.trace.events.get(event.index()).map_or(String::new(), |event| event.at.label());
     format!("{at}: {}", run.describer().summary(event).description)
 }
 

@@ -16,6 +16,7 @@ use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use tracks::Task;
+use worker_api::INVARIANTS_FILE;
 use worker_api::debug::CodeLine;
 use yew::prelude::*;
 
@@ -102,9 +103,9 @@ impl FileEditors {
     fn obey(&self, command: EditorCommand) {
         match command {
             EditorCommand::Replace(text) => {
-                let differs = self.files.borrow().program() != text;
+                let removes_text = !text.starts_with(&self.files.borrow().program());
                 self.files.borrow_mut().restore(&text, store::tabs::load(&self.task));
-                self.publish(differs);
+                self.publish(removes_text);
                 self.enter_shown();
             }
             EditorCommand::GoTo(line) => self.go_to(self.lines().locate(line)),
@@ -147,7 +148,7 @@ pub fn FilesPane(props: &FilesPaneProps) -> Html {
         let is_covered = file.key != shown.key;
         html! {
             <div key={file.key} class="editor-file" hidden={is_covered}>
-                <Editor text={file.text.clone()} label={texts::label(file_name(&file.path))} {is_covered}
+                <Editor text={file.text.clone()} label={texts::label(file_name(&file.path))} {is_covered} is_invariants={file.path == INVARIANTS_FILE}
                     marks={marks(props, file)} trace={traced_lines(pane, &lines, file)} {jump}
                     editor={editors.editor(file.key)} on_event={on_event(&editors, file, &pane.on_run)} />
             </div>

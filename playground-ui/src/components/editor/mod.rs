@@ -31,6 +31,8 @@ pub struct EditorProps {
     pub read_only: bool,
     #[prop_or_default]
     pub is_toml: bool,
+    #[prop_or_default]
+    pub is_invariants: bool,
     /// Another of the learner's files is shown instead of this one.
     #[prop_or_default]
     pub is_covered: bool,
@@ -127,6 +129,7 @@ fn editor_config(props: &EditorProps, dark: bool, on_event: Callback<EditorEvent
     EditorConfig {
         text: &props.text,
         read_only: props.read_only,
+        is_invariants: props.is_invariants,
         is_toml: props.is_toml,
         dark,
         label: &props.label,

@@ -1,9 +1,8 @@
-//! The editor pane, with a tab for the learner's program and one for each given file.
+//! The editor pane, with a tab for the learner's program and a list of the given files.
 
 use super::Editor;
 use super::module::ModuleButtons;
 use super::versions::SavedVersions;
-use crate::components::controls::dom::reveal;
 use crate::components::header::backup::BackupLink;
 use crate::components::{InMenu, MenuGroup};
 use crate::editor::{EditorEvent, EditorHandle, EditorMark, TracedLine};
@@ -14,6 +13,7 @@ use crate::strings::task::editor as texts;
 use crate::view::{PageView, has_tab_storage};
 use std::rc::Rc;
 use tracks::{Task, source};
+use web_sys::HtmlSelectElement;
 use worker_api::debug::CodeLine;
 use worker_api::{ExternalFile, GivenFile};
 use yew::prelude::*;
@@ -121,25 +121,26 @@ fn ResetButton(props: &EditorPaneProps) -> Html {
 }
 
 #[component]
-fn FileTabs(props: &EditorPaneProps) -> Html {
-    let tab = |file: Option<usize>, name: String, title: &'static str| {
-        let on_click = props.on_action.reform(move |_: MouseEvent| TaskAction::ShowFile(file));
-        html! {
-            <button key={name.clone()} type="button" class="pane-tab file-tab" {title}
-                aria-pressed={(props.file == file).to_string()}
-                data-file={name.clone()} onclick={on_click}>{ name }</button>
-        }
-    };
-    let (given, tabs) = (props.task.given.iter().enumerate(), use_node_ref());
-    use_effect_with((tabs.clone(), props.file), |(tabs, file)| {
-        if file.is_some() {
-            reveal(tabs, "[aria-pressed=true]");
-        }
+fn FileTabs(EditorPaneProps { task, file, on_action, .. }: &EditorPaneProps) -> Html {
+    let list = use_node_ref();
+    // The first option is the list's label.
+    use_effect_with((list.clone(), *file), |(list, file)| {
+        list.cast::<HtmlSelectElement>()
+            .inspect(|list| list.set_selected_index(file.map_or(0, |index| index as i32 + 1)));
+    });
+    let onchange = on_action.reform(|event: Event| {
+        let option = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
+        TaskAction::ShowFile(usize::try_from(option - 1).ok())
     });
     html! {
-        <div ref={tabs} class="pane-tabs" role="group" aria-label={texts::FILES}>
-            { tab(None, texts::TITLE.to_owned(), texts::LABEL) }
-            { for given.map(|(index, file)| tab(Some(index), file.name.clone(), texts::GIVEN_TITLE)) }
+        <div class="pane-tabs" role="group" aria-label={texts::FILES}>
+            <button type="button" class="pane-tab file-tab" title={texts::LABEL} aria-pressed={file.is_none().to_string()}
+                data-file={texts::TITLE} onclick={on_action.reform(|_| TaskAction::ShowFile(None))}>{ texts::TITLE }</button>
+            <select ref={list} class={classes!("given-files", file.map(|_| "is-shown"))} aria-label={texts::GIVEN}
+                hidden={task.given.is_empty()} {onchange}>
+                <option>{ texts::GIVEN }</option>
+                { for task.given.iter().map(|given| html! { <option translate="no">{ &given.name }</option> }) }
+            </select>
         </div>
     }
 }
@@ -159,7 +160,9 @@ pub fn EditorFooter(props: &EditorPaneProps) -> Html {
             <div class={classes!("editor-status", (!props.saved).then_some("is-unsaved"))}>
                 <span role="status" data-test="editor-remark">{ message }</span>
                 if task.project.is_none() { <InMenu group={MenuGroup::Task}><ResetButton ..props.clone() /></InMenu> }
-                <ModuleButtons has_module={props.module.is_some()} />
+                if task.project.is_some() {
+                    <InMenu group={MenuGroup::Task} stays={props.module.is_some()}><ModuleButtons has_module={props.module.is_some()} /></InMenu>
+                }
                 <InMenu group={MenuGroup::Task} stays={!props.saved}><BackupLink /></InMenu>
             </div>
             // The editor renders only the visible lines, so the print styles show this copy instead.

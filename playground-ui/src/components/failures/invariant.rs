@@ -1,8 +1,32 @@
-//! The nodes' values side by side, after the step that broke an invariant.
+//! The button that adds an invariant, and the nodes' values side by side after the step that broke one.
 
 use crate::strings::failures::invariant as texts;
 use trace::{BrokenInvariant, NodeColumn, ValueRow};
 use yew::prelude::*;
+
+/// The context of a page whose program can have invariants.
+#[derive(Clone, PartialEq)]
+pub struct InvariantOffer {
+    pub has_file: bool,
+    pub on_open: Callback<MouseEvent>,
+}
+
+#[derive(Properties, PartialEq)]
+pub struct InvariantButtonProps {
+    #[prop_or_default]
+    pub tells_purpose: bool,
+}
+
+#[component]
+pub fn InvariantButton(props: &InvariantButtonProps) -> Html {
+    let Some(offer) = use_context::<Option<InvariantOffer>>().flatten() else { return Html::default() };
+    html! {
+        <p class="tool-row">
+            <button type="button" class="button is-small" onclick={offer.on_open}>{ if offer.has_file { texts::OPEN } else { texts::ADD } }</button>
+            if props.tells_purpose && !offer.has_file { <span class="quiet">{ texts::PURPOSE }</span> }
+        </p>
+    }
+}
 
 /// A wide table scrolls, so the keyboard can reach it.
 pub fn value_table(broken: &BrokenInvariant) -> Html {

@@ -6,13 +6,15 @@ mod invariant;
 mod operations;
 mod play;
 mod search;
+mod similar_mistakes;
 mod story;
 mod story_keys;
 
 pub use hunt::{find_notice, hunt_progress};
-pub use invariant::value_table;
+pub use invariant::{InvariantButton, InvariantOffer, value_table};
 pub use operations::OperationBars;
 pub use search::SearchList;
+pub use similar_mistakes::SimilarMistakes;
 pub use story::{StorySteps, story_reason};
 
 use super::controls::dom;
@@ -39,6 +41,10 @@ pub struct ToolContext {
     pub selected: Option<(SharedReport, EventId)>,
     pub editor: EditorHandle,
     pub on_action: Callback<FailureAction>,
+    /// Opens the debugger at the selected step. It is `None` if the program has no lines.
+    pub on_debug: Option<Callback<MouseEvent>>,
+    /// The known mistakes that fail like the program of the story.
+    pub mistakes: Html,
 }
 
 impl ToolContext {

@@ -2,16 +2,16 @@
 
 use super::comparison::comparison_view;
 use super::story_keys::{move_between_steps, use_opening_step};
-use super::{OperationBars, ToolContext, value_table};
+use super::{InvariantButton, OperationBars, ToolContext, value_table};
 use crate::components::controls::copy::CopyButton;
 use crate::components::controls::dom;
 use crate::components::controls::icon::{Icon, IconKind};
 use crate::components::{protect_code, render_message};
 use crate::state::{FailureAction, FileLines, StoryAction, StoryPhase, StoryState};
-use crate::strings::failures::{comparison as comparison_texts, story as texts};
+use crate::strings::failures::{DEBUG_STEP, comparison as comparison_texts, story as texts};
 use std::rc::Rc;
 use trace::{BrokenInvariant, EventId};
-use worker_api::failure::{ExcerptLine, Story, StoryStep};
+use worker_api::failure::{Story, StoryStep};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -49,6 +49,7 @@ pub fn StoryView(props: &StoryViewProps) -> Html {
                     <span class="quiet">{ state.shrunk.as_ref().map(|shrunk| texts::progress(shrunk.runs, shrunk.size)) }</span>
                 </p>
             }
+            if state.story.is_none() { { context.mistakes.clone() } }
             if let Some((story, planned)) = &state.story {
                 { story_view(story, props) }
                 <OperationBars report={planned.report.clone()} check={state.run.check.clone()}
@@ -67,21 +68,18 @@ fn story_view(story: &Rc<Story>, props: &StoryViewProps) -> Html {
         let text = if props.state.run.check.is_empty() { texts::NO_FAILURE } else { texts::PASSES };
         return html! { <p data-test="story-passes">{ text }</p> };
     }
-    let lines = |excerpt: Vec<ExcerptLine<'_>>, test_id: &'static str| {
-        let rows: Vec<_> =
-            excerpt.into_iter().map(|(line, text, ran)| (line, text.to_owned(), ran)).collect();
-        html! { <StoryLines {rows} {test_id} state={props.state.clone()} context={props.context.clone()} /> }
-    };
-    let program = &props.state.config.program;
-    let code = html! {
-        if let Some(step) = story.marked_step().filter(|step| !step.lines.is_empty()) {
-            <p class="story-note">{ texts::FIRST_LINES }</p>
-            { lines(story.first_lines(program), "first-lines") }
-            <details class="story-more">
-                <summary>{ texts::LINES }</summary>
-                { lines(step.excerpt(program), "story-lines") }
-            </details>
-        }
+    let first_lines = story.first_lines(&props.state.config.program);
+    let rows: Vec<_> = first_lines.into_iter().map(|(line, text, _)| (line, text.to_owned())).collect();
+    let advice = html! {
+        <>
+            { props.context.mistakes.clone() }
+            if story.suspect.is_none() {
+                <InvariantButton tells_purpose=true />
+            } else if !rows.is_empty() {
+                <p class="story-note">{ texts::FIRST_LINES }</p>
+                <StoryLines {rows} state={props.state.clone()} context={props.context.clone()} />
+            }
+        </>
     };
     let told = props.state.story.as_ref().map(|(_, planned)| &planned.report);
     let selected =
@@ -89,26 +87,27 @@ fn story_view(story: &Rc<Story>, props: &StoryViewProps) -> Html {
     let mut steps = story.steps.iter().flat_map(|step| step.gap_before.steps.iter().chain([step]));
     let selected = selected.filter(|event| steps.any(|step| step.event == *event));
     let broken = told.and_then(|report| report.broken_invariant.clone());
-    html! { <StorySteps story={story.clone()} {code} {broken} {selected} on_select={props.context.on_step(StoryAction::ShowOriginal)} /> }
+    html! { <StorySteps story={story.clone()} {advice} {broken} {selected} on_debug={props.context.on_debug.clone()}
+    on_select={props.context.on_step(StoryAction::ShowOriginal)} /> }
 }
 
 /// The message of the shrunk run, which stands at the top of the column.
-pub fn story_reason(state: &StoryState) -> Option<Html> {
+pub fn story_reason(state: &StoryState, button: Option<Html>) -> Option<Html> {
     let reason = state.story.as_ref()?.0.reason.as_ref()?;
     // The message of an invariant names it already.
     let is_check = !BrokenInvariant::is_check_name(&state.run.check);
     let check = is_check.then(|| render_message(&texts::fails(&state.run.check)));
     Some(
-        html! { <p class="check-reason story-reason" data-test="story-reason">{ check }{ " " }{ protect_code(reason) }</p> },
+        html! { <p class="check-reason story-reason" data-test="story-reason">{ check }{ " " }{ protect_code(reason) }{ " " }{ button }</p> },
     )
 }
 
-#[derive(Properties, PartialEq)]
+#[derive(Properties, PartialEq, Clone)]
 pub struct StoryStepsProps {
     pub story: Rc<Story>,
-    /// This stands under the marked step.
+    /// This stands under the marked step, or else at the end.
     #[prop_or_default]
-    pub code: Html,
+    pub advice: Html,
     /// Its values stand under its step.
     #[prop_or_default]
     pub broken: Option<BrokenInvariant>,
@@ -116,11 +115,30 @@ pub struct StoryStepsProps {
     #[prop_or_default]
     pub selected: Option<EventId>,
     pub on_select: Callback<EventId>,
+    #[prop_or_default]
+    pub on_debug: Option<Callback<MouseEvent>>,
+}
+
+impl StoryStepsProps {
+    /// The selected step leads on to its lines.
+    fn step(&self, step: &StoryStep) -> Html {
+        let on_debug =
+            self.on_debug.clone().filter(|_| self.selected == Some(step.event) && !step.lines.is_empty());
+        html! {
+            <>
+                { step_button(step, self.selected, &self.on_select) }
+                if let Some(onclick) = on_debug {
+                    <button type="button" class="check-show story-debug" {onclick}>{ DEBUG_STEP }<Icon icon={IconKind::Right} /></button>
+                }
+            </>
+        }
+    }
 }
 
 #[component]
-pub fn StorySteps(StoryStepsProps { story, code, broken, selected, on_select }: &StoryStepsProps) -> Html {
-    let (list, marked) = (use_node_ref(), use_node_ref());
+pub fn StorySteps(props: &StoryStepsProps) -> Html {
+    let StoryStepsProps { story, advice, broken, .. } = props;
+    let list = use_node_ref();
     use_opening_step(story, &list);
     let cause = html! { <p class="story-note" data-test="story-cause">{ render_message(&story.cause) }</p> };
     let item = |(index, step): (usize, &StoryStep)| {
@@ -128,51 +146,39 @@ pub fn StorySteps(StoryStepsProps { story, code, broken, selected, on_select }: 
         let breaks = values.is_some().then_some("");
         html! {
             <>
-                if step.gap_before.count > 0 { <GapView story={story.clone()} {index} selected={*selected} {on_select} /> }
+                if step.gap_before.count > 0 { <GapView steps={props.clone()} {index} /> }
                 if story.suspect == Some(index) {
-                    <li class="is-suspect" tabindex="-1" ref={&marked} data-breaks={breaks}>
+                    <li class="is-suspect" data-breaks={breaks}>
                         <p class="story-guess">{ texts::GUESS }</p>
-                        { step_button(step, *selected, on_select) }{ values }{ cause.clone() }{ code.clone() }
+                        { props.step(step) }{ values }{ advice.clone() }{ cause.clone() }
                     </li>
                 } else {
-                    <li data-breaks={breaks}>{ step_button(step, *selected, on_select) }{ values }</li>
+                    <li data-breaks={breaks}>{ props.step(step) }{ values }</li>
                 }
             </>
         }
     };
-    let show_cause = story.marked_step().map(|step| {
-        let (event, marked) = (step.event, marked.clone());
-        on_select.reform(move |_: MouseEvent| {
-            dom::focus(marked.cast());
-            event
-        })
-    });
     html! {
         <>
-            if let Some(onclick) = show_cause {
-                <p><button type="button" class="check-show" {onclick}>{ texts::SHOW_CAUSE }<Icon icon={IconKind::Right} /></button></p>
-            }
             <ol ref={list} class="story" onkeydown={move_between_steps} aria-label={texts::STEPS} data-test="story">{ for story.steps.iter().enumerate().map(item) }</ol>
-            if story.suspect.is_none() { { cause.clone() } }
+            if story.suspect.is_none() { { cause.clone() }{ advice.clone() } }
         </>
     }
 }
 
 #[derive(Properties, PartialEq)]
 struct GapViewProps {
-    story: Rc<Story>,
+    steps: StoryStepsProps,
     /// The step that follows the gap.
     index: usize,
-    selected: Option<EventId>,
-    on_select: Callback<EventId>,
 }
 
 /// A gap can have hundreds of steps, so they are drawn only while it is open.
 #[component]
-fn GapView(GapViewProps { story, index, selected, on_select }: &GapViewProps) -> Html {
-    let (gap, state) = (&story.steps[*index].gap_before, use_state(|| false));
+fn GapView(GapViewProps { steps, index }: &GapViewProps) -> Html {
+    let (gap, state) = (&steps.story.steps[*index].gap_before, use_state(|| false));
     let is_open = *state;
-    let is_skipped = selected.is_some_and(|event| gap.steps.iter().all(|step| step.event != event));
+    let is_skipped = steps.selected.is_some_and(|event| gap.steps.iter().all(|step| step.event != event));
     html! {
         <li data-test="story-gap">
             <button type="button" class="story-gap" aria-expanded={is_open.to_string()} tabindex={is_skipped.then_some("-1")}
@@ -180,7 +186,7 @@ fn GapView(GapViewProps { story, index, selected, on_select }: &GapViewProps) ->
                 { texts::untold(gap.count) }
             </button>
             if is_open {
-                <ol class="quiet">{ for gap.steps.iter().map(|step| html! { <li>{ step_button(step, *selected, on_select) }</li> }) }</ol>
+                <ol class="quiet">{ for gap.steps.iter().map(|step| html! { <li>{ steps.step(step) }</li> }) }</ol>
                 if gap.count > gap.steps.len() { <p class="story-note quiet">{ texts::unlisted(gap.count - gap.steps.len()) }</p> }
             }
         </li>
@@ -193,7 +199,7 @@ pub fn step_button(step: &StoryStep, selected: Option<EventId>, on_select: &Call
     html! {
         <button type="button" class="story-step" aria-current={(selected == Some(event)).then_some("step")}
             tabindex={selected.is_some_and(|other| other != event).then_some("-1")} onclick={on_select.reform(move |_| event)}>
-            <span class="story-time">{ step.at.to_string() }</span>
+            <span class="story-time">{ step.at.label() }</span>
             <span>
                 { render_message(&step.text) }
                 if let Some(note) = &step.note { { " " }<strong class="story-value">{ render_message(note) }</strong> }
@@ -204,32 +210,30 @@ pub fn step_button(step: &StoryStep, selected: Option<EventId>, on_select: &Call
 
 #[derive(Properties, PartialEq)]
 struct StoryLinesProps {
-    rows: Vec<(u32, String, bool)>,
-    test_id: &'static str,
+    rows: Vec<(u32, String)>,
     state: StoryState,
     context: ToolContext,
 }
 
 /// A line leads into the editor only while the editor still has this program.
 #[component]
-fn StoryLines(StoryLinesProps { rows, test_id, state, context }: &StoryLinesProps) -> Html {
+fn StoryLines(StoryLinesProps { rows, state, context }: &StoryLinesProps) -> Html {
     let is_current = context.config.as_ref().is_some_and(|config| config.program == state.config.program);
     let (lines, mut last_file) = (use_context::<FileLines>().unwrap_or_default(), None);
-    let row = |(line, text, has_run): (u32, String, bool)| {
+    let row = |(line, text): (u32, String)| {
         let (editor, (file, number)) = (context.editor.clone(), lines.place(None, line));
         let new_file = file.filter(|file| last_file.replace(*file) != Some(file));
         html! {
             <>
                 if let Some(file) = new_file { <p class="story-file">{ file }</p> }
-                <button type="button" class={classes!("story-line", has_run.then_some("has-run"))}
+                <button type="button" class="story-line"
                     title={texts::go_to_line(number)} disabled={!is_current} onclick={move |_| editor.go_to(line)}>
                     <span class="story-line-number">{ number }</span><code>{ text }</code>
-                    if has_run { <span class="visually-hidden">{ texts::HAS_RUN }</span> }
                 </button>
             </>
         }
     };
-    html! { <div class="story-lines" data-test={*test_id}>{ for rows.iter().cloned().map(row) }</div> }
+    html! { <div class="story-lines" data-test="first-lines">{ for rows.iter().cloned().map(row) }</div> }
 }
 
 fn repeat_row(StoryViewProps { state, context }: &StoryViewProps) -> Html {

@@ -8,7 +8,7 @@ use web_sys::HtmlElement;
 use worker_api::failure::Story;
 use yew::prelude::*;
 
-/// Scrolls to the step that breaks an invariant, the marked step, or else the last one.
+/// Scrolls to the step that breaks an invariant, the marked step, or else the step of the failure.
 /// A hunt's story can arrive while its column is hidden.
 #[hook]
 pub fn use_opening_step(story: &Rc<Story>, list: &NodeRef) {
@@ -16,12 +16,12 @@ pub fn use_opening_step(story: &Rc<Story>, list: &NodeRef) {
     use_effect_with((Rc::clone(story), list.clone(), was_shown), |(_, list, _)| {
         let breaking = dom::find(list, "[data-breaks] > .story-step");
         let marked = breaking.or_else(|| dom::find(list, ".is-suspect > .story-step"));
-        let Some(step) = marked.clone().or_else(|| dom::find(list, ":scope > :last-child > .story-step"))
-        else {
+        let selected = marked.clone().or_else(|| dom::find(list, "[aria-current]"));
+        let Some(step) = selected.or_else(|| dom::find(list, ":scope > :last-child > .story-step")) else {
             return;
         };
         // The code follows a marked step, and the steps that lead to the failure precede the last one.
-        dom::scroll_within(&step, ".focus-pane", if marked.is_some() { 0.15 } else { 0.7 });
+        dom::scroll_within(&step, ".focus-pane", if marked.is_some() { 0.1 } else { 0.55 });
         if dom::is_inside(&step, ".focus-pane:focus") {
             dom::focus(Some(step));
         }

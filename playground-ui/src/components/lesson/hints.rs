@@ -24,11 +24,12 @@ pub struct HintsProps {
 
 #[component]
 pub fn Hints(props: &HintsProps) -> Html {
-    let (hints, revealed, body) = (&props.task.hints, props.revealed, use_node_ref());
+    let hints: Vec<&str> = props.task.hints.iter().map(String::as_str).chain(props.task.recipe()).collect();
+    let (revealed, body) = (props.revealed, use_node_ref());
     use_effect_with((body.clone(), revealed), |(body, _)| {
         body.cast::<Element>().inspect(|body| body.set_scroll_top(body.scroll_height()));
     });
-    let hint = |(index, text): (usize, &String)| {
+    let hint = |(index, text): (usize, &&str)| {
         html! {
             <li key={index} data-test="hint">
                 <p class="hint-number">{ texts::hint(index + 1, hints.len()) }</p>

@@ -10,10 +10,9 @@ pub mod terms;
 
 use super::SourceList;
 use super::dom::scroll_to_top;
-use super::{achievement, open_bug_notice, standing_label};
+use super::{InvariantButton, achievement, open_bug_notice, standing_label};
 use crate::hooks::HEADING_ID;
 use crate::state::Standing;
-use crate::store::assignment;
 use crate::strings::task::lesson as texts;
 use crate::strings::{home, project};
 use std::rc::Rc;
@@ -30,6 +29,8 @@ pub struct LessonProps {
     pub stage: Option<usize>,
     /// No claim about the learner's system may stand beside a failure.
     pub has_failure: bool,
+    /// This stands above the text.
+    pub path_note: Html,
 }
 
 #[component]
@@ -48,10 +49,6 @@ pub fn Lesson(props: &LessonProps) -> Html {
         <article ref={node} class="lesson" data-test="lesson">
             { meta_line(props) }
             <h1 key="title" tabindex="-1" id={HEADING_ID}>{ task.card.title.clone() }</h1>
-            // The concepts of a project would give its design away, and those of a case its cause.
-            <ul key="concepts" class="concepts" aria-label={texts::CONCEPTS} hidden={props.stage.is_some() || task.case.is_some()}>
-                { for task.concepts.iter().map(|concept| html! { <li key={concept.clone()}>{ concept.clone() }</li> }) }
-            </ul>
             if let Some(stage) = props.stage { { stages::stepper(task, stage, &props.stages) } }
             if standing == Standing::OpenBug {
                 { open_bug_notice(&task.id, &props.stages, props.stage) }
@@ -60,6 +57,7 @@ pub fn Lesson(props: &LessonProps) -> Html {
             }
             if is_solved && props.stage.is_some() { { stages::break_link(task, "button break-link") } }
             { case::story(task).filter(|_| is_solved).unwrap_or_default() }
+            { props.path_note.clone() }
             <div key="text" class="prose">{ text(task, props.stage) }</div>
             { case::by_hand(task).unwrap_or_default() }
             { sources(task) }
@@ -91,12 +89,15 @@ fn sources(task: &Task) -> Html {
     }
 }
 
-/// The recipe counts as a hint, so an assignment can withhold it.
+/// The recipe is the last hint.
 fn text(task: &Task, stage: Option<usize>) -> Html {
-    let lesson =
-        if assignment::offers_hints(&task.id) { task.lesson.clone() } else { task.lesson_without_recipe() };
+    let lesson = task.lesson_without_recipe();
     let text = html! { <TextWithTerms markdown={without_title(&lesson).to_owned()} /> };
-    if let Some(stage) = stage { stages::brief(task, stage, text) } else { text }
+    if let Some(stage) = stage {
+        stages::brief(task, stage, html! { <>{ text }<InvariantButton /></> })
+    } else {
+        text
+    }
 }
 
 /// Removes the first heading, because the page renders the title separately.

@@ -1,5 +1,5 @@
 //! Shows one check of a scenario with its verdict. A failed check also shows its description, and a reason
-//! that links to the witness events, and the operations among them.
+//! with one button, and the operations of its witness.
 
 use crate::components::controls::icon::{Icon, IconKind};
 use crate::components::controls::markdown::render_code_spans;
@@ -103,16 +103,12 @@ fn reason(props: &CheckRowProps) -> Html {
                     </button>
                 }
             };
-            // The reason is outside the buttons, because browsers don't let you select a button's text.
-            html! {
-                <p class="check-reason">
-                    <span data-test="reason">{ protect_code(reason) }</span>{ " " }
-                    <span class="check-buttons">
-                        if !witness.is_empty() { { button(texts::SHOW, None, &props.on_show_witness) } }
-                        { props.on_explain.as_ref().filter(|_| has_story).map(|explain| button(EXPLAIN, Some(EXPLAIN_TITLE), explain)) }
-                    </span>
-                </p>
-            }
+            let way_in = match props.on_explain.as_ref().filter(|_| has_story) {
+                Some(explain) => Some(button(EXPLAIN, Some(EXPLAIN_TITLE), explain)),
+                None => (!witness.is_empty()).then(|| button(texts::SHOW, None, &props.on_show_witness)),
+            };
+            // The reason is outside the button, because browsers don't let you select a button's text.
+            html! { <p class="check-reason"><span data-test="reason">{ protect_code(reason) }</span>{ " " }{ way_in }</p> }
         }
     }
 }

@@ -13,7 +13,6 @@ mod passed;
 pub mod run_bar;
 pub mod run_options;
 pub mod scenario;
-pub mod similar_mistakes;
 mod stages;
 pub mod tradeoff;
 
@@ -53,6 +52,8 @@ pub struct ResultsProps {
     pub next: Option<Destination>,
     /// The projects that follow this task.
     pub projects: Vec<Destination>,
+    /// Markdown that the path adds to the green box. It may be empty.
+    pub path_note: AttrValue,
     /// The stage of a project, from 1.
     pub stage: Option<usize>,
     /// The standing of the program of the latest Run, if that has passed.

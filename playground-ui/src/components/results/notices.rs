@@ -6,16 +6,16 @@ use super::diagnostics::Diagnostics;
 use super::earlier_code::earlier_fault;
 use super::node_programs::SwappedPrograms;
 use super::passed::passed_notice;
-use super::similar_mistakes::SimilarMistakes;
 use crate::components::controls::icon::{Icon, IconKind};
 use crate::components::controls::notice::{Notice, NoticeLevel};
-use crate::state::{OutputLine, RunConfig, RunStatus, RunViewAction, TaskAction};
+use crate::components::failures::SimilarMistakes;
+use crate::state::{OutputLine, RunConfig, RunStatus, TaskAction};
 use crate::strings::common;
-use crate::strings::failures::invariant;
+use crate::strings::failures::{DEBUG_STEP, invariant};
 use crate::strings::task::{node_programs, outcomes, results as texts, run};
 use crate::supervisor::JobOutcome;
-use std::rc::Rc;
 use trace::Origin;
+use worker_api::Submission;
 use yew::prelude::*;
 
 #[component]
@@ -35,8 +35,9 @@ pub fn RunNotices(props: &ResultsProps) -> Html {
             { earlier_fault(props).unwrap_or_default() }
             { exception_notice(props).unwrap_or_default() }
             { unchecked_notice(props).filter(|_| passed).unwrap_or_default() }
-            if props.stage.is_none() {
-                <SimilarMistakes key="similar-mistakes" task={Rc::clone(&props.task)} runs={runs.clone()} />
+            // Other failures have a story, which tells the mistake.
+            if props.stage.is_none() && (runs.run_with_exception().is_some() || props.task.submission != Submission::Node) {
+                <SimilarMistakes key="similar-mistakes" task={&props.task} runs={runs.clone()} />
             }
             if passed && !is_unassisted {
                 <Notice key="assisted" level={NoticeLevel::Info}
@@ -74,13 +75,14 @@ fn slow_notice(props: &ResultsProps) -> Html {
 fn exception_notice(props: &ResultsProps) -> Option<Html> {
     let report = props.runs.run_with_exception()?;
     let (exception, event) = report.exception()?;
+    let has_lines = report.config().is_some_and(|config| !config.is_external());
     let moment = event.and_then(|event| OutputLine::of(report, event)).map(|line| {
-        let action = TaskAction::ShowInRun(report.clone(), RunViewAction::Select(line.event));
+        let action = TaskAction::DebugEvent(report.clone(), line.event);
         html! {
             <p class="exception-moment">
                 { texts::raised(line.process, line.at, &report.title) }{ " " }
                 <button type="button" class="check-show" onclick={props.on_show.reform(move |_| action.clone())}>
-                    { texts::SHOW }<Icon icon={IconKind::Right} />
+                    { if has_lines { DEBUG_STEP } else { texts::SHOW } }<Icon icon={IconKind::Right} />
                 </button>
             </p>
         }

@@ -141,7 +141,7 @@ fn row(props: &OutputListProps, columns: &[String], event: EventId) -> Option<Ht
         <div key={event.0} id={row_id(event)} class={classes!("output-line", line.is_error.then_some("is-error"))}
             role="option" aria-selected={(props.selected == Some(event)).to_string()}
             onclick={props.on_select().reform(move |_| RunViewAction::Select(event))}>
-            <span class="output-time">{ line.at.to_string() }</span>
+            <span class="output-time">{ line.at.label() }</span>
             if columns.is_empty() {
                 <span class="event-process">{ line.process }</span>{ text.clone() }
             } else {

@@ -3,7 +3,7 @@
 use super::ResultsProps;
 use super::earlier_code::EarlierCodeCredit;
 use crate::components::lesson::stages::break_link;
-use crate::components::{Icon, IconKind, achievement};
+use crate::components::{Icon, IconKind, achievement, markdown};
 use crate::route::Destination;
 use crate::state::{Reading, SolutionVisibility, Standing, TaskAction, WorkbenchAction};
 use crate::store::assignment;
@@ -25,6 +25,7 @@ pub fn passed_notice(props: &ResultsProps) -> Html {
     let on_solution = on_action.reform(|_| TaskAction::SetSolution(SolutionVisibility::Shown));
     html! {
         <div key="solved" class={classes!("notice", "passed-box", tone)} data-test="solved">
+            <div class="path-note" hidden={props.path_note.is_empty()}>{ markdown::render(&props.path_note) }</div>
             <p class="notice-buttons">
                 if task.case.as_ref().is_some_and(|case| !case.story.is_empty()) {
                     <button type="button" class={onward} onclick={on_story}>{ cases::READ_STORY }</button>
@@ -48,7 +49,7 @@ pub fn passed_notice(props: &ResultsProps) -> Html {
     }
 }
 
-/// In an assignment, something else than a stage can follow a stage.
+/// In an assignment or on a path, something else than a stage can follow a stage.
 fn next_label(next: &Destination, stage: Option<usize>) -> String {
     let kind = match (stage, tracks::split_stage(&next.href).1) {
         (None, _) => NEXT,

@@ -42,7 +42,7 @@ pub fn EventDetails(props: &EventDetailsProps) -> Html {
         <section class="details" aria-label={texts::DETAILS} data-test="details">
             <div key="summary" class="details-summary">
                 <h3>{ protect_code(&summary.description) }</h3>
-                <p class="quiet numeric">{ event.at.to_string() }{ ", " }{ texts::event_number(id.0) }</p>
+                <p class="quiet numeric">{ event.at.label() }{ ", " }{ texts::event_number(id.0) }</p>
                 { properties(props, id) }
                 <ul class="details-links">
                     { for event.cause.map(|cause| event_link(props, texts::CAUSED_BY, cause)) }
@@ -61,7 +61,7 @@ pub fn EventDetails(props: &EventDetailsProps) -> Html {
 fn event_link(props: &EventDetailsProps, name: &'static str, to: EventId) -> Html {
     let describer = props.run.describer();
     let summary = describer.summary(to);
-    let at = describer.event(to).map_or(String::new(), |event| event.at.to_string());
+    let at = describer.event(to).map_or(String::new(), |event| event.at.label());
     let on_click = props.on_select.reform(move |_: MouseEvent| to);
     html! {
         <li key={format!("{name}{}", to.0)}>

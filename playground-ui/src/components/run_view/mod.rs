@@ -102,7 +102,12 @@ fn OpenRun(props: &OpenRunProps) -> Html {
         reveal(root, ".is-selected-mark")
     });
     let tab = if controls.is_presenting.get() { RunViewTab::Cluster } else { run_view.tab };
-    let class = classes!("pane", "run-view", tab.borrows_picture().then_some("lends-picture"));
+    let class = classes!(
+        "pane",
+        "run-view",
+        tab.borrows_picture().then_some("lends-picture"),
+        (tab == RunViewTab::Story).then_some("tells-story")
+    );
     html! {
         <section {class} aria-label={texts::TITLE} data-test="run-view" data-shortcuts="true">
             <header class="pane-head has-tabs">{ tabs(view, &session, printed) }{ present_button(&controls) }{ tools.clone() }</header>
@@ -216,7 +221,7 @@ fn tabs(view: &RunViewProps, session: &LiveSession, printed: usize) -> Html {
 
 fn tab_content(props: &OpenRunProps, session: &LiveSession) -> Html {
     let OpenRunProps { run, view: RunViewProps { run_view, on_action, .. }, .. } = props;
-    let witness = run_view.witness.as_ref().map(|witness| Rc::clone(&witness.events));
+    let witness = run_view.marked_events();
     match run_view.tab {
         RunViewTab::Timeline => html! {
             <>

@@ -16,11 +16,19 @@ use crate::view::{is_framed, return_keys};
 use std::rc::Rc;
 use yew::prelude::*;
 
+/// The context of a demo that is part of the learner's path.
+#[derive(Clone, PartialEq)]
+pub struct DemoOnPath {
+    pub breadcrumbs: Html,
+    /// This takes the place of the links to other pages.
+    pub ending: Html,
+}
+
 #[component]
 pub fn GuidePanel(SessionProps { session }: &SessionProps) -> Html {
     let shown = use_card(session);
     if session.demo.steps.is_empty() {
-        return html! { <section class="guide"><div class="guide-body">{ ending(session) }</div></section> };
+        return html! { <section class="guide"><div class="guide-body"><GuideEnding {session} /></div></section> };
     }
     let Some(card) = &shown else { return html! { <section class="guide" /> } };
     let (phase, label, command) = main_button(card, session.demo.steps.len());
@@ -137,7 +145,7 @@ fn body(session: &Rc<LiveSession>, card: &StepCard) -> Html {
             return html! { <><p class="quiet">{ live_run::LEFT_STEPS }</p>{ latest_moment(&session.player) }</> };
         }
         StepPhase::OffScript => return paragraph("", texts::OFF_SCRIPT),
-        StepPhase::Finished => return ending(session),
+        StepPhase::Finished => return html! { <GuideEnding {session} /> },
         StepPhase::Missed => {
             let onclick = on_click(session, SessionCommand::GoToStep(card.index));
             let repeat = html! { <button type="button" class="link" {onclick}>{ texts::REPEAT }</button> };
@@ -207,15 +215,19 @@ fn choice(session: &Rc<LiveSession>, card: &StepCard, index: usize) -> Html {
     }
 }
 
-fn ending(session: &LiveSession) -> Html {
+#[component]
+fn GuideEnding(SessionProps { session }: &SessionProps) -> Html {
+    let path = use_context::<Option<DemoOnPath>>().flatten();
     let link = |to: Route, label: &str| html! { <Link {to}>{ label }</Link> };
     let task = session.demo.task.as_ref().and_then(|id| id.split_once('/'));
     let card = &session.demo.card;
     html! {
         <>
             if !card.summary.is_empty() { { paragraph("guide-result", &card.summary) } }
-            { paragraph("", texts::YOUR_TURN) }
-            if !crate::view::is_player() {
+            if path.is_none() { { paragraph("", texts::YOUR_TURN) } }
+            if let Some(path) = path {
+                { path.ending }
+            } else if !crate::view::is_player() {
                 { problem_link(session) }
                 { task.map(|(track, task)| link(Route::task(track, task), texts::BUILD)) }{ link(Route::Demos, texts::MORE) }
             }

@@ -22,7 +22,7 @@ mod status;
 pub use code::{PrintedLines, SessionEditor, SessionEditorProps};
 pub use controls::{SessionControls, ViewerIntent, prevent_ghost_click, use_session_controls};
 pub use dialogs::latency_fields;
-pub use guide::GuidePanel;
+pub use guide::{DemoOnPath, GuidePanel};
 pub use inspection::{SessionDebugger, SessionTimeline, SessionToolProps};
 pub use pair::{BesideRun, ScenePair};
 pub use status::status_bar;

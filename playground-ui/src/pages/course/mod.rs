@@ -64,27 +64,32 @@ fn open_bugs(progress: &CourseProgress) -> Option<Html> {
     link_row(standing::OPEN_BUGS, tasks.map(|task| link(task_route(task), "", &task.card.title)).collect())
 }
 
-/// The first path has a row of its own, with the progress in each of its tracks.
 fn paths(progress: &CourseProgress) -> Option<Html> {
     let (first, others) = progress.course.paths.split_first()?;
-    let stage = |tasks: &[&CourseTask]| html! { <li>{ progress_line(&tasks[0].track_title, tasks) }</li> };
     let card = |path: &LearningPath| {
-        let found = progress.find_all(&path.tasks);
-        let (tasks, is_first) = (Vec::from_iter(&found), path.slug == first.slug);
-        let test_id = if is_first { "path".to_owned() } else { format!("path-{}", path.slug) };
-        html! {
-            <section class="path" data-test={test_id} onclick={choose_list(Some(path.slug.clone()))}>
-                <div><h2>{ &path.title }</h2><p>{ &path.summary }</p></div>
-                { start_row(&tasks, texts::PATH_START) }
-                if is_first { <ol class="path-stages">{ for tasks.chunk_by(|a, b| a.track == b.track).map(stage) }</ol> }
-                <details>
-                    <summary>{ texts::PATH_TASKS }</summary>
-                    <ol class="tasks">{ for tasks.iter().map(|task| task_row(task, &task.track_title)) }</ol>
-                </details>
-            </section>
-        }
+        let tasks = progress.on_path(&path.tasks);
+        let content = html! {
+            <>
+                { start_row(&Vec::from_iter(&tasks), texts::PATH_START) }
+                <details><summary>{ texts::PATH_TASKS }</summary>{ path_rows(&tasks) }</details>
+            </>
+        };
+        path_card(path, content)
     };
     Some(html! { <>{ card(first) }<div class="course-cards">{ for others.iter().map(card) }</div></> })
+}
+
+pub fn path_card(path: &LearningPath, content: Html) -> Html {
+    let test_id = if path.slug.is_empty() { "path".to_owned() } else { format!("path-{}", path.slug) };
+    html! {
+        <section class="path" data-test={test_id} onclick={choose_list(Some(path.slug.clone()))}>
+            <div><h2>{ &path.title }</h2><p>{ &path.summary }</p></div>{ content }
+        </section>
+    }
+}
+
+pub fn path_rows(tasks: &[CourseTask]) -> Html {
+    html! { <ol class="tasks">{ for tasks.iter().map(|task| task_row(task, &task.track_title)) }</ol> }
 }
 
 fn theory(progress: &CourseProgress) -> Option<Html> {

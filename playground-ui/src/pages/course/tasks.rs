@@ -37,7 +37,7 @@ pub fn start_row(tasks: &[&CourseTask], start_label: &str) -> Html {
     let has_begun = tasks.iter().any(|task| task.progress.tried);
     let button = tasks.iter().find(|task| task.needs_work()).map(|task| {
         let label = if has_begun { &texts::resume(&task.card.title) } else { start_label };
-        link(task_route(task), "button is-primary", label)
+        html! { <a href={format!("#/{}", task.id)} class="button is-primary">{ label }</a> }
     });
     let minutes = tasks.iter().map(|task| u32::from(task.card.minutes)).sum();
     html! { <p class="link-row">{ button }<span>{ track::size(tasks.len(), minutes) }</span></p> }

@@ -146,9 +146,7 @@ fn initial_state(task: &Task) -> TaskState {
     state.stage = stage;
     (state.runs.starter, state.runs.opens) = (Some(task.starter.as_str().into()), task.opens.clone());
     state.module = store::module::chosen(&task.id).or(copied_module).filter(|_| stage.is_some());
-    if store::uses_earlier_code() {
-        state.earlier = store::earlier_solutions(task);
-    }
+    state.earlier = store::used_earlier_solutions(task);
     state.workbench = initial_workbench();
     state
 }

@@ -4,14 +4,15 @@
 use super::attention::use_touches;
 use super::columns::{use_focused_column, use_visible_focus};
 use super::controller::use_task_controller;
+use super::invariant_offer::use_invariant_offer;
 use super::keys::use_shortcuts;
 use super::lesson_figures::use_lesson_figures;
-use super::navigation::{breadcrumbs, use_itinerary};
 use super::panes::Panes;
-use crate::components::{Header, PaneEdge, Splitter, with_menu};
+use crate::components::{Header, InvariantOffer, PaneEdge, Splitter, with_menu};
 use crate::editor::EditorHandle;
 use crate::hooks::{use_media_query, use_page};
 use crate::pages::glossary::with_glossary;
+use crate::pages::itinerary::{breadcrumbs, use_itinerary};
 use crate::state::{Column, Reading, Screen, Workbench, WorkbenchAction};
 use crate::store;
 use crate::strings::task::columns as texts;
@@ -57,13 +58,13 @@ pub fn TaskLayout(props: &TaskLayoutProps) -> Html {
     use_focused_column(&panes);
     use_touches(&controller.state);
     use_saved_workbench(controller.state.workbench);
-    let columns = use_columns(&panes);
+    let (columns, context) = (use_columns(&panes), use_invariant_offer(&panes));
     html! {
         <>
             <Header menu={menu.clone()} tools={panes.run_bar()} skip={(texts::SKIP, panes.enter(Column::Code))}>
                 { breadcrumbs(&itinerary) }{ panes.embed_menu() }
             </Header>
-            { with_menu(panes.menu, columns) }
+            <ContextProvider<Option<InvariantOffer>> {context}>{ with_menu(panes.menu, columns) }</ContextProvider<Option<InvariantOffer>>>
         </>
     }
 }

@@ -1,8 +1,10 @@
 //! The lesson's column, with tabs for the hints and the reference.
 
-use super::navigation::next_links;
 use super::panes::Panes;
-use crate::components::{ApiReference, FigureContext, Hints, IconKind, Lesson, icon_button, pane_tab};
+use crate::components::{
+    ApiReference, FigureContext, Hints, IconKind, InvariantButton, Lesson, icon_button, markdown, pane_tab,
+};
+use crate::pages::itinerary::next_links;
 use crate::state::{Reading, ScenarioStatus, Screen, WorkbenchAction};
 use crate::strings::task::lesson;
 use yew::prelude::*;
@@ -27,6 +29,16 @@ impl Panes<'_> {
         }
     }
 
+    fn path_note(&self) -> Html {
+        let notes = &self.itinerary.notes;
+        html! {
+            <div class="path-note" hidden={notes.before.is_empty() && notes.invariant.is_empty()}>
+                { markdown::render(&notes.before) }
+                if !notes.invariant.is_empty() { <InvariantButton /> }
+            </div>
+        }
+    }
+
     pub fn lesson(&self, figures: FigureContext) -> Html {
         let state = &self.controller.state;
         let selected = state.workbench.reading;
@@ -38,7 +50,7 @@ impl Panes<'_> {
                 <div class="lesson-column" tabindex="0" role="group" aria-label={lesson::TITLE}
                     data-covered={(selected != Reading::Lesson).to_string()}>
                     <ContextProvider<FigureContext> context={figures}>
-                        <Lesson task={self.task} {stages} stage={state.stage} {has_failure} />
+                        <Lesson task={self.task} {stages} stage={state.stage} {has_failure} path_note={self.path_note()} />
                     </ContextProvider<FigureContext>>
                     // An empty node holds the place. Otherwise the link would replace the lesson, which has the focus.
                     { next_links(self.itinerary).unwrap_or_default() }

@@ -2,12 +2,12 @@
 
 use super::controller::TaskController;
 use super::embed_starts::embed_starts;
-use super::navigation::Itinerary;
 use crate::components::{
     EarlierCodeSwitch, EditorPane, EditorPaneProps, EmbedMenu, FilesPane, FunctionList, ModuleDrop,
     NodeProgramsSelect, RunBar, RunOptions, SeedField, SolutionDialogs, traced_lines,
 };
 use crate::editor::{EditorHandle, EditorMark};
+use crate::pages::itinerary::Itinerary;
 use crate::route::Route;
 use crate::state::{FileLines, RunConfig, Screen, TaskAction, WorkbenchAction};
 use std::rc::Rc;

@@ -4,14 +4,15 @@ use super::controller::TaskController;
 use super::figures::ProjectFigures;
 use super::panes::Panes;
 use crate::components::{
-    DebuggerProps, FocusPane, Output, Results, ResultsPane, RunProgress, RunView, SearchList, ToolContext,
-    debug_button, find_notice, hunt_progress, open_bug_notice, story_reason, why_button,
+    DebuggerProps, FocusPane, InMenu, MenuGroup, Output, Results, ResultsPane, RunProgress, RunView,
+    SearchList, SimilarMistakes, ToolContext, debug_button, find_notice, hunt_progress, open_bug_notice,
+    story_reason, why_button,
 };
 use crate::pages::{AppPart, Lazy};
 use crate::route::Route;
 use crate::state::{
-    BugReplay, Column, FailureAction, FailureFocus, LateResult, RunConfig, RunStatus, Standing, TaskAction,
-    WorkbenchAction,
+    BugReplay, Column, DebuggerAction, FailureAction, FailureFocus, LateResult, RunConfig, RunStatus,
+    Standing, TaskAction, WorkbenchAction,
 };
 use crate::strings::failures::search;
 use crate::strings::task::{figure, results, run};
@@ -35,10 +36,24 @@ impl Panes<'_> {
             <ResultsPane verdict={self.verdict()} {is_brief} {on_toggle} has_figures={!state.runs.figures.is_empty()}>
                 { self.offer().unwrap_or_default() }{ self.open_bug() }
                 { find_notice(&state.runs, &state.hunt.runs.total) }
-                { state.shown_story().filter(|_| is_brief).and_then(story_reason).unwrap_or_default() }
+                { self.story_verdict().filter(|_| is_brief).unwrap_or_default() }
                 { self.scenarios() }{ self.rare_failures().unwrap_or_default() }
             </ResultsPane>
         }
+    }
+
+    fn story_verdict(&self) -> Option<Html> {
+        let TaskController { state, on_action, .. } = self.controller;
+        let question = state.failure_question().filter(|_| state.can_debug());
+        let why = question.map(|question| why_button(question, &on_action.reform(TaskAction::Debugger)));
+        story_reason(state.shown_story()?, why)
+    }
+
+    /// The known mistakes are recognised in the last Run, and a story can be about another program.
+    fn similar_mistakes(&self) -> Html {
+        let state = &self.controller.state;
+        let is_of_run = matches!(&state.failures.focus, Some(FailureFocus::Story(story)) if Some(&story.config) == state.runs.config.as_ref());
+        html! { if is_of_run && state.stage.is_none() { <SimilarMistakes task={self.task} runs={state.runs.clone()} /> } }
     }
 
     fn offer(&self) -> Option<Html> {
@@ -109,7 +124,7 @@ impl Panes<'_> {
                 editor={self.editor.clone()} next={self.itinerary.next.clone()} {best} on_show={on_action} hunt={hunt.unwrap_or_default()}
                 {standing} on_stop={stop} {on_action} stage={state.stage} projects={self.itinerary.projects.clone()}
                 node_programs={state.node_programs.clone()} on_run={&self.controller.run}
-                search={self.search_button().unwrap_or_default()}>
+                path_note={self.itinerary.notes.after.clone()} search={self.search_button().unwrap_or_default()}>
                 { self.figures().unwrap_or_default() }
             </Results>
         }
@@ -136,8 +151,9 @@ impl Panes<'_> {
             figure.map(|shown| if shown.is_starter { figure::OF_STARTER } else { figure::OF_SOLUTION });
         let can_debug = state.run_view.run.is_some() && state.can_debug();
         let failure = state.failure_question();
-        let why = failure.clone().filter(|_| !is_open).map(|question| why_button(question, &on_action));
-        let button = can_debug.then(|| html! { <>{ why }{ debug_button(is_open, &on_action) }</> });
+        // A failure has one way in, which leads on to the debugger.
+        let stays = is_open || failure.is_none();
+        let button = can_debug.then(|| html! { <InMenu group={MenuGroup::Run} {stays}>{ debug_button(is_open, &on_action) }</InMenu> });
         let on_inspect =
             state.shown_run().filter(|(config, _)| !config.is_external()).map(|_| inspect.clone());
         let debugger = is_open.then(|| {
@@ -165,6 +181,10 @@ impl Panes<'_> {
             selected: state.run_view.judged.clone().zip(state.run_view.selected),
             editor: self.editor.clone(),
             on_action: on_action.reform(TaskAction::Failure),
+            on_debug: state
+                .can_debug()
+                .then(|| on_action.reform(|_| TaskAction::Debugger(DebuggerAction::Open))),
+            mistakes: self.similar_mistakes(),
         }
     }
 

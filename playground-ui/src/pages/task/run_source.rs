@@ -5,7 +5,7 @@ use crate::session::RunSource;
 use crate::state::{FailureFocus, TaskState};
 use links::FailureLink;
 use std::rc::Rc;
-use tracks::{ProgramName, RunAddress, Task};
+use tracks::{EarlierSolution, ProgramName, RunAddress, Task};
 use worker_api::failure::FailingRun;
 use yew::prelude::*;
 
@@ -35,7 +35,7 @@ fn source(task: &Task, state: &TaskState) -> Option<RunSource> {
     };
     let link = FailureLink {
         run: FailingRun { plan: plan.clone(), check },
-        program: Some(program.source.clone()),
+        program: Some(EarlierSolution::join(&config.earlier) + &program.source),
         node_programs: config.node_programs,
         reference: config.reference,
     };

@@ -4,10 +4,10 @@ use crate::hooks::ProgramSlot;
 use crate::route::Route;
 use crate::session::RunSource;
 use crate::state::RunConfig;
-use crate::store::assignment;
+use crate::store::{self, assignment};
 use crate::strings::live_run as texts;
 use links::FailureLink;
-use tracks::{ProgramName, RunAddress, Task};
+use tracks::{EarlierSolution, ProgramName, RunAddress, Task};
 use worker_api::failure::{FailingRun, RunPlan, TaskProgram};
 use worker_api::{FIRST_SEED, NodePrograms, ScenarioInfo, Submission};
 
@@ -83,8 +83,10 @@ fn own_link(shared: Option<FailureLink>, task: &Task, plan: &RunPlan) -> Result<
     Ok(link)
 }
 
+/// A link holds one program, so the learner's earlier code stands at its top.
 pub fn saved_program(task: &Task) -> String {
-    ProgramSlot::new(&task.id, &task.starter).program()
+    EarlierSolution::join(&store::used_earlier_solutions(task))
+        + &ProgramSlot::new(&task.id, &task.starter).program()
 }
 
 fn linked_program(

@@ -120,7 +120,9 @@ impl StoryState {
                     plan: self.run.plan.clone(),
                 };
                 // Without a mark, the reader walks back from the failure.
-                let told = story.marked_step().or(story.steps.last()).map(|step| step.event);
+                let moment = planned.report.failure_moment();
+                let failing = story.steps.iter().rfind(|step| Some(step.event) <= moment);
+                let told = story.marked_step().or(failing).or(story.steps.last()).map(|step| step.event);
                 let opening = planned.report.broken_invariant.as_ref().map(|broken| broken.event).or(told);
                 self.story = Some((Rc::new(story), planned.clone()));
                 return Some((planned, opening));

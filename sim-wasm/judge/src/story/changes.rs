@@ -21,6 +21,8 @@ pub struct VariableChange {
     pub outlined: String,
     /// Whether a list keeps its start, but loses its end.
     pub cuts_list: bool,
+    /// The path of a number that has changed, and whether it has grown.
+    pub number: Option<(String, bool)>,
 }
 
 pub fn changes_between(before: SnapshotValue<'_>, after: SnapshotValue<'_>) -> Vec<VariableChange> {
@@ -28,11 +30,20 @@ pub fn changes_between(before: SnapshotValue<'_>, after: SnapshotValue<'_>) -> V
     for difference in differences([before, after], |_| true, usize::MAX) {
         let cuts_list = matches!(&difference.edit, ValueEdit::Splice { kept: 1.., removed, added }
             if removed.last().is_some_and(|old| added.last().is_none_or(|new| !new.is_same(*old))));
+        let number = has_grown(&difference).map(|has_grown| (difference.path.clone(), has_grown));
         for (text, outlined) in phrases(&difference, plain).into_iter().zip(phrases(&difference, outlined)) {
-            changes.push(VariableChange { variable: difference.variable.clone(), text, outlined, cuts_list });
+            let variable = difference.variable.clone();
+            changes.push(VariableChange { variable, text, outlined, cuts_list, number: number.clone() });
         }
     }
     changes
+}
+
+fn has_grown(difference: &ValueDifference<'_>) -> Option<bool> {
+    let number = |value: Option<SnapshotValue<'_>>| {
+        value.filter(|it| it.items().next().is_none())?.to_json()?.as_int()
+    };
+    Some(number(difference.new)? > number(difference.old)?)
 }
 
 pub fn differences_after_restart(before: SnapshotValue<'_>, after: SnapshotValue<'_>) -> Vec<VariableChange> {
@@ -40,7 +51,7 @@ pub fn differences_after_restart(before: SnapshotValue<'_>, after: SnapshotValue
     let describe = |(name, new): (String, SnapshotValue<'_>)| {
         let (_, old) = earlier.iter().find(|(known, old)| *known == name && !old.is_same(new))?;
         let text = format!("has `{name}` = {} instead of {}", brief(plain(new)), brief(plain(*old)));
-        Some(VariableChange { variable: name, outlined: text.clone(), text, cuts_list: false })
+        Some(VariableChange { variable: name, outlined: text.clone(), text, cuts_list: false, number: None })
     };
     attributes(after).into_iter().filter_map(describe).collect()
 }

@@ -194,18 +194,18 @@ impl<'a> StepDifference<'a> {
 
     fn describe(self) -> String {
         let Some(reference_step) = self.reference_step else {
-            return "In the run of the reference solution, this step has no such effect.".to_owned();
+            return "In the run of our solution, this step has no such effect.".to_owned();
         };
         let [mine, theirs] = self.phrases(self.is_only_in_ids()).map(|phrases| join_with_and(&phrases));
         let at = self.reference.steps[reference_step].at;
         if at != self.own.steps[self.own_step].at {
-            return format!("The reference solution does the same, but at {at} it wakes up and {theirs}.");
+            return format!("Our solution does the same, but at {at} it wakes up and {theirs}.");
         }
         match (mine.is_empty(), theirs.is_empty()) {
             (true, true) => self.describe_detail(reference_step),
-            (true, false) => format!("Here the reference solution also {theirs}."),
-            (false, true) => format!("Unlike the reference solution, this program {mine}."),
-            (false, false) => format!("Instead, the reference solution {theirs}."),
+            (true, false) => format!("Here our solution also {theirs}."),
+            (false, true) => format!("Unlike our solution, this program {mine}."),
+            (false, false) => format!("Instead, our solution {theirs}."),
         }
     }
 
@@ -216,10 +216,10 @@ impl<'a> StepDifference<'a> {
             if let Some((path, [own_part, reference_part])) = differing_part("", [mine, theirs]) {
                 let kind = theirs.get("type").and_then(Value::as_text).unwrap_or("message");
                 return format!(
-                    "In the reference solution's `{kind}`, `{path}` is {reference_part}. Here it is {own_part}."
+                    "In our solution's `{kind}`, `{path}` is {reference_part}. Here it is {own_part}."
                 );
             }
         }
-        "The reference solution does the same here, but not equally often.".to_owned()
+        "Our solution does the same here, but not equally often.".to_owned()
     }
 }

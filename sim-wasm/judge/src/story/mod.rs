@@ -66,7 +66,7 @@ pub fn explain(
     report.checks.retain(|check| check.name == failing.check);
     report.broken_invariant.take_if(|broken| broken.check_name() != failing.check);
     if matches!(failing.plan, RunPlan::Seeded { parts: PartSelection::Only(_), .. }) {
-        report.title = format!("Shrunk from: {}", report.title);
+        report.title = format!("Shortened from: {}", report.title);
     }
     Ok((report, story))
 }
@@ -213,7 +213,7 @@ impl<'a> ExplainedRun<'a> {
             sentences.extend(life.notes(step));
         }
         if facts.failure.promise.is_some_and(|promise| promise.decision == step) {
-            sentences.push("This response makes the promise that is broken.".to_owned());
+            sentences.push("The client relies on this response, but the failure contradicts it.".to_owned());
         }
         if let Some(broken) = &self.run.report.broken_invariant
             && self.run.breaking_step() == Some(step)

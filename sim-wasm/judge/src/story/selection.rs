@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use trace::EventKind;
 use worker_api::failure::RunPlan;
 
-/// Beside its faults, the story of a task has at most this many steps.
+/// Beside its faults and the changes of its value, the story of a task has at most this many steps.
 const TASK_STEPS_MAX: usize = 9;
 const PROJECT_STEPS_MAX: usize = 14;
 /// A run with at most this many steps is told in full.
@@ -18,6 +18,9 @@ const SEARCH_STEPS_MAX: usize = 25;
 /// A run has more faults than these only if it hardly shrinks. The earlier ones are then in the gaps.
 const FAULTS_MAX: usize = 40;
 const MESSAGE_FAULTS_MAX: usize = 12;
+/// The followed value changes more often only if it moves in a circle.
+const VALUE_CHANGES_MAX: usize = 20;
+const FALLS_MAX: usize = 3;
 /// A list is a log, and not a queue, if it changes at least this many times for each cut.
 const CHANGES_PER_CUT_MIN: usize = 3;
 
@@ -83,7 +86,11 @@ impl<'a> StepSelection<'a> {
         self.add(1, self.last_output_before_crash());
         self.add(4, self.rare_changes());
         self.add(2, self.latest(|run, step| run.is_request(step) && run.has_changes(step)));
-        self.with_faults(PROJECT_STEPS_MAX)
+        let end = self.end;
+        let mut chosen = self.with_faults(PROJECT_STEPS_MAX);
+        chosen.extend(falls_of_told_numbers(run, &chosen, end));
+        chosen.sort_unstable();
+        chosen
     }
 
     /// Adds the first `count` of these steps.
@@ -105,6 +112,7 @@ impl<'a> StepSelection<'a> {
             chosen.extend(self.run.end_of_fault(fault));
         }
         chosen.extend(self.latest(SteppedRun::is_message_fault).into_iter().take(MESSAGE_FAULTS_MAX));
+        chosen.extend(self.facts.life.iter().flat_map(ValueLife::changes).take(VALUE_CHANGES_MAX));
         chosen.into_iter().collect()
     }
 
@@ -180,4 +188,22 @@ impl<'a> StepSelection<'a> {
         let ranked: BTreeSet<_> = last_changes.into_values().collect();
         ranked.into_iter().map(|(_, Reverse(index))| index).collect()
     }
+}
+
+/// Returns the last untold steps that lower a number which a told step has raised. The story would mislead without them.
+fn falls_of_told_numbers(run: &SteppedRun, told: &[usize], end: usize) -> Vec<usize> {
+    let mut raised = BTreeSet::new();
+    let mut falls = BTreeSet::new();
+    for (index, step) in run.steps[..end].iter().enumerate() {
+        let is_told = told.binary_search(&index).is_ok();
+        for (path, has_grown) in step.changes.iter().filter_map(|change| change.number.as_ref()) {
+            let number = (step.process, path);
+            if *has_grown && is_told {
+                raised.insert(number);
+            } else if !has_grown && raised.remove(&number) && !is_told {
+                falls.insert(index);
+            }
+        }
+    }
+    falls.into_iter().rev().take(FALLS_MAX).collect()
 }

@@ -56,7 +56,10 @@ impl<'a> StepTeller<'a> {
     pub fn step(&self, step: &RunStep) -> StoryStep {
         let limit = if self.is_detailed { 2 * PHRASES_MAX } else { PHRASES_MAX };
         let mut phrases = self.changes(step);
-        phrases.truncate(limit);
+        if phrases.len() > limit {
+            let omitted = phrases.split_off(limit).len();
+            phrases.push(format!("makes {}", trace::pluralize(omitted, "more change")));
+        }
         let mut outputs = self.outputs(step);
         if outputs.len() > limit + 1 {
             let omitted = outputs.split_off(limit).len();

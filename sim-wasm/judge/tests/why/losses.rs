@@ -44,3 +44,12 @@ fn a_failure_lists_a_write_without_a_sync_before_the_crash() {
     let source = LOSER.replace("await disk.sync(\"log\")", "pass");
     assert_eq!(lines_for(SCENARIOS, &source, 11), [r#"UnsyncedFile disk.append("log", str(value))"#]);
 }
+
+#[test]
+fn a_failure_opens_at_the_line_that_last_touched_its_value() {
+    let mut run = QuestionedRun::in_scenario(SCENARIOS, LOSER);
+    let subject = Box::new(FailureSubject { value: Some(Value::Int(22)), ..FailureSubject::default() });
+    let outcome = Outcome::Fail { witness: vec![run.returns[3]], reason: String::new(), subject };
+    let answer = run.ask(&WhyQuestion::of_failure(&outcome).unwrap());
+    assert_eq!(answer.hops[answer.landing].code, "queue.pop()");
+}

@@ -1,7 +1,9 @@
 //! Generates `www/editor/api.json`, from which the editor takes its completions and the page its reference.
 
 use super::FORBIDDEN_IN_SCHEDULE;
-use super::{ApiEntry, ApiSection, DIRECTOR_PAGE, Export, FAULT_SCHEDULE, NODE, NODE_PAGE};
+use super::{
+    ApiEntry, ApiSection, DIRECTOR_PAGE, Export, FAULT_SCHEDULE, INVARIANTS, NODE, NODE_PAGE, entry,
+};
 use expect_test::expect_file;
 use trace::Value;
 
@@ -23,6 +25,27 @@ const SCHEDULE_OBJECTS: Objects = &[
 
 const SCHEDULE_DESCRIPTION: &str = "Import what your fault schedule uses by name: `from sim import fault, net, \
     sleep`. Times are milliseconds of simulated time.";
+
+const INVARIANTS_SECTION: ApiSection = ApiSection {
+    title: "Invariants",
+    description: "These names exist only in `invariants.py`, which runs outside the nodes and sees copies of their variables.",
+    entries: &[
+        entry(
+            "invariant",
+            "@",
+            "Calls the function after every step of a node. A failed `assert` breaks the invariant, which fails no check. \
+             The function takes any of these parameters: `node` has just taken a step, `nodes` are running, `crashed` are \
+             down, `sent` and `received` are this step's messages, and `now` is the time. A node has your top-level \
+             variables as fields, and also `id`, `restarts` and `has_sent`.",
+        ),
+        entry(
+            "raft_invariants",
+            "(term=..., is_leader=..., vote=None, log=None, entry_term=None, commit=None, match=None)",
+            "Checks the invariants of the Raft paper. Each argument is a function that reads one of your variables, as in \
+             `term=lambda n: n.term`. Only `term` and `is_leader` are required.",
+        ),
+    ],
+};
 
 fn entry_json(usage: &str, description: &str) -> String {
     Value::map([("usage", Value::text(usage)), ("description", Value::text(description))]).to_json()
@@ -66,12 +89,20 @@ fn the_editor_completions_match_the_reference() {
     let node = page_json(NODE_PAGE.description, NODE_OBJECTS, sections);
     let sections = DIRECTOR_PAGE.sections.iter().enumerate().filter_map(schedule_section);
     let schedule = page_json(SCHEDULE_DESCRIPTION, SCHEDULE_OBJECTS, sections);
-    expect_file![concat!(env!("CARGO_MANIFEST_DIR"), "/../../www/editor/api.json")]
-        .assert_eq(&format!("{{\"node\": {node},\n\"fault-schedule\": {schedule}}}\n"));
+    let invariants = page_json("", &[], section_json(&INVARIANTS_SECTION, |_| true).into_iter());
+    expect_file![concat!(env!("CARGO_MANIFEST_DIR"), "/../../www/editor/api.json")].assert_eq(&format!(
+        "{{\"node\": {node},\n\"fault-schedule\": {schedule},\n\"invariants\": {invariants}}}\n"
+    ));
 }
 
 #[test]
 fn every_export_has_a_completion() {
+    assert!(
+        INVARIANTS
+            .iter()
+            .map(|export| export.name)
+            .eq(INVARIANTS_SECTION.entries.iter().map(|entry| entry.name))
+    );
     let tables: [(&[Export], _, _); 2] =
         [(NODE, NODE_OBJECTS, NODE_PAGE), (FAULT_SCHEDULE, SCHEDULE_OBJECTS, DIRECTOR_PAGE)];
     for (exports, objects, page) in tables {

@@ -102,6 +102,13 @@ impl<'a> ValueLife<'a> {
         steps
     }
 
+    /// Returns the steps in which the value leaves a place, the latest first, and then those in which it only enters one.
+    pub fn changes(&self) -> Vec<usize> {
+        let losses = self.moves.iter().rev().filter(|next| !next.lost.is_empty());
+        let gains = self.moves.iter().filter(|next| next.lost.is_empty() && !next.gained.is_empty());
+        losses.chain(gains).map(|next| next.step).collect()
+    }
+
     /// Returns sentences about a step's effect on the value.
     pub fn notes(&self, step: usize) -> Vec<String> {
         let value = &self.value.word;

@@ -14,7 +14,7 @@ use trace::{Diagnostic, TracebackFrame, Value};
 
 const MESSAGE_CHARS_MAX: usize = 600;
 
-const RAISED_ADVICE: &str = "Such a step isn't checked. An invariant sees copies of the data, without methods or properties, so use the fields of an object. \
+const RAISED_ADVICE: &str = "Such a step isn't checked. If a name is missing: write `node.x` for your variable `x`, and use fields instead of methods or properties. \
     If only some nodes have a variable, test it with `hasattr`.";
 const RETURNED_ADVICE: &str =
     "Such a step isn't checked. Write `assert` instead of `return`, or return `True` or `False`.";

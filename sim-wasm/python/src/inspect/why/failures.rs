@@ -18,22 +18,56 @@ impl RunFlow {
         let last_handler = self.handlers.iter().rfind(|handler| handler.event <= last_event)?;
         let now = ReadingId(last_handler.readings.end.checked_sub(1)?);
         let mut trail = WhyTrail::new(TrailEnd::Complete);
-        for stop in
-            events.iter().filter_map(|event| self.lines_of_event(*event, now)).flatten().take(HOPS_MAX)
-        {
+        let telling = events.iter().filter(|event| !self.only_receives(**event, events));
+        for stop in telling.filter_map(|event| self.lines_of_event(*event, now)).flatten().take(HOPS_MAX) {
             if trail.stops.iter().all(|known| !self.is_same_statement(known.reading, stop.reading)) {
                 trail.stops.push(stop);
             }
         }
         if trail.stops.is_empty() {
             trail.end = TrailEnd::Outside(*events.first()?);
-            return Some(trail);
         }
-        if let Some(value) = value {
-            trail.stops.extend(self.lines_with_value(value, now));
-        }
+        let anchor = trail.stops.first().map_or(now, |stop| stop.reading);
+        trail.stops.extend(value.into_iter().flat_map(|value| self.lines_with_value(value, now)));
+        trail.opening = self.last_own_touch(&trail.stops).or_else(|| self.add_own_line(&mut trail, anchor));
         trail.stops.extend(self.unsynced_changes(last_event));
         Some(trail)
+    }
+
+    /// If a check names a whole message, its sender says more than the given code that ran last on its receiver.
+    fn only_receives(&self, event: EventId, named: &[EventId]) -> bool {
+        let has_sender = self.send_event(event).is_some_and(|send| named.contains(&send));
+        has_sender && self.last_line_of(event).is_some_and(|last| !self.is_own(last.reading))
+    }
+
+    fn is_own(&self, reading: ReadingId) -> bool {
+        self.site(reading).place.file.is_none()
+    }
+
+    /// Returns the index of the learner's line that last stored or removed the check's value, or sent it in vain.
+    fn last_own_touch(&self, stops: &[TrailStop]) -> Option<usize> {
+        let is_touch = |stop: &TrailStop| {
+            matches!(stop.role, HopRole::SetEarlier | HopRole::RemovedEarlier | HopRole::SentInVain)
+        };
+        let touches =
+            stops.iter().enumerate().filter(|(_, stop)| is_touch(stop) && self.is_own(stop.reading));
+        touches.max_by_key(|(_, stop)| stop.reading).map(|(index, _)| index)
+    }
+
+    /// Returns the index of the learner's last line up to `anchor`, if possible on the same node.
+    fn add_own_line(&self, trail: &mut WhyTrail, anchor: ReadingId) -> Option<usize> {
+        let is_candidate = |reading: &ReadingId| {
+            self.is_own(*reading) && (*reading == anchor || self.site(*reading).has_steps)
+        };
+        let latest = || (0..=anchor.0).rev().map(ReadingId).filter(is_candidate);
+        let node = self.frame(anchor).process;
+        let own =
+            latest().find(|reading| self.frame(*reading).process == node).or_else(|| latest().next())?;
+        let known = trail.stops.iter().position(|stop| self.is_same_statement(stop.reading, own));
+        known.or_else(|| {
+            trail.stops.push(TrailStop::new(HopRole::OwnRanLast, own));
+            Some(trail.stops.len() - 1)
+        })
     }
 
     fn lines_of_event(&self, id: EventId, now: ReadingId) -> Option<Vec<TrailStop>> {

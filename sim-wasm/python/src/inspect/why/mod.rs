@@ -33,6 +33,8 @@ struct WhyTrail {
     subject: String,
     stops: Vec<TrailStop>,
     end: TrailEnd,
+    /// For a failure, the index of the stop at which the debugger opens.
+    opening: Option<usize>,
 }
 
 struct TrailStop {
@@ -50,7 +52,7 @@ struct ValueCursor {
 
 impl WhyTrail {
     const fn new(end: TrailEnd) -> Self {
-        Self { subject: String::new(), stops: Vec::new(), end }
+        Self { subject: String::new(), stops: Vec::new(), end, opening: None }
     }
 }
 
@@ -83,7 +85,7 @@ impl RunFlow {
             WhyTopic::Value { .. } => values::landing(&trail),
             WhyTopic::Ran | WhyTopic::NotRan(_) => control::first_decision(&trail.stops),
             WhyTopic::Condition(index) => Some(index),
-            WhyTopic::Failure { .. } => None,
+            WhyTopic::Failure { .. } => trail.opening,
         };
         let is_failure = matches!(question.topic, WhyTopic::Failure { .. });
         let messages = if is_failure { self.sent_bodies(&trail.stops) } else { Vec::new() };

@@ -156,7 +156,7 @@ impl RunFlow {
 
 impl<'a> ValueWalk<'a> {
     const fn new(flow: &'a RunFlow, subject: String, now: ReadingId) -> Self {
-        let trail = WhyTrail { subject, stops: Vec::new(), end: TrailEnd::Continues };
+        let trail = WhyTrail { subject, stops: Vec::new(), end: TrailEnd::Continues, opening: None };
         Self { flow, trail, now, asked_at: now, value: None, scalar: None, is_plumbing: false, related: None }
     }
 

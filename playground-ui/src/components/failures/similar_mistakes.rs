@@ -1,5 +1,4 @@
-//! Offers the explanations of known mistakes that fail exactly like the learner's program. They are collapsed, so
-//! learners can try to find the cause first.
+//! The part of a story that explains the known mistakes which fail exactly like the learner's program.
 
 use crate::components::controls::markdown::render_code_spans;
 use crate::state::{RunResults, RunStatus, SharedReport};
@@ -33,10 +32,10 @@ pub fn SimilarMistakes(props: &SimilarMistakesProps) -> Html {
     }
     let item = |explanation: &String| html! { <li key={explanation.clone()}>{ render_code_spans(explanation) }</li> };
     html! {
-        <details class="similar-mistakes" data-test="similar-mistakes">
-            <summary>{ texts::offer(explanations.len()) }</summary>
+        <div class="similar-mistakes" data-test="similar-mistakes">
+            <p class="story-guess">{ texts::heading(explanations.len()) }</p>
             <ul>{ for explanations.iter().map(item) }</ul>
-        </details>
+        </div>
     }
 }
 

@@ -1,14 +1,14 @@
-//! Navigation on the task page: links along the track, a path or the stages.
+//! The links of a task or a demo along a track, a path, an assignment or the stages.
 
 use crate::components::{Icon, IconKind, InMenu, MenuGroup};
 use crate::hooks::use_course_progress;
-use crate::pages::course::tasks::task_route;
 use crate::route::{Destination, Route};
 use crate::state::{CourseProgress, CourseTask};
 use crate::store;
 use crate::strings::{classroom, course, project, task as texts};
+use crate::view::PageView;
 use links::Assignment;
-use tracks::{Task, TrackCard, stage_id};
+use tracks::{PathNotes, Task, TrackCard, stage_id};
 use yew::prelude::*;
 
 /// The place of a task in the list that the learner follows, or of a stage in its project. All links to other tasks
@@ -22,36 +22,60 @@ pub struct Itinerary {
     previous: Option<Destination>,
     pub next: Option<Destination>,
     next_label: &'static str,
-    /// The projects that follow the last task of a track, or of the short path.
+    /// The projects that follow the last task of a track.
     pub projects: Vec<Destination>,
+    pub notes: PathNotes,
 }
 
 /// The neighbours of a task are missing until the course has loaded.
 #[hook]
 pub fn use_itinerary(track: &TrackCard, task: &Task, stage: Option<usize>) -> Itinerary {
     let progress = use_course_progress().0.ready();
-    use_memo(progress.is_some(), |_| progress.as_deref().map(|progress| enter_course(progress, task)));
+    let id = stage.map_or_else(|| task.id.clone(), |number| stage_id(&task.id, number));
+    use_memo(progress.is_some(), |_| progress.as_deref().map(|progress| enter_course(progress, &id)));
     let usual = stage
         .map_or_else(|| along_tasks(track, task, progress.as_deref()), |number| along_stages(task, number));
-    match store::assignment::with_task(&task.id).zip(progress) {
-        Some((assignment, progress)) => {
-            let id = stage.map_or_else(|| task.id.clone(), |number| stage_id(&task.id, number));
-            along_assignment(&assignment, &progress, &id, usual)
-        }
-        None => usual,
+    let Some(progress) = progress else { return usual };
+    match store::assignment::with_task(&task.id) {
+        Some(assignment) => along_assignment(&assignment, &progress, &id, usual),
+        None => along_path(&progress, &id, &usual.title).unwrap_or(usual),
     }
 }
 
 /// A newcomer can press "Start the course" before the app has loaded, and that click can't choose the path.
-fn enter_course(progress: &CourseProgress, task: &Task) {
+pub fn enter_course(progress: &CourseProgress, id: &str) {
     let is_newcomer = !store::has_chosen_list() && !progress.all().any(|other| other.progress.tried);
-    if let Some((path, first)) = progress.entrance()
-        && first.id == task.id
+    if let Some(path) = progress.course.paths.first()
+        && path.tasks.first().is_some_and(|first| first == id)
         && is_newcomer
         && !crate::prerender::IS_ACTIVE
     {
         store::follow_path(Some(&path.slug));
     }
+}
+
+/// Returns `None` unless the learner follows a path that lists this ID.
+pub fn along_path(progress: &CourseProgress, id: &str, title: &str) -> Option<Itinerary> {
+    let path = progress.path(&store::followed_path()?).filter(|_| !PageView::current().is_embed())?;
+    let position = path.tasks.iter().position(|other| other == id)?;
+    let destination = |id: &String| progress.find_on_path(id).as_ref().map(destination_of);
+    let (route, name) =
+        if path.slug.is_empty() { (Route::Home, course::PATH_NAME) } else { (Route::Course, &*path.title) };
+    Some(Itinerary {
+        list: Destination::new(&route, name),
+        title: title.to_owned(),
+        position,
+        count: path.tasks.len(),
+        previous: path.tasks[..position].last().and_then(destination),
+        next: path.tasks.get(position + 1).or(path.next.as_ref()).and_then(destination),
+        next_label: texts::NEXT,
+        projects: Vec::new(),
+        notes: path.notes.get(id).cloned().unwrap_or_default(),
+    })
+}
+
+fn destination_of(task: &CourseTask) -> Destination {
+    Destination { href: format!("#/{}", task.id).into(), title: task.card.title.clone().into() }
 }
 
 /// A stage that the assignment doesn't list keeps its neighbours, because it leads up to one that is listed.
@@ -69,52 +93,42 @@ fn along_assignment(
     let Some(position) = tasks.iter().position(|task| task.id == id) else {
         return Itinerary { list, ..usual };
     };
-    let destination = |index: usize| {
-        tasks.get(index).map(|task| Destination {
-            href: format!("#/{}", task.id).into(),
-            title: task.card.title.clone().into(),
-        })
-    };
+    let destination = |index: usize| tasks.get(index).map(destination_of);
     let hand_in = Destination { title: classroom::assignment::HAND_IN.into(), ..list.clone() };
     Itinerary {
         list,
-        title: usual.title,
         position,
         count: tasks.len(),
         previous: position.checked_sub(1).and_then(destination),
         next: destination(position + 1).or(Some(hand_in)),
         next_label: texts::UP_NEXT,
         projects: Vec::new(),
+        ..usual
     }
 }
 
 fn along_tasks(track: &TrackCard, task: &Task, progress: Option<&CourseProgress>) -> Itinerary {
-    let path = progress.zip(store::followed_path()).and_then(|(all, slug)| all.path_with(&slug, &task.id));
-    let tasks = progress.map_or_else(Vec::new, |all| match path {
-        Some(path) => all.on_path(path),
-        None if task.case.is_some() => all.of_track(&track.slug),
-        None => all.tasks.iter().collect(),
+    let tasks = progress.map_or_else(Vec::new, |all| {
+        if task.case.is_some() { all.of_track(&track.slug) } else { all.tasks.iter().collect() }
     });
     let index = tasks.iter().position(|other| other.id == task.id).unwrap_or_default();
-    let destination = |task: &CourseTask| Destination::new(&task_route(task), &task.card.title);
     let (previous, next) = (index.checked_sub(1).and_then(|index| tasks.get(index)), tasks.get(index + 1));
-    let in_track = track.tasks.iter().position(|card| card.slug == task.card.slug).unwrap_or_default();
-    let (list, position, count) = if let Some(path) = path {
-        let name = if path.slug.is_empty() { course::PATH_NAME } else { &path.title };
-        (Destination::new(&Route::Course, name), index, tasks.len())
-    } else {
-        (Destination::new(&Route::track(&track.slug), &track.title), in_track, track.tasks.len())
-    };
-    let finished = progress.filter(|_| in_track + 1 == track.tasks.len() || position + 1 == count);
+    let position = track.tasks.iter().position(|card| card.slug == task.card.slug).unwrap_or_default();
+    let finished = progress.filter(|_| position + 1 == track.tasks.len());
     Itinerary {
-        list,
+        list: Destination::new(&Route::track(&track.slug), &track.title),
         title: task.card.title.clone(),
         position,
-        count,
-        previous: previous.copied().map(destination),
-        next: next.copied().map(destination),
+        count: track.tasks.len(),
+        previous: previous.copied().map(destination_of),
+        next: next.copied().map(destination_of),
         next_label: texts::UP_NEXT,
-        projects: finished.iter().flat_map(|all| all.projects_after(&track.slug)).map(destination).collect(),
+        projects: finished
+            .iter()
+            .flat_map(|all| all.projects_after(&track.slug))
+            .map(destination_of)
+            .collect(),
+        notes: PathNotes::default(),
     }
 }
 
@@ -130,6 +144,7 @@ fn along_stages(task: &Task, number: usize) -> Itinerary {
         next: destination(number + 1),
         next_label: project::NEXT_STAGE,
         projects: Vec::new(),
+        notes: PathNotes::default(),
     }
 }
 

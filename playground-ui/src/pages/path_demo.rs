@@ -1,0 +1,48 @@
+//! A demo on the site, where it can be part of the path that the learner follows.
+
+use super::demo::DemoPage;
+use super::frame::SlugProps;
+use super::itinerary::{along_path, breadcrumbs, enter_course};
+use crate::components::{DemoOnPath, Icon, IconKind, markdown};
+use crate::hooks::use_course_progress;
+use crate::route::Destination;
+use crate::store::{self, TaskProgress};
+use crate::strings::task::NEXT;
+use worker_api::SEEDS_PER_RUN;
+use yew::prelude::*;
+
+#[component]
+pub fn PathDemo(SlugProps { slug }: &SlugProps) -> Html {
+    let (id, progress) = (format!("demo/{slug}"), use_course_progress().0.ready());
+    use_memo(progress.is_some(), |_| progress.as_deref().map(|progress| enter_course(progress, &id)));
+    let itinerary = progress.and_then(|progress| along_path(&progress, &id, ""));
+    use_effect_with(itinerary.is_some().then(|| id.clone()), |id| {
+        id.as_ref().inspect(|id| _ = store::write_text(store::LAST_TASK_KEY, id));
+    });
+    let context = itinerary.map(|itinerary| DemoOnPath {
+        breadcrumbs: breadcrumbs(&itinerary),
+        ending: html! { <DemoEnding {id} note={itinerary.notes.after} next={itinerary.next} /> },
+    });
+    html! { <ContextProvider<Option<DemoOnPath>> {context}><DemoPage slug={slug.clone()} /></ContextProvider<Option<DemoOnPath>>> }
+}
+
+#[derive(Properties, PartialEq)]
+struct DemoEndingProps {
+    id: String,
+    note: String,
+    next: Option<Destination>,
+}
+
+/// A demo counts as passed once the learner has seen its ending.
+#[component]
+fn DemoEnding(DemoEndingProps { id, note, next }: &DemoEndingProps) -> Html {
+    use_effect_with(id.clone(), |id| TaskProgress::default().with_run(SEEDS_PER_RUN).save(id));
+    html! {
+        <>
+            { markdown::render(note) }
+            if let Some(Destination { href, title }) = next {
+                <a {href} class="button is-primary path-next">{ format!("{NEXT}: {title}") }<Icon icon={IconKind::Right} /></a>
+            }
+        </>
+    }
+}

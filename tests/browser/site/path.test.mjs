@@ -1,0 +1,90 @@
+// Tests the short path: its start, the tools that it teaches, how few controls it shows, and its end.
+
+import { assertAccessible } from "../support/accessibility.mjs";
+import { visibleControls } from "../support/controls.mjs";
+import { openTask, program, run, setProgram, showColumn, tasks, toml } from "../support/course.mjs";
+import { expect, test } from "../support/harness.mjs";
+import { CLIPBOARD, PHONE, SMALL_LAPTOP, button, link, node, part, says, settled } from "../support/session.mjs";
+import { storeRecords } from "../support/work.mjs";
+
+const path = toml("path");
+const lessons = path.tasks.filter((id) => tasks.includes(id));
+const CONTROLS_MAX = 20;
+
+async function follow({ page, open }, records = {}) {
+  await open("#/glossary");
+  await storeRecords(page, { "follows-path": true, ...records });
+}
+
+async function finishDemo(page) {
+  await expect(async () => {
+    await page.locator("[data-phase]:not([data-phase=finished]) [data-test=proceed]").evaluateAll(([next]) => next?.click());
+    expect(await page.locator(".path-next").count()).toBe(1);
+  }).toPass({ intervals: [200] });
+}
+
+test("on a phone, one link after another leads through the whole path to its next step", async ({ page, open }) => {
+  await open();
+  await expect(part(page, "start")).toBeInViewport({ ratio: 1 });
+  await assertAccessible(page);
+  await part(page, "start").tap();
+  for (const [index, id] of path.tasks.entries()) {
+    await expect(page.locator(".crumb-task .numeric")).toHaveText(`${index + 1}/${path.tasks.length}`);
+    if (id.startsWith("demo/")) await finishDemo(page);
+    await page.locator(".next-link, .path-next").tap();
+  }
+  await expect(page).toHaveURL(new RegExp(path.next));
+  await open();
+  await page.reload();
+  await expect(page.locator("[data-solved=true]")).toHaveCount(path.tasks.filter((id) => id.startsWith("demo/")).length);
+}, { ...PHONE, viewport: { width: 390, height: 664 } });
+
+test(`after a failed Run, every task of the path shows at most ${CONTROLS_MAX} controls`, async ({ page, open }) => {
+  await follow({ page, open });
+  for (const task of lessons) {
+    await open(`#/${task}`);
+    await expect(page.locator("#page-title")).toHaveText(toml(`${task}/task`).title);
+    await setProgram(page, `${program(task, "starter")}\n# Mine.\n`);
+    await run(page);
+    await part(page, "stage").waitFor();
+    const controls = await page.evaluate(visibleControls);
+    expect.soft(controls.length, `${task}: ${controls}`).toBeLessThanOrEqual(CONTROLS_MAX);
+  }
+}, SMALL_LAPTOP);
+
+test("a learner states one leader per term, and the starter breaks it", async ({ page, open }) => {
+  await follow({ page, open });
+  await openTask(page, open, "06-elections/request-vote");
+  await button(page, "Add an invariant").click();
+  await expect(part(page, "editor").locator(".cm-content")).toBeFocused();
+  for (let count = 0; count < "assert True".length; count += 1) await page.keyboard.press("Delete");
+  await page.keyboard.insertText("assert first == node.id");
+  await run(page);
+  await expect(part(page, "reason").filter({ hasText: "both lead term" }).first()).toBeAttached();
+  await showColumn(page, "lesson");
+  await expect(button(page, "Open your invariants")).toBeVisible();
+}, SMALL_LAPTOP);
+
+test("the path ends with the learner's own Raft, which a link carries to another browser", async ({ page, open }) => {
+  const last = lessons.at(-1);
+  const records = (task) => [[`draft:${task}`, { text: program(task, "solution") }], [`progress:${task}`, { seeds: 3, tried: true }]];
+  await follow({ page, open }, Object.fromEntries(lessons.slice(0, -1).flatMap(records)));
+  await openTask(page, open, last);
+  await setProgram(page, program(last, "solution"));
+  await run(page);
+  await expect(part(page, "earlier-credit")).toBeVisible();
+  await expect(part(page, "solved").locator("a.button")).toHaveAttribute("href", `#/${path.next}`);
+  await button(page, "Stop the hunt").click();
+  await link(page, "break your Raft by hand").click();
+  await button(page, "Copy link").waitFor();
+  await settled(page);
+  await part(page, "stage").press("1");
+  await page.getByRole("menuitem", { name: /^Crash/ }).first().click();
+  await node(page, "n1", ":not([data-status=running])").waitFor();
+  await button(page, "Copy link").click();
+  await says(page, "session-status", "Link copied");
+  const address = await page.evaluate(() => (localStorage.clear(), navigator.clipboard.readText()));
+  await page.goto("about:blank");
+  await page.goto(address);
+  await node(page, "n1", ":not([data-status=running])").waitFor();
+}, { ...SMALL_LAPTOP, ...CLIPBOARD });

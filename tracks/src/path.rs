@@ -1,0 +1,52 @@
+//! A path is a selection of tasks, demos, cases and stages that leads to one goal.
+
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+/// A path counts this time for each demo.
+pub const DEMO_MINUTES: u16 = 5;
+
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct LearningPath {
+    /// The name of its file in `paths/`. It is empty for the short path.
+    #[serde(default)]
+    pub slug: String,
+    pub title: String,
+    pub summary: String,
+    /// The IDs of the tasks, projects, stages and demos (`demo/gossip`), in the order of learning.
+    pub tasks: Vec<String>,
+    /// The ID of the one thing to do after the path.
+    #[serde(default)]
+    pub next: Option<String>,
+    /// The keys are IDs from `tasks`.
+    #[serde(default)]
+    pub notes: BTreeMap<String, PathNotes>,
+}
+
+/// The texts that a path adds to one of its tasks. Each may be empty.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct PathNotes {
+    /// The title of the chapter that begins here.
+    pub chapter: String,
+    /// Markdown above the lesson.
+    pub before: String,
+    /// Markdown for a learner who has passed the task, or finished the demo.
+    pub after: String,
+    /// The text of `invariants.py`, which a button above the lesson adds to the program.
+    pub invariant: String,
+}
+
+impl LearningPath {
+    /// Returns the title of the chapter that begins with this task.
+    #[must_use]
+    pub fn chapter_at(&self, id: &str) -> Option<&str> {
+        self.notes.get(id).map(|notes| notes.chapter.as_str()).filter(|title| !title.is_empty())
+    }
+
+    /// Returns the IDs of each chapter. A path without titles is one chapter.
+    pub fn chapters(&self) -> impl Iterator<Item = &[String]> {
+        self.tasks.chunk_by(|_, next| self.chapter_at(next).is_none())
+    }
+}
