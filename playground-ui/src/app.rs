@@ -107,6 +107,8 @@ fn routed_page(route: Route) -> Html {
     match route {
         _ if view::is_player() => player_page(route),
         Route::SharedDemo => player_page(route),
+        // An embed loads the files that its prerendered page has asked for, and doesn't need the course.
+        Route::Demo { .. } if crate::prerender::IS_ACTIVE => player_page(route),
         Route::Demo { slug } => html! { <PathDemo key={slug.clone()} slug={slug.clone()} /> },
         Route::Home => html! { <Home key="home" /> },
         Route::Course => html! { <CoursePage key="course" /> },

@@ -48,10 +48,9 @@ fn next_step(progress: &CourseProgress) -> Html {
     let is_newcomer = matches!(resumed, Some((_, false)));
     let mut offers = Vec::from_iter(bug.map(|task| (task.id.clone(), texts::open_bug(&task.card.title))));
     if let Some((task, has_begun)) = resumed.filter(|(task, _)| bug.is_none_or(|bug| bug.id != task.id)) {
-        offers.push((
-            task.id,
-            if has_begun { texts::resume(&task.card.title) } else { texts::START.to_owned() },
-        ));
+        let separator = if task.id.contains('?') { '&' } else { '?' };
+        let start = (format!("{}{separator}from=start", task.id), texts::START.to_owned());
+        offers.push(if has_begun { (task.id, texts::resume(&task.card.title)) } else { start });
     }
     if offers.is_empty() {
         return html! { <p class="lead">{ texts::ALL_DONE }</p> };

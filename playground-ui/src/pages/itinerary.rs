@@ -6,7 +6,7 @@ use crate::route::{Destination, Route};
 use crate::state::{CourseProgress, CourseTask};
 use crate::store;
 use crate::strings::{classroom, course, project, task as texts};
-use crate::view::PageView;
+use crate::view::{PageView, fragment, parameter};
 use links::Assignment;
 use tracks::{PathNotes, Task, TrackCard, stage_id};
 use yew::prelude::*;
@@ -32,7 +32,7 @@ pub struct Itinerary {
 pub fn use_itinerary(track: &TrackCard, task: &Task, stage: Option<usize>) -> Itinerary {
     let progress = use_course_progress().0.ready();
     let id = stage.map_or_else(|| task.id.clone(), |number| stage_id(&task.id, number));
-    use_memo(progress.is_some(), |_| progress.as_deref().map(|progress| enter_course(progress, &id)));
+    use_memo(progress.is_some(), |_| progress.as_deref().map(enter_course));
     let usual = stage
         .map_or_else(|| along_tasks(track, task, progress.as_deref()), |number| along_stages(task, number));
     let Some(progress) = progress else { return usual };
@@ -43,12 +43,11 @@ pub fn use_itinerary(track: &TrackCard, task: &Task, stage: Option<usize>) -> It
 }
 
 /// A newcomer can press "Start the course" before the app has loaded, and that click can't choose the path.
-pub fn enter_course(progress: &CourseProgress, id: &str) {
-    let is_newcomer = !store::has_chosen_list() && !progress.all().any(|other| other.progress.tried);
+/// So its address says where it comes from.
+pub fn enter_course(progress: &CourseProgress) {
+    let is_newcomer = parameter(&fragment(), "from") == Some("start") && !store::has_chosen_list();
     if let Some(path) = progress.course.paths.first()
-        && path.tasks.first().is_some_and(|first| first == id)
         && is_newcomer
-        && !crate::prerender::IS_ACTIVE
     {
         store::follow_path(Some(&path.slug));
     }

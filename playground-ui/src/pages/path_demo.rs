@@ -14,7 +14,7 @@ use yew::prelude::*;
 #[component]
 pub fn PathDemo(SlugProps { slug }: &SlugProps) -> Html {
     let (id, progress) = (format!("demo/{slug}"), use_course_progress().0.ready());
-    use_memo(progress.is_some(), |_| progress.as_deref().map(|progress| enter_course(progress, &id)));
+    use_memo(progress.is_some(), |_| progress.as_deref().map(enter_course));
     let itinerary = progress.and_then(|progress| along_path(&progress, &id, ""));
     use_effect_with(itinerary.is_some().then(|| id.clone()), |id| {
         id.as_ref().inspect(|id| _ = store::write_text(store::LAST_TASK_KEY, id));

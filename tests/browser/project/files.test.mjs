@@ -109,9 +109,8 @@ test("a story leads to the line in its file", async ({ page, open }) => {
   await setProgram(page, `import handlers\n# file: handlers.py\n${withStore(STORE).replace("store.values", "store.values + [-1]")}`);
   await run(page);
   await explainAtOnce(page);
-  await page.getByText("All lines that ran in this step").click();
-  await says(page, "story-lines", "handlers.py");
-  const line = part(page, "story-lines").getByRole("button", { name: "reply(msg" }).last();
+  await says(page, "first-lines", "handlers.py");
+  const line = part(page, "first-lines").getByRole("button", { name: "reply(msg" }).last();
   const [number, text] = [await line.locator(".story-line-number").innerText(), await line.locator("code").innerText()];
   await line.click();
   await expectShown(page, "handlers.py");

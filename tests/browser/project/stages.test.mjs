@@ -132,8 +132,9 @@ test("the last stage earns the achievement, and compares the figures with the re
 }, LAPTOP);
 
 test("the home page, a track and its last task lead to projects, which the course doesn't count", async ({ page, open }) => {
-  await open("#/course");
+  await open("#/");
   await expect(page.locator(".hero")).toContainText(`${tasks.length} tasks in ${tracks.length} tracks`);
+  await link(page, "See all tasks, projects and incidents").click();
   await expect(part(page, "projects").locator("[data-project]")).toHaveCount(projects.length);
   await storeRecords(page, { [`progress:${BROADCAST}?stage=3`]: PASSED });
   await link(page, "See all projects").click();

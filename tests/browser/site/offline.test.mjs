@@ -67,7 +67,7 @@ test("a reload starts a new release, and an open tab keeps its own", async ({ pa
   await setProgram(tab, "# mine");
   await waitUntilSaved(tab, SIMULATOR);
   await page.goto(site.url);
-  await page.locator("[data-track]").first().waitFor();
+  await page.locator(".chapter").first().waitFor();
   release(root);
   await tab.reload();
   await waitUntilSaved(tab, SIMULATOR);
@@ -97,7 +97,7 @@ test("a half-uploaded release is not used offline, and old releases are deleted"
   await Promise.all([page.waitForEvent("console", (message) => /editor.js is not from/.test(message.text())), page.reload()]);
   await site.close();
   await page.reload();
-  await page.locator("[data-track]").first().waitFor();
+  await page.locator(".chapter").first().waitFor();
   assert.equal(await buildOf(page), complete);
 }, WITH_COPY);
 

@@ -88,3 +88,11 @@ test("the path ends with the learner's own Raft, which a link carries to another
   await page.goto(address);
   await node(page, "n1", ":not([data-status=running])").waitFor();
 }, { ...SMALL_LAPTOP, ...CLIPBOARD });
+
+test("the address of the start button chooses the path without the app's help", async ({ page, open }) => {
+  await open();
+  const address = await link(page, "Start the course").getAttribute("href");
+  await page.goto("about:blank");
+  await open(address);
+  await expect(page.locator(".crumb-track")).toHaveText("Short path");
+});

@@ -1,6 +1,6 @@
 // Tests the page under a stand-in for a browser's translator, which replaces text nodes with <font> elements.
 
-import { program, run, setProgram } from "../support/course.mjs";
+import { program, run, setProgram, showColumn } from "../support/course.mjs";
 import { rendered } from "../support/frames.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { ECHO, openTab, waitForSolved } from "../support/work.mjs";
@@ -27,6 +27,8 @@ async function translateInIsolation(page) {
 const STEPS = [
   run,
   (page) => page.locator("[data-check][data-outcome=fail] button").first().click(),
+  (page) => page.locator("[data-test=story]").waitFor(),
+  (page) => showColumn(page, "lesson"),
   (page) => page.getByRole("button", { name: "Hints" }).click(),
   (page) => page.locator("[data-test=hint-button]").click(),
   (page) => setProgram(page, program(ECHO, "solution")),

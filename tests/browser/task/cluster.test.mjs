@@ -120,7 +120,7 @@ test("a long run arrives whole and shows all messages under way", async ({ page,
   await expect.poll(() => eventCount(page)).toBeGreaterThan(10_000);
   const events = await eventCount(page);
   await showTab(page, "Details");
-  await expect.poll(async () => (await part(page, "statistics").innerText()).replace(/\s/g, "")).toContain(`Events${events}M`);
+  await expect.poll(async () => (await part(page, "statistics").innerText()).replace(/[\s,]/g, "")).toContain(`Events${events}M`);
 }, MOVING);
 
 test("the cluster fits from 390 to 1920 px, beside the program if there is room", async ({ page, open }) => {

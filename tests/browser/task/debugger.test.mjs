@@ -89,9 +89,9 @@ test.always("Why? leads from a failure to the guilty line, through a message, an
   await runProgram(page, open, WRONG);
   await openDebugger(page);
   await button(page, "Start at the failure").click();
-  await says(page, "debugger-line", "on_receive(");
-  await part(page, "why-inputs").getByRole("row", { name: /on_receive/ }).getByRole("button", { name: '"n1": 1' }).click();
-  await says(page, "why-status", /Why is on_receive\(…\)\["n1"\] = 1\? This line stored 1/);
+  await says(page, "debugger-line", "return on_event()");
+  await part(page, "why-inputs").getByRole("row", { name: /on_event/ }).getByRole("button", { name: '"n1": 1' }).click();
+  await says(page, "why-status", /Why is on_event\(.*\)\["n1"\] = 1\? This line stored 1/);
   await expect(currentLine(page)).toContainText(COPYING);
   await says(page, "debugger-variables", /count1/);
   await assertAccessible(page);
@@ -104,7 +104,7 @@ test.always("Why? leads from a failure to the guilty line, through a message, an
   await part(page, "why-trail").getByRole("button", { name: /sent it/ }).click();
   await expect(currentLine(page)).toContainText("send(");
   await part(page, "debugger-variables").getByRole("row", { name: /sent body/ }).getByRole("button", { name: '"id"' }).click();
-  await says(page, "why-trail", /The trail ends at .*c1/);
+  await says(page, "why-trail", /The list ends at .*c1/);
   await page.keyboard.press("Backspace");
   await says(page, "debugger-line", "send(");
   await button(page, "Back").click();
@@ -129,7 +129,7 @@ test("Why? explains a line that didn't run, one that did, and any top-level vari
 
 test("below all results, the cluster and the debugger each have their room", async ({ page, open }) => {
   await runProgram(page, open, WRONG);
-  await button(page, "Debug").click();
+  await openDebugger(page);
   await showTab(page, "Cluster");
   await page.getByRole("button", { name: /^All results/ }).click();
   await expect(page.locator(".results")).not.toHaveClass(/is-brief/);
@@ -139,7 +139,7 @@ test("below all results, the cluster and the debugger each have their room", asy
 
 test("on a phone, Play stays clear of the debugger below the output", async ({ page, open }) => {
   await runProgram(page, open, WRONG);
-  await button(page, "Debug").click();
+  await openDebugger(page);
   await page.setViewportSize({ width: 390, height: 664 });
   await showTab(page, "Output");
   const [transport, panel] = [await page.locator(".transport").boundingBox(), await page.locator(".debugger").boundingBox()];

@@ -78,13 +78,13 @@ test("a link opens the same story and leaves the visitor's program alone", async
   await runProgram(page, open, COUNTER, mistake(COUNTER, "acknowledges-failed-cas"));
   await explainFirstFailure(page);
   const link = await part(page, "story-link").locator("code").textContent();
-  const story = await part(page, "story").innerText();
+  const story = await page.locator(".story-step, .story-note, .story-gap").allTextContents();
   assert.ok(link.length < 800, link);
   await setProgram(page, "# My own program.\n");
   await page.close({ runBeforeUnload: true });
   const visitor = await context.newPage();
   await visitor.goto(link);
-  await expect(part(visitor, "story")).toHaveText(story, { useInnerText: true });
+  await expect(visitor.locator(".story-step, .story-note, .story-gap")).toHaveText(story);
   await part(visitor, "editor").getByText("# My own program.").waitFor();
   await visitor.goto(link.slice(0, -4));
   await says(visitor, "bad-link", "incomplete or damaged");

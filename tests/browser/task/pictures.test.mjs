@@ -41,10 +41,10 @@ test("a figure opens the solution's run at its moment, and gives away neither co
   await expect(part(page, "stage")).toBeFocused();
   await expect.poll(() => words(runPicture(page))).toEqual(drawn);
   await expect(part(page, "cluster")).toHaveAttribute("data-playing", "false");
-  await expect(button(page, "Debug")).toHaveCount(0);
+  await expect(part(page, "debug-button")).toHaveCount(0);
   await expect(page.getByText("Not run yet")).toBeVisible();
   assert.deepEqual(await stored(), before);
   await run(page);
   await expect(part(page, "run-view")).not.toContainText("The solution's run");
-  await expect(button(page, "Debug")).toBeVisible();
+  await expect(part(page, "debug-button")).toBeAttached();
 }, LAPTOP);

@@ -12,9 +12,8 @@ def judge_one_vote() -> None:
     """A request for votes counts as the candidate's vote for itself."""
     votes = [(message, message["src"]) for message in trace.messages(type="request_vote")]
     votes += [(message, message["dest"]) for message in granted_votes()]
-    # The witness is a vote's arrival, so that the page plays on until the second candidate has counted it.
     facts = [
-        {"who": m["src"], "at": m["sent_at"], "event": m["events"][-1], "term": m["body"].get("term", 0), "vote": name}
+        {"who": m["src"], "at": m["sent_at"], "event": m["event"], "term": m["body"].get("term", 0), "vote": name}
         for m, name in sorted(votes, key=lambda vote: vote[0]["event"])
     ]
     check.one_vote_a_term("one-vote-per-term", facts)

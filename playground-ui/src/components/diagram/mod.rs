@@ -103,7 +103,7 @@ fn describe_event(run: &IndexedRun, event: EventId) -> String {
 /// Returns the shapes in the viewport, and recomputes them only if an input has changed.
 #[hook]
 fn use_scene(run_view: &RunViewState, width: f64, height_max: f64) -> Rc<Scene> {
-    let witness = run_view.witness.as_ref().map(|witness| Rc::clone(&witness.events));
+    let witness = run_view.marked_events();
     let dependencies =
         (run_view.run.clone(), run_view.viewport, run_view.selected, witness, width, height_max);
     use_memo(dependencies, |(run, viewport, selected, witness, width, _)| {

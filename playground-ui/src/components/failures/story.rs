@@ -199,7 +199,7 @@ pub fn step_button(step: &StoryStep, selected: Option<EventId>, on_select: &Call
     html! {
         <button type="button" class="story-step" aria-current={(selected == Some(event)).then_some("step")}
             tabindex={selected.is_some_and(|other| other != event).then_some("-1")} onclick={on_select.reform(move |_| event)}>
-            <span class="story-time">{ step.at.label() }</span>
+            <span class="story-time">{ step.at.label() }</span>{ " " }
             <span>
                 { render_message(&step.text) }
                 if let Some(note) = &step.note { { " " }<strong class="story-value">{ render_message(note) }</strong> }

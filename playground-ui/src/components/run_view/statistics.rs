@@ -20,7 +20,7 @@ pub fn StatisticsLine(props: &StatisticsProps) -> Html {
     html! {
         <footer class="statistics" data-test="statistics">
             <dl>
-                { entry(labels::DURATION, statistics.duration.to_string()) }
+                { entry(labels::DURATION, statistics.duration.label()) }
                 { entry(labels::EVENTS, with_commas(statistics.events)) }
                 { entry(labels::MESSAGES, with_commas(statistics.sent)) }
                 { entry(labels::LOST, with_commas(statistics.dropped)) }
