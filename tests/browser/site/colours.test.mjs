@@ -2,7 +2,7 @@
 
 import { openDebugger, openTask, run, showTab } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
-import { openSession, part } from "../support/session.mjs";
+import { openSession } from "../support/session.mjs";
 import { ECHO } from "../support/work.mjs";
 
 // Deuteranopia and protanopia in linear RGB, by the model of Machado, Oliveira and Fernandes (2009).

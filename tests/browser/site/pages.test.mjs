@@ -8,7 +8,7 @@ import { expect, test } from "../support/harness.mjs";
 import { ARTICLE, demoFrame, element, frameOf } from "../support/host.mjs";
 import { SIMULATOR, WITH_COPY, waitUntilSaved } from "../support/offline.mjs";
 import { dist } from "../support/paths.mjs";
-import { CLIPBOARD, LAPTOP, PHONE, button, link, part, phase, says } from "../support/session.mjs";
+import { CLIPBOARD, LAPTOP, PHONE, button, link, phase, says } from "../support/session.mjs";
 
 const STILLS = { stills: true };
 const LESSON = "16-indexes/btree-insert";

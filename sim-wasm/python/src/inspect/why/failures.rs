@@ -34,10 +34,11 @@ impl RunFlow {
         Some(trail)
     }
 
-    /// If a check names a whole message, its sender says more than the given code that ran last on its receiver.
+    /// If a check names a whole message, its sender says more than a receiver that ran only given code.
     fn only_receives(&self, event: EventId, named: &[EventId]) -> bool {
         let has_sender = self.send_event(event).is_some_and(|send| named.contains(&send));
-        has_sender && self.last_line_of(event).is_some_and(|last| !self.is_own(last.reading))
+        let readings = self.handler_of_event(event).map(|handler| handler.readings.clone().map(ReadingId));
+        has_sender && readings.is_some_and(|mut all| !all.any(|reading| self.is_own(reading)))
     }
 
     fn is_own(&self, reading: ReadingId) -> bool {
