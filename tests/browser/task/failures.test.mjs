@@ -215,6 +215,7 @@ test("a story tells the step that lowers a count, and offers an invariant becaus
   await runProgram(page, open, "projects/counter?stage=2", OVERWRITING_COUNTER);
   await explainFirstFailure(page);
   await says(page, "story", /from 4 to 7.*from 7 to 4/);
+  await expect(button(part(page, "focus-pane"), "Add an invariant")).toBeInViewport();
   await button(part(page, "focus-pane"), "Add an invariant").click();
   await expect(part(page, "editor")).toContainText("after = node.counts");
 }, SMALL_LAPTOP);

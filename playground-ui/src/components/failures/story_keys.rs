@@ -21,7 +21,7 @@ pub fn use_opening_step(story: &Rc<Story>, list: &NodeRef) {
             return;
         };
         // The code follows a marked step, and the steps that lead to the failure precede the last one.
-        dom::scroll_within(&step, ".focus-pane", if marked.is_some() { 0.1 } else { 0.55 });
+        dom::scroll_within(&step, ".focus-pane", if marked.is_some() { 0.1 } else { 0.4 });
         if dom::is_inside(&step, ".focus-pane:focus") {
             dom::focus(Some(step));
         }
