@@ -2,10 +2,7 @@
 
 import { OPTIONS } from "./support/chromium.mjs";
 import { tierPattern } from "./support/tier.mjs";
-
-// These limits only end a test that hangs. They are far above what a passing test needs on a busy machine.
-const WAIT_MS_MAX = 120_000;
-const TEST_MS_MAX = Number(process.env.TEST_MS_MAX ?? 600_000);
+import { TEST_MS_MAX, WAIT_MS_MAX } from "./support/waits.mjs";
 
 export default {
   // ./dev recipes runs the tests of a folder beside this one.

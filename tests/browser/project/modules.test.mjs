@@ -7,6 +7,7 @@ import { temporaryFolder } from "../support/folders.mjs";
 import { BROADCAST, dropFiles, guest, guestPath, nativeRuns, tinyModule } from "../support/guests.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { CLIPBOARD, button, configure, copyLink, digest, keys, node, part, settled } from "../support/session.mjs";
+import { LONG_WAIT } from "../support/waits.mjs";
 import { addWorkerScript, slowClocks } from "../support/workers.mjs";
 
 async function drop(page, file) {
@@ -47,8 +48,8 @@ test("a bug in Go is found by the hunt, shrunk, told, and gone in the next build
   await openTask(page, open, `${BROADCAST}?stage=3`);
   await drop(page, guest("go-with-bug.wasm"));
   await run(page);
-  await part(page, "hunt-find").waitFor({ timeout: 300_000 });
-  await expect(part(page, "story")).toContainText("copy(", { timeout: 400_000 });
+  await part(page, "hunt-find").waitFor(LONG_WAIT);
+  await expect(part(page, "story")).toContainText("copy(", LONG_WAIT);
   await expect(part(page, "shrink-status")).toContainText("This one has only");
   await drop(page, guest("go.wasm"));
   await part(page, "focus-pane").getByRole("button", { name: "Run the same faults" }).click();

@@ -5,6 +5,7 @@ import { chooseNodePrograms, fromMenu, openTask, run, setProgram, showAllResults
 import { expect, test } from "../support/harness.mjs";
 import { explainAtOnce, project, projectSolution, projects } from "../support/projects.mjs";
 import { LAPTOP, PHONE, button, part, says } from "../support/session.mjs";
+import { LONG_WAIT } from "../support/waits.mjs";
 import { loadBackup, saveBackup, storeRecords } from "../support/work.mjs";
 
 const BROADCAST = "projects/broadcast";
@@ -115,7 +116,7 @@ test("the last stage earns the achievement, and compares the figures with the re
   await setProgram(page, projectSolution("broadcast").replace("BATCH_MS = 80", "BATCH_MS = 90"));
   await run(page);
   await expect(page.locator("[data-earned=true]"), "the claim waits for the hunt").toHaveCount(0);
-  await expect(part(page, "solved").locator("[data-earned=true]")).toBeVisible({ timeout: 500_000 });
+  await expect(part(page, "solved").locator("[data-earned=true]")).toBeVisible(LONG_WAIT);
   await showAllResults(page);
   const row = page.locator("[data-test=figure-table][aria-busy=false] [data-figures=fast] tr", { hasText: "messages per operation" });
   await expect(row.locator("td")).toHaveText([/\d/, /\d/, /\d/]);

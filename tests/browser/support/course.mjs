@@ -7,6 +7,7 @@ import { givenFiles } from "../../../xtask/lint/programs.mjs";
 import { rendered } from "./frames.mjs";
 import { executable } from "./paths.mjs";
 import { sample } from "./sample.mjs";
+import { LONG_WAIT } from "./waits.mjs";
 
 const root = new URL("../../../", import.meta.url);
 
@@ -80,7 +81,7 @@ export async function setProgram(page, text) {
 
 export async function waitUntilIdle(page) {
   await rendered(page);
-  await page.locator("[data-test=run-bar][data-busy=false]").waitFor({ timeout: 300_000 });
+  await page.locator("[data-test=run-bar][data-busy=false]").waitFor(LONG_WAIT);
   await rendered(page);
 }
 
