@@ -1,6 +1,7 @@
 //! Where a failure opens: whether "Why?" starts in the learner's code, and whether the picture shows the verdict's moment.
 //!
-//! The programs are the starters and mistakes of the short path, and of random other tasks. `OPENINGS_SEED` chooses those.
+//! The programs are the starters and mistakes of the short path, and of random other tasks. `OPENINGS_SEED` chooses those,
+//! and `OPENINGS_TASKS` says how many.
 
 use crate::hunt::is_selected;
 use crate::rows::BenchRow;
@@ -16,7 +17,7 @@ use worker_api::failure::{RunPlan, TaskProgram};
 use worker_api::why::WhyQuestion;
 use worker_api::{FIRST_SEED, Submission};
 
-const RANDOM_TASKS: usize = 50;
+const RANDOM_TASKS: u64 = 50;
 const GOAL_PERCENT: usize = 95;
 
 struct FailureOpening {
@@ -30,16 +31,20 @@ pub fn rows() -> Result<Vec<BenchRow>, String> {
     if let Some(error) = scan.errors.first() {
         return Err(error.to_string());
     }
-    let seed = std::env::var("OPENINGS_SEED")
-        .map_or(Ok(1), |text| text.parse())
-        .map_err(|error| format!("OPENINGS_SEED: {error}"))?;
+    let seed = number_in("OPENINGS_SEED", 1)?;
     let lessons = tasks(&scan)
         .filter(|task| task.project.is_none() && task.case.is_none() && task.submission == Submission::Node);
     let (path, mut others): (Vec<_>, Vec<_>) =
         lessons.partition(|task| scan.paths[0].tasks.contains(&task.id));
     others.shuffle(&mut SplitMix64::seed_from_u64(seed));
-    others.truncate(RANDOM_TASKS);
+    others.truncate(number_in("OPENINGS_TASKS", RANDOM_TASKS)? as usize);
     Ok(rows_of("path", &path)?.into_iter().chain(rows_of("random tasks", &others)?).collect())
+}
+
+fn number_in(variable: &str, default: u64) -> Result<u64, String> {
+    std::env::var(variable)
+        .map_or(Ok(default), |text| text.parse())
+        .map_err(|error| format!("{variable}: {error}"))
 }
 
 fn rows_of(group: &str, tasks: &[&Task]) -> Result<[BenchRow; 2], String> {

@@ -102,7 +102,7 @@ fn write_check(out: &mut String, trace: &Trace, check: &CheckReport) {
             let _ = writeln!(out, "  {UNDECIDED:5} {name}: undecided: {reason}");
         }
         Outcome::Fail { witness, reason, .. } => {
-            let _ = writeln!(out, "  {FAIL:5} {name}: {reason}");
+            let _ = writeln!(out, "  {FAIL:5} {name}: {}", trace::with_commas_in_times(reason));
             out.extend(witness_lines(trace, witness).iter().map(|line| format!("          {line}\n")));
         }
     }

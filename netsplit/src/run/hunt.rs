@@ -87,7 +87,7 @@ pub(super) fn run(job: &RunJob<'_>, plan: HuntPlan) -> Result<RunResult, RunErro
     result.text +=
         &format!("To repeat this run, replace the hunt's options with --scenario {scenario} --seed {seed}.");
     if !options.story {
-        result.text += " Add --story to shrink it.";
+        result.text += " Add --story to read its story.";
     }
     result.details.push(("find", found.details.into_iter().collect()));
     Ok(RunResult { passed: false, shown: found.shown, ..result })

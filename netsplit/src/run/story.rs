@@ -20,10 +20,10 @@ pub(crate) struct ToldStory {
 /// Shrinking can take a minute, so the failure is shown before it.
 pub(crate) fn announce_failure(report: &ScenarioReport, check: &str) {
     let outcome = report.checks.iter().find(|other| other.name == check).map(|check| &check.outcome);
-    if let Some(reason) = outcome.and_then(Outcome::failure_reason) {
+    if let Some(reason) = outcome.and_then(Outcome::failure_reason).map(trace::with_commas_in_times) {
         let ScenarioReport { scenario, seed, .. } = report;
         terminal::note(&format!(
-            "{check} fails in {scenario} with seed {seed}: {reason}\nShrinking this run..."
+            "{check} fails in {scenario} with seed {seed}: {reason}\nLooking for the shortest run that fails like this..."
         ));
     }
 }
@@ -33,7 +33,7 @@ pub(crate) fn tell_story(
     failing: &FailingRun,
     file: &ProgramPaths,
 ) -> Result<ToldStory, Vec<Diagnostic>> {
-    let counter = terminal::counter("runs while shrinking");
+    let counter = terminal::counter("attempts");
     let shrunk =
         judged(|| judge::shrink(programs, failing, &mut |shrunk| counter.set_position(shrunk.runs.into())))?;
     drop(counter);
@@ -60,7 +60,7 @@ fn format_shrinking(shrunk: &ShrinkProgress) -> String {
     let before = format_size(shrunk.original_size);
     let after = format_size(shrunk.size);
     let limit = if shrunk.is_minimal { "" } else { " (stopped at the limit)" };
-    let mut text = format!("  shrunk from {before} to {after} in {} runs{limit}\n", shrunk.runs);
+    let mut text = format!("  shortened from {before} to {after} in {} runs{limit}\n", shrunk.runs);
     if shrunk.may_name_omitted_parts {
         text += "  the check's message may still name a part that was left out\n";
     }

@@ -93,7 +93,11 @@ fn stories_seeds_and_searches_find_the_failure_of_a_starter() {
     folder.write("mine.py", checkout_file("tracks/06-elections/persistent-vote/starter.py"));
     let json = |option: &str| folder.json(&format!("run persistent-vote mine.py --json {option}"), 1);
     assert!(json("--story")["story"]["steps"][0]["text"].is_string());
-    folder.expect("run persistent-vote mine.py --story", 1, "\nShrinking this run...");
+    folder.expect(
+        "run persistent-vote mine.py --story",
+        1,
+        "\nLooking for the shortest run that fails like this...",
+    );
     assert!(json("--seeds 5")["failures"][0]["reason"].is_string());
     assert!(json("--search")["searches"][0]["checks"].to_string().contains("\"steps\""));
 }

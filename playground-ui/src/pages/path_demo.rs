@@ -3,11 +3,9 @@
 use super::demo::DemoPage;
 use super::frame::SlugProps;
 use super::itinerary::{along_path, breadcrumbs, enter_course};
-use crate::components::{DemoOnPath, Icon, IconKind, markdown};
+use crate::components::{DemoOnPath, markdown};
 use crate::hooks::use_course_progress;
-use crate::route::Destination;
 use crate::store::{self, TaskProgress};
-use crate::strings::task::NEXT;
 use worker_api::SEEDS_PER_RUN;
 use yew::prelude::*;
 
@@ -21,7 +19,8 @@ pub fn PathDemo(SlugProps { slug }: &SlugProps) -> Html {
     });
     let context = itinerary.map(|itinerary| DemoOnPath {
         breadcrumbs: breadcrumbs(&itinerary),
-        ending: html! { <DemoEnding {id} note={itinerary.notes.after} next={itinerary.next} /> },
+        ending: html! { <DemoEnding {id} note={itinerary.notes.after} /> },
+        next: itinerary.next,
     });
     html! { <ContextProvider<Option<DemoOnPath>> {context}><DemoPage slug={slug.clone()} /></ContextProvider<Option<DemoOnPath>>> }
 }
@@ -30,19 +29,11 @@ pub fn PathDemo(SlugProps { slug }: &SlugProps) -> Html {
 struct DemoEndingProps {
     id: String,
     note: String,
-    next: Option<Destination>,
 }
 
 /// A demo counts as passed once the learner has seen its ending.
 #[component]
-fn DemoEnding(DemoEndingProps { id, note, next }: &DemoEndingProps) -> Html {
+fn DemoEnding(DemoEndingProps { id, note }: &DemoEndingProps) -> Html {
     use_effect_with(id.clone(), |id| TaskProgress::default().with_run(SEEDS_PER_RUN).save(id));
-    html! {
-        <>
-            { markdown::render(note) }
-            if let Some(Destination { href, title }) = next {
-                <a {href} class="button is-primary path-next">{ format!("{NEXT}: {title}") }<Icon icon={IconKind::Right} /></a>
-            }
-        </>
-    }
+    markdown::render(note)
 }

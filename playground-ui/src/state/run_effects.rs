@@ -1,7 +1,7 @@
 //! How the start and the end of a Run change the rest of the task page.
 
 use super::attention::{Attention, Awaited, LateResult};
-use super::{Column, DebuggerAction, RunConfig, RunStatus, RunViewState, TaskState};
+use super::{Column, DebuggerAction, FailureFocus, RunConfig, RunStatus, RunViewState, TaskState};
 use crate::supervisor::JobUpdate;
 use worker_api::{Response, SEEDS_PER_RUN};
 
@@ -61,7 +61,10 @@ impl TaskState {
         let has_passed = matches!(self.runs.status, RunStatus::Finished { passed: true, .. });
         let latest = self.runs.scenarios.last().filter(|_| has_passed && self.stage.is_some());
         let has_view = self.attention.has_room_for(Awaited::Run);
+        let tells_failure = !has_passed && matches!(self.failures.focus, Some(FailureFocus::Story(_)));
         match latest.or_else(|| self.runs.most_relevant()).and_then(|result| result.report.as_ref()) {
+            // The learner pressed Explain during this Run, so they have its failure already.
+            Some(_) if tells_failure => {}
             Some(report) => self.deliver(Awaited::Run, LateResult::Run(report.clone())),
             // The trace of an earlier program would be misleading.
             None if has_view => self.run_view = RunViewState::default(),

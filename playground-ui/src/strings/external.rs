@@ -37,8 +37,7 @@ pub fn checksum(digest: &str) -> String {
 }
 
 pub mod finished {
-    pub const REAL_TIME: &str =
-        "This program ran in real time, so the run can't be replayed or shrunk. You see its recorded events.";
+    pub const REAL_TIME: &str = "This program ran in real time, so the run can't be replayed or shortened. You see its recorded events.";
     pub const NONE: &str =
         "This page has no run to show. The command netsplit test --open writes a page that has one.";
 

@@ -70,7 +70,11 @@ pub mod story {
         } else {
             ""
         };
-        format!("The failing run had {}. This one has only {}.{caveat}", size(original), size(now))
+        format!(
+            "The failing run had {}. This story tells a shorter run with only {}, so its values can differ.{caveat}",
+            size(original),
+            size(now)
+        )
     }
 
     pub fn untold(steps: usize) -> String {
@@ -110,8 +114,8 @@ pub mod operations {
         to: Option<Time>,
     ) -> String {
         let node = node.map(|node| format!(" to {node}")).unwrap_or_default();
-        let to = to.map(|to| format!(" to {to}")).unwrap_or_default();
-        format!("{}{node}: {label}, from {from}{to}", client.unwrap_or("Fault"))
+        let to = to.map(|to| format!(" to {}", to.label())).unwrap_or_default();
+        format!("{}{node}: {label}, from {}{to}", client.unwrap_or("Fault"), from.label())
     }
 }
 
@@ -129,6 +133,7 @@ pub mod comparison {
     pub const TABLE: &str = "Both runs side by side";
     pub const BEFORE: &str = "Before the edit";
     pub const AFTER: &str = "After the edit";
+    pub const END: &str = "This table shows only the steps near the first difference.";
     pub const FIRST_DIFFERENCE: &str = "First difference";
 
     pub fn skipped(steps: usize) -> String {
@@ -159,7 +164,7 @@ pub mod hunt {
 
     pub const RUNNING: &str = "A hunt now looks for rare failures. It goes on if you open another task.";
     pub const CHECKING: &str = "The hunt is checking whether the bug is gone. An edit can also just make it rarer, so this hunt takes longer.";
-    pub const OLD_RUN_PASSES: &str = "The old run passes. A hunt must still close the bug";
+    pub const OLD_RUN_PASSES: &str = "The old run passes, but only a hunt can tell whether the bug is gone";
     pub const PROGRESS: &str = "Progress of the hunt";
     pub const STOP: &str = "Stop the hunt";
     pub const RESUME: &str = "Continue the hunt";

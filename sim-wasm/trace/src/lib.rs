@@ -49,4 +49,4 @@ pub use snapshot::{
 pub use time::Time;
 pub use value::{Value, ValueError};
 pub use view::{CurrentViews, FieldChange, ViewChange, ViewSnapshot};
-pub use words::{capitalize, join_with, join_with_and, pluralize, with_commas};
+pub use words::{capitalize, join_with, join_with_and, pluralize, with_commas, with_commas_in_times};

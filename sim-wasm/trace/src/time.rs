@@ -86,6 +86,13 @@ mod tests {
     }
 
     #[test]
+    fn only_the_times_in_a_sentence_get_commas() {
+        let printed =
+            crate::with_commas_in_times("c1 read 4000 (1200 to 1350.5 ms), and 1000 msgs at 2,000 ms.");
+        assert_eq!(printed, "c1 read 4000 (1,200 to 1,350.5 ms), and 1000 msgs at 2,000 ms.");
+    }
+
+    #[test]
     fn a_duration_is_never_negative() {
         assert_eq!(Time::from_ms(1).since(Time::from_ms(2)), Time::ZERO);
     }

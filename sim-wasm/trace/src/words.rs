@@ -16,6 +16,22 @@ pub fn with_commas(number: u64) -> String {
     digits
 }
 
+/// Prints the times in a sentence as labels do, such as `1,200 to 1,350.5 ms`. The messages of built-in checks can't have the
+/// commas themselves, because they are part of the digests of stored runs.
+#[must_use]
+pub fn with_commas_in_times(sentence: &str) -> String {
+    let words: Vec<&str> = sentence.split(' ').collect();
+    let is_unit = |word: &str| word.split(|letter: char| !letter.is_alphanumeric()).next() == Some("ms");
+    let printed = (0..words.len()).map(|index| match words[index..] {
+        [time, unit, ..] | [time, "to", _, unit, ..] if is_unit(unit) => {
+            let whole = time.trim_start_matches('(').split('.').next().unwrap_or(time);
+            whole.parse().map_or_else(|_| time.to_owned(), |ms| time.replacen(whole, &with_commas(ms), 1))
+        }
+        _ => words[index].to_owned(),
+    });
+    printed.collect::<Vec<_>>().join(" ")
+}
+
 /// Formats a list as `1`, `1 and 2` or `1, 2 and 3`.
 pub fn join_with_and<S: AsRef<str>>(names: &[S]) -> String {
     join_with(names, "and", "")

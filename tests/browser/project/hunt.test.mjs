@@ -35,7 +35,7 @@ test.always("a hunt starts by itself, and its find is shrunk, kept in a backup a
   await run(page);
   await says(page, "hunt-find", "still fails");
   await runProgram(page, RIGHT);
-  await says(page, "run-progress", "The old run passes. A hunt must still close the bug");
+  await says(page, "run-progress", "The old run passes, but only a hunt can tell whether the bug is gone");
   await expect(page.locator("[data-test=hunt-find], [data-scenario^=hunt]")).toHaveCount(0);
 }, LAPTOP);
 

@@ -36,7 +36,7 @@ test("a find stays open until a hunt is survived, and opens again if the bug ret
   await says(page, "hunt-find", "still fails");
 
   await runProgram(page, RIGHT);
-  await says(page, "run-progress", "must still close the bug");
+  await says(page, "run-progress", "only a hunt can tell");
   await says(page, "hunt", /Survived.*The bug is closed after \d+ more runs/);
   await says(page, "run-progress", "Task passed");
   await loadBackup(page, JSON.stringify(older));

@@ -16,7 +16,7 @@ pub fn protect_code(text: &str) -> Html {
         if is_code {
             html! { <samp translate="no">{ text }</samp> }
         } else {
-            Html::from(text)
+            Html::from(trace::with_commas_in_times(text))
         }
     };
     split_code(text).into_iter().map(part).collect()

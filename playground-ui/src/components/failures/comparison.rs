@@ -28,6 +28,7 @@ pub fn comparison_view(comparison: &RunComparison, context: &ToolContext) -> Htm
             </p>
             if let Some(first) = comparison.rows.iter().position(|row| row.differs) {
                 { table(comparison, first, context) }
+                <p class="quiet">{ texts::END }</p>
             } else {
                 <p class="quiet">{ texts::SAME }</p>
             }

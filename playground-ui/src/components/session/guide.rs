@@ -8,11 +8,12 @@ use crate::components::controls::icon::{Icon, IconKind};
 use crate::components::controls::keys::shortcut;
 use crate::components::controls::markdown::render_code_spans;
 use crate::hooks::use_session;
-use crate::route::{Link, Route};
+use crate::route::{Destination, Link, Route};
 use crate::session::{LiveSession, SessionCommand, StepCard, StepPhase};
 use crate::strings::live_run;
 use crate::strings::session::guide as texts;
-use crate::view::{is_framed, return_keys};
+use crate::strings::task::NEXT;
+use crate::view::{go_to, is_framed, return_keys};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -22,17 +23,28 @@ pub struct DemoOnPath {
     pub breadcrumbs: Html,
     /// This takes the place of the links to other pages.
     pub ending: Html,
+    /// After the last step, the main button leads here.
+    pub next: Option<Destination>,
 }
 
 #[component]
 pub fn GuidePanel(SessionProps { session }: &SessionProps) -> Html {
     let shown = use_card(session);
+    let path = use_context::<Option<DemoOnPath>>().flatten();
     if session.demo.steps.is_empty() {
         return html! { <section class="guide"><div class="guide-body"><GuideEnding {session} /></div></section> };
     }
     let Some(card) = &shown else { return html! { <section class="guide" /> } };
     let (phase, label, command) = main_button(card, session.demo.steps.len());
-    let is_primary = !matches!(card.phase, StepPhase::Running | StepPhase::Finished | StepPhase::Slider(_));
+    let next = path.and_then(|path| path.next).filter(|_| card.phase == StepPhase::Finished);
+    let is_primary = next.is_some()
+        || !matches!(card.phase, StepPhase::Running | StepPhase::Finished | StepPhase::Slider(_));
+    let (label, onclick) = match next {
+        Some(Destination { href, title }) => {
+            (format!("{NEXT}: {title}"), Callback::from(move |_| go_to(&href)))
+        }
+        None => (label.to_owned(), on_click(session, command)),
+    };
     let is_brief =
         session.demo.slider.is_empty() && session.demo.steps.iter().all(|step| step.question.is_none());
     html! {
@@ -42,7 +54,7 @@ pub fn GuidePanel(SessionProps { session }: &SessionProps) -> Html {
             <div class="guide-body" aria-live="polite" tabindex="0">{ body(session, card) }</div>
             { slider(session) }
             <button type="button" class={classes!("button", "is-big", is_primary.then_some("is-primary"))}
-                data-test="proceed" onclick={on_click(session, command)}>{ label }</button>
+                data-test="proceed" {onclick}>{ label }</button>
         </section>
     }
 }

@@ -200,7 +200,7 @@ pub const CHECKS: ApiSection = ApiSection {
         function(
             "trace.omitted_faults",
             "()",
-            "How many of the scenario's faults a shrunk run has left out so far. Unless this is 0, a failure message \
+            "How many of the scenario's faults a shortened run has left out so far. Unless this is 0, a failure message \
              shouldn't say that a fault has happened.",
             "trace.omitted_faults()",
         ),
