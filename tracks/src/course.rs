@@ -149,6 +149,8 @@ pub struct Task {
     pub earlier: Vec<EarlierTask>,
     /// The learner's solutions of those tasks run in place of ours, unless the learner has chosen otherwise.
     pub prefers_earlier_code: bool,
+    /// This is set if the task completes a system that the learner can keep. A project has its own.
+    pub kept_cluster: Option<crate::ProjectSession>,
     pub submission: Submission,
     /// The modules that implement the task's protocol. Each can run on all nodes or on every second one.
     pub modules: Vec<String>,

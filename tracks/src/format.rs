@@ -61,6 +61,7 @@ pub struct TaskFile {
     pub opens: Option<String>,
     #[serde(default)]
     pub prefers_earlier_code: bool,
+    pub cluster: Option<ProjectSession>,
     #[serde(default)]
     pub untested: Vec<crate::FaultClass>,
     pub picture: Option<String>,

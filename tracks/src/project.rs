@@ -87,6 +87,12 @@ impl TaskCard {
 }
 
 impl Task {
+    /// Returns the cluster that runs on CPython, if the task builds a whole system.
+    #[must_use]
+    pub fn cluster(&self) -> Option<&ProjectSession> {
+        self.project.as_ref().map(|project| &project.live).or(self.kept_cluster.as_ref())
+    }
+
     /// Returns the stages of a project, and none for other tasks.
     #[must_use]
     pub fn stages(&self) -> &[Stage] {

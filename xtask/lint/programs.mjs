@@ -84,14 +84,23 @@ function libraryFile(path) {
   return { kind: "library", paths: [path], text: [...header, body].join("\n"), places: [...header.map(() => places[0]), ...places] };
 }
 
-/** Returns the files of the library, the scenario of `netsplit test`, and the programs of tests. The prefix `library` chooses them. */
+const SIM_PACKAGE = "teaching/publish/sim";
+
+/** A module is checked outside its package, so its imports need the full name. */
+function simModule(path) {
+  const module = program("module", [path]);
+  const text = module.text.replace(/^from \. /gm, "from publish.sim ").replace(/^from (sim)?\./gm, "from publish.sim.");
+  return { ...module, text, folders: ["teaching"] };
+}
+
+/** Returns the files of the library, `sim` for CPython, the scenario of `netsplit test`, and the programs of tests. The prefix `library` chooses them. */
 function libraryPrograms(prefixes) {
   if (prefixes.length > 0 && !prefixes.includes("library")) return [];
   const paths = LIBRARY.flatMap((folder) => readdirSync(folder, { recursive: true }).map((name) => `${folder}/${name}`));
-  const generators = ["tests/cpython", "tests/data/guests", "benches/python", "www/start"].flatMap(pythonIn).map((path) => program("generator", [path]));
+  const generators = ["tests/cpython", "tests/data/guests", "tests/data/sim", "benches/python", "www/start"].flatMap(pythonIn).map((path) => program("generator", [path]));
   const maelstromTest = program("module", ["netsplit/src/maelstrom/maelstrom_test.py"]);
   const raft = program("module", pythonIn("benches/python/raft"));
-  return [...paths.filter((path) => path.endsWith(".py")).sort().map(libraryFile), maelstromTest, raft, ...generators];
+  return [...paths.filter((path) => path.endsWith(".py")).sort().map(libraryFile), ...pythonIn(SIM_PACKAGE).map(simModule), maelstromTest, raft, ...generators];
 }
 
 const tracks = namesIn("tracks").filter((name) => existsSync(`tracks/${name}/track.toml`));

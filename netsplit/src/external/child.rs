@@ -3,7 +3,9 @@
 use std::io::{self, Read, Write as _};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, ExitStatus, Stdio};
+use std::sync::Arc;
 use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
+use tempfile::TempDir;
 
 const CHUNK_BYTES: usize = 32 * 1024;
 /// A child that is this far ahead of its reader waits, as it does on any full pipe.
@@ -16,6 +18,8 @@ pub const START_ADVICE: &str =
 pub struct ChildCommand {
     program: PathBuf,
     arguments: Vec<String>,
+    /// The package `sim` keeps the nodes' files in here. Other programs choose their own place.
+    scratch: Option<Arc<TempDir>>,
 }
 
 impl ChildCommand {
@@ -38,7 +42,19 @@ impl ChildCommand {
         if let Some(problem) = script_problem(&found).filter(|_| cfg!(unix)) {
             return Err(format!("{name} can't be started, because {problem}."));
         }
-        Ok(Self { program: found, arguments: arguments.to_vec() })
+        Ok(Self { program: found, arguments: arguments.to_vec(), scratch: None })
+    }
+
+    pub(super) fn with_disks_in(self, scratch: TempDir) -> Self {
+        Self { scratch: Some(Arc::new(scratch)), ..self }
+    }
+
+    /// A node finds its files again whenever it starts with the same `disk`.
+    pub(super) fn on_disk(&self, disk: &str) -> Self {
+        let mut command = self.clone();
+        let folder = self.scratch.as_ref().map(|scratch| scratch.path().join(disk));
+        command.arguments.extend(folder.map(|folder| format!("--data={}", folder.display())));
+        command
     }
 }
 

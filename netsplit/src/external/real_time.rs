@@ -27,6 +27,8 @@ const WAKE_TOKEN: u64 = 0;
 /// The nodes of a run share this state.
 struct ChildCluster {
     command: ChildCommand,
+    /// This tells the run's disks from those of other runs.
+    name: String,
     /// Gets the nodes that have new output.
     has_output: Sender<ProcessId>,
     children: Mutex<BTreeMap<ProcessId, RunningChild>>,
@@ -62,8 +64,12 @@ pub fn run_children(
 ) -> Result<ScenarioReport, Vec<Diagnostic>> {
     guarded(|| {
         let (has_output, with_output) = channel();
-        let cluster =
-            Arc::new(ChildCluster { command: command.clone(), has_output, children: Mutex::default() });
+        let cluster = Arc::new(ChildCluster {
+            command: command.clone(),
+            name: format!("{scenario}-{seed}"),
+            has_output,
+            children: Mutex::default(),
+        });
         let shared = Arc::clone(&cluster);
         let create_node =
             move || Box::new(ChildNode { cluster: Arc::clone(&shared), me: None }) as Box<dyn Process>;
@@ -100,7 +106,9 @@ impl ChildNode {
         let (me, has_output, mut stdio) =
             (context.me, self.cluster.has_output.clone(), StdioProtocol::new(context));
         self.me = Some(me);
-        let process = match ChildProcess::spawn(&self.cluster.command, move || _ = has_output.send(me)) {
+        let command =
+            self.cluster.command.on_disk(&format!("{}-{}", self.cluster.name, context.disk.erasures()));
+        let process = match ChildProcess::spawn(&command, move || _ = has_output.send(me)) {
             Ok(process) => process,
             Err(error) => {
                 return stdio.abort(format!("the program can't be started: {error}"), START_ADVICE, context);

@@ -7,6 +7,7 @@ mod stubs;
 use crate::course::CourseOption;
 use crate::{external, files, terminal};
 use languages::{LanguageStart, StartLanguage};
+use publish::folder::{self, PROGRAM_FILE, TextFile};
 use std::path::{Path, PathBuf};
 use tracks::{PROJECTS, Task};
 
@@ -17,9 +18,6 @@ Examples:
   netsplit init projects/broadcast --language go    starts a project in Go
 
 It never replaces a file.";
-
-/// The file that the learner edits.
-pub const PROGRAM_FILE: &str = "program.py";
 
 #[derive(Debug, clap::Args)]
 pub struct InitOptions {
@@ -48,6 +46,10 @@ pub fn command(options: &InitOptions) -> Result<bool, String> {
         let base = options.course.find_task(&format!("{PROJECTS}/{slug}"))?;
         contents.extend(project::files_to_build_on(&base));
     }
+    // The folder can be a repository that has its own.
+    contents.retain(|(name, _)| {
+        !(["README.md", ".gitignore"].contains(&name.as_str()) && folder.join(name).exists())
+    });
     if let Some(taken) = contents.iter().map(|(name, _)| folder.join(name)).find(|path| path.exists()) {
         let (taken, id) = (taken.display(), &task.id);
         return Err(format!(
@@ -76,24 +78,31 @@ fn next_steps(task: &Task, folder: &Path) -> String {
     )
 }
 
-fn files_of_start(task: &Task, start: &LanguageStart) -> Result<Vec<(String, String)>, String> {
+fn files_of_start(task: &Task, start: &LanguageStart) -> Result<Vec<TextFile>, String> {
     external::expect_project(task)?;
     let files = start.files.iter().map(|(name, text)| ((*name).to_owned(), (*text).to_owned()));
     Ok(files.chain([("lesson.md".to_owned(), lesson(task, &start.usage(task)))]).collect())
 }
 
-fn files_of(task: &Task) -> Vec<(String, String)> {
+fn files_of(task: &Task) -> Vec<TextFile> {
     let usage = if task.project.is_some() { project::usage(task) } else { usage(task) };
+    let mut files = folder::to_keep(task, &task.starter, None).unwrap_or_else(|| files_for_simulator(task));
+    files.push(("lesson.md".to_owned(), lesson(task, &usage)));
+    files
+}
+
+/// A task that builds no whole system gets stubs in place of the package `sim`.
+fn files_for_simulator(task: &Task) -> Vec<TextFile> {
     let fixed = [
         (PROGRAM_FILE, task.starter.clone()),
-        ("lesson.md", lesson(task, &usage)),
         ("sim.pyi", stubs::sim_module(task.submission)),
-        ("__builtins__.pyi", stubs::given_names(&task.given)),
-        // `sim` exists only in the simulator.
         ("pyrightconfig.json", "{ \"reportMissingModuleSource\": false }\n".to_owned()),
     ];
-    let given = task.given.iter().map(|file| (format!("given/{}", file.name), file.text.clone()));
-    fixed.into_iter().map(|(name, text)| (name.to_owned(), text)).chain(given).collect()
+    fixed
+        .into_iter()
+        .map(|(name, text)| (name.to_owned(), text))
+        .chain(folder::given_files(&task.given))
+        .collect()
 }
 
 /// Adds what the page shows around a lesson.

@@ -1,78 +1,89 @@
-//! Type stubs, from which an editor completes names and shows their documentation. They are generated from the
-//! same tables as the reference pages.
+//! Type stubs, from which an editor completes names and shows their documentation.
+//!
+//! The documentation comes from the same tables as the reference pages. The types of a node's calls come from the package
+//! `sim` for CPython, where each signature has one line. The calls of a fault schedule have no types.
 
-use python::{ApiEntry, ApiPage, DIRECTOR_PAGE, FAULT_SCHEDULE, NODE, NODE_PAGE};
+use publish::folder::SIM_MODULES;
+use python::{ApiEntry, ApiPage, DIRECTOR_PAGE, FAULT_SCHEDULE, INVARIANTS, NODE, NODE_PAGE};
 use std::collections::BTreeSet;
-use worker_api::{GivenFile, Submission};
+use trace::capitalize;
+use worker_api::Submission;
 
-const HEADER: &str = "\"\"\"The functions of the simulator. Only your editor reads this file.\"\"\"
-from typing import Any, Callable, TypeVar
-
-_Handler = TypeVar(\"_Handler\", bound=Callable[..., Any])
-";
-
-/// Each function that returns an object, with the name that the object has in the reference.
-const CONSTRUCTORS: [(&str, &str); 2] = [("connect", "conn"), ("mailbox", "mailbox")];
+const HEADER: &str = "\"\"\"The functions of the simulator. Only your editor reads this file.\"\"\"\n";
 
 /// Returns the text of `sim.pyi`.
 pub fn sim_module(submission: Submission) -> String {
-    let (exports, page) = match submission {
-        Submission::Node => (NODE, &NODE_PAGE),
-        Submission::FaultSchedule => (FAULT_SCHEDULE, &DIRECTOR_PAGE),
+    let (exports, page, declare): (_, _, fn(&ApiEntry) -> String) = match submission {
+        Submission::Node => (NODE, &NODE_PAGE, |entry| typed_declaration(entry.name)),
+        Submission::FaultSchedule => (FAULT_SCHEDULE, &DIRECTOR_PAGE, untyped_declaration),
     };
-    let owners = exports.iter().map(|export| constructed_by(export.name).unwrap_or(export.name));
-    let classes = owners.collect::<BTreeSet<_>>().into_iter().filter_map(|owner| class(page, owner));
-    let definitions = exports.iter().map(|export| match page.entry(export.name) {
-        Some(entry) => definition(entry, export.name, false),
-        None => format!("{}: {}\n", export.name, class_name(export.name)),
-    });
-    [HEADER.to_owned()].into_iter().chain(classes).chain(definitions).collect::<Vec<_>>().join("\n")
+    let (_, aliases) = source_of("aliases").split_once('\n').expect("the module begins with a docstring");
+    let mut parts = vec![format!("{HEADER}import builtins\nfrom typing import NoReturn\n{aliases}")];
+    let owners = exports.iter().map(|export| if export.name == "connect" { "conn" } else { export.name });
+    parts.extend(owners.collect::<BTreeSet<_>>().into_iter().filter_map(|owner| class(page, owner, declare)));
+    parts.extend(exports.iter().map(|export| match page.entry(export.name) {
+        Some(entry) => documented(&declare(entry), entry),
+        None => format!("{}: {}\n", export.name, capitalize(export.name)),
+    }));
+    if submission == Submission::Node {
+        parts.extend(INVARIANTS.iter().map(|export| typed_declaration(export.name) + " ...\n"));
+    }
+    parts.join("\n")
 }
 
-/// Returns the text of `__builtins__.pyi`. Pyright and Pylance make its names known in every file, just as the
-/// given files and the program share one namespace.
-pub fn given_names(given: &[GivenFile]) -> String {
-    let import = |file: &GivenFile| format!("from given.{} import *\n", file.name.trim_end_matches(".py"));
-    let imports: String = given.iter().map(import).collect();
-    format!("\"\"\"Tells your editor that the names of the given code need no import.\"\"\"\n{imports}")
+fn source_of(module: &str) -> &'static str {
+    SIM_MODULES.iter().find(|(name, _)| *name == module).expect("the package has this module").1
 }
 
-fn constructed_by(function: &str) -> Option<&'static str> {
-    CONSTRUCTORS.iter().find(|(name, _)| *name == function).map(|(_, owner)| *owner)
+fn class(page: &ApiPage, owner: &str, declare: fn(&ApiEntry) -> String) -> Option<String> {
+    let entries = page.entries().filter(|entry| split_name(entry.name).0 == owner);
+    let members: String = entries.map(|entry| documented(&as_method(declare(entry)), entry)).collect();
+    (!members.is_empty()).then(|| format!("class {}:\n{}", capitalize(owner), indent(&members)))
 }
 
-fn class_name(owner: &str) -> String {
-    format!("_{}{}", owner[..1].to_uppercase(), &owner[1..])
+/// Splits `disk.sync` into its owner and its own name. A function has an empty owner.
+fn split_name(name: &str) -> (&str, &str) {
+    name.split_once('.').unwrap_or(("", name))
 }
 
-fn class(page: &ApiPage, owner: &str) -> Option<String> {
-    let member =
-        |entry: &ApiEntry| Some(definition(entry, entry.name.strip_prefix(owner)?.strip_prefix('.')?, true));
-    let members: String = page.entries().filter_map(member).collect();
-    (!members.is_empty()).then(|| format!("class {}:\n{}", class_name(owner), indent(&members)))
+fn as_method(declaration: String) -> String {
+    if declaration.contains("(self") { declaration } else { declaration.replacen('(', "(self, ", 1) }
 }
 
-fn definition(entry: &ApiEntry, name: &str, is_method: bool) -> String {
-    let docstring = format!("\"\"\"{}\n\"\"\"\n", entry.description.replace('\\', "\\\\"));
-    let parameters = entry.signature.split_once('(').and_then(|(_, rest)| rest.strip_suffix(')'));
-    let (parameters, result) = match (entry.signature.starts_with('@'), parameters) {
-        (false, None) => return format!("{name}: Any\n{docstring}"),
-        (true, None) => ("handler: _Handler", "_Handler".to_owned()),
-        (true, Some(parameters)) => (parameters, "Callable[[_Handler], _Handler]".to_owned()),
-        (false, Some(parameters)) => {
-            (parameters, constructed_by(entry.name).map_or("Any".to_owned(), class_name))
-        }
+fn typed_declaration(full_name: &str) -> String {
+    let (owner, name) = split_name(full_name);
+    let (modules, margin): (&[&str], _) = match owner {
+        "" => (&["messages", "process", "encoding", "simulated"], ""),
+        "node" => (&["messages"], "    "),
+        "mailbox" => (&["process"], "    "),
+        "conn" => (&["simulated"], "    "),
+        _ => (&[owner], ""),
     };
-    let receiver = is_method.then(|| "self".to_owned());
-    let parameters = parameters.split(", ").filter(|parameter| !parameter.is_empty());
+    let starts = [format!("def {name}("), format!("async def {name}("), format!("{name}: ")];
+    let mut lines = modules
+        .iter()
+        .flat_map(|module| source_of(module).lines())
+        .filter_map(|line| line.strip_prefix(margin));
+    let line = lines.find(|line| starts.iter().any(|start| line.starts_with(start)));
+    line.unwrap_or_else(|| panic!("the package sim lacks {full_name}")).trim_end_matches(" ...").to_owned()
+}
+
+fn untyped_declaration(entry: &ApiEntry) -> String {
+    let (_, name) = split_name(entry.name);
+    let Some(parameters) = entry.signature.split_once('(').and_then(|(_, rest)| rest.strip_suffix(')'))
+    else {
+        return format!("{name}: Any");
+    };
     // Without an annotation, an editor would demand the type of the default value.
-    let parameters = parameters.map(|parameter| match parameter.split_once('=') {
-        Some((name, default)) => format!("{name}: Any = {default}"),
-        None => parameter.to_owned(),
-    });
-    let parameters = receiver.into_iter().chain(parameters).collect::<Vec<_>>().join(", ");
+    let parameters = parameters.replace('=', ": Any = ");
     let prefix = if entry.is_awaitable() { "async " } else { "" };
-    format!("{prefix}def {name}({parameters}) -> {result}:\n{}", indent(&docstring))
+    format!("{prefix}def {name}({parameters}) -> Any:")
+}
+
+fn documented(declaration: &str, entry: &ApiEntry) -> String {
+    let docstring = format!("\"\"\"{}\n\"\"\"\n", entry.description.replace('\\', "\\\\"));
+    let is_function = declaration.ends_with(':');
+    format!("{declaration}\n{}", if is_function { indent(&docstring) } else { docstring })
 }
 
 fn indent(text: &str) -> String {

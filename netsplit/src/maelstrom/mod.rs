@@ -10,7 +10,7 @@ mod scenario;
 pub use options::{EXAMPLES, TestOptions};
 pub use scenario::spec;
 
-use crate::external::{self, ChildCommand};
+use crate::external;
 use crate::judging::{self, with_progress_on};
 use crate::program_paths::ProgramPaths;
 use crate::report::{self, format_diagnostics_in};
@@ -118,7 +118,7 @@ fn read_simulated(options: &TestOptions) -> Result<Option<LocalProgram>, String>
         terminal::note_unused("for a WASI module", &[("--real-time", options.real_time)]);
         return Ok(Some(module));
     }
-    let is_python = options.bin.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("py"));
+    let is_python = external::cpython::is_python(&options.bin);
     if is_python && !options.real_time && !options.arguments.is_empty() {
         return Err(external::NO_ARGUMENTS.to_owned());
     }
@@ -128,7 +128,8 @@ fn read_simulated(options: &TestOptions) -> Result<Option<LocalProgram>, String>
 type SeedsResult = Result<SeedsOutcome, Vec<Diagnostic>>;
 
 fn run_in_real_time(options: &TestOptions, spec: &TaskSpec) -> Result<(LocalProgram, SeedsResult), String> {
-    let command = ChildCommand::find(&options.bin, &options.arguments, "--bin")?;
+    let read = || program::read_with_imports(&options.bin);
+    let command = external::cpython::node_command(&options.bin, &options.arguments, "--bin", read)?;
     let needs = [
         (options.hunting.hunt, "--hunt", "control the time"),
         (options.story, "--story", "repeat the run"),

@@ -101,13 +101,13 @@ pub struct TestOptions {
     /// Hunt with one part of n of the budget, for several machines
     #[arg(long, value_name = "i/n", value_parser = Shard::parse, requires = "hunt", help_heading = "Finding failures")]
     pub shard: Option<Shard>,
-    /// Shrink the failure, and tell it step by step
+    /// Shorten the failure, and tell it step by step
     #[arg(long, help_heading = "Finding failures")]
     pub story: bool,
     /// Show the run in the page: write netsplit-run.html, and open it in your browser
     #[arg(long)]
     pub open: bool,
-    /// Run a Python file as an executable, in real time
+    /// Run a Python file in real time: on CPython if it imports `sim`, or else as an executable
     #[arg(long)]
     pub real_time: bool,
     /// Print every event, with the messages and the nodes' logs

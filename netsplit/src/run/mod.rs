@@ -19,11 +19,11 @@ mod watch;
 pub use options::{EXAMPLES, RunOptions};
 pub(crate) use scenarios::run_of;
 
-use crate::init::PROGRAM_FILE;
 use crate::program_paths::ProgramPaths;
 use crate::report::{diagnostics_as_json, format_diagnostics_in};
 use crate::{external, terminal};
 use program::LocalProgram;
+use publish::folder::PROGRAM_FILE;
 use serde_json::{Value as Json, json};
 use std::path::Path;
 use trace::{Diagnostic, ScenarioReport};

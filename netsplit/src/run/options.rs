@@ -16,7 +16,7 @@ Examples:
   netsplit run projects/broadcast node.wasm       run a program in Go, Rust or C
   netsplit run projects/counter --hunt            run, and then hunt for a rare failure
   netsplit run flood mine.py --mix solution       run our solution on every second node
-  netsplit run persistent-vote mine.py --story    shrink the first failure, and tell it step by step
+  netsplit run persistent-vote mine.py --story    shorten the first failure, and tell it step by step
   netsplit run call mine.py --scenario slow_network --record run.json
   netsplit run call fixed.py --replay run.json";
 
@@ -31,7 +31,7 @@ pub struct RunOptions {
     /// The arguments of a module or an executable
     #[arg(last = true)]
     pub arguments: Vec<String>,
-    /// In a project, run any executable as child processes. Such a run can't be replayed
+    /// In a project, run a program for `sim` on CPython, or any executable, as child processes. Such a run can't be replayed
     #[arg(long, requires = "program", help_heading = "Other programs")]
     #[arg(conflicts_with_all = ["watch", "swap", "hunt", "story", "seeds", "search", "record", "replay"])]
     pub real_time: bool,
@@ -71,7 +71,7 @@ pub struct RunOptions {
     /// Hunt with one part of n of the budget, for several machines
     #[arg(long, value_name = "i/n", value_parser = Shard::parse, requires = "hunt", help_heading = "Finding failures")]
     pub shard: Option<Shard>,
-    /// Shrink the first failure, and tell it step by step
+    /// Shorten the first failure, and tell it step by step
     #[arg(long, help_heading = "Finding failures")]
     pub story: bool,
     /// Try N seeds, each with a subset of the faults, and print the first failure of each check

@@ -1,9 +1,9 @@
 //! Reads the learner's program: its main file, and the files of its project that it imports.
 
 use crate::files;
-use crate::init::PROGRAM_FILE;
 use crate::judging::on_judge_thread;
 use crate::program_paths::ProgramPaths;
+use publish::folder::PROGRAM_FILE;
 use std::path::{Path, PathBuf};
 use std::sync::Once;
 use tracks::{PROJECT_FILE, SOLUTION_FOLDERS, Task};

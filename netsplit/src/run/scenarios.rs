@@ -38,7 +38,7 @@ pub(super) fn run(job: &RunJob<'_>) -> Result<RunResult, RunError> {
         results.iter().map(|result| &result.report).find(|report| report.broken_invariant.is_some())
     {
         result.text += &format!(
-            "An invariant breaks, first in {}. That fails nothing, but it is an open bug. Add --story to shrink it.\n",
+            "An invariant breaks, first in {}. That fails nothing, but it is an open bug. Add --story to read its story.\n",
             report.scenario
         );
     }
@@ -73,13 +73,7 @@ pub(super) fn run_all(
     spec: &TaskSpec,
     names: &[String],
 ) -> Result<Vec<ScenarioVerdict>, RunError> {
-    let executable = job.options.program.as_deref().filter(|_| job.options.real_time);
-    let lead = format!("netsplit run {} --real-time", job.options.task);
-    let children =
-        executable.map(|path| ChildCommand::find(path, &job.options.arguments, &lead)).transpose()?;
-    if children.is_some() {
-        terminal::note(external::REAL_TIME);
-    }
+    let children = job.options.real_time.then(|| child_command(job)).transpose()?;
     let first_flood = AtomicUsize::new(usize::MAX);
     let run_scenario = |&(index, name): &(usize, &String)| -> Result<_, Vec<Diagnostic>> {
         if index > first_flood.load(Ordering::Relaxed) {
@@ -102,6 +96,15 @@ pub(super) fn run_all(
     let results: Vec<_> = results.into_iter().filter_map(Result::transpose).collect::<Result<_, _>>()?;
     results.iter().try_for_each(|result| external::expect_started(&result.report))?;
     Ok(results)
+}
+
+fn child_command(job: &RunJob<'_>) -> Result<ChildCommand, String> {
+    let path = super::program::find_main(job.task, job.options.program.as_deref())?;
+    let lead = format!("netsplit run {} --real-time", job.options.task);
+    let read = || super::program::read(job.task, &path);
+    let command = external::cpython::node_command(&path, &job.options.arguments, &lead, read)?;
+    terminal::note(external::REAL_TIME);
+    Ok(command)
 }
 
 fn run_seeds(

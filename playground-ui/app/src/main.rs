@@ -9,6 +9,7 @@ part!(assign in grading);
 part!(grading in grading);
 part!(teach in grading);
 part!(demo_editor in demo_editor);
+part!(folder_form in folder);
 part!(linearizable in linearizable);
 part!(manual in manual);
 part!(sandbox in sandbox);
@@ -22,6 +23,7 @@ async fn load(part: AppPart) -> LoadedPart {
         AppPart::DemoEditor => demo_editor().await,
         // Lessons need the same code, so a file of its own would save nothing.
         AppPart::DemoText => Ok(lazy::demo_text()),
+        AppPart::FolderForm => folder_form().await,
         AppPart::Grading => grading().await,
         AppPart::Linearizable => linearizable().await,
         AppPart::Manual => manual().await,

@@ -24,6 +24,8 @@ pub enum AppPart {
     DirectedRun,
     /// The Embed dialog has the encoder of animations.
     EmbedForm,
+    /// The folder to keep has the package `sim`, and needs the writer of zip files.
+    FolderForm,
     Grading,
     Linearizable,
     Manual,
@@ -46,6 +48,7 @@ impl AppPart {
                 | Self::DemoText
                 | Self::DirectedRun
                 | Self::EmbedForm
+                | Self::FolderForm
                 | Self::SessionEditor
                 | Self::TaskRun
                 | Self::Timeline
@@ -60,6 +63,12 @@ pub struct DemoProps {
     pub route: crate::route::Route,
     #[prop_or_default]
     pub footer: Html,
+}
+
+#[derive(Properties, PartialEq, Clone)]
+pub struct FolderProps {
+    pub task: Rc<Task>,
+    pub program: AttrValue,
 }
 
 #[derive(Properties, PartialEq, Clone)]
@@ -81,6 +90,8 @@ pub struct LazyProps {
     pub editor: Option<SessionEditorProps>,
     #[prop_or_default]
     pub embed: Option<EmbedFormProps>,
+    #[prop_or_default]
+    pub folder: Option<FolderProps>,
     #[prop_or_default]
     pub task: Option<Rc<Task>>,
     #[prop_or_default]

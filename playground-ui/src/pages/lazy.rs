@@ -5,6 +5,7 @@
 pub use crate::components::lazy::{AppPart, LOADER, LazyProps, LoadedPart, PartLoader, PartView};
 
 use super::demo::{SharedDemoPage, explanation};
+use super::task::FolderForm;
 use super::task_run::{DirectedRun, TaskRun};
 use super::{AssignPage, GradePage, LinearizablePage, MakeDemoPage, ManualPage, SandboxPage, TeachPage};
 use crate::components::{BackupForm, Debugger, EmbedForm, SessionDebugger, SessionEditor, SessionTimeline};
@@ -41,6 +42,12 @@ pub fn directed_run() -> PartView {
 
 pub fn embed_form() -> PartView {
     PartView::from(|LazyProps { embed, .. }| html! { if let Some(props) = embed { <EmbedForm ..props /> } })
+}
+
+pub fn folder_form() -> PartView {
+    PartView::from(
+        |LazyProps { folder, .. }| html! { if let Some(props) = folder { <FolderForm ..props /> } },
+    )
 }
 
 pub fn grading() -> PartView {
@@ -94,6 +101,7 @@ pub async fn linked(part: AppPart) -> LoadedPart {
         AppPart::DemoText => demo_text(),
         AppPart::DirectedRun => directed_run(),
         AppPart::EmbedForm => embed_form(),
+        AppPart::FolderForm => folder_form(),
         AppPart::Grading => grading(),
         AppPart::Linearizable => linearizable(),
         AppPart::Manual => manual(),

@@ -43,6 +43,10 @@ pub fn duration(minutes: u16) -> String {
     if minutes < 90 { format!("{minutes} min") } else { format!("about {} hours", (minutes + 30) / 60) }
 }
 
+pub fn whole_duration(minutes: u16) -> String {
+    format!("{} for all stages", duration(minutes))
+}
+
 pub fn hints_intro(hints: usize) -> String {
     format!("This stage has {}. They lead to the tasks that teach what you need.", pluralize(hints, "hint"))
 }
@@ -116,5 +120,22 @@ pub mod session {
 
     pub fn send(kind: &str) -> String {
         format!("Send {kind}")
+    }
+}
+
+pub mod folder {
+    pub const BUTTON: &str = "Save as a folder";
+    pub const TITLE: &str = "Run your system on your computer";
+    pub const CONTENT: &str = "The folder runs your program as real processes, with real files. It needs only Python 3.11 or later. \
+        Its README shows how to start the cluster, send requests and kill a node.";
+    pub const EMPTY: &str = "Your program is still empty, so its nodes will refuse every request.";
+    pub const SAVE: &str = "Save as zip";
+
+    pub fn saved(name: &str) -> String {
+        format!("Saved `{name}.zip`. Unpack it, and run `python3 -m sim cluster` in its folder.")
+    }
+
+    pub fn failed(reason: &str) -> String {
+        format!("The folder couldn't be saved ({reason}). If that names one of your files, rename the file.")
     }
 }

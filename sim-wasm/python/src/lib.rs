@@ -24,7 +24,9 @@ mod load;
 mod run;
 mod syntax;
 
-pub use api::{ApiEntry, ApiPage, DIRECTOR_PAGE, Export, FAULT_SCHEDULE, NODE, NODE_PAGE, reference};
+pub use api::{
+    ApiEntry, ApiPage, DIRECTOR_PAGE, Export, FAULT_SCHEDULE, INVARIANTS, NODE, NODE_PAGE, reference,
+};
 pub use explain::is_missing_feature;
 pub use inspect::condition::{ConditionError, NodeCondition};
 pub use inspect::invariants::Invariants;

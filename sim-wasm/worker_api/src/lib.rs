@@ -19,7 +19,7 @@ pub mod why;
 pub use external::{ExternalFile, FinishedRun, MODULE_BYTES_MAX};
 pub use picture::{PICTURE_FIELD, PictureFrame, PictureSpec};
 pub use program_files::{
-    IMPORT_LEVELS_MAX, INVARIANTS_FILE, PROGRAM_BYTES_MAX, ProgramFile, join_files, split_files,
+    IMPORT_LEVELS_MAX, INVARIANTS_FILE, PROGRAM_BYTES_MAX, ProgramFile, join_files, main_file, split_files,
 };
 pub use register::{RegisterAccess, TimedAccess};
 pub use task::{GivenFile, NodePrograms, SOLUTION_FILE, Submission, TaskKind, TaskSpec};

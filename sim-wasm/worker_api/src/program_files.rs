@@ -4,6 +4,8 @@
 //! The loader of a program decides whether these lines count, because in a program of one file they are comments.
 
 const MARKER: &str = "# file: ";
+/// A text that begins with a marker runs the first of these files that it has, or else its first file.
+const MAIN_PATHS: [&str; 2] = ["main.py", "program.py"];
 
 /// This limits all files of a program together.
 pub const PROGRAM_BYTES_MAX: usize = 256 * 1024;
@@ -37,6 +39,18 @@ pub fn split_files(program: &str) -> Vec<ProgramFile<'_>> {
     }
     files.push(ProgramFile { path, text: &program[start..], line_offset });
     files
+}
+
+/// Returns the file that runs first, if the text has a marker.
+#[must_use]
+pub fn main_file<'a>(files: &'a [ProgramFile<'a>]) -> Option<&'a ProgramFile<'a>> {
+    let [unnamed, first, ..] = files else { return None };
+    let is_code =
+        |line: &str| !matches!(line.trim_start_matches('\u{FEFF}').trim().chars().next(), None | Some('#'));
+    if unnamed.text.lines().any(is_code) {
+        return Some(unnamed);
+    }
+    MAIN_PATHS.iter().find_map(|path| files.iter().find(|file| file.path == *path)).or(Some(first))
 }
 
 /// Joins the main file and pairs of a path and a text. A comment that looks like a marker gets one more space.

@@ -10,8 +10,10 @@ use zip::ZipArchive;
 pub const MB: u64 = 1_000_000;
 
 /// Learning platforms, package managers and `netsplit init` put these beside the work.
-const IGNORED_NAMES: [&str; 8] = [
+const IGNORED_NAMES: [&str; 10] = [
     "given",
+    "sim",
+    "cluster.toml",
     "venv",
     "site-packages",
     "dist-packages",

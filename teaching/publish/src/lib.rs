@@ -1,4 +1,5 @@
 //! Puts the files of a built site into one HTML file or a zip file, and selects those that one demo needs.
+//! [`folder`] makes the files with which a learner's program runs on CPython.
 //!
 //! Architecture Invariant: this crate does no I/O, so the page and the command line publish the same files.
 //!
@@ -7,6 +8,8 @@
 //! An author's demo always reaches the page in the parameter `file` of its address. A link has it there, a single file opens
 //! at such an address, and `www/embed.js` builds one from the file that it fetches. So the page needs no permission to reach
 //! another site.
+
+pub mod folder;
 
 use base64ct::{Base64, Encoding as _};
 use flate2::{Compression, write::GzEncoder};

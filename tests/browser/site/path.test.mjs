@@ -19,7 +19,7 @@ async function follow({ page, open }, records = {}) {
 async function finishDemo(page) {
   await expect(async () => {
     await page.locator("[data-phase]:not([data-phase=finished]) [data-test=proceed]").evaluateAll(([next]) => next?.click());
-    expect(await page.locator(".path-next").count()).toBe(1);
+    expect(await page.locator("[data-phase=finished]").count()).toBe(1);
   }).toPass({ intervals: [200] });
 }
 
@@ -31,7 +31,7 @@ test("on a phone, one link after another leads through the whole path to its nex
   for (const [index, id] of path.tasks.entries()) {
     await expect(page.locator(".crumb-task .numeric")).toHaveText(`${index + 1}/${path.tasks.length}`);
     if (id.startsWith("demo/")) await finishDemo(page);
-    await page.locator(".next-link, .path-next").tap();
+    await page.locator(".next-link, [data-test=proceed]").tap();
   }
   await expect(page).toHaveURL(new RegExp(path.next));
   await open();
@@ -74,6 +74,8 @@ test("the path ends with the learner's own Raft, which a link carries to another
   await run(page);
   await expect(part(page, "earlier-credit")).toBeVisible();
   await expect(part(page, "solved").locator("a.button")).toHaveAttribute("href", `#/${path.next}`);
+  await button(part(page, "solved"), "Save as a folder").click();
+  await button(page, "Save as zip").press("Escape");
   await button(page, "Stop the hunt").click();
   await link(page, "break your Raft by hand").click();
   await button(page, "Copy link").waitFor();

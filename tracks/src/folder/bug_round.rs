@@ -95,6 +95,7 @@ fn bug_round(track: &str, task: &Task, mistake: &Mistake) -> Task {
         modules: Vec::new(),
         opens: None,
         prefers_earlier_code: false,
+        kept_cluster: None,
         figures: Vec::new(),
         mistakes: Vec::new(),
         ..task.clone()

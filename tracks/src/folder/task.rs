@@ -15,6 +15,8 @@ const TASK_FILES: [&str; 4] = ["task.toml", "lesson.md", "starter.py", "scenario
 /// This file holds the parts of the solution that aren't in the given code.
 const SOLUTION_FILE: &str = "solution.py";
 
+const TEXT_FILES: [&str; 3] = ["lesson.md", "starter.py", "scenarios.py"];
+
 impl CourseReader {
     pub(super) fn read_task(&mut self, track: &str, slug: &str) -> Option<Task> {
         let path = format!("{}/{track}/{slug}", self.course_name);
@@ -34,8 +36,7 @@ impl CourseReader {
         self.check_task_files(path, other_files);
         let file = self.read_toml::<TaskFile>(&format!("{path}/task.toml"));
         // All files are read before the first early return, so that all missing files are reported together.
-        let names = ["lesson.md", "starter.py", "scenarios.py"];
-        let [lesson, starter, scenarios] = names.map(|name| self.read_text(&format!("{path}/{name}")));
+        let [lesson, starter, scenarios] = TEXT_FILES.map(|name| self.read_text(&format!("{path}/{name}")));
         let library = self.read_library(&format!("{path}/scenarios.py"), scenarios.as_deref().unwrap_or(""));
         let (mistakes, file) = (self.read_mistakes(path), file?);
         let (given, solution) = self.read_given_and_solution(path, &file);
@@ -53,6 +54,7 @@ impl CourseReader {
             badges: file.badges,
             opens: file.opens,
             prefers_earlier_code: file.prefers_earlier_code,
+            kept_cluster: file.cluster,
             idea: file.idea,
             roles: file.roles.into_iter().collect(),
             untested: file.untested,

@@ -66,7 +66,7 @@ pub fn Lesson(props: &LessonProps) -> Html {
 }
 
 fn meta_line(LessonProps { task, stages, stage, .. }: &LessonProps) -> Html {
-    let duration = if stage.is_some() { project::duration } else { home::minutes };
+    let duration = if stage.is_some() { project::whole_duration } else { home::minutes };
     html! {
         <p key="meta" class="lesson-meta">
             <span>{ home::level_short(task.card.level) }</span>

@@ -62,6 +62,8 @@ pub struct ResultsProps {
     pub hunt: Html,
     /// The button that tries all orders, for the green box.
     pub search: Html,
+    /// The button that saves a finished system, for the green box.
+    pub folder: Html,
     /// These stand between the notices and the scenarios.
     pub children: Html,
 }

@@ -9,6 +9,8 @@ mod setup;
 mod start;
 mod verdict;
 
+pub use project::project_link;
+
 use super::demo::{loading, session_heading, session_page, use_session_options};
 use super::frame::SlugProps;
 use crate::components::form::{FormValues, labelled};

@@ -9,13 +9,15 @@ use crate::hooks::{FetchState, ProgramSlot, use_track};
 use crate::pages::demo::{loading, session_heading, session_page, use_session_options};
 use crate::pages::frame::SlugProps;
 use crate::route::{Link, Route};
+use crate::session::SessionOptions;
 use crate::strings::project::session as texts;
 use crate::strings::task;
+use links::SessionLink;
 use std::rc::Rc;
 use trace::Value;
 use tracks::demo::{Demo, DemoAction, DemoButton, Selector};
 use tracks::{PROJECTS, ProjectSession, Task};
-use worker_api::live::{LiveSetup, ProcessSetup};
+use worker_api::live::{LiveRun, LiveSetup, Place, ProcessSetup, SessionRecord};
 use yew::prelude::*;
 
 #[component]
@@ -66,6 +68,18 @@ fn demo(project: &Task, is_shared: bool) -> Option<Rc<Demo>> {
         demo.card.slug.clone_from(&project.id);
     }
     Some(Rc::new(demo))
+}
+
+/// Returns the address of a session that brings this program along, unless the program is too long for a link.
+pub fn project_link(project: &Task, program: &str) -> Option<String> {
+    let cluster = setup(project.cluster()?).with_program(program, |_| true);
+    let run = LiveRun::new(SessionRecord::new(cluster));
+    let Ok((link, false)) = SessionLink::new(&run, Place::default()).encode() else { return None };
+    Some(Route::Sandbox.url(&format!(
+        "{}&project={}",
+        SessionOptions::link_query(None, &link),
+        project.card.slug
+    )))
 }
 
 pub fn demo_of(live: &ProjectSession) -> Option<Demo> {

@@ -62,7 +62,7 @@ pub fn TaskLayout(props: &TaskLayoutProps) -> Html {
     html! {
         <>
             <Header menu={menu.clone()} tools={panes.run_bar()} skip={(texts::SKIP, panes.enter(Column::Code))}>
-                { breadcrumbs(&itinerary) }{ panes.embed_menu() }
+                { breadcrumbs(&itinerary) }{ panes.embed_menu() }{ panes.folder_button(true) }
             </Header>
             <ContextProvider<Option<InvariantOffer>> {context}>{ with_menu(panes.menu, columns) }</ContextProvider<Option<InvariantOffer>>>
         </>

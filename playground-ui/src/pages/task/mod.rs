@@ -9,6 +9,7 @@ mod debugger_jobs;
 mod embed_starts;
 mod failure_jobs;
 mod figures;
+mod folder;
 mod hunt_jobs;
 mod invariant_offer;
 mod keys;
@@ -23,6 +24,8 @@ mod run_pane;
 mod run_source;
 mod stages;
 mod visits;
+
+pub use folder::FolderForm;
 
 pub use background_hunts::BackgroundHunts;
 

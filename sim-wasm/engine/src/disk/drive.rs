@@ -33,6 +33,7 @@ pub struct Drive {
     /// Whether the handler's effects are partly applied. Only then does a crash undo operations. Before that,
     /// a slow disk is still working on them, and its crash policy decides how much survives.
     is_between_effects: bool,
+    erasures: u32,
 }
 
 impl Drive {
@@ -45,6 +46,7 @@ impl Drive {
             keeps_undo_log: false,
             undo_log: VecDeque::new(),
             is_between_effects: false,
+            erasures: 0,
         }
     }
 
@@ -93,6 +95,13 @@ impl Drive {
     pub(crate) fn erase(&mut self) {
         self.undo_log.clear();
         self.disk.erase();
+        self.erasures += 1;
+    }
+
+    /// A process with real files learns from this count that it must start without them.
+    #[must_use]
+    pub const fn erasures(&self) -> u32 {
+        self.erasures
     }
 
     /// Drops the oldest undo entry, because the effect of its operation has been applied.

@@ -28,13 +28,10 @@ use ruff_python_ast::{Expr, ModModule};
 use ruff_python_parser::parse_expression;
 use std::collections::{BTreeMap, BTreeSet};
 use trace::{Diagnostic, Origin};
-use worker_api::{ProgramFile, split_files};
+use worker_api::{ProgramFile, main_file, split_files};
 
 /// The rewritten sources refer to `importing.py` by this name.
 const IMPORTING: &str = "_sim_py_importing";
-
-/// A text that begins with a marker runs the first of these files that it has, or else its first file.
-const MAIN_PATHS: [&str; 2] = ["main.py", "program.py"];
 
 /// The main file, or a module that it imports directly or indirectly.
 #[derive(Debug)]
@@ -231,17 +228,6 @@ fn is_identifier(text: &str) -> bool {
 
 fn top_name(name: &str) -> &str {
     name.split('.').next().unwrap_or(name)
-}
-
-/// Returns the file that runs first, if the text has a marker.
-fn main_file<'a>(files: &'a [ProgramFile<'a>]) -> Option<&'a ProgramFile<'a>> {
-    let [unnamed, first, ..] = files else { return None };
-    let is_code =
-        |line: &str| !matches!(line.trim_start_matches('\u{FEFF}').trim().chars().next(), None | Some('#'));
-    if unnamed.text.lines().any(is_code) {
-        return Some(unnamed);
-    }
-    MAIN_PATHS.iter().find_map(|path| files.iter().find(|file| file.path == *path)).or(Some(first))
 }
 
 fn repeated_file(program: &str, file: &ProgramFile<'_>) -> Diagnostic {

@@ -1,0 +1,85 @@
+//! Saves a learner's system as a folder that runs on their own Python. The dialog's content loads when it is first opened.
+
+use crate::components::lazy::FolderProps;
+use crate::components::{Dialog, InMenu, MenuGroup, render_code_spans, save_bytes};
+use crate::pages::sandbox::project_link;
+use crate::pages::{AppPart, Lazy};
+use crate::strings::project::folder as texts;
+use crate::view::address_of;
+use links::FailureLink;
+use tracks::{EARLIER_FILE, ProgramName, RunAddress, Task};
+use worker_api::failure::{FailingRun, RunPlan};
+use worker_api::{FIRST_SEED, NodePrograms};
+use yew::prelude::*;
+
+const ZIP_LEVEL: i64 = 6;
+
+#[derive(Properties, PartialEq)]
+pub struct FolderButtonProps {
+    pub folder: FolderProps,
+    pub is_in_menu: bool,
+}
+
+#[component]
+pub fn FolderButton(FolderButtonProps { folder, is_in_menu }: &FolderButtonProps) -> Html {
+    let is_open = use_state(|| false);
+    let (open, close) = (is_open.setter(), is_open.setter());
+    let class = if *is_in_menu { "button is-quiet is-small" } else { "button" };
+    let button =
+        html! { <button type="button" {class} onclick={move |_| open.set(true)}>{ texts::BUTTON }</button> };
+    html! {
+        <>
+            if *is_in_menu { <InMenu group={MenuGroup::Task}>{ button }</InMenu> } else { { button } }
+            <Dialog title={texts::TITLE} open={*is_open} on_close={move |()| close.set(false)}>
+                if *is_open { <Lazy part={AppPart::FolderForm} folder={folder.clone()} /> }
+            </Dialog>
+        </>
+    }
+}
+
+#[component]
+pub fn FolderForm(props: &FolderProps) -> Html {
+    let status = use_state(String::new);
+    let (folder, report) = (props.clone(), status.setter());
+    let onclick = move |_| report.set(save(&folder).unwrap_or_else(|problem| problem));
+    html! {
+        <div class="folder-form" data-test="folder">
+            <p>{ texts::CONTENT }</p>
+            if props.program.trim().is_empty() { <p>{ texts::EMPTY }</p> }
+            <button type="button" class="button is-primary" {onclick}>{ texts::SAVE }</button>
+            <p role="status">{ render_code_spans(&status) }</p>
+        </div>
+    }
+}
+
+/// Both results are sentences for the learner.
+fn save(FolderProps { task, program }: &FolderProps) -> Result<String, String> {
+    let link = if task.project.is_some() { project_link(task, program) } else { task_link(task, program) };
+    // A page that was opened from a file has no address that others could use.
+    let link = link.filter(|link| link.starts_with("http"));
+    let files =
+        publish::folder::to_keep(task, program, link.as_deref()).expect("only a system has this button");
+    let slug = &task.card.slug;
+    let files: Vec<_> =
+        files.into_iter().map(|(path, text)| (format!("{slug}/{path}"), text.into_bytes())).collect();
+    let archive = publish::zip(&files, ZIP_LEVEL).map_err(|error| texts::failed(&error.to_string()))?;
+    save_bytes(&format!("{slug}.zip"), &archive)?;
+    Ok(texts::saved(slug))
+}
+
+/// Returns `None` if the program is too long for a link.
+fn task_link(task: &Task, program: &str) -> Option<String> {
+    let earlier = task.given.iter().find(|file| file.name == EARLIER_FILE).map_or("", |file| &file.text);
+    let link = FailureLink {
+        run: FailingRun {
+            plan: RunPlan::whole(task.first_scenario.as_ref()?, FIRST_SEED),
+            check: String::new(),
+        },
+        program: Some(format!("{earlier}{program}")),
+        node_programs: NodePrograms::Learner,
+        reference: Default::default(),
+    };
+    let (programs, failure) = (vec![ProgramName::Own], Some(link.encode()?));
+    let address = RunAddress { task: task.id.clone(), programs, failure, ..RunAddress::default() };
+    Some(address_of(&format!("#/{address}")))
+}

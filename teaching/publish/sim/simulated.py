@@ -1,0 +1,42 @@
+"""The calls that exist only in the simulator. They have types for your editor, and raise an error here."""
+from typing import Any, Protocol
+
+from .aliases import Data, Handler, Pending
+
+
+def unavailable(name: str) -> NotImplementedError:
+    return NotImplementedError(f"{name} exists only in Netsplit's simulator, and this node runs on CPython")
+
+
+class Conn(Protocol):
+    peer: str
+
+    async def read(self, limit: int = 65536) -> bytes: ...
+    def write(self, data: Data) -> int: ...
+    async def writable(self) -> None: ...
+    def end(self) -> None: ...
+    def reset(self) -> None: ...
+
+
+def connect(dest: str) -> Pending[Conn]:
+    raise unavailable("connect")
+
+
+def interval() -> tuple[int, int]:
+    raise unavailable("interval")
+
+
+def sign(body: object) -> str:
+    raise unavailable("sign")
+
+
+def verify(node: str, body: object, signature: object) -> bool:
+    raise unavailable("verify")
+
+
+def invariant(function: Handler) -> Handler:
+    raise unavailable("invariant")
+
+
+def raft_invariants(*, term: Any, is_leader: Any, **variables: Any) -> None:
+    raise unavailable("raft_invariants")
