@@ -1,8 +1,10 @@
 def delay(attempt):
-    """Return how many ms to wait after `attempt` failed attempts in a row (1, 2, 3, ...).
+    """Return how many ms to wait after `attempt` failed attempts in a
+    row (1, 2, 3, ...).
 
-    This is a random number between 0 and a limit. The limit is 100 ms after the first failed attempt
-    and doubles with each further one, up to 2,000 ms.
+    This is a random number between 0 and a limit. The limit is 100 ms
+    after the first failed attempt and doubles with each further one, up
+    to 2,000 ms.
     """
     return 100
 
@@ -10,8 +12,9 @@ def delay(attempt):
 async def insist(body):
     """Send `body` to the server until it responds, and return the response.
 
-    Make the first attempt at once, with `await try_once(body)`. After each failed attempt, wait as long as
-    `delay` says. Never give up. Each call of `insist` counts its failed attempts from 1 again.
+    Make the first attempt at once, with `await try_once(body)`. After
+    each failed attempt, wait as long as `delay` says. Never give up.
+    Each call of `insist` counts its failed attempts from 1 again.
     """
     while True:
         try:

@@ -1,8 +1,10 @@
 @node.on("buy")
 async def buy(msg):
-    """A shop charges a customer for one purchase, and retries until the ledger responds.
+    """A shop charges a customer for one purchase, and retries until the
+    ledger responds.
 
-    The request also needs a "key". All attempts of a purchase use the same key, and no other purchase does.
+    The request also needs a "key". All attempts of a purchase use the
+    same key, and no other purchase does.
     """
     request = {"type": "charge", "amount": msg["body"]["amount"]}
     deadline = now() + 10_000
@@ -16,15 +18,21 @@ async def buy(msg):
         else:
             reply(msg, answer)
         return
-    reply(msg, {"type": "error", "code": 0, "text": "the purchase may have been charged or not"})
+    reply(msg, {
+        "type": "error",
+        "code": 0,
+        "text": "the purchase may have been charged or not",
+    })
 
 
 @node.on("charge")
 async def charge(msg):
     """The ledger charges once per key.
 
-    new key:                     ask the bank, append to the journal, sync, then respond with the receipt
-    known key, same amount:      respond with the same receipt, but not before the charge is synced
+    new key:                     ask the bank, append to the journal,
+                                 sync, then respond with the receipt
+    known key, same amount:      respond with the same receipt, but not
+                                 before the charge is synced
     known key, another amount:   error 22 (precondition failed)
     """
     amount = msg["body"]["amount"]
@@ -37,4 +45,8 @@ async def charge(msg):
 
 @node.start
 def recover():
-    """Runs at every start. Read the journal, so that the ledger knows its keys again after a crash."""
+    """Runs at every start.
+
+    Read the journal, so that the ledger knows its keys again after a
+    crash.
+    """

@@ -1,9 +1,13 @@
 async def call_until(dest, body, attempt=200, deadline=3000):
-    """Send the request `body` to `dest` until a response settles it. Return the body of that response.
+    """Send the request `body` to `dest` until a response settles it.
+
+    Return the body of that response.
 
     success:        return it at once, whichever attempt it belongs to
-    error 11:       the store is busy and did nothing, so go on with the next attempt
-    another error:  stop, and return it if every attempt got a response, otherwise UNKNOWN
+    error 11:       the store is busy and did nothing, so go on with the
+                    next attempt
+    another error:  stop, and return it if every attempt got a response,
+                    otherwise UNKNOWN
     no response:    send the next attempt `attempt` ms after the last one
     after `deadline` ms:  return UNKNOWN
 

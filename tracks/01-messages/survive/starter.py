@@ -1,6 +1,7 @@
 @node.on("buy")
 async def buy(msg):
-    """A customer buys something at this shop: {"customer": "c1", "seq": 7, "amount": 30}.
+    """A customer buys something at this shop:
+    {"customer": "c1", "seq": 7, "amount": 30}.
 
     Retry until the ledger responds, and pass its result on:
         {"type": "buy_ok", "receipt": 12}    the customer is charged
@@ -17,16 +18,22 @@ async def buy(msg):
 
 @node.on("charge")
 async def charge(msg):
-    """The ledger decides a purchase once, and gives every request for it the same result.
+    """The ledger decides a purchase once, and gives every request for
+    it the same result.
 
-    new purchase:                 ask the bank, append one line to the journal, sync, respond
-    in progress:                  keep this request, and respond to all when it is decided
+    new purchase:                 ask the bank, append one line to the
+                                  journal, sync, respond
+    in progress:                  keep this request, and respond to all
+                                  when it is decided
     the customer's last one:      respond with the saved result
     older than the last one:      error 0
     """
     amount = msg["body"]["amount"]
     approved = await ask_bank(amount)
-    record = {"amount": amount, "receipt": next_receipt() if approved else None}
+    record = {
+        "amount": amount,
+        "receipt": next_receipt() if approved else None,
+    }
     disk.append("journal", json.dumps(record) + "\n")
     await disk.sync("journal")
     reply(msg, result_of(record))
@@ -34,4 +41,8 @@ async def charge(msg):
 
 @node.start
 def recover():
-    """Runs at every start. Read the journal, so that the ledger knows its decisions after a crash."""
+    """Runs at every start.
+
+    Read the journal, so that the ledger knows its decisions after a
+    crash.
+    """

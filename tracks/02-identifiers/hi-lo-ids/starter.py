@@ -11,7 +11,9 @@ async def refill() -> None:
 
 
 def next_id() -> int | None:
-    """Return the next number of the first block, or None without a block."""
+    """Return the next number of the first block, or None without a
+    block.
+    """
     global lo
     if not blocks:
         return None

@@ -1,7 +1,9 @@
 def fanout(n, loss):
-    """Return to how many peers each of n nodes must send a value, so that 99 of 100 broadcasts reach all nodes.
+    """Return to how many peers each of n nodes must send a value, so
+    that 99 of 100 broadcasts reach all nodes.
 
-    `loss` is the share of messages that the network loses, for example 0.25. It is less than 1.
+    `loss` is the share of messages that the network loses, for example
+    0.25. It is less than 1.
     The result is a whole number, and at most n - 1.
     """
     return 3
@@ -12,10 +14,12 @@ def fanout(n, loss):
 def broadcast(msg):
     """Handle a value from a client or from another node.
 
-    A client sends {"type": "broadcast", "message": 17} and gets {"type": "broadcast_ok"}.
+    A client sends {"type": "broadcast", "message": 17} and gets
+    {"type": "broadcast_ok"}.
     A node sends {"type": "gossip", "message": 17} and gets no reply.
 
-    If the value is new, add it to `values`, and send it as `gossip` to random peers.
+    If the value is new, add it to `values`, and send it as `gossip` to
+    random peers.
     `fanout(len(node.ids), expected_loss)` says to how many.
     """
     values.add(msg["body"]["message"])

@@ -1,5 +1,6 @@
 def bring(neighbour, value):
-    """Send the value to the neighbour, and again every 500 ms while (neighbour, value) is in `unconfirmed`.
+    """Send the value to the neighbour, and again every 500 ms while
+    (neighbour, value) is in `unconfirmed`.
 
     Return at once: `after(500, function)` calls a function later.
     """
@@ -8,7 +9,8 @@ def bring(neighbour, value):
 
 @node.on("gossip")
 def gossip(msg):
-    """Handle a value from a neighbour: {"type": "gossip", "message": 17}. It may arrive more than once.
+    """Handle a value from a neighbour:
+    {"type": "gossip", "message": 17}. It may arrive more than once.
 
     Acknowledge every copy with {"type": "gossip_ok", "message": 17}.
     """
@@ -17,4 +19,6 @@ def gossip(msg):
 
 @node.on("gossip_ok")
 def confirmed(msg):
-    """Handle an acknowledgement: msg["src"] has received the value msg["body"]["message"]."""
+    """Handle an acknowledgement: msg["src"] has received the value
+    msg["body"]["message"].
+    """

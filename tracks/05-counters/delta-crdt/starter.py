@@ -13,5 +13,7 @@ def on_ack(peer: str, number: int) -> None:
 
 
 def delta_for(peer: str) -> dict | None:
-    """Return what brings the peer up to `latest`, or None if it is there."""
+    """Return what brings the peer up to `latest`, or None if it is
+    there.
+    """
     return state()

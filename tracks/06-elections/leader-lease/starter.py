@@ -14,7 +14,9 @@ def may_vote() -> bool:
 
 
 def record_promise(peer: str, sent_at: int) -> None:
-    """On the leader: `peer` has accepted the heartbeat sent at `sent_at`."""
+    """On the leader: `peer` has accepted the heartbeat sent at
+    `sent_at`.
+    """
 
 
 def holds_lease() -> bool:

@@ -5,7 +5,10 @@ async def start_pre_vote() -> None:
 
 
 def grant_pre_vote(next_term: int) -> bool:
-    """Would this node support an election in `next_term`? Change nothing."""
+    """Would this node support an election in `next_term`?
+
+    Change nothing.
+    """
     return True
 
 

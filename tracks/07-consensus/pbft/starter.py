@@ -4,7 +4,9 @@ def is_certificate(certificate: dict) -> bool:
 
 
 def carry_over(view_changes: list[dict]) -> list:
-    """Return the requests that the new view starts with, from number 1 on."""
+    """Return the requests that the new view starts with, from number 1
+    on.
+    """
     return []
 
 

@@ -3,7 +3,9 @@ def send_entries(peer: str) -> None:
     if next_index[peer] <= last_index() and not inflight[peer]:
         request = append_request(peer)
         send(peer, request)
-        inflight[peer].append(next_index[peer] + len(request["entries"]) - 1)
+        inflight[peer].append(
+            next_index[peer] + len(request["entries"]) - 1
+        )
 
 
 def on_success(peer: str, match: int) -> None:

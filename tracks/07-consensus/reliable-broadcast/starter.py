@@ -1,4 +1,5 @@
-# echoed, readied, done: sets of keys, for the steps that this node has taken
+# echoed, readied, done: sets of keys, for the steps that this node
+#     has taken
 # echoes[key, text], readies[key, text]: sets of senders, empty at first
 
 

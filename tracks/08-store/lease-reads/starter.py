@@ -11,6 +11,8 @@ async def lease_read(command: dict) -> dict:
 
 
 def transfer(target: str) -> None:
-    """Hand over to `target`, and trust no lease for the rest of this term."""
+    """Hand over to `target`, and trust no lease for the rest of this
+    term.
+    """
     global transfer_term
     send_timeout_now(target)

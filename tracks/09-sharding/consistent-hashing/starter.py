@@ -1,5 +1,7 @@
 def build_ring(nodes: list[str]) -> list[tuple[int, str]]:
-    """Return a sorted list of (point, name), with several points per node."""
+    """Return a sorted list of (point, name), with several points per
+    node.
+    """
     return list(enumerate(sorted(nodes)))
 
 

@@ -13,7 +13,10 @@ def merge(a: dict, b: dict) -> dict:
 
 
 def finish(summary: dict) -> dict:
-    """Return {"count", "average", "users"}. No rows have the average None."""
+    """Return {"count", "average", "users"}.
+
+    No rows have the average None.
+    """
     return {
         "count": summary["count"],
         "average": summary["total"] / summary["count"],

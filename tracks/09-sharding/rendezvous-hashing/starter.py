@@ -4,7 +4,9 @@ def score(key: str, name: str, weight: float) -> float:
 
 
 def replicas(key: str, weights: dict[str, float], count: int) -> list[str]:
-    """Return up to `count` names from `weights`, the highest score first."""
+    """Return up to `count` names from `weights`, the highest score
+    first.
+    """
     names = sorted(weights)
     first = stable_hash(key) % len(names)
     return (names[first:] + names[:first])[:count]

@@ -2,7 +2,9 @@ TIMEOUT_MS = 250  # your choice, from 60 to 290
 
 
 async def select(name: str, limit: int) -> list[dict] | None:
-    """Return one node's largest orders, or None after an error or timeout."""
+    """Return one node's largest orders, or None after an error or
+    timeout.
+    """
     body = {"type": "select", "limit": limit}
     response = await rpc(name, body, timeout=TIMEOUT_MS)
     return response["rows"]

@@ -1,5 +1,7 @@
 def rebalance(owners: list, nodes: list[str]) -> list:
-    """Return a new list with the owner of each shard. Don't change `owners`.
+    """Return a new list with the owner of each shard.
+
+    Don't change `owners`.
 
     The shard counts of `nodes` differ by at most 1, and as few shards as
     possible move. Without nodes, every owner is None.

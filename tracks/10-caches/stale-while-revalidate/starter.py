@@ -1,5 +1,7 @@
 async def fetch(key: str) -> int:
-    """Read the database, cache the value with both limits, and return it."""
+    """Read the database, cache the value with both limits, and return
+    it.
+    """
     value = await db_read(key)
     cache[key] = (value, now() + SOFT_MIN_MS, now() + SOFT_MIN_MS)
     return value

@@ -17,7 +17,9 @@ def on_leave(instance: str, incarnation: int) -> None:
 
 
 def instances(service: str) -> list[str]:
-    """Return the service's instances with a heartbeat in the last TTL_MS."""
+    """Return the service's instances with a heartbeat in the last
+    TTL_MS.
+    """
     return [
         instance
         for instance, (offered, seen_at) in registry.items()

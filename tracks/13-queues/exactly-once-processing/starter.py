@@ -15,6 +15,8 @@ def abort_expired() -> None:
 
 
 def read_committed(key: str, start: int) -> list[list]:
-    """Return committed [offset, value] pairs below the last stable offset."""
+    """Return committed [offset, value] pairs below the last stable
+    offset.
+    """
     records = enumerate(logs.get(key, []))
     return [[offset, record.value] for offset, record in records][start:]

@@ -1,5 +1,8 @@
 def reconcile(member: str, epoch: int, owned: list[str]) -> list[str]:
-    """Handle a heartbeat. Return the partitions that the member may have."""
+    """Handle a heartbeat.
+
+    Return the partitions that the member may have.
+    """
     if any(owners.get(partition) != member for partition in target[member]):
         epochs[member] += 1
     for partition in target[member]:

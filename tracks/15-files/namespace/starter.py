@@ -1,5 +1,8 @@
 def validate(op: dict) -> int | None:
-    """Return the lowest error code that applies, or None. Change nothing."""
+    """Return the lowest error code that applies, or None.
+
+    Change nothing.
+    """
     return None
 
 

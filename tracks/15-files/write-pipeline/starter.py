@@ -14,6 +14,8 @@ async def on_packet(msg: dict) -> None:
 
 
 async def write_chunk(packets: list[dict], servers: list[str]) -> list[str]:
-    """Send all packets, and return the servers that have the whole chunk."""
+    """Send all packets, and return the servers that have the whole
+    chunk.
+    """
     await gather(*[send_packet(packet, servers) for packet in packets])
     return servers

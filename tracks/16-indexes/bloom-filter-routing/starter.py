@@ -1,5 +1,8 @@
 def count(key: str, delta: int) -> list:
-    """Change the key's counters. Return [position, bit] for changed bits."""
+    """Change the key's counters.
+
+    Return [position, bit] for changed bits.
+    """
     for at in positions(key):
         counters[at] = 1 if delta > 0 else 0
     return [[at, counters[at]] for at in positions(key)]

@@ -10,4 +10,6 @@ def scan(start: str, end: str, limit: int, snapshot: int) -> list:
         while entry is not None:
             values[entry[0]] = entry[2]
             entry = cursor.next()
-    return [[key, values[key]] for key in sorted(values) if key < end][:limit]
+    return [
+        [key, values[key]] for key in sorted(values) if key < end
+    ][:limit]

@@ -1,5 +1,7 @@
 def index_changes(old: dict | None, new: dict | None) -> tuple[list, list]:
-    """The entries to delete and the entries to add, in this server's state."""
+    """The entries to delete and the entries to add, in this server's
+    state.
+    """
     if state == ABSENT:
         return [], []
     return [entry(old)] if old else [], [entry(new)] if new else []

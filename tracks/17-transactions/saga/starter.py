@@ -1,5 +1,7 @@
 async def perform(command: str, order: int) -> bool:
-    """Return True once the command has worked, or False if it never will."""
+    """Return True once the command has worked, or False if it never
+    will.
+    """
     return await call(command, order) == "ok"
 
 

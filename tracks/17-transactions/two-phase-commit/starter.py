@@ -1,7 +1,12 @@
 async def get_vote(txn: int, participant: str, change: list) -> str:
     """Return the vote, or "no" after five calls without a response."""
     account, delta = change
-    body = {"type": "prepare", "txn": txn, "account": account, "delta": delta}
+    body = {
+        "type": "prepare",
+        "txn": txn,
+        "account": account,
+        "delta": delta,
+    }
     response = await call(participant, body)
     return response["vote"] if response else "no"
 

@@ -1,7 +1,9 @@
 previous: dict[str, int] = {}
 
 
-def reconcile(wanted: dict[str, int], running: list[str]) -> tuple[list, list]:
+def reconcile(
+    wanted: dict[str, int], running: list[str]
+) -> tuple[list, list]:
     """Return the services to start and the instances to stop."""
     start = []
     for service, count in wanted.items():

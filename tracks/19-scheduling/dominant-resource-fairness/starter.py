@@ -6,6 +6,9 @@ def weighted_share(tenant: Tenant) -> float:
 def pick(waiting: list[Tenant], free: dict[str, int]) -> Tenant | None:
     """Return the tenant that starts a job now, or None."""
     for tenant in waiting:
-        if all(tenant.need[resource] <= free[resource] for resource in TOTAL):
+        if all(
+            tenant.need[resource] <= free[resource]
+            for resource in TOTAL
+        ):
             return tenant
     return None

@@ -10,4 +10,6 @@ async def assign(job: str, worker: str, term: int) -> None:
 
 
 async def take_over(term: int) -> None:
-    """Queue the saved jobs that no earlier leader has started or can start."""
+    """Queue the saved jobs that no earlier leader has started or can
+    start.
+    """

@@ -3,7 +3,9 @@ async def establish() -> int | None:
     infos = await ask_all({"type": "get_epoch"})
     epoch = max(info["accepted_epoch"] for info in infos) + 1
     await ask_all({"type": "new_epoch", "epoch": epoch})
-    await ask_all({"type": "new_leader", "epoch": epoch, "history": history})
+    await ask_all(
+        {"type": "new_leader", "epoch": epoch, "history": history}
+    )
     return epoch
 
 

@@ -1,4 +1,6 @@
-def intersect(intervals: dict[str, Interval], needed: int) -> Interval | None:
+def intersect(
+    intervals: dict[str, Interval], needed: int
+) -> Interval | None:
     """Return the first and last time in at least `needed` intervals."""
     return None
 

@@ -4,7 +4,9 @@ def is_consistent(state: State) -> bool:
 
 
 def explore(start: Any, successors: Any, invariant: Any) -> tuple:
-    """Return the number of states, and a shortest counterexample or None."""
+    """Return the number of states, and a shortest counterexample or
+    None.
+    """
     state, path = start, []
     while invariant(state):
         steps = successors(state)

@@ -4,7 +4,9 @@ def store(samples: list[Sample], sample: Sample) -> None:
 
 
 def increase(samples: list[Sample]) -> int | None:
-    """Return the growth from the first sample to the last, across resets."""
+    """Return the growth from the first sample to the last, across
+    resets.
+    """
     return samples[-1].value - samples[0].value if samples else None
 
 

@@ -4,7 +4,9 @@ def add_point(archive: Archive, at: int, value: float) -> None:
     archive.slots[index] = Bucket(at, count=1, total=value, peak=value)
 
 
-def choose_archive(archives: list[Archive], start: int, time: int) -> Archive:
+def choose_archive(
+    archives: list[Archive], start: int, time: int
+) -> Archive:
     """Return the finest archive that reaches back to `start`."""
     return archives[0]
 

@@ -32,7 +32,9 @@ def answer_hello(client: str, client_share: str) -> dict:
     share = share_of(node_secret)
     transcript = transcript_of(client, node.id, client_share, share)
     key, _ = session_keys(node_secret, client_share, transcript)
-    pending[channel_id(transcript)] = (transcript, Channel(client, key, key))
+    pending[channel_id(transcript)] = (
+        transcript, Channel(client, key, key)
+    )
     return {"share": share}
 
 

@@ -94,6 +94,10 @@ def view() -> dict:
     if node.id == NAMES:
         state = {"role": "names", "active": active}
         found = plans.get(active, [{"label": "none", "tone": "bad"}])
-        rows = {"stored": sorted(plans), "active": [active], "lookup": found}
+        rows = {
+            "stored": sorted(plans),
+            "active": [active],
+            "lookup": found,
+        }
     state["picture"] = {"kind": "cells", "title": "Plans", "rows": rows}
     return state

@@ -132,7 +132,10 @@ async def on_propose(msg: dict) -> None:
     if history[:len(values)] != values:
         history = values
     await save("history", history)
-    send(msg["src"], {"type": "ack", "epoch": number, "length": len(values)})
+    send(
+        msg["src"],
+        {"type": "ack", "epoch": number, "length": len(values)},
+    )
 
 
 def is_serving() -> bool:

@@ -143,7 +143,11 @@ def view() -> dict:
     rows: dict[str, list] = {}
     for entry in entries:
         record, state = entry["record"], entry["state"]
-        cell = {"label": record["amount"], "note": state, "tone": tones[state]}
+        cell = {
+            "label": record["amount"],
+            "note": state,
+            "tone": tones[state],
+        }
         rows.setdefault(f"transfer {record['id']}", []).append(cell)
     picture = {"kind": "cells", "title": "Ledger", "rows": rows}
     return {"role": "ledger", "picture": picture}

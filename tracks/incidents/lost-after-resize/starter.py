@@ -85,7 +85,11 @@ async def on_request_vote(msg: dict) -> None:
     # A removed server must not disturb a working leader.
     if role == "leader" or now() - heard_at < 150:
         return
-    if accept_term(msg) and not voted_for and msg["body"]["end"] >= log_end():
+    if (
+        accept_term(msg)
+        and not voted_for
+        and msg["body"]["end"] >= log_end()
+    ):
         voted_for = msg["src"]
         follow()
         await save()
@@ -186,4 +190,9 @@ def view() -> dict:
             "note": f"t{e['term']}", "color": e["term"]} for e in log]
     picture = {"kind": "logs", "title": "Logs", "rows": {node.id: row},
                "commit": {node.id: commit}, "notes": {node.id: role}}
-    return {"role": role, "term": term, "commit": commit, "picture": picture}
+    return {
+        "role": role,
+        "term": term,
+        "commit": commit,
+        "picture": picture,
+    }

@@ -76,7 +76,11 @@ async def campaign() -> None:
 @node.on("request_vote")
 async def on_request_vote(msg: dict) -> None:
     global voted_for
-    if accept_term(msg) and not voted_for and msg["body"]["end"] >= log_end():
+    if (
+        accept_term(msg)
+        and not voted_for
+        and msg["body"]["end"] >= log_end()
+    ):
         voted_for = msg["src"]
         follow()
         await save()
@@ -162,7 +166,10 @@ def on_heartbeat_ok(msg: dict) -> None:
             read["acks"].add(msg["src"])
         if len(read["acks"]) >= MAJORITY:
             reads.remove(read)
-            reply(read["msg"], {"type": "read_ok", "value": current_value()})
+            reply(
+                read["msg"],
+                {"type": "read_ok", "value": current_value()},
+            )
 
 
 def current_value() -> int | None:
@@ -193,4 +200,9 @@ def view() -> dict:
             "color": e["term"]} for e in log]
     picture = {"kind": "logs", "title": "Logs", "rows": {node.id: row},
                "commit": {node.id: commit}, "notes": {node.id: role}}
-    return {"role": role, "term": term, "commit": commit, "picture": picture}
+    return {
+        "role": role,
+        "term": term,
+        "commit": commit,
+        "picture": picture,
+    }

@@ -1,4 +1,6 @@
-"""A stock count. n1 orders the deliveries, and every server applies them."""
+"""A stock count. n1 orders the deliveries, and every server applies
+them.
+"""
 import json
 
 from sim import disk, mailbox, node, reply, rpc, sleep, work

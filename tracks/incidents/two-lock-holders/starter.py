@@ -130,5 +130,9 @@ def view() -> dict:
     }
     return {
         "role": {LOCKS: "locks", STORE: "store"}.get(node.id, "worker"),
-        "picture": {"kind": "cells", "title": "Lock and list", "rows": rows},
+        "picture": {
+            "kind": "cells",
+            "title": "Lock and list",
+            "rows": rows,
+        },
     }

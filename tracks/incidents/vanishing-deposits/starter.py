@@ -124,7 +124,10 @@ def view() -> dict:
     if node.id == STORE:
         role, title = "store", "Versions of each balance"
         rows = {
-            key: [{"label": value, "note": f"ts {ts}"} for ts, value in pairs]
+            key: [
+                {"label": value, "note": f"ts {ts}"}
+                for ts, value in pairs
+            ]
             for key, pairs in versions.items()
         }
     picture = {"kind": "cells", "title": title, "rows": rows}
