@@ -100,9 +100,10 @@ class Raft:
         """Waits for a leader of a term higher than `above`. The check `name` fails if there is none in time."""
         since = now()
         leader = await self.wait_for_leader(above)
-        roles = [f"{n} is a {state(n)['role']} in term {state(n)['term']}" for n in self.nodes if state(n)]
-        reason = f"A majority was connected from {since:,.0f} ms on, but elected no new leader within 3 seconds: "
-        check(name, leader is not None, reason + f"{', '.join(roles)}. {advice}".rstrip())
+        roles = [f"{n} was a {state(n)['role']} in term {state(n)['term']}" for n in self.nodes if state(n)]
+        reason = f"A majority was connected from {since:,.0f} ms on, but elected no new leader within 3 seconds. "
+        reason += f"At {now():,.0f} ms, {', '.join(roles)}. {advice}"
+        check(name, leader is not None, reason.rstrip(), latest_event())
         return leader
 
     async def random_faults(self, rounds: int, crashes: bool = False) -> None:

@@ -3,7 +3,7 @@ from lib.evidence import exchanges, group, happened, most_within
 from lib.faults import crash
 from lib.inputs import large
 from lib.requests import text
-from sim import actor, actor_reply, check, client, cluster, gather, heal, net, scenario, service, uniform
+from sim import actor, actor_reply, check, client, cluster, gather, heal, net, now, scenario, service, uniform
 
 NODES, SERVER, OUTAGE_MS = 30, "queue-server", 4000
 ATTEMPT_MS, LONGEST_WAIT_MS = 100, 2000
@@ -73,7 +73,9 @@ async def outage():
     peak, begin = most_within(100, [attempt.sent_at for attempt in attempts if attempt.sent_at >= OUTAGE_MS])
     reason = f"{restarted}. Within 100 ms from {begin:,.0f} ms on, {peak} requests were sent to it"
     crowd = [attempt for attempt in attempts if begin <= attempt.sent_at < begin + 100]
-    check("peak", peak <= PEAK, f"{reason} (expected: at most {PEAK}).", crowd)
+    last = max([attempt.sent_at for attempt in crowd], default=begin)
+    reason += f", the last at {last:,.0f} ms (expected: at most {PEAK})."
+    check("peak", peak <= PEAK, reason, [attempt.events[0] for attempt in crowd])
     for op in ops:
         in_time = op.ok and op.done_at <= OUTAGE_MS + RECOVERY_MS + LATE_MS
         reason = f"{restarted}, but {op.node} returned {text(op.body)} at {op.done_at:,.0f} ms"

@@ -41,6 +41,8 @@ def judge_response(request, responses):
     dest, body = found[0]["dest"], found[0]["body"]
     same = body.get("type") == "echo_ok" and body.get("echo", "missing") == value
     got = f"{body.get('type')} with the value {json.dumps(body.get('echo'))}"
+    if found[0]["delivered"]:
+        got += f" at {found[0]['delivered'][-1]['at']:,.0f} ms"
     check("responds", same, f"{sent} and got {got} (expected: echo_ok with the same value).", [request, found[0]])
     got = f"{node} responded to {dest} with in_reply_to {json.dumps(body.get('in_reply_to'))}"
     right = dest == sender and body.get("in_reply_to") == number

@@ -33,7 +33,8 @@ async def judge_charges(ops):
     lines = statement.body["charges"] if check("charged-once", statement.ok, reason, statement) else []
     for amount, same in group(ops, lambda op: op.request["amount"]).items():
         receipts = [line.get("receipt") for line in lines if line["amount"] == amount]
-        reason = f"{describe(same[0])} was charged {len(receipts)} times (expected: once)."
+        reason = f"{describe(same[0])} was charged {len(receipts)} times (expected: once), "
+        reason += f"as the ledger's statement at {statement.sent_at:,.0f} ms shows."
         if len(same) > 1:
             reason = f"{len(same)} purchases for {amount} led to {len(receipts)} charges (expected: {len(same)})."
         check("charged-once", len(receipts) <= len(same), reason, same + [statement])

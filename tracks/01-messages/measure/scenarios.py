@@ -44,7 +44,7 @@ def judge_rate(calls, rate, seconds):
         reason += f" (expected: one every {1000 / rate:g} ms)."
         if abs(call.sent_at - previous.sent_at - 1000 / rate) <= 1:
             reason += f" Small errors add up: this request was due at {expected:,.0f} ms. Don't round the interval."
-        if not check("rate", abs(call.sent_at - expected) <= LATE_MS, reason, [previous, call]):
+        if not check("rate", abs(call.sent_at - expected) <= LATE_MS, reason, [previous.events[0], call.events[0]]):
             return
     reason = f"n1 sent {len(calls)} requests in {seconds} s (expected: {rate * seconds}, {rate} per second)."
     check("rate", abs(len(calls) - rate * seconds) <= 1, reason, calls[-1:])

@@ -43,7 +43,7 @@ def judge_answered(name, ops, percent, when):
     reason = f"{when}, {len(failed)} of {len(ops)} requests failed (expected: at most {100 - percent}%)."
     if failed:
         reason += f" {describe(failed[0])} got {text(failed[0].body)}."
-    check(name, 100 * len(failed) <= (100 - percent) * len(ops), reason, failed[:3])
+    check(name, 100 * len(failed) <= (100 - percent) * len(ops), reason, failed[:1])
 
 
 @scenario("Users send 10 requests while the server is down", ["amplification"], seeds=1)

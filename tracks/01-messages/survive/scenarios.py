@@ -44,12 +44,13 @@ async def judge(purchases):
     statement = await client().call(LEDGER, {"type": "statement"})
     reason = f"{LEDGER} can't read its journal. Each line must be one JSON object."
     charges = statement.body["charges"] if check("exactly-once", statement.ok, reason, statement) else []
+    source = f"the ledger's statement at {statement.sent_at:,.0f} ms"
     for ops in purchases:
         receipts = [charge.get("receipt") for charge in charges if charge.get("amount") == ops[0].request["amount"]]
-        reason = f"{describe(ops[0])} was charged {len(receipts)} times (expected: at most once)."
+        reason = f"{describe(ops[0])} was charged {len(receipts)} times (expected: at most once), as {source} shows."
         check("exactly-once", len(receipts) <= 1, reason, ops + [statement])
         for op in [op for op in ops if is_definite(op)]:
-            reason = f"{describe(op)} got {text(op.body)}, but the ledger's statement has the receipts {receipts} for it."
+            reason = f"{describe(op)} got {text(op.body)}, but {source} has the receipts {receipts} for it."
             name = "exactly-once" if op.ok else "true-result"
             check(name, receipts == ([op.body["receipt"]] if op.ok else []), reason, [op, statement])
         for op in [op for op in ops if not is_definite(op)]:
@@ -130,7 +131,8 @@ async def refusals():
             refused += 1
             await crash(LEDGER, 10)
             ops += await buy(ada, seq, SHOPS[2:])
-            reason = f"{describe(ops[0])} was refused. After a restart of {LEDGER}, the same purchase got {text(ops[-1].body)} "
+            reason = f"{describe(ops[0])} was refused. After a restart of {LEDGER}, the same purchase "
+            reason += f"at {ops[-1].sent_at:,.0f} ms got {text(ops[-1].body)} "
             reason += "(expected: error 14). Save refusals in the journal, and read them in `recover`."
             check("true-result", ops[-1].code == 14, reason, ops)
         purchases.append(ops)

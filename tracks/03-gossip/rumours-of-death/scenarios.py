@@ -1,5 +1,6 @@
 """Servers of a web shop keep a list of which servers are up. They ping each other, and spread what they find out."""
 from lib.evidence import happened
+from lib.raft import latest_event
 from sim import check, client, cluster, disks, fault, heal, now, random, scenario, sleep, trace, uniform, view
 
 PERIOD_MS = 500
@@ -34,7 +35,7 @@ def judge_state(name, nodes, member, expected, why):
         found = state(node, member)
         reason = f"{why} At {now():,.0f} ms, {node}'s list said that it is {words(found)}. Expected: {expected}."
         if found[0] != expected and node != member:
-            check(name, False, reason, news_about(member))
+            check(name, False, reason, [latest_event(), *news_about(member)])
 
 
 def news_about(member):
@@ -53,8 +54,9 @@ async def crash_and_judge(nodes, victim):
     await sleep(DEAD_MS)
     judge_state("finds-dead", nodes, victim, "dead", why)
     for node in [node for node in nodes if node != victim]:
-        reason = f"{why} Its incarnation was {incarnation}, but {node}'s list says {words(state(node, victim))}. "
-        check("finds-dead", state(node, victim)[1] == incarnation, reason + "Only a member itself may change its number.")
+        reason = f"{why} Its incarnation was {incarnation}, but at {now():,.0f} ms, {node}'s list said "
+        reason += f"{words(state(node, victim))}. Only a member itself may change its number."
+        check("finds-dead", state(node, victim)[1] == incarnation, reason, latest_event())
 
 
 @scenario("One of five servers crashes, restarts, and crashes again", checks=["finds-dead", "rejoins"])

@@ -17,7 +17,8 @@ async def change(user, nodes, node, value, within, check_name="everywhere", dead
     check(check_name, op.ok, f"{describe(op)} got {text(op.body)} (expected: broadcast_ok).", op)
     await sleep(op.sent_at + within - now())
     for read in await ask_all(user, [name for name in nodes if name not in dead], {"type": "read"}):
-        reason = f"{read.node} didn't have value {value}, which a client had sent to {node} at {op.sent_at:,.0f} ms "
+        reason = f"At {read.sent_at:,.0f} ms, {read.node} didn't have value {value}, "
+        reason += f"which a client had sent to {node} at {op.sent_at:,.0f} ms "
         reason += f"(expected: within {within} ms)." + (f" {' and '.join(dead)} had crashed." if dead else "")
         known = value in list_in(read, "messages", int, check_name)
         if not check(check_name, known, "" if known else reason + why_late(value), [op, read]):

@@ -1,6 +1,7 @@
 """Clients cancel searches that run on a tree of four nodes."""
 from lib.evidence import happened
 from lib.inputs import large, numbers
+from lib.raft import latest_event
 from lib.requests import open_loop, text
 from lib.staged import check_stage
 from sim import client, cluster, constant, figure, now, random, scenario, sleep, start, trace, uniform, view
@@ -35,13 +36,16 @@ def check_stopped(op, at, context, hop_ms=10):
     for node, depth in DEPTH.items():
         limit = at + depth * hop_ms + 1
         calls = [it for it in searches if it["src"] == node and it["sent_at"] > limit]
-        check_stage("stops-work", not calls, f"{where}. {node} could know that by {limit:,.0f} ms, but called its children later.", calls)
+        knew = f"{where}. {node} could know that by {limit:,.0f} ms"
+        if calls:
+            check_stage("stops-work", False, f"{knew}, but called its children at {calls[-1]['sent_at']:,.0f} ms.", calls)
         late = [step for step in steps_of(node, op) if step > limit]
-        reason = f"{where}. {node} could know that by {limit:,.0f} ms, but started {len(late)} more steps (expected: none)."
+        reason = f"{knew}, but at {now():,.0f} ms it had started {len(late)} more steps (expected: none)."
         cancels = [it for it in trace.messages(type="cancel", dest=node) if at <= it["sent_at"] <= limit]
         reason += f" It got a `cancel` with ID {cancels[0]['body'].get('id')}." if cancels else " It got no `cancel` in time."
-        check_stage("stops-work", not late, reason, [it for it in searches if it["dest"] == node] + cancels)
-    check_stage("right-response", op.code == 14, f"{where}, and got {text(op.body)} (expected: `CANCELLED`).", op)
+        check_stage("stops-work", not late, reason, [latest_event()] + [it for it in searches if it["dest"] == node] + cancels)
+    got = text(op.body) + (f" at {op.done_at:,.0f} ms" if op.body else "")
+    check_stage("right-response", op.code == 14, f"{where}, and got {got} (expected: `CANCELLED`).", op)
 
 
 def check_finished(op):
@@ -59,7 +63,7 @@ async def check_forgotten():
         for node in DEPTH:
             count = (view(node) or {}).get(field)
             reason = f"{since} at {now():,.0f} ms, but `{field}` on {node} has the size {count} (expected: 0)."
-            check_stage("forgets", count == 0, reason, last)
+            check_stage("forgets", count == 0, reason, [latest_event(), *last])
 
 
 async def cancel_after(caller, id, word, ms):

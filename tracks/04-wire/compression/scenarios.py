@@ -46,9 +46,10 @@ async def send(caller, kind, size, rate, compressed):
     flag, took = segments[0]["data"][:1] if segments else b"", report["sent_at"] - op.sent_at
     where = f"At {op.sent_at:,.0f} ms, n1 sent {what} at {rate:,} bytes per ms"
     check_stage("same-bytes", flag in (b"\x00", b"\x01"), f"{where}, but its first byte was {flag!r} (expected: 0 or 1).", op)
-    reason = f"{where}, uncompressed. It took {took:.1f} ms, and compression would have been faster."
+    duration = f"It took {took:.1f} ms, until {report['sent_at']:,.0f} ms"
+    reason = f"{where}, uncompressed. {duration}, and compression would have been faster."
     if not compressed:
-        reason = f"{where}, compressed. It took {took:.1f} ms, but the original bytes need only {size / rate:.1f} ms on the link."
+        reason = f"{where}, compressed. {duration}, but the original bytes need only {size / rate:.1f} ms on the link."
     check_stage("saves-time", flag == bytes([compressed]), reason, report)
     # The sample takes 0.04 ms. The limit allows five times as much.
     packing, limit = op.took(), compressed * size / 50000 + 0.2
@@ -105,12 +106,14 @@ async def bad_messages():
         op, report = await craft(caller, *payload)
         where = f"n3 sent {what} at {op.done_at:,.0f} ms"
         refused = report is not None and report["body"]["type"] == "refuse"
-        reason = f"{where}, and n2 {'delivered it' if report else 'reported nothing'} (expected: a `ValueError`)."
+        result = f"delivered it at {report['sent_at']:,.0f} ms" if report else "reported nothing"
+        reason = f"{where}, and n2 {result} (expected: a `ValueError`)."
         check_stage("refuses-bad-messages", refused, reason, report or op)
         if refused and "bomb" in what:
             # Decompressing up to the limit takes at most 5 ms, and decompressing the whole bomb takes 10 ms.
             took = report["sent_at"] - op.done_at
-            reason = f"{where}, and n2 refused it only after {took:.0f} ms (expected: at most 7 ms). Stop unpacking at the limit."
+            reason = f"{where}, and n2 refused it only at {report['sent_at']:,.0f} ms, after {took:.0f} ms "
+            reason += "(expected: at most 7 ms). Stop unpacking at the limit."
             check_stage("refuses-bad-messages", took <= 7, reason, report)
     check_delivery(*await craft(caller, [1], 1000000, times=1), "exactly 1,000,000 bytes, compressed,")
     check_delivery(*await craft(caller, [0], 1000000), "exactly 1,000,000 plain bytes")

@@ -31,7 +31,8 @@ async def expect_takeover(raft, old=None, candidate=None):
         if candidate and step % 2 == 0 and state(candidate).get("role") != "leader":
             raft.time_out(candidate)
         await sleep(10)
-    reason = f"A majority was connected from {since:,.0f} ms on, but none of its nodes got the lease within 3 seconds."
+    reason = f"A majority was connected from {since:,.0f} to {now():,.0f} ms, "
+    reason += "but none of its nodes got the lease (expected: within 3 seconds)."
     return check("takeover", False, reason, latest_event())
 
 

@@ -67,7 +67,8 @@ async def voter():
     for _ in range(7):
         await ask(script, "n3", 4, True, "n1 had voted in term 3, but heard no leader.")
         await sleep(50)
-    reason = f"n1 heard no leader from {since:,.0f} ms on, but never asked for pre-votes itself (expected: within 300 ms). "
+    reason = f"n1 heard no leader from {since:,.0f} to {now():,.0f} ms, but never asked for pre-votes itself "
+    reason += "(expected: within 300 ms). "
     check_stage("changes-nothing", bool(script.sent("pre_vote", since)), reason + "Leave the timer alone.", latest_event())
     await script.tell("n3", "request_vote", term=3)
     script.expect("changes-nothing", "n1 voted for n2, and became a pre-candidate. Then n3 asked for its vote.", vote="n2")

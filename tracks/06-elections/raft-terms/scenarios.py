@@ -31,7 +31,7 @@ async def split_brain():
     # The shortest timeout is 150 ms.
     await sleep(145)
     role, term = state("n1").get("role"), state("n1").get("term")
-    reason = f"n1 reached n2's followers at {since:,.0f} ms. 145 ms later it was a {role} in term {term} "
+    reason = f"n1 reached n2's followers at {since:,.0f} ms. At {now():,.0f} ms, it was a {role} in term {term} "
     reason += "(expected: a follower in term 2)."
     if check("steps-down", (role, term) == ("follower", 2), reason, response + [latest_event()]):
         judge_no_leader("n1")

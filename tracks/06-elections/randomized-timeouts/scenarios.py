@@ -18,7 +18,8 @@ async def same_start():
     if leader is not None:
         await sleep(500)
         late = [message for message in trace.messages(src=leader, type="request_vote") if message["sent_at"] > since]
-        reason = f"{leader} won at {since:,.0f} ms and nothing failed, but it asked for votes again."
+        again = late[0]["sent_at"] if late else now()
+        reason = f"{leader} won at {since:,.0f} ms and nothing failed, but it asked for votes again at {again:,.0f} ms."
         check("stable-leader", not late, reason, late[:1])
 
 
@@ -32,7 +33,8 @@ async def alone():
         times = [0] + [request["sent_at"] for request in requests]
         gaps = [round(times[i + 1] - times[i]) for i in range(len(requests))]
         for gap, request in zip(gaps, requests):
-            reason = f"{name} started an election after {gap} ms of silence (expected: 150 to 300 ms)."
+            reason = f"{name} started an election at {request['sent_at']:,.0f} ms, after {gap} ms of silence "
+            reason += "(expected: 150 to 300 ms)."
             if gap > 302:
                 reason += " Check your range, and that check_timer also acts when now() equals the deadline."
             # The sync of the vote and the rounding of now() can each add or remove 1 ms.
@@ -56,11 +58,12 @@ async def heartbeats_stop():
         last = [message for message in trace.messages(src="n1", dest=name) if message["delivered"]][-1:]
         since = last[0]["delivered"][0]["at"] if last else 0
         requests = trace.messages(src=name, type="request_vote")[:1]
-        gap = round((requests[0]["sent_at"] if requests else now()) - since)
+        until = requests[0]["sent_at"] if requests else now()
+        gap = round(until - since)
         reason = f"{name} got its last heartbeat at {since:,.0f} ms, and started {'an' if requests else 'no'} election "
-        reason += f"{'after' if requests else 'within'} {gap} ms (expected: after 150 to 300 ms). "
+        reason += f"{'at' if requests else 'until'} {until:,.0f} ms, {gap} ms later (expected: after 150 to 300 ms). "
         reason += "Each reset must count from now(), and check_timer must act as soon as now() equals the deadline."
-        check("timeout-range", 148 <= gap <= 302, reason, last + requests)
+        check("timeout-range", 148 <= gap <= 302, reason, last + (requests or [latest_event()]))
     happened(faults=1)
 
 

@@ -23,8 +23,8 @@ def sent_since(since):
 
 def judge_cost(since, most, story):
     messages = sent_since(since)
-    reason = f"{story} By {now():,.0f} ms, the nodes had sent {len(messages)} election and elected messages "
-    check("message-cost", len(messages) <= most, reason + f"(expected: at most {most}).", messages[:30])
+    reason = f"{story} At {now():,.0f} ms, the nodes had sent {len(messages)} election and elected messages "
+    check("message-cost", len(messages) <= most, reason + f"(expected: at most {most}).", [latest_event(), *messages[:30]])
     return len(messages)
 
 
@@ -67,7 +67,7 @@ async def same_winner():
         time_out("n1")
         await sleep(200)
         announced = [message for message in sent_since(200) if message["body"]["type"] == "elected"]
-        reason = "n1 started a second election at 200 ms, but nobody had won it by 400 ms (expected: n5 sends elected again). "
+        reason = "n1 started a second election at 200 ms, but at 400 ms nobody had won it (expected: n5 sends elected again). "
         check("highest-wins", bool(announced), reason + f"Nodes still participants from the first election: {stuck}.", latest_event())
     happened(messages=1)
 
@@ -99,7 +99,8 @@ async def crash_after_sending(kind):
     story = (f"n5 sent {kind} and" if arrived else "n5") + f" crashed at {crashed_at:,.0f} ms."
     await sleep(400)
     late = [message for message in sent_since(crashed_at + 300) if message["body"].get("name") == "n5"]
-    reason = f"{story} Its name was still going around the ring 300 ms later "
+    seen_at = late[:5][-1]["sent_at"] if late else now()
+    reason = f"{story} Its name was still going around the ring at {seen_at:,.0f} ms, at least 300 ms later "
     check("ends", not late, reason + "(expected: n3 drops the message when n5 doesn't respond).", late[:5])
     await sleep(SETTLE_MS - now())
     expect_highest(nodes[:4], story)

@@ -91,15 +91,15 @@ async def chosen_responses():
             # n2 has already confirmed the probed entry 30, so n1 may stop probing one response earlier.
             entries, following, resumed = [(31, 40), (41, 50), (51, 60), (61, 70)], 71, True
         what = f"confirmed index {response['match']}" if response["success"] else f"refused index {response['refused']}"
-        context = f"n2 {what} at {began:,.0f} ms. Then n1"
-        reason = f"{context} sent the entries {ranges(sent[before:])} (expected: {entries})."
+        context = f"n2 {what} at {began:,.0f} ms. At {now():,.0f} ms, n1"
+        reason = f"{context} had sent the entries {ranges(sent[before:])} (expected: {entries})."
         check_stage(name, ranges(sent[before:]) == entries, reason, latest_event())
         found = tuple([state("n1").get(field, {}).get("n2") for field in ["match_index", "next_index"]])
         reason = f"{context} had {found} as match_index and next_index (expected: {(match, following)})."
         check_stage(name, found == (match, following), reason, latest_event())
         if probe is not None:
             tested = [message["body"]["prev_log_index"] for message in sent[before:]]
-            reason = f"{context} sent no heartbeat with prev_log_index {probe}. Call send_request after you step back."
+            reason = f"{context} had sent no heartbeat with prev_log_index {probe}. Call send_request after you step back."
             check_stage(name, probe in tested, reason, latest_event())
     happened(operations=74)
 

@@ -11,8 +11,8 @@ from sim import check, client, gather, heal, net, scenario, sleep, start, trace
 
 def judge_hops(op):
     hops = [message for message in trace.messages(type=op.request["type"]) if message["src"] != op.client]
-    path = " and ".join(f"from {message['src']} to {message['dest']}" for message in hops[:3])
-    check("one-hop", len(hops) <= 1, f"{describe(op)} was forwarded {path} (expected: only once).", hops)
+    path = " and ".join(f"from {hop['src']} to {hop['dest']} at {hop['sent_at']:,.0f} ms" for hop in hops[:3])
+    check("one-hop", len(hops) <= 1, f"{describe(op)} was forwarded {path} (expected: only once).", hops[:3])
 
 
 @scenario("A client uses all three nodes", checks=["any-node-works"], seeds=1)

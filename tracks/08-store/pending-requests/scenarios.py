@@ -1,19 +1,20 @@
 """A pending entry is replaced, committed by the next leader, or committed after its timeout."""
 from lib.cluster_hunts import adversary_hunt
 from lib.node_model import model_hunt
-from lib.raft import HEARTBEAT_MS, ROUND_TRIP_MS, Raft, kill, state
+from lib.raft import HEARTBEAT_MS, ROUND_TRIP_MS, Raft, kill, latest_event, state
 from lib.request_models import PendingModel
 from lib.requests import describe, open_loop, text
 from lib.store_clusters import StoreCluster
 from lib.stores import WRITE_OK, append, append_ok, error, expect, judge_lin_kv, start_store, write
-from sim import check, client, gather, heal, net, scenario, sleep, start, trace
+from sim import check, client, gather, heal, net, now, scenario, sleep, start
 
 
 def judge_outcome(op, leader):
     """The response to a write agrees with the leader's store."""
     is_stored = state(leader).get("store", {}).get(op.request["key"]) == op.request["value"]
-    reason = f"{describe(op)} got {text(op.body)}, but its entry was {'committed' if is_stored else 'replaced'}."
-    check("linearizable", op.code in (0, 13) or op.ok == is_stored, reason, [op, trace.stats()["events"] - 1])
+    reason = f"{describe(op)} got {text(op.body)}, "
+    reason += f"but at {now():,.0f} ms its entry had been {'committed' if is_stored else 'replaced'}."
+    check("linearizable", op.code in (0, 13) or op.ok == is_stored, reason, [op, latest_event()])
 
 
 def judge_cleanup():

@@ -75,8 +75,8 @@ class ShardedStore:
                 value = str(read.body.get("value"))
                 count = value.count(op.request["value"])
                 if count != 1:
-                    reason = f"{describe(op)} was acknowledged, but the final value {value} contains it {count} times "
-                    reason += "(expected: once)."
+                    reason = f"{describe(op)} was acknowledged, but the final value {value}, "
+                    reason += f"read at {read.sent_at:,.0f} ms, contains it {count} times (expected: once)."
                     if count > 1:
                         reason += " A retry needs the same request ID, and the owner must find that ID in the shard's `responses`."
                     check("linearizable", False, reason, [op, read])

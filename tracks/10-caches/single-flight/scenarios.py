@@ -17,7 +17,7 @@ def judge_reads():
         if earlier and read.sent_at < (earlier.done_at or earlier.sent_at + DB_TIMEOUT_MS - 1):
             reason = f"{read.client} sent a database read of {entry[1]} at {read.sent_at:,.0f} ms, while its read from "
             reason += f"{earlier.sent_at:,.0f} ms was still under way."
-            check("one-read-per-key", False, reason, earlier.events + read.events)
+            check("one-read-per-key", False, reason, [earlier.events[0], read.events[0]])
             return
     check("one-read-per-key", True)
 

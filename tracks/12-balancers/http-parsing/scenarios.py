@@ -1,6 +1,7 @@
 """Clients write HTTP over connections. The servers `api` and `web` record the requests that reach them."""
 from lib.connections import WHOLE_SEGMENTS, try_connect, write_all
 from lib.inputs import large, names
+from lib.raft import latest_event
 from sim import (
     activity, actor, actor_reply, check, client, cluster, constant, fault, heal, net, now, random, scenario, trace,
 )
@@ -42,7 +43,7 @@ async def exchange(caller, node, text, chunk=WHOLE_SEGMENTS):
     except (ConnectionError, TimeoutError):
         pass
     forwarded = [message for message in trace.messages(type="http") if message["sent_at"] >= began]
-    return response, trace.connections()[-1:] + forwarded
+    return response, [latest_event(), *trace.connections()[-1:], *forwarded]
 
 
 def is_refused(response):
@@ -64,7 +65,8 @@ async def expect_requests(name, caller, node, requests, chunk=WHOLE_SEGMENTS, un
     expected, same = [request for _, request in requests], 0
     while same < min(len(got), len(expected)) and got[same] == expected[same]:
         same += 1
-    reason = f"As request {same + 1}, the servers got {show(got, same)} (expected: {show(expected, same)})."
+    reason = f"At {now():,.0f} ms, the servers had got {show(got, same)} as request {same + 1} "
+    reason += f"(expected: {show(expected, same)})."
     if len(got) > max(len(expected), same + 1):
         reason += f" They also got {show(got, len(got) - 1)}."
     refused = b" 400 " in response
@@ -101,7 +103,8 @@ async def pipelining():
         got = arrived[0].get("headers") if arrived else "no request"
         # RFC 9112, section 3.2, refuses a request without a host. The lesson allows both.
         is_right = got == expected or ("host" not in expected and is_refused(response))
-        check("right-headers", is_right, context + f"The server got {got} (expected: {expected}).", witness)
+        reason = context + f"At {now():,.0f} ms, the server had got {got} (expected: {expected})."
+        check("right-headers", is_right, reason, witness)
 
 
 @scenario("Requests arrive in small pieces, and a balancer crashes inside one", checks=["any-pieces"])
@@ -130,8 +133,8 @@ async def expect_refusals(has_host):
             head = case.replace("Host:", "Via:") + "\r\nHost: shop" if has_host else case
             context = f"At {now():,.0f} ms, n1 got the complete head {head!r}. "
             response, witness = await exchange(caller, "n1", head + "\r\n\r\n")
-            result = "forwarded the request" if arrived else "didn't respond within 50 ms"
-            reason = context + f"It {result} (expected: status 400, bad request)."
+            result = "had forwarded the request" if arrived else "still hadn't responded"
+            reason = context + f"At {now():,.0f} ms, it {result} (expected: status 400, bad request, within 50 ms)."
             check(name, is_refused(response), reason, witness)
 
 

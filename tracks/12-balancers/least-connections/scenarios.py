@@ -23,7 +23,8 @@ def judge_share(name, ops, most, servers=SERVERS):
     chosen = chosen_servers(ops)
     for server in servers:
         share = [op for op, choice in zip(ops, chosen) if choice == server]
-        reason = f"From {ops[0].sent_at:,.0f} ms on, {ops[0].node} sent {len(share)} requests "
+        until = max([op.done_at or op.sent_at for op in share or ops])
+        reason = f"From {ops[0].sent_at:,.0f} to {until:,.0f} ms, {ops[0].node} sent {len(share)} requests "
         reason += f"to {server} (expected: at most {most})."
         if name == "spreads-bursts":
             reason += " Count each request at once, and choose a lowest count even if no server is idle."

@@ -33,8 +33,10 @@ def judge_distance(name, ops, chosen, weights, is_close, expected):
         for server, weight in weights.items():
             got, share = chosen[:count].count(server), count * weight / total
             if not is_close(abs(got - share)):
+                until = max([op.done_at or op.sent_at for op in ops[:count]])
                 reason = f"At {ops[0].sent_at:,.0f} ms, {ops[0].node} got the weights {weights}. It sent {got} of the "
-                reason += f"next {count} requests to {server}, whose share is {share:.1f} (expected: {expected})."
+                reason += f"next {count} requests (until {until:,.0f} ms) to {server}, whose share is {share:.1f} "
+                reason += f"(expected: {expected})."
                 return check(name, False, reason, ops[:count])
     return check(name, True)
 
@@ -44,8 +46,10 @@ async def serve_cycles(node, weights, cycles):
     ops, chosen = await serve(node, weights, cycles * total)
     for first in range(0, len(ops), total):
         got = {server: chosen[first : first + total].count(server) for server in weights}
-        reason = f"In the cycle of {total} requests from {ops[first].sent_at:,.0f} ms on, {node} sent its servers "
-        check("exact-shares", got == weights, reason + f"{got} (expected: {weights}).", ops[first : first + total])
+        cycle = ops[first : first + total]
+        until = max([op.done_at or op.sent_at for op in cycle])
+        reason = f"In the cycle of {total} requests from {cycle[0].sent_at:,.0f} to {until:,.0f} ms, {node} sent its servers "
+        check("exact-shares", got == weights, reason + f"{got} (expected: {weights}).", cycle)
     judge_distance("smooth", ops, chosen, weights, lambda gap: gap < 1, "a difference of less than 1")
     return ops
 

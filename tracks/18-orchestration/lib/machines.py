@@ -1,5 +1,6 @@
 # A controller on n1, the machines that it manages, and the `config` service that holds the desired state.
 from lib.evidence import group
+from lib.raft import latest_event
 from sim import actor, actor_reply, check, client, cluster, now, sleep, trace, uniform, view
 
 
@@ -35,13 +36,16 @@ class Fleet:
         counts = self.counts()
         for service in {**counts, **self.wanted}:
             found, wanted = counts.get(service, 0), self.wanted.get(service, 0)
-            reason = f"{event} at {since:,.0f} ms. After {ms:,} ms more, the number of {service} instances was {found}"
-            check(name, found == wanted, f"{reason} (expected: {wanted}).")
+            reason = f"{event} at {since:,.0f} ms. After {ms:,} ms more, at {now():,.0f} ms, "
+            reason += f"the number of {service} instances was {found}"
+            check(name, found == wanted, f"{reason} (expected: {wanted}).", latest_event())
 
 
 def limit_commands(name: str, kind: str, most: int, situation: str, since: float = 0) -> None:
     """Checks how many `start` or `stop` messages the controller has sent."""
     sent = [message for message in trace.messages(src="n1", type=kind) if message["sent_at"] >= since]
     reason = f"{situation} n1 sent `{kind}` {len(sent)} times from {since:,.0f} to {now():,.0f} ms (needed: {most})."
+    if len(sent) > most:
+        reason += f" It exceeded that number at {sent[most]['sent_at']:,.0f} ms."
     names = ", ".join(message["body"]["instance"] for message in sent[:8])
     check(name, len(sent) <= most, f"{reason} The instances include {names}.", witness=sent[most:most + 1])

@@ -3,6 +3,7 @@ from lib.evidence import happened
 from lib.faults import crash
 from lib.inputs import large
 from lib.jobs import JobClient, by_job
+from lib.raft import latest_event
 from lib.scheduler_history import play_script
 from sim import actor_send, check, fault, heal, net, now, random, scenario, sleep, trace, wait_for
 
@@ -21,9 +22,10 @@ async def crash_holder(worker, situation):
     since = now()
     await sleep(RERUN_MS)
     runs = by_job("run").get("video-1", [])
-    reason = f"{worker} crashed with video-1 at {since:,.0f} ms. The job didn't start again within {RERUN_MS} ms."
+    reason = f"{worker} crashed with video-1 at {since:,.0f} ms. "
+    reason += f"At {now():,.0f} ms, the job hadn't started again (expected: within {RERUN_MS} ms)."
     restarted = any(run["sent_at"] > since for run in runs)
-    check("rerun-in-time", restarted, f"{reason} {situation}", witness=[*runs, trace.stats()["events"] - 1])
+    check("rerun-in-time", restarted, f"{reason} {situation}", witness=[*runs, latest_event()])
 
 
 def check_outcomes(names):
@@ -82,7 +84,7 @@ async def poison():
     await sleep(3 * RERUN_MS)
     runs, failed = trace.messages(type="run"), trace.messages(type="failed")
     reason = f"The poison job started {len(runs)} times and was given up {len(failed)} times (expected: 3 and 1)."
-    check("poison-job-stopped", len(runs) == 3 and len(failed) == 1, reason, [*runs, trace.stats()["events"] - 1])
+    check("poison-job-stopped", len(runs) == 3 and len(failed) == 1, reason, [*runs, latest_event()])
     happened(messages=1)
 
 
@@ -109,8 +111,9 @@ async def rack_failure():
     fault.power_cut([run["dest"] for run in first])
     await sleep(RERUN_MS)
     again = len(trace.messages(type="run")) - len(first)
-    reason = f"{len(first)} workers crashed at 90 ms beside idle ones. Only {again} jobs started again within {RERUN_MS} ms."
-    check("rerun-in-time", again >= 8, f"{reason} One sweep must remove all expired leases.", witness=first)
+    reason = f"{len(first)} workers crashed at 90 ms beside idle ones. "
+    reason += f"At {now():,.0f} ms, only {again} jobs had started again (expected: all, within {RERUN_MS} ms)."
+    check("rerun-in-time", again >= 8, f"{reason} One sweep must remove all expired leases.", [latest_event(), *first])
     happened(kills=8)
 
 

@@ -3,6 +3,7 @@ from lib.evidence import happened
 from lib.faults import crash, cut_for, pause
 from lib.inputs import large
 from lib.job_store import JobStore
+from lib.raft import latest_event
 from lib.requests import describe, open_loop
 from sim import actor, actor_reply, check, client, fault, heal, net, now, random, scenario, sleep, start, trace
 from sim import wait_for
@@ -11,6 +12,7 @@ CHECKS = ["none-lost", "none-twice"]
 # The lease (300), the next request for it (120), and five round trips to take over.
 FAILOVER_MS = 520
 terms, starts, asked = {"w1": 0, "w2": 0}, [], {}
+start_events = {}
 
 
 def worker(msg):
@@ -25,6 +27,7 @@ def worker(msg):
         if sender != msg["src"]:
             how += f" ({sender} had called `started_on` there with term {term})"
         starts.append((body["job"], name, how))
+        start_events.setdefault(body["job"], []).append(latest_event())
 
 
 async def setup():
@@ -45,11 +48,12 @@ async def submit(store, count, every_ms=5):
 async def judge(store, ops, **least):
     await heal(FAILOVER_MS + 70 * len(ops))
     for op in ops:
-        job, witness = op.request["job"], [op, trace.stats()["events"] - 1]
+        job = op.request["job"]
         found = [text for name, _, text in starts if name == job]
         record = f"The store's record of it is {store.records[job]}." if job in store.records else "It was never saved."
-        reason = f"{describe(op)} succeeded, but {job} never started. {record}"
-        check("none-lost", bool(found) or not op.ok, reason, witness)
+        reason = f"{describe(op)} succeeded, but at {now():,.0f} ms, {job} still hadn't started. {record}"
+        check("none-lost", bool(found) or not op.ok, reason, [op, latest_event()])
+        witness = start_events.get(job)
         check("none-twice", len(found) <= 1, f"{job} was started {' and '.join(found)} (expected: once).", witness)
     happened(**least)
 

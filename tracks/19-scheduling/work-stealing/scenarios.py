@@ -23,6 +23,7 @@ def check_deque(name):
         body, start = message["body"], f"At {message['at']:,} ms, {name} had the jobs {jobs} (oldest first) and"
         if due is not None:
             reason = f"When `ask` returned at {due:,} ms, {name} had been given {jobs}, but it didn't start a job."
+            reason += f" Its next message was at {message['at']:,} ms."
             reason += " Keep the jobs that a client adds during `ask`, and return without a pause."
             check_stage("newest-first", message["at"] <= due + 1, reason, message)
         if message["incoming"]:
@@ -66,7 +67,7 @@ def check_pauses(name):
         elif kind == "steal" and not message["incoming"] and since is not None:
             ms, expected = message["at"] - since, min(5 * 2 ** min(empty - 1, 3), 40)
             reason = f"At {since:,} ms, {name} got empty response number {empty} since it ran out of jobs."
-            reason += f" It asked again after {ms} ms (expected: {expected})."
+            reason += f" It asked again at {message['at']:,} ms, after {ms} ms (expected: {expected})."
             check_stage("backs-off", abs(ms - expected) <= 1, reason, message)
 
 
@@ -91,12 +92,15 @@ async def tree():
     shares = ", ".join(f"{name} {len(trace.messages(src=name, type='scan'))}" for name in nodes)
     figure("time for the tree", round(ms), "ms", at_most=SPREAD_MS, optimum=318)
     figure("requests to steal", len(trace.messages(type="steal")))
-    reason = f"The scan lasted until {ms:,.0f} ms (allowed: {SPREAD_MS}). Jobs per node: {shares}."
+    reason = f"The scan lasted until {ms:,.0f} ms (allowed: {SPREAD_MS})."
+    last = scans[-1:] if len(scans) >= FOLDERS else []
+    if last:
+        reason += f" Its last job started at {last[0]['sent_at']:,.0f} ms."
     asked = ", ".join(f"{name} {len(trace.messages(dest=name, type='steal'))}" for name in nodes)
     for name in nodes:
         check_deque(name)
     check_once(range(1, FOLDERS + 1))
-    check("work-spreads", ms <= SPREAD_MS, f"{reason} Requests per victim: {asked}.")
+    check("work-spreads", ms <= SPREAD_MS, f"{reason} Jobs per node: {shares}. Requests per victim: {asked}.", last)
     happened(messages=1)
 
 

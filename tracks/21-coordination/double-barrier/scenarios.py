@@ -1,6 +1,7 @@
 """Four nodes compute in rounds. They report their states to `monitor`, which judges each change."""
 from lib.evidence import happened
 from lib.faults import pause
+from lib.raft import latest_event
 from lib.staged import check_stage
 from lib.znodes import lose_next, start_clients, text, wake_often
 from sim import actor, client, constant, fault, gather, heal, net, now, random, scenario, sleep, start, trace, uniform
@@ -59,7 +60,7 @@ class Group:
         waiting = ", ".join([f"{name} was still {self.states.get(name)}" for name in stuck])
         reason = f"{self.situation} At {now():,.0f} ms, {waiting}. The children of {self.barrier} were: "
         reason += f"{', '.join(children) or 'none'}. Expected: all nodes have left."
-        check_stage("barrier-opens", not stuck, reason.strip(), trace.messages(dest="monitor")[-1:])
+        check_stage("barrier-opens", not stuck, reason.strip(), [latest_event(), *trace.messages(dest="monitor")[-1:]])
 
     def crash(self, name):
         fault.kill(name)

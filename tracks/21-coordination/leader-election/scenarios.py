@@ -2,6 +2,7 @@
 from lib.evidence import exchanges, happened
 from lib.faults import cut_for, pause
 from lib.inputs import numbers
+from lib.raft import latest_event
 from lib.staged import check_stage
 from lib.znodes import Caller, expect, start_clients
 from sim import check, fault, heal, join, net, now, random, scenario, sleep, start, trace, uniform, wait_for
@@ -47,9 +48,11 @@ def judge_step_down():
             rivals = [m for m in sent if m["src"] != name and m["sent_at"] > last][:1]
             late = [m for m in sent if m["src"] == name and m["body"] == order["body"]][-1]
             reason = f"{name} sent an order at {at:,.0f} ms, {at - last:,.0f} ms after its last successful ping (limit: 667 ms)."
+            witness = [order]
             if rivals and late["sent_at"] > rivals[0]["sent_at"]:
                 reason += f" It still sent orders after {rivals[0]['src']} had taken over at {rivals[0]['sent_at']:,.0f} ms."
-            check("one-leader-at-a-time", False, reason, [order] + rivals)
+                witness += rivals
+            check("one-leader-at-a-time", False, reason, witness)
             return
     check("one-leader-at-a-time", True)
 
@@ -91,7 +94,7 @@ async def short_outage():
     sent = [m for m in orders(since, src="n1", dest="w1") if m["body"].get("epoch") == 0]
     reason = f"n1 sent only {len(sent)} orders of epoch 0 to w1 from {since:,.0f} to {now():,.0f} ms (expected: 6). "
     reason += "Its last successful ping was never more than 620 ms old."
-    check_stage("no-needless-change", len(sent) >= 5, reason, orders(0, src="n1")[-1:])
+    check_stage("no-needless-change", len(sent) >= 5, reason, [latest_event(), *orders(0, src="n1")[-1:]])
     fault.kill("w1")
     await expect_leader("n1", 0, "w1 had crashed.", ["w2"])
     happened(kills=1)

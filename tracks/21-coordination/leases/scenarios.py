@@ -3,6 +3,7 @@ from lib.etcd_cluster import Etcd, put, text
 from lib.evidence import happened
 from lib.faults import crash
 from lib.inputs import large
+from lib.raft import latest_event
 from lib.staged import check_stage
 from sim import clock, fault, heal, now, random, scenario, sleep, start, trace, uniform, view
 
@@ -31,7 +32,7 @@ async def expect_refused(etcd, request, context, name="expired-stays-expired"):
 
 def expect_keys(etcd, keys, context, revision=None):
     etcd.expect_same("same-on-all-servers", context)
-    shown, witness = view(etcd.leader) or {}, trace.messages(type="append")[-1:]
+    shown, witness = view(etcd.leader) or {}, [latest_event(), *trace.messages(type="append")[-1:]]
     found = sorted(shown.get("store", {}))
     reason = f"{context} At {now():,.0f} ms, {etcd.leader} had the keys {found}. Expected: {keys}."
     check_stage("renewed-key-stays", all([key in found for key in keys]), reason, witness)

@@ -2,6 +2,7 @@
 from lib.evidence import happened
 from lib.faults import crash, cut_for
 from lib.inputs import large
+from lib.raft import latest_event
 from lib.staged import check_stage
 from lib.znodes import lose_next, start_clients, wake_often
 from sim import actor, actor_reply, fault, gather, heal, join, net, now, random, scenario, sleep, start, trace, uniform
@@ -28,13 +29,14 @@ def expect_registered(name, context):
     owner = view("zk")["ephemerals"].get(path)
     found = f"belonged to session {owner}" if owner else "wasn't ephemeral" if path in view("zk")["znodes"] else "didn't exist"
     reason = f"{context} At {now():,.0f} ms, {path} {found}. Expected: an ephemeral znode of {name}'s session {session}."
-    check_stage("stays-registered", owner is not None and owner == session, reason, trace.messages(src=name, type="create")[-1:])
+    witness = [latest_event(), *trace.messages(src=name, type="create")[-1:]]
+    check_stage("stays-registered", owner is not None and owner == session, reason, witness)
 
 
 def expect_instances(names, context):
     used = (view("gateway") or {}).get("instances") or []
     reason = f"{context} At {now():,.0f} ms, the gateway used {', '.join(used) or 'no instance'}. Expected: {', '.join(names)}."
-    witness = trace.messages(dest="gateway", type="get_children_ok")[-1:]
+    witness = [latest_event(), *trace.messages(dest="gateway", type="get_children_ok")[-1:]]
     check_stage("live-instances-used", all([name in used for name in names]), reason, witness)
     check_stage("dead-instances-dropped", all([name in names for name in used]), reason, witness)
 
@@ -50,7 +52,9 @@ async def quick_restart():
     expect_registered("n1", "n1 had restarted while its old znode still existed. Then the old session had expired.")
     sent = [m for m in trace.messages(src="n1", dest="zk") if 200 < m["sent_at"] - since < 700 and m["body"]["type"] != "ping"]
     reason = f"n1 sent {len(sent)} requests besides pings from {since + 200:,.0f} to {since + 700:,.0f} ms, while its old znode "
-    check_stage("no-polling", not sent, reason + "existed. Expected: none, because it waits for an event.", sent[:3])
+    if sent:
+        reason += f"existed, the first at {sent[0]['sent_at']:,.0f} ms. Expected: none, because it waits for an event."
+    check_stage("no-polling", not sent, reason, sent[:1])
     happened(kills=1)
 
 

@@ -39,7 +39,7 @@ class Ensemble:
             history = values(sent[0]["body"].get("history")) if sent else []
             reason = f"{context} {name} established epoch {op.body.get('epoch')} at {op.done_at:,.0f} ms with the history "
             reason += f"{history}. Expected: a history that begins with the committed entries {known}."
-            check_stage("committed-survives", history[: len(known)] == known, reason.strip(), sent or op)
+            check_stage("committed-survives", history[: len(known)] == known, reason.strip(), [op, *sent])
             self.histories[name], self.committed = history, max([history, self.committed], key=len)
         return op
 

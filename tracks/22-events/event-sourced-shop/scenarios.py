@@ -4,6 +4,7 @@ from lib.event_streams import conflicts_in, write_first
 from lib.evidence import happened
 from lib.faults import crash, crash_when, cut_for
 from lib.inputs import large, names
+from lib.raft import latest_event
 from lib.requests import describe, text
 from sim import actor, actor_reply, check, client, fault, gather, heal, net, now, random, scenario, sleep, start, trace
 from sim import uniform, wait_for
@@ -72,7 +73,7 @@ def audit_order(op, log, faults):
     if not events:
         check("orders-settled", id not in charged, f"The card was charged for {id}, which isn't in the log. {say}.", op)
         return
-    witness = op if types == right else [append_of(each) for each in events]
+    witness = op if types == right else [latest_event()] + [append_of(each) for each in events]
     reason = f"At {now():,.0f} ms, the order {id} has the events {', '.join(types)}. Expected: {', '.join(right)}."
     check("one-order-one-outcome", len(types) <= 2 and types.count("Ordered") == 1, reason, witness)
     cause = gave_up(op.request["item"]) if types == ["Ordered"] else ""
@@ -141,7 +142,9 @@ async def races():
     await sleep(300)
     late = [each for each in trace.messages(dest="payment") if each["sent_at"] >= since]
     reason = f"All orders were settled, but after its restart at {since:,.0f} ms, n1 sent {len(late)} charges."
-    check("replay-is-quiet", not late, reason, late[:3])
+    if late:
+        reason += f" It sent the first at {late[0]['sent_at']:,.0f} ms."
+    check("replay-is-quiet", not late, reason, late[:1])
     happened(kills=1)
 
 

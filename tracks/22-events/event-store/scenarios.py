@@ -63,17 +63,18 @@ async def audit(caller, context=""):
         copies.setdefault(f"{stream} {each.get('id')}", []).append(each)
         reason = f"The event {each.get('id')} of {stream} has the revision and position {numbers}. Expected: {right}."
         check("one-winner", numbers == right, f"{context} {reason}".strip(), witness=read)
+    in_log = f"in the log at {read.sent_at:,.0f} ms"
     for op in ops:
         found = [copies.get(f"{op.request['stream']} {each['id']}", []) for each in op.request["events"]]
         stored, expected = [each[0] for each in found if each], op.request["expected"]
         say, witness = f"{context} {told(op)}".strip(), [op, read]
-        check("retry-adds-nothing", len(found[0]) <= 1, f"{say} is in the log {len(found[0])} times.", witness)
-        reason = f"{say} is only partly in the log: {len(stored)} of {len(found)} events."
+        check("retry-adds-nothing", len(found[0]) <= 1, f"{say} appears {len(found[0])} times {in_log}.", witness)
+        reason = f"{say} is only partly {in_log}: {len(stored)} of {len(found)} events."
         check("whole-batches", len(stored) in (0, len(found)), reason, witness)
-        check("acked-events-survive", not op.ok or len(stored) > 0, f"{say} was acknowledged, but isn't in the log.", witness)
+        check("acked-events-survive", not op.ok or len(stored) > 0, f"{say} was acknowledged, but isn't {in_log}.", witness)
         if op.ok and stored:
             first, last = stored[0].get("revision"), stored[-1]
-            reason = f"{say} was stored as revision {first}. Expected: error 22 (WrongExpectedVersion)."
+            reason = f"{say} has revision {first} {in_log}. Expected: error 22 (WrongExpectedVersion)."
             check("one-winner", expected < NO_STREAM or first == expected + 1, reason, witness)
             expect("right-response", op, context, revision=last.get("revision"), position=last.get("position"))
 

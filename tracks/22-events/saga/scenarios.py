@@ -3,6 +3,7 @@ from lib.event_streams import append_of, event, gave_up, read_log, start_store, 
 from lib.evidence import group, happened
 from lib.faults import crash, crash_when, pause
 from lib.outages import outage
+from lib.raft import latest_event
 from sim import actor, actor_reply, check, heal, net, now, random, scenario, sleep, start, trace, uniform, wait_for
 
 CHECKS = ["all-or-nothing", "one-outcome", "orders-finish", "reverse-order"]
@@ -64,7 +65,7 @@ async def audit(caller):
         say = f"At {now():,.0f} ms, {name} has the events {', '.join(types)}"
         valid = any([types == history[:len(types)] for history in HISTORIES])
         whole = active == {"Completed": SERVICES, "Cancelled": []}.get(types[-1], active)
-        witness = None if whole and types in HISTORIES else [append_of(each) for each in events]
+        witness = None if whole and types in HISTORIES else [latest_event()] + [append_of(each) for each in events]
         check("one-outcome", valid, f"{say}. Expected: Placed, Completed or Placed, Cancelling, Cancelled.", witness)
         reason = f"{say}, but is in effect at: {', '.join(active) or 'no service'}."
         if active and types[-1] == "Cancelled":
@@ -112,7 +113,9 @@ async def services_fail():
     await sleep(300)
     late = [each for each in trace.messages(src="n1") if each["sent_at"] >= since and each["dest"] in SERVICES]
     reason = f"All orders had ended, but after its restart at {since:,.0f} ms, n1 called the services {len(late)} times."
-    check("replay-is-quiet", not late, reason, late[:3])
+    if late:
+        reason += f" The first call was at {late[0]['sent_at']:,.0f} ms."
+    check("replay-is-quiet", not late, reason, late[:1])
     happened(kills=1)
 
 

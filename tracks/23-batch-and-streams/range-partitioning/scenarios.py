@@ -34,6 +34,7 @@ class Job:
             reason = f"{said} {worker} sent {sent} of its {len(records)} records to n1 (expected: at most {most})."
             check_stage("small-sample", sent <= most, reason, message)
             pool += message["body"]["records"] or []
+        said = f"{context} In the sort from {op.sent_at:,.0f} to {op.done_at:,.0f} ms,"
         reads = await ask_all(self.caller, self.workers, {"type": "read"}, timeout=50)
         parts, points = [read.body["records"] if read.ok else [] for read in reads], op.body["points"]
         found, expected = [record for part in parts for record in part], sorted([r for part in inputs for r in part])

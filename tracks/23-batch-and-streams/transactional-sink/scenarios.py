@@ -4,6 +4,7 @@ import json
 from lib.evidence import happened
 from lib.inputs import numbers
 from lib.outages import outage
+from lib.raft import latest_event
 from lib.requests import ask_all
 from lib.staged import check_stage
 from sim import actor, actor_reply, actor_send, client, cluster, disks, fault, heal, net, now, random, scenario
@@ -101,7 +102,7 @@ class Job:
         for node in NODES:
             found, expected = self.visible[node], self.before(node, self.complete)
             reason = f"{context} At {now():,.0f} ms, {node}'s visible rows were {found} (expected: {expected})."
-            check_stage("each-row-once", found == expected, reason, trace.messages(src=node)[-2:])
+            check_stage("each-row-once", found == expected, reason, [latest_event(), *trace.messages(src=node)[-2:]])
 
 
 @scenario("Notifications arrive on time, late, or never", checks=CHECKS)

@@ -4,6 +4,7 @@ import json
 from lib.evidence import happened
 from lib.faults import crash, cut_for
 from lib.inputs import names
+from lib.raft import latest_event
 from lib.staged import check_stage
 from sim import client, cluster, constant, gather, heal, net, now, random, scenario, service, sleep, start, trace, uniform
 from sim import view, wait_for
@@ -54,7 +55,7 @@ class Index:
     async def expect_mapping(self, name, expected, context):
         found = await self.mapping()
         reason = f"{context} At {now():,.0f} ms, the mapping in lin-kv was {shown(found)}. Expected: {shown(expected)}."
-        check_stage(name, found == expected, reason, trace.messages(type="cas")[-1:])
+        check_stage(name, found == expected, reason, [latest_event(), *trace.messages(type="cas")[-1:]])
 
 
 @scenario("Two nodes get different values for a new field", checks=["one-type-per-field", "all-or-nothing"], seeds=1)

@@ -45,9 +45,9 @@ def judge_markers(node, id, first, nodes, markers):
     at = first["delivered"][0]["at"]
     for peer in [peer for peer in nodes if peer != node]:
         sent = [marker for marker in markers if (marker["src"], marker["dest"]) == (node, peer)]
-        times = [round(marker["sent_at"]) for marker in sent]
+        times = " and ".join([f"at {marker['sent_at']:,.0f} ms" for marker in sent])
         reason = f"{node} first heard of snapshot {id} at {at:,.0f} ms, from {first['src']}. It sent {peer} "
-        reason += f"{f'markers at the times {times}' if sent else 'no marker'} (expected: one marker, at once)."
+        reason += f"{f'a marker {times}' if sent else 'no marker'} (expected: one marker, at once)."
         check_stage("one-marker", len(sent) == 1 and sent[0]["cause"] == first["delivered"][0]["event"], reason, [first] + sent)
 
 
@@ -58,11 +58,14 @@ def judge_report(node, id, part, reports, markers, total):
     own = [report for report in reports if report["src"] == node]
     for report in own[:1]:
         body, amounts = report["body"], [message["body"]["amount"] for message in in_flight]
-        reason = f"For snapshot {id}, {node} reported the balance {body['balance']} and {body['in_flight']} in flight. "
+        reason = f"For snapshot {id}, {node} reported the balance {body['balance']} and {body['in_flight']} in flight "
+        reason += f"at {report['sent_at']:,.0f} ms. "
         reason += f"Expected: {balance}, its balance at {first['delivered'][0]['at']:,.0f} ms, and {amounts}, the transfers that "
         reason += f"arrived after that and ahead of their channel's marker. {total}"
         right = isinstance(body["in_flight"], list) and sorted(body["in_flight"], key=str) == sorted(amounts, key=str)
-        check_stage("money-adds-up", right and body["balance"] == balance, reason, in_flight + [report])
+        # Transfers can arrive after a report that came too early, and the picture should show the report.
+        earlier = [event for message in in_flight for event in message["events"] if event < report["event"]]
+        check_stage("money-adds-up", right and body["balance"] == balance, reason, earlier + [report])
     times = [round(report["sent_at"]) for report in own]
     reason = f"{node} got its last marker of snapshot {id} at {last:,.0f} ms, and "
     reason += f"{f'reported at the times {times}' if own else 'never reported'} (expected: one report, at that time)."

@@ -22,7 +22,8 @@ def check_order(op, order, events):
     for event in [events[number] for number in order]:
         for cause in event.causes():
             if (cause.node, cause.stamp) not in placed:
-                reason = f"{op.node} sorted {event.name()} (timestamp {event.stamp}) before its cause, "
+                reason = f"At {op.sent_at:,.0f} ms, {op.node} sorted {event.name()} "
+                reason += f"(timestamp {event.stamp}) before its cause, "
                 check("total-order", False, reason + f"{cause.name()} (timestamp {cause.stamp}).", witness=op)
                 return
         placed.add((event.node, event.stamp))
@@ -45,7 +46,8 @@ async def judge(talk, nodes):
         if order is not None and order != first:
             mine, theirs = next((events[a], events[b]) for a, b in zip(first, order) if a != b)
             reason = f"{nodes[0]} sorted {mine.name()} (timestamp {mine.stamp}) before {theirs.name()} (timestamp "
-            reason += f"{theirs.stamp}), but {node} sorted them the other way. Expected: the same order."
+            reason += f"{theirs.stamp}), but {node} sorted them the other way at {op.sent_at:,.0f} ms. "
+            reason += "Expected: the same order."
             check("total-order", False, reason, witness=[first_op, op])
 
 

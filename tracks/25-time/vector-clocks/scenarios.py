@@ -47,7 +47,7 @@ async def judge_pairs(talk, cases):
     check_stage("finds-order", len(results) == len(cases), reason, op)
     for (a, b, expected, pair), result in zip(cases, results):
         if result != expected:
-            reason = f"compare({a}, {b}) returned {result!r} (expected: {expected!r}). "
+            reason = f"At {op.sent_at:,.0f} ms, compare({a}, {b}) returned {result!r} (expected: {expected!r}). "
             reason += f"These are {pair[0].name()} and {pair[1].name()}." if pair else "A missing entry counts as 0."
             name = "finds-concurrent" if expected == "concurrent" else "finds-order"
             check_stage(name, False, reason, [event.message() for event in pair] + [op])

@@ -2,6 +2,7 @@
 from lib.chord_rings import at, configure, position, start_nodes
 from lib.evidence import Exchange, happened
 from lib.overlap import at_once
+from lib.raft import latest_event
 from lib.requests import describe, text
 from sim import actor, actor_reply, actor_send, check, fault, heal, now, random, scenario, sleep, trace, view
 
@@ -48,9 +49,9 @@ def judge_requests(context, calls, learned, target):
     for index, call in enumerate(calls):
         asked = f"{context} asked {call.node} at {call.sent_at:,.0f} ms"
         again = call.node in [earlier.node for earlier in calls[:index]]
-        check(FEW, not again, f"{asked} for a second time (expected: once).", witness=call.events)
+        check(FEW, not again, f"{asked} for a second time (expected: once).", witness=call.events[0])
         best = closest(learned(call.sent_at) | {call.node}, target)
-        check(FEW, call.node in best, f"{asked}, although it knew the closer nodes {best} (expected: one of these).", witness=call.events)
+        check(FEW, call.node in best, f"{asked}, although it knew the closer nodes {best} (expected: one of these).", call.events[0])
         waiting = [earlier for earlier in calls[:index] if (earlier.done_at or earlier.sent_at + 199) > call.sent_at]
         check(THREE, len(waiting) < ALPHA, f"{asked}, with {len(waiting)} requests under way (expected: at most 3 at once).", witness=call.events)
 
@@ -131,7 +132,7 @@ async def visitors():
         ok = expected(bucket) if callable(expected) else bucket == expected
         wanted = "four different live contacts, with all the old live ones" if callable(expected) else expected
         reason = f"{situation}. At {now():,.0f} ms, n1's bucket {index} is {bucket} (expected: {wanted})."
-        check(OLD, ok, reason, witness=trace.messages(dest="n1", type="find_node")[-1])
+        check(OLD, ok, reason, witness=[latest_event(), trace.messages(dest="n1", type="find_node")[-1]])
 
     def refilled(*kept):
         return lambda bucket: len(bucket) == len(set(bucket)) == K and set(kept) <= set(bucket) and not dead & set(bucket)

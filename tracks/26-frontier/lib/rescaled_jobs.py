@@ -1,6 +1,7 @@
 # The sources of a stream job that is rescaled, and a reference model of where each key group must be.
 from math import inf
 
+from lib.raft import latest_event
 from lib.requests import ask_all, text
 from lib.staged import check_stage, failed
 from sim import actor, actor_send, client, cluster, fault, heal, net, now, sleep, trace, uniform
@@ -163,14 +164,15 @@ class Job:
                 reason += f"but hadn't sent group {group} to {new}."
                 if not any(key in self.counts for key in KEYS[group]):
                     reason += " The group has no counts yet, but its new owner can't know that."
-                check_stage("hand-over", False, reason, trace.messages(dest=old)[-3:])
+                check_stage("hand-over", False, reason, [latest_event(), *trace.messages(dest=old)[-3:]])
             return plan
         return len(self.plans)
 
     def report_overdue(self, context: str, event: dict) -> None:
         """An event that had to wait and still isn't counted is lost. Any other was held back without need."""
         node = self.owner(event["group"], event["plan"])
-        witness = [sent for sent in trace.messages(dest=node, type="event") if sent["body"]["id"] == event["id"]]
+        witness: list = [latest_event()]
+        witness += [sent for sent in trace.messages(dest=node, type="event") if sent["body"]["id"] == event["id"]]
         said = f"{context} At {now():,.0f} ms, {node} hadn't counted {event['name']}"
         if event["status"] == "waiting":
             reason = f"{said}. The event came before its group's state, which has arrived since."

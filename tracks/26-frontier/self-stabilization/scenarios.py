@@ -1,5 +1,6 @@
 """The scenario overwrites the variables of nodes, and waits for the right tree."""
 from lib.evidence import happened
+from lib.raft import latest_event
 from sim import check, client, cluster, fault, heal, net, now, random, scenario, sleep, trace, uniform, view
 
 CONVERGES, CLOSURE, RULES = "convergence", "closure", "follows-rules"
@@ -35,7 +36,8 @@ def right_tree(links):
 def expect(check_name, name, expected, situation):
     state = (view(name) or {}).get("state")
     reason = f"{situation}. At {now():,.0f} ms, {name}'s root, distance and parent are {state} (expected: {expected})."
-    check(check_name, state == expected, reason, witness=None if state == expected else trace.messages(src=name)[-1:])
+    witness = None if state == expected else [latest_event(), *trace.messages(src=name)[-1:]]
+    check(check_name, state == expected, reason, witness)
 
 
 def expect_tree(links, situation, check_name=CONVERGES, down=()):

@@ -23,6 +23,7 @@ def expected_error(service, request, requests):
 
 def check_span(where, message, error, took):
     span = message["body"]
+    where += f" was sent at {message['sent_at']:,.0f} ms. It"
     found, expected = (span.get("status"), span.get("error_type")), ("ERROR" if error else "UNSET", error)
     reason = f"{where} has the status {found[0]!r} and the error_type {found[1]!r}."
     check("right-status", found == expected, f"{reason} Expected: {expected[0]!r} and {error!r}.", witness=message)
@@ -47,7 +48,8 @@ def check_service(service, requests, spans):
             expected = {"type": request["type"] + "_ok"}
             if error:
                 expected = {"type": "error", "code": int(EXCEPTION_CODES.get(error, error))}
-            reason = f"For {where}, the service sent {text(body)}. Expected: {text(expected)}."
+            when = f" at {response['sent_at']:,.0f} ms" if response else ""
+            reason = f"For {where}, the service sent {text(body)}{when}. Expected: {text(expected)}."
             if not check("same-responses", text(body) == text(expected), reason, witness=response or message):
                 return False
             took = response["sent_at"] - began

@@ -5,6 +5,7 @@ from lib.evidence import happened
 from lib.faults import crash
 from lib.inputs import large, names
 from lib.overlap import at_once
+from lib.raft import latest_event
 from lib.security import ask, expect, expect_error, from_hex, secret
 from sim import check, cluster, crypto, fault, figure, gather, heal, now, random, scenario, sleep
 
@@ -83,7 +84,7 @@ async def stolen_disks():
             example += f". {len(same_salt)} accounts have the same salt, so each guess counts for all of them"
             example += ". Draw each salt from crypto.random_bytes"
         reason = f"Mallory stole the disks at {now():,.0f} ms and found {len(found)} of {len(records)} passwords in {spent_ms:,} ms"
-        check("few-passwords-found", False, f"{reason} (expected: at most 1). For example, {example}.", witness=found[0])
+        check("few-passwords-found", False, f"{reason} (expected: at most 1). For example, {example}.", witness=[latest_event(), found[0]])
     check("few-passwords-found", True)
     for op, record in unfit:
         expected = "a salt of at least 16 bytes and crypto.pbkdf2(password, those bytes, COST_MS), both as hex"
