@@ -40,7 +40,7 @@ async function home({ page, open }) {
 async function failedTask({ page, open }) {
   await openTask(page, open, "03-gossip/flood");
   await run(page);
-  await says(page, "caption", "fails");
+  await says(page, "caption", "failed check");
   await save(page, "task-failed");
 }
 
@@ -102,6 +102,11 @@ async function raftResults({ page, open }) {
   }
 }
 
+async function presenter({ page, open }) {
+  await openSession({ page, open }, `${RAFT}?step=3&view=present`);
+  await save(page, "presenter");
+}
+
 async function movingPicture({ page, open }) {
   await openWithStoppedClock({ page, open }, "#/");
   await page.getByLabel("Speed").selectOption("50");
@@ -131,7 +136,7 @@ function encodeGif(frames, file) {
 
 mkdirSync(folder, { recursive: true });
 const [browser, site] = [await launch(), await serve(dist)];
-const pictures = [home, failedTask, taskMoments, momentSheets, raftElection, raftResults, movingPicture];
+const pictures = [home, failedTask, taskMoments, momentSheets, raftElection, raftResults, presenter, movingPicture];
 for (const take of pictures.filter(({ name }) => name.includes(process.argv[2] ?? ""))) {
   const page = await browser.newPage(LAPTOP);
   await take({ page, open: (route) => page.goto(site.url + route) });
