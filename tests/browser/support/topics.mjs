@@ -53,6 +53,7 @@ export const SOURCES = {
   "site/theory": "pages/linearizable/ strings/linearizable styles/pages/history",
   "site/tracks": "pages/track styles/pages/track",
   "site/translation": "browser/translation",
+  "site/tutorials": "netsplit/src/new netsplit/src/init/",
   "site/zoom": "styles/base/base",
   "task/attention": "/attention browser/focus header/hunts",
   "task/cases": "lesson/case course/cases",
