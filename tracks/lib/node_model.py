@@ -3,7 +3,7 @@
 from typing import Any, Callable
 
 from lib.byzantine import Adversary
-from lib.raft import latest_event
+from lib.moments import latest_event
 from lib.requests import text
 from sim import activity, actor, check, client, constant, disks, fault, hunt, net, now, random, sleep, wait_for
 

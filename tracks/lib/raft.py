@@ -1,4 +1,5 @@
 # A Raft cluster for scenarios, which can choose its leaders and the order of its messages.
+from lib.moments import latest_event
 from sim import activity, check, client, cluster, constant, disks, fault, net, now, random, sleep, trace, view, wait_for
 
 LINK_MS, HEARTBEAT_MS = 5, 50
@@ -11,11 +12,6 @@ ELECTION_MS = 3000
 def state(name: str) -> dict:
     """The view of a node. It is empty while the node is down."""
     return view(name) or {}
-
-
-def latest_event() -> int:
-    """A witness for "now". The page plays a failed run only up to its last witness."""
-    return trace.stats()["events"] - 1
 
 
 def delay(source: str, dest: str, ms: int = LINK_MS) -> None:

@@ -30,9 +30,14 @@ fn each_chapter_of_the_short_path_takes_about_an_hour_and_names_its_result() {
 }
 
 #[test]
-fn the_starters_of_the_short_path_fit_the_72_columns_of_the_editor() {
-    for task in tasks().filter(|task| COURSE.paths[0].tasks.contains(&task.id)) {
-        assert_eq!(task.starter.lines().find(|line| line.chars().count() > 72), None, "{}", task.id);
+fn the_starters_of_lessons_fit_the_editor_of_a_laptop() {
+    for task in tasks() {
+        let columns = match (COURSE.paths[0].tasks.contains(&task.id), &task.case) {
+            (true, _) => 72,
+            (false, None) => 76,
+            (false, Some(_)) => continue,
+        };
+        assert_eq!(task.starter.lines().find(|line| line.chars().count() > columns), None, "{}", task.id);
     }
 }
 

@@ -275,3 +275,16 @@ fn the_results_of_a_visit_return_only_to_their_program() {
         assert_eq!(state.has_results(), has_results);
     }
 }
+
+#[test]
+fn a_run_that_ends_does_not_offer_the_failure_that_is_being_explained() {
+    let mut state = state();
+    run_until_first_report(&mut state);
+    let report = state.runs.scenarios[0].report.clone().unwrap();
+    state.apply(TaskAction::Explain(report, "check".to_owned()));
+    // The story shows its shorter run in place of the judged one.
+    state.run_view.judged = None;
+    state.apply(TaskAction::WorkerResponse(0, Box::new(Response::Judged { passed: false })));
+    state.apply(TaskAction::RunUpdate(JobUpdate::Finished(JobOutcome::Completed)));
+    assert_eq!((state.offer, state.run_view.tab), (None, RunViewTab::Story));
+}

@@ -3,7 +3,7 @@ from lib.evidence import exchanges, happened
 from lib.faults import crash, cut_for
 from lib.identifiers import IdClient
 from lib.inputs import large
-from lib.raft import latest_event
+from lib.moments import latest_event
 from lib.requests import describe, text
 from lib.staged import check_stage
 from sim import cluster, constant, figure, heal, join, net, now, random, scenario, service, sleep, trace, uniform

@@ -1,6 +1,6 @@
 """Servers of a web shop keep a list of which servers are up. They ping each other, and spread what they find out."""
 from lib.evidence import happened
-from lib.raft import latest_event
+from lib.moments import latest_event
 from sim import check, client, cluster, disks, fault, heal, now, random, scenario, sleep, trace, uniform, view
 
 PERIOD_MS = 500

@@ -1,7 +1,7 @@
 """Clients cancel searches that run on a tree of four nodes."""
 from lib.evidence import happened
 from lib.inputs import large, numbers
-from lib.raft import latest_event
+from lib.moments import latest_event
 from lib.requests import open_loop, text
 from lib.staged import check_stage
 from sim import client, cluster, constant, figure, now, random, scenario, sleep, start, trace, uniform, view

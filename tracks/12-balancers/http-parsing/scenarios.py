@@ -1,7 +1,7 @@
 """Clients write HTTP over connections. The servers `api` and `web` record the requests that reach them."""
 from lib.connections import WHOLE_SEGMENTS, try_connect, write_all
 from lib.inputs import large, names
-from lib.raft import latest_event
+from lib.moments import latest_event
 from sim import (
     activity, actor, actor_reply, check, client, cluster, constant, fault, heal, net, now, random, scenario, trace,
 )

@@ -1,6 +1,6 @@
 # A controller on n1, the machines that it manages, and the `config` service that holds the desired state.
 from lib.evidence import group
-from lib.raft import latest_event
+from lib.moments import latest_event
 from sim import actor, actor_reply, check, client, cluster, now, sleep, trace, uniform, view
 
 

@@ -3,7 +3,7 @@ from lib.evidence import happened
 from lib.faults import crash
 from lib.inputs import large
 from lib.jobs import JobClient, by_job
-from lib.raft import latest_event
+from lib.moments import latest_event
 from lib.scheduler_history import play_script
 from sim import actor_send, check, fault, heal, net, now, random, scenario, sleep, trace, wait_for
 

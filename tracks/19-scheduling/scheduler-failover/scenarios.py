@@ -3,7 +3,7 @@ from lib.evidence import happened
 from lib.faults import crash, cut_for, pause
 from lib.inputs import large
 from lib.job_store import JobStore
-from lib.raft import latest_event
+from lib.moments import latest_event
 from lib.requests import describe, open_loop
 from sim import actor, actor_reply, check, client, fault, heal, net, now, random, scenario, sleep, start, trace
 from sim import wait_for

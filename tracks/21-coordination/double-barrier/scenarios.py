@@ -1,7 +1,7 @@
 """Four nodes compute in rounds. They report their states to `monitor`, which judges each change."""
 from lib.evidence import happened
 from lib.faults import pause
-from lib.raft import latest_event
+from lib.moments import latest_event
 from lib.staged import check_stage
 from lib.znodes import lose_next, start_clients, text, wake_often
 from sim import actor, client, constant, fault, gather, heal, net, now, random, scenario, sleep, start, trace, uniform

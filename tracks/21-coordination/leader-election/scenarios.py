@@ -2,7 +2,7 @@
 from lib.evidence import exchanges, happened
 from lib.faults import cut_for, pause
 from lib.inputs import numbers
-from lib.raft import latest_event
+from lib.moments import latest_event
 from lib.staged import check_stage
 from lib.znodes import Caller, expect, start_clients
 from sim import check, fault, heal, join, net, now, random, scenario, sleep, start, trace, uniform, wait_for

@@ -3,7 +3,7 @@ from lib.etcd_cluster import Etcd, put, text
 from lib.evidence import happened
 from lib.faults import crash
 from lib.inputs import large
-from lib.raft import latest_event
+from lib.moments import latest_event
 from lib.staged import check_stage
 from sim import clock, fault, heal, now, random, scenario, sleep, start, trace, uniform, view
 

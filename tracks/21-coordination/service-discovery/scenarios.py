@@ -2,7 +2,7 @@
 from lib.evidence import happened
 from lib.faults import crash, cut_for
 from lib.inputs import large
-from lib.raft import latest_event
+from lib.moments import latest_event
 from lib.staged import check_stage
 from lib.znodes import lose_next, start_clients, wake_often
 from sim import actor, actor_reply, fault, gather, heal, join, net, now, random, scenario, sleep, start, trace, uniform

@@ -4,7 +4,7 @@ from lib.event_streams import conflicts_in, write_first
 from lib.evidence import happened
 from lib.faults import crash, crash_when, cut_for
 from lib.inputs import large, names
-from lib.raft import latest_event
+from lib.moments import latest_event
 from lib.requests import describe, text
 from sim import actor, actor_reply, check, client, fault, gather, heal, net, now, random, scenario, sleep, start, trace
 from sim import uniform, wait_for

@@ -2,8 +2,8 @@
 from lib.event_streams import append_of, event, gave_up, read_log, start_store, write, write_first
 from lib.evidence import group, happened
 from lib.faults import crash, crash_when, pause
+from lib.moments import latest_event
 from lib.outages import outage
-from lib.raft import latest_event
 from sim import actor, actor_reply, check, heal, net, now, random, scenario, sleep, start, trace, uniform, wait_for
 
 CHECKS = ["all-or-nothing", "one-outcome", "orders-finish", "reverse-order"]

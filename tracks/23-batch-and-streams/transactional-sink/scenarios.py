@@ -3,8 +3,8 @@ import json
 
 from lib.evidence import happened
 from lib.inputs import numbers
+from lib.moments import latest_event
 from lib.outages import outage
-from lib.raft import latest_event
 from lib.requests import ask_all
 from lib.staged import check_stage
 from sim import actor, actor_reply, actor_send, client, cluster, disks, fault, heal, net, now, random, scenario

@@ -4,7 +4,7 @@ import json
 from lib.evidence import happened
 from lib.faults import crash, cut_for
 from lib.inputs import names
-from lib.raft import latest_event
+from lib.moments import latest_event
 from lib.staged import check_stage
 from sim import client, cluster, constant, gather, heal, net, now, random, scenario, service, sleep, start, trace, uniform
 from sim import view, wait_for

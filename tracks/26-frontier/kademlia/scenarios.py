@@ -1,8 +1,8 @@
 """Lookups among 24 nodes, some of them dead, and visitors that compete for the places in one bucket."""
 from lib.chord_rings import at, configure, position, start_nodes
 from lib.evidence import Exchange, happened
+from lib.moments import latest_event
 from lib.overlap import at_once
-from lib.raft import latest_event
 from lib.requests import describe, text
 from sim import actor, actor_reply, actor_send, check, fault, heal, now, random, scenario, sleep, trace, view
 

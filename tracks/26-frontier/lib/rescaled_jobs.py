@@ -1,7 +1,7 @@
 # The sources of a stream job that is rescaled, and a reference model of where each key group must be.
 from math import inf
 
-from lib.raft import latest_event
+from lib.moments import latest_event
 from lib.requests import ask_all, text
 from lib.staged import check_stage, failed
 from sim import actor, actor_send, client, cluster, fault, heal, net, now, sleep, trace, uniform

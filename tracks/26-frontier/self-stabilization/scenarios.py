@@ -1,6 +1,6 @@
 """The scenario overwrites the variables of nodes, and waits for the right tree."""
 from lib.evidence import happened
-from lib.raft import latest_event
+from lib.moments import latest_event
 from sim import check, client, cluster, fault, heal, net, now, random, scenario, sleep, trace, uniform, view
 
 CONVERGES, CLOSURE, RULES = "convergence", "closure", "follows-rules"

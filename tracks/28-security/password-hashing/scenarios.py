@@ -4,8 +4,8 @@ import json
 from lib.evidence import happened
 from lib.faults import crash
 from lib.inputs import large, names
+from lib.moments import latest_event
 from lib.overlap import at_once
-from lib.raft import latest_event
 from lib.security import ask, expect, expect_error, from_hex, secret
 from sim import check, cluster, crypto, fault, figure, gather, heal, now, random, scenario, sleep
 
