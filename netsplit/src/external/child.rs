@@ -49,12 +49,12 @@ impl ChildCommand {
         Self { scratch: Some(Arc::new(scratch)), ..self }
     }
 
-    /// A node finds its files again whenever it starts with the same `disk`.
-    pub(super) fn on_disk(&self, disk: &str) -> Self {
+    /// Returns the command that keeps its files in a folder of this name, and that folder. Only `sim` has one.
+    pub(super) fn on_disk(&self, name: &str) -> Option<(Self, PathBuf)> {
+        let folder = self.scratch.as_ref()?.path().join(name);
         let mut command = self.clone();
-        let folder = self.scratch.as_ref().map(|scratch| scratch.path().join(disk));
-        command.arguments.extend(folder.map(|folder| format!("--data={}", folder.display())));
-        command
+        command.arguments.push(format!("--data={}", folder.display()));
+        Some((command, folder))
     }
 }
 

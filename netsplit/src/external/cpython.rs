@@ -9,7 +9,7 @@ use std::path::Path;
 const PYTHON: &str = if cfg!(windows) { "python" } else { "python3" };
 
 const REAL_DISKS: &str = "On CPython, files and clocks are real. So the faults and budgets of disks and clocks aren't tested, \
-    and a scenario that waits for one can fail a right program.";
+    and a scenario that measures a disk can fail a right program.";
 
 /// Returns the command that starts one node of a run in real time. `read` is called for a Python file only, and `lead` is
 /// what the user types before the path.

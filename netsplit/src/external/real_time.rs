@@ -32,6 +32,9 @@ struct ChildCluster {
     /// Gets the nodes that have new output.
     has_output: Sender<ProcessId>,
     children: Mutex<BTreeMap<ProcessId, RunningChild>>,
+    /// A restart takes no time in a scenario, but CPython needs a tenth of a second or more. So the next process of each
+    /// node already waits for its `init`. The number counts how often the node's disk had been erased by then.
+    spares: Mutex<BTreeMap<ProcessId, (ChildProcess, u32)>>,
 }
 
 struct RunningChild {
@@ -43,6 +46,24 @@ struct RunningChild {
 impl ChildCluster {
     fn children(&self) -> MutexGuard<'_, BTreeMap<ProcessId, RunningChild>> {
         self.children.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn next_process(&self, node: ProcessId, erasures: u32) -> std::io::Result<ChildProcess> {
+        let has_output = self.has_output.clone();
+        let on_output = move || _ = has_output.send(node);
+        // Any other program gets no spare, because it may open its files or ports before `init`.
+        let Some((command, disk)) = self.command.on_disk(&format!("{}-{}", self.name, node.0)) else {
+            return ChildProcess::spawn(&self.command, on_output);
+        };
+        let spawn = || ChildProcess::spawn(&command, on_output.clone());
+        let mut spares = self.spares.lock().unwrap_or_else(PoisonError::into_inner);
+        let Some((process, earlier_erasures)) = spares.insert(node, (spawn()?, erasures)) else {
+            return spawn();
+        };
+        if erasures > earlier_erasures && disk.exists() {
+            std::fs::remove_dir_all(disk)?;
+        }
+        Ok(process)
     }
 
     fn follow_pauses(&self, world: &World) {
@@ -69,6 +90,7 @@ pub fn run_children(
             name: format!("{scenario}-{seed}"),
             has_output,
             children: Mutex::default(),
+            spares: Mutex::default(),
         });
         let shared = Arc::clone(&cluster);
         let create_node =
@@ -103,12 +125,9 @@ struct ChildNode {
 
 impl ChildNode {
     fn start(&mut self, context: &mut Context<'_>) {
-        let (me, has_output, mut stdio) =
-            (context.me, self.cluster.has_output.clone(), StdioProtocol::new(context));
+        let (me, mut stdio) = (context.me, StdioProtocol::new(context));
         self.me = Some(me);
-        let command =
-            self.cluster.command.on_disk(&format!("{}-{}", self.cluster.name, context.disk.erasures()));
-        let process = match ChildProcess::spawn(&command, move || _ = has_output.send(me)) {
+        let process = match self.cluster.next_process(me, context.disk.erasures()) {
             Ok(process) => process,
             Err(error) => {
                 return stdio.abort(format!("the program can't be started: {error}"), START_ADVICE, context);

@@ -37,3 +37,36 @@ fn given_code_does_not_reveal_the_functions_of_the_task() {
         "{functions:?}"
     );
 }
+
+#[test]
+fn the_readme_of_a_folder_sends_requests_to_a_node_that_takes_them() {
+    let folder = UserFolder::empty("init-target");
+    for (project, command) in
+        [("primary-backup", "send --to n2 '"), ("mapreduce", "send --to n1 '"), ("counter", "send '")]
+    {
+        folder.run(&format!("init projects/{project}"), 0);
+        assert!(folder.read(&format!("{project}/README.md")).contains(command), "{project}");
+    }
+}
+
+#[test]
+fn a_repository_keeps_its_own_readme() {
+    let folder = UserFolder::empty("init-readme");
+    folder.write("README.md", "mine");
+    folder.run("init projects/counter .", 0);
+    assert_eq!(folder.read("README.md"), "mine");
+}
+
+#[test]
+fn grading_leaves_out_the_package_but_not_a_student_of_its_name() {
+    let folder = UserFolder::empty("init-grade");
+    for student in ["a", "sim"] {
+        folder.run(&format!("init projects/unique-ids class/{student}"), 0);
+        folder.write(&format!("class/{student}/sim/__pycache__/tcp.pyc"), "");
+        folder.write(&format!("class/{student}/program.py"), echo_solution());
+    }
+    for (upload, students) in [("class", 2), ("class/a", 1)] {
+        let grades = folder.run(&format!("grade {upload} --task echo --csv -"), 0);
+        assert!(grades.matches(",pass,").count() == students && !grades.contains("tcp"), "{grades}");
+    }
+}

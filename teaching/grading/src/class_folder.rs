@@ -3,7 +3,7 @@
 use crate::archives::{self, is_archive};
 use crate::content::{STUDENT_BYTES_MAX, UploadedContent};
 use crate::platforms::{PlatformName, PlatformNames};
-use crate::upload::{MB, UploadedFile};
+use crate::upload::{MB, UploadedFile, remove_sim_packages};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// This applies only to an archive of a class that has to be unpacked as a whole.
@@ -61,7 +61,8 @@ impl ClassFolder {
         Self { is_chosen: true, ..Self::at(String::new(), files) }
     }
 
-    fn at(path: String, files: Vec<UploadedFile>) -> Self {
+    fn at(path: String, mut files: Vec<UploadedFile>) -> Self {
+        remove_sim_packages(&mut files, |file| &file.path);
         let mut entries: BTreeMap<_, Vec<_>> = BTreeMap::new();
         for file in files.into_iter().filter(|file| file.path.len() > path.len()) {
             let name = file.path[path.len()..].split('/').next().unwrap_or_default();

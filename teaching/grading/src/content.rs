@@ -4,7 +4,7 @@ use crate::archives::{self, is_archive};
 use crate::names::{file_name, folder_of};
 use crate::saved_work::SavedWork;
 use crate::students::StudentFile;
-use crate::upload::{MB, UploadedFile};
+use crate::upload::{MB, UploadedFile, remove_sim_packages};
 use std::collections::BTreeSet;
 use tracks::read_text_file;
 use worker_api::PROGRAM_BYTES_MAX;
@@ -59,6 +59,7 @@ pub fn read_attempt(files: Vec<StudentFile>) -> Result<Vec<AttemptFile>, String>
     let mut bytes_left = STUDENT_BYTES_MAX;
     let mut files = (0..ARCHIVE_DEPTH_MAX).try_fold(files, |files, _| unpack(files, &mut bytes_left))?;
     remove_virtual_environments(&mut files);
+    remove_sim_packages(&mut files, |own| &own.file.path);
     let programs = files.iter().filter(|file| has_extension(&file.own_path, "py")).count();
     if programs > STUDENT_PROGRAMS_MAX {
         return Err(format!(

@@ -1,7 +1,9 @@
 //! The files that a teacher has collected. A file is read only when its student's turn comes, so its size costs no other
 //! student anything.
 
+use crate::names::folder_of;
 use std::cell::RefCell;
+use std::collections::BTreeSet;
 use std::io::{self, Cursor, Read, Seek};
 use std::rc::Rc;
 use tracks::is_clutter;
@@ -10,9 +12,8 @@ use zip::ZipArchive;
 pub const MB: u64 = 1_000_000;
 
 /// Learning platforms, package managers and `netsplit init` put these beside the work.
-const IGNORED_NAMES: [&str; 10] = [
+const IGNORED_NAMES: [&str; 9] = [
     "given",
-    "sim",
     "cluster.toml",
     "venv",
     "site-packages",
@@ -22,6 +23,13 @@ const IGNORED_NAMES: [&str; 10] = [
     "pyrightconfig.json",
     "Feedback Attachment(s)",
 ];
+
+/// Removes the package `sim` of saved folders. A student can have that name too, so one of its modules identifies it.
+pub fn remove_sim_packages<F>(files: &mut Vec<F>, path_of: impl Fn(&F) -> &str) {
+    let folders = files.iter().filter_map(|file| path_of(file).strip_suffix("/sim/simulated.py"));
+    let packages: BTreeSet<String> = folders.map(|folder| format!("{folder}/sim/")).collect();
+    files.retain(|file| !packages.contains(folder_of(path_of(file))));
+}
 
 pub trait ReadSeek: Read + Seek {}
 impl<T: Read + Seek> ReadSeek for T {}

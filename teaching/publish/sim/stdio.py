@@ -1,5 +1,4 @@
 """Speaks Maelstrom's protocol: each line of stdin and stdout is a message, and the first one is `init`."""
-import re
 import sys
 import threading
 
@@ -14,9 +13,7 @@ output = sys.stdout.buffer
 
 
 def send_line(dest: str, line: bytes) -> None:
-    # Only the other end knows the names of clients and services.
-    if re.fullmatch(r"n\d+", dest) and dest not in messages.node.ids:
-        raise ValueError(f"there is no node {dest}")
+    """Only the other end can check the name, because nodes may join later."""
     output.write(line)
     output.flush()
 

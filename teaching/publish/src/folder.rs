@@ -65,10 +65,14 @@ fn given_path(file: &GivenFile) -> String {
     format!("given/{}", file.name)
 }
 
+fn node_names(cluster: &ProjectSession) -> impl Iterator<Item = String> {
+    (1..=cluster.nodes).map(|number| format!("n{number}"))
+}
+
 fn settings(given: &[GivenFile], cluster: &ProjectSession) -> String {
     let paths = given.iter().map(given_path).chain([PROGRAM_FILE.to_owned()]);
     let files: String = paths.map(|path| format!("  {path:?},\n")).collect();
-    let names = (1..=cluster.nodes).map(|number| format!("n{number}")).chain(cluster.services.clone());
+    let names = node_names(cluster).chain(cluster.services.clone());
     let lines: Vec<String> =
         names.zip(FIRST_PORT..).map(|(name, port)| format!("{name} = {port}\n")).collect();
     let (nodes, services) = lines.split_at(cluster.nodes as usize);
@@ -94,9 +98,9 @@ fn readme(task: &Task, cluster: &ProjectSession, link: Option<&str>) -> String {
     format!(
         include_str!("folder_readme.md"),
         title = if task.project.is_some() { &task.card.title } else { "Your own cluster" },
-        requests = send_commands(&requests).trim_end(),
-        find_leader = send_commands(&leader),
-        read = send_commands(read.copied().as_slice()).trim_end(),
+        requests = send_commands(cluster, &requests).trim_end(),
+        find_leader = send_commands(cluster, &leader),
+        read = send_commands(cluster, read.copied().as_slice()).trim_end(),
         simulator = simulator,
     )
 }
@@ -107,7 +111,10 @@ fn has_type(body: &str, types: &[&str]) -> bool {
 }
 
 /// In a live session, `"{n}"` counts the presses of a button.
-fn send_commands(bodies: &[&String]) -> String {
+fn send_commands(cluster: &ProjectSession, bodies: &[&String]) -> String {
+    let target =
+        cluster.target.as_ref().and_then(|target| node_names(cluster).find(|name| target.allows_name(name)));
+    let to = target.map(|name| format!(" --to {name}")).unwrap_or_default();
     let quoted = bodies.iter().map(|body| body.replace("\"{n}\"", "1").replace('\'', "'\\''"));
-    quoted.map(|body| format!("python3 -m sim send '{body}'\n")).collect()
+    quoted.map(|body| format!("python3 -m sim send{to} '{body}'\n")).collect()
 }

@@ -111,6 +111,12 @@ test("a program that needs CPython gets the command that judges it there", () =>
   expect(netsplit(path, ...advised("wrong.py"))).toMatchObject({ status: 1, stdout: expect.stringContaining("FAIL  unique") });
 }, PYTHON);
 
+test("in real time, a node keeps its files through a kill", () => {
+  const path = temporaryFolder({ "node.py": `${idProgram("1")}\nfrom sim import disk\ndisk.append("starts", "+")\nprint("starts:", disk.read("starts"))` });
+  const { stdout } = netsplit(path, ..."run projects/unique-ids node.py --real-time --scenario restarts --trace".split(" "));
+  expect(stdout).toContain("starts: ++");
+}, PYTHON);
+
 test("an editor finds each wrong call, with the package and with a task's stubs", () => {
   const [pyright, slips] = [createRequire(import.meta.url).resolve("pyright/index.js"), dataFile("slips.txt")];
   const wrongLines = slips.split("\n").flatMap((line, index) => (line.startsWith("    ") ? [index] : []));

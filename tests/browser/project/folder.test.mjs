@@ -98,6 +98,7 @@ test.always("the store's folder follows its README, and its link opens the progr
     await expect.poll(() => folder.request(leader, { type: "leader" })).toMatchObject({ leader: expect.stringMatching(/n\d/) });
     await openLinkAsStranger(page, folder);
     await expect(part(page, "session-problem")).toHaveCount(0);
+    await button(page, "Edit the code").click();
     await expect(part(page, "editor")).toContainText("A key-value store that Raft replicates");
   });
 }, OPTIONS);

@@ -66,6 +66,15 @@ pub const fn number(value: &Value) -> Option<f64> {
 }
 
 impl Selector {
+    /// Returns whether the names in the selector leave this process in, whatever its state is.
+    #[must_use]
+    pub fn allows_name(&self, process: &str) -> bool {
+        self.filters.iter().all(|(is_negated, filter)| {
+            let SelectorFilter::Named(names) = filter else { return true };
+            names.iter().any(|name| name == process) != *is_negated
+        })
+    }
+
     /// Returns the processes and names that the selector mentions, including those in placeholders.
     #[must_use]
     pub fn names(&self) -> Vec<&str> {

@@ -26,7 +26,7 @@ pub fn passed_notice(props: &ResultsProps) -> Html {
     html! {
         <div key="solved" class={classes!("notice", "passed-box", tone)} data-test="solved">
             <div class="path-note" hidden={props.path_note.is_empty()}>{ markdown::render(&props.path_note) }</div>
-            <div class="notice-buttons">
+            <p class="notice-buttons">
                 if task.case.as_ref().is_some_and(|case| !case.story.is_empty()) {
                     <button type="button" class={onward} onclick={on_story}>{ cases::READ_STORY }</button>
                 }
@@ -42,7 +42,7 @@ pub fn passed_notice(props: &ResultsProps) -> Html {
                 </button>
                 { props.search.clone() }
                 if is_whole { { props.folder.clone() } }
-            </div>
+            </p>
             <EarlierCodeCredit ..props.clone() />
             { props.hunt.clone() }
             if has_claim { { achievement(&task.id, &task.card, *standing) } }

@@ -1,5 +1,6 @@
 //! Saves a learner's system as a folder that runs on their own Python. The dialog's content loads when it is first opened.
 
+use super::panes::Panes;
 use crate::components::lazy::FolderProps;
 use crate::components::{Dialog, InMenu, MenuGroup, render_code_spans, save_bytes};
 use crate::pages::sandbox::project_link;
@@ -7,6 +8,7 @@ use crate::pages::{AppPart, Lazy};
 use crate::strings::project::folder as texts;
 use crate::view::address_of;
 use links::FailureLink;
+use std::rc::Rc;
 use tracks::{EARLIER_FILE, ProgramName, RunAddress, Task};
 use worker_api::failure::{FailingRun, RunPlan};
 use worker_api::{FIRST_SEED, NodePrograms};
@@ -14,26 +16,34 @@ use yew::prelude::*;
 
 const ZIP_LEVEL: i64 = 6;
 
-#[derive(Properties, PartialEq)]
-pub struct FolderButtonProps {
-    pub folder: FolderProps,
-    pub is_in_menu: bool,
-}
+impl Panes<'_> {
+    /// A WASI module in place of the program needs no package, and an embed has no menu.
+    fn offers_folder(&self) -> bool {
+        self.task.cluster().is_some() && self.controller.state.module.is_none() && self.menu.is_some()
+    }
 
-#[component]
-pub fn FolderButton(FolderButtonProps { folder, is_in_menu }: &FolderButtonProps) -> Html {
-    let is_open = use_state(|| false);
-    let (open, close) = (is_open.setter(), is_open.setter());
-    let class = if *is_in_menu { "button is-quiet is-small" } else { "button" };
-    let button =
-        html! { <button type="button" {class} onclick={move |_| open.set(true)}>{ texts::BUTTON }</button> };
-    html! {
-        <>
-            if *is_in_menu { <InMenu group={MenuGroup::Task}>{ button }</InMenu> } else { { button } }
-            <Dialog title={texts::TITLE} open={*is_open} on_close={move |()| close.set(false)}>
-                if *is_open { <Lazy part={AppPart::FolderForm} folder={folder.clone()} /> }
-            </Dialog>
-        </>
+    pub fn folder_button(&self, class: &'static str) -> Option<Html> {
+        let is_open = self.is_folder_open.setter();
+        let onclick = move |_| is_open.set(true);
+        self.offers_folder()
+            .then(|| html! { <button type="button" {class} {onclick}>{ texts::BUTTON }</button> })
+    }
+
+    /// The dialog stands outside the results, because a hunt's find can hide those at any time.
+    pub fn folder_menu(&self) -> Option<Html> {
+        let button = self.folder_button("button is-quiet is-small")?;
+        let (open, is_open) = (**self.is_folder_open, self.is_folder_open.setter());
+        let program = &self.controller.state.draft.text;
+        let folder =
+            open.then(|| FolderProps { task: Rc::clone(self.task), program: program.clone().into() });
+        Some(html! {
+            <>
+                <InMenu group={MenuGroup::Task}>{ button }</InMenu>
+                <Dialog title={texts::TITLE} {open} on_close={move |()| is_open.set(false)}>
+                    if open { <Lazy part={AppPart::FolderForm} {folder} /> }
+                </Dialog>
+            </>
+        })
     }
 }
 

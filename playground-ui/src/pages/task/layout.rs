@@ -42,6 +42,7 @@ pub fn TaskLayout(props: &TaskLayoutProps) -> Html {
     let editor = use_memo((), |()| EditorHandle::default());
     let (menu, screen) = (use_node_ref(), use_screen());
     let itinerary = use_itinerary(track, task, controller.state.stage);
+    let is_folder_open = use_state(|| false);
     let panes = Panes {
         track,
         itinerary: &itinerary,
@@ -51,6 +52,7 @@ pub fn TaskLayout(props: &TaskLayoutProps) -> Html {
         editor: &editor,
         screen,
         menu: (!PageView::current().is_embed()).then_some(&menu),
+        is_folder_open: &is_folder_open,
     };
     use_page(&itinerary.title);
     use_shortcuts(&panes);
@@ -62,7 +64,7 @@ pub fn TaskLayout(props: &TaskLayoutProps) -> Html {
     html! {
         <>
             <Header menu={menu.clone()} tools={panes.run_bar()} skip={(texts::SKIP, panes.enter(Column::Code))}>
-                { breadcrumbs(&itinerary) }{ panes.embed_menu() }{ panes.folder_button(true) }
+                { breadcrumbs(&itinerary) }{ panes.embed_menu() }{ panes.folder_menu() }
             </Header>
             <ContextProvider<Option<InvariantOffer>> {context}>{ with_menu(panes.menu, columns) }</ContextProvider<Option<InvariantOffer>>>
         </>

@@ -2,8 +2,6 @@
 
 use super::controller::TaskController;
 use super::embed_starts::embed_starts;
-use super::folder::FolderButton;
-use crate::components::lazy::FolderProps;
 use crate::components::{
     EarlierCodeSwitch, EditorPane, EditorPaneProps, EmbedMenu, FilesPane, FunctionList, ModuleDrop,
     NodeProgramsSelect, RunBar, RunOptions, SeedField, SolutionDialogs, traced_lines,
@@ -28,6 +26,7 @@ pub struct Panes<'a> {
     pub screen: Screen,
     /// In an embed, the panes keep their rare controls.
     pub menu: Option<&'a NodeRef>,
+    pub is_folder_open: &'a UseStateHandle<bool>,
 }
 
 impl Panes<'_> {
@@ -61,14 +60,6 @@ impl Panes<'_> {
         let on_open = move |()| embed_starts(&task, &settings);
         let card = &self.task.card;
         html! { <EmbedMenu route={Route::task(&self.track.slug, &card.slug)} title={card.title.clone()} {on_open} /> }
-    }
-
-    /// A WASI module in place of the program needs no package.
-    pub fn folder_button(&self, is_in_menu: bool) -> Html {
-        let state = &self.controller.state;
-        let folder = FolderProps { task: Rc::clone(self.task), program: state.draft.text.clone().into() };
-        let is_offered = self.menu.is_some() && self.task.cluster().is_some() && state.module.is_none();
-        html! { if is_offered { <FolderButton {folder} {is_in_menu} /> } }
     }
 
     fn run_options(&self) -> Html {

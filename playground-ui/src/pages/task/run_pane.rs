@@ -123,7 +123,7 @@ impl Panes<'_> {
             <Results task={self.task} runs={state.runs.clone()} selected={shown.map(|report| report.scenario.clone())}
                 editor={self.editor.clone()} next={self.itinerary.next.clone()} {best} on_show={on_action} hunt={hunt.unwrap_or_default()}
                 {standing} on_stop={stop} {on_action} stage={state.stage} projects={self.itinerary.projects.clone()}
-                node_programs={state.node_programs.clone()} on_run={&self.controller.run} folder={self.folder_button(false)}
+                node_programs={state.node_programs.clone()} on_run={&self.controller.run} folder={self.folder_button("button").unwrap_or_default()}
                 path_note={self.itinerary.notes.after.clone()} search={self.search_button().unwrap_or_default()}>
                 { self.figures().unwrap_or_default() }
             </Results>
