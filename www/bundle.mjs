@@ -6,8 +6,14 @@ import { buildSync } from "esbuild";
 // With this first line, Chromium compiles a script while it downloads, instead of piece by piece on the page's thread.
 const COMPILE_HINT = { js: "//# allFunctionsCalledOnLoad" };
 
+// A crash links to the place for reports, if the build knows one. GitHub's workflows name their repository themselves.
+const { NETSPLIT_REPOSITORY, GITHUB_SERVER_URL, GITHUB_REPOSITORY } = process.env;
+const repository = NETSPLIT_REPOSITORY ?? (GITHUB_SERVER_URL && GITHUB_REPOSITORY ? `${GITHUB_SERVER_URL}/${GITHUB_REPOSITORY}` : "");
+if (repository && !repository.startsWith("https://")) throw new Error("NETSPLIT_REPOSITORY must begin with https://");
+const ISSUES_URL = JSON.stringify(repository && `${repository.replace(/(\.git)?\/?$/, "")}/issues`);
+
 const BUNDLES = [
-  { entryPoints: { boot: "www/boot/main.js" }, target: "es5", banner: COMPILE_HINT },
+  { entryPoints: { boot: "www/boot/main.js" }, target: "es5", banner: COMPILE_HINT, define: { ISSUES_URL } },
   { entryPoints: { browser: "www/browser/main.js", start: "www/start/main.js", export: "www/export/main.js" }, format: "esm", banner: COMPILE_HINT },
   // CodeMirror would load the browser's dictionaries of words, for commands that have no key here.
   { entryPoints: { editor: "www/editor/main.js" }, format: "esm", banner: COMPILE_HINT, define: { "Intl.Segmenter": "undefined" } },

@@ -1,10 +1,11 @@
 # Publishes a release for a tag with "v" and the version. Every archive holds the site that passed the tests, and is tried on its
-# own system first.
+# own system first. Started from the Actions tab, it is a trial: it keeps the archives as artifacts, and publishes nothing.
 name: Release
 
 on:
   push:
     tags: ["v*"]
+  workflow_dispatch:
 
 permissions:
   actions: read
@@ -22,6 +23,7 @@ jobs:
         with:
           persist-credentials: false
       - name: Compare the tag with Cargo.toml and the changelog
+        if: github.event_name == 'push'
         run: |
           grep -Fx "version = \"${GITHUB_REF_NAME#v}\"" Cargo.toml
           grep -Fx "## ${GITHUB_REF_NAME#v}" CHANGELOG.md
@@ -70,6 +72,7 @@ jobs:
 
   publish:
     needs: archive
+    if: github.event_name == 'push'
     runs-on: ubuntu-latest
     permissions:
       contents: write

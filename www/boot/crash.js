@@ -2,10 +2,10 @@
 // closed. A modal dialog also stands above presenter mode and above the app's own dialogs.
 
 import { fragment } from "./address.js";
-import { details, element, reloadButton } from "./notice.js";
+import { bugReport, element, reloadButton } from "./notice.js";
 
 var TITLE = "Netsplit has stopped because of a bug";
-var ADVICE = "This page can no longer run or save anything. Reload it, and please report the text below.";
+var ADVICE = "This page can no longer run or save anything. Copy the details below for a bug report, and then reload the page.";
 var RESCUE = "Copy your code first, in case your last changes are missing";
 var STACK_LINES = 6;
 // A long parameter can hold a learner's program, which doesn't belong in a public report.
@@ -41,8 +41,8 @@ function open(notice) {
 function showCrash(cause) {
   if (hasCrashed) return;
   hasCrashed = true;
-  var report = details(cause + "\naddress " + fragment().replace(LONG_VALUE, "=…"));
-  var notice = element("dialog", "", [element("h1", TITLE), element("p", ADVICE), rescuedPrograms(), reloadButton(), report]);
+  var report = bugReport(cause + "\naddress " + fragment().replace(LONG_VALUE, "=…"));
+  var notice = element("dialog", "", [element("h1", TITLE), element("p", ADVICE), rescuedPrograms(), report, reloadButton()]);
   notice.id = "boot-stopped";
   notice.className = "boot-stopped";
   notice.tabIndex = -1;

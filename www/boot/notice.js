@@ -88,15 +88,40 @@ export function reloadButton() {
   return button;
 }
 
-export function details(error) {
+function details(error) {
   return element("pre", String(error) + "\nbuild " + build);
+}
+
+// The old command also works without HTTPS. If a frame forbids it, the text is at least selected.
+function copyButton(text) {
+  var button = element("button", "Copy the details");
+  button.type = "button";
+  button.setAttribute("aria-live", "polite");
+  button.onclick = function () {
+    getSelection().selectAllChildren(text);
+    button.textContent = document.execCommand("copy") ? "Copied" : "Copy the selected text";
+  };
+  return button;
+}
+
+// `bundle.mjs` defines ISSUES_URL. The link carries no details, so nothing leaves the page unread.
+export function bugReport(error) {
+  var text = details(error);
+  var actions = element("p", "", [copyButton(text)]);
+  if (ISSUES_URL) {
+    var link = actions.appendChild(element("a", "Report this bug"));
+    link.href = ISSUES_URL;
+    link.target = "_blank";
+  }
+  actions.className = "boot-report";
+  return element("div", "", [text, actions]);
 }
 
 // The notice takes the place of the app. A prerendered lesson stays readable below it.
 export function showFailure(kind, error) {
   var reason = REASONS[kind];
   var parts = [element("h1", reason.title), element("p", reason.message), listOf(reason.advice), reloadButton()];
-  if (error) parts.push(details(error));
+  if (error) parts.push(kind === "bug" ? bugReport(error) : details(error));
   var notice = element("main", "", parts);
   notice.className = "boot boot-failed";
   notice.setAttribute("role", "alert");

@@ -11,6 +11,8 @@ const SCRIPTS = ["generated/browser.js", "generated/editor.js"];
 // Ruff would make the file 5 MB larger. Without it, the editor marks only syntax errors and doesn't format.
 const LEFT_OUT = ["generated/ruff.js", "generated/ruff.bin"];
 const ONLY_HOSTED = ["generated/start.js", "generated/export.js", "generated/warm-up.bin", "embed.js"];
+// The licence notices stay plain text, so that any editor shows them.
+const NOTICES = "notices.txt";
 const NO_SCRIPT = "<p>Save this file and open it in a web browser, with JavaScript turned on. A preview can't run it.</p>";
 // The snippets of the Embed dialog need a hosted site, even if the file is uploaded to a server.
 const NO_EMBED = ".embed-button { display: none !important }";
@@ -65,7 +67,8 @@ export function singleFileTemplate(site) {
     `${head}${icon}<style>${styles}</style></head>${body}`,
     `<script id="boot" data-route="{route}" data-wasm="${wasm}">${boot}</script>`,
     ...modules.map((script) => `<script type="module">${script}</script>`),
-    ...fileSlots(read, ["generated/boot.js", ...ONLY_HOSTED, glue, ...SCRIPTS, ...LEFT_OUT]),
+    `<script type="text/plain" id="notices">${inlineScript(read(NOTICES, "utf8").trim())}</script>`,
+    ...fileSlots(read, [NOTICES, "generated/boot.js", ...ONLY_HOSTED, glue, ...SCRIPTS, ...LEFT_OUT]),
     '<template id="end-of-file"></template></body></html>\n',
   ].join("\n");
 }

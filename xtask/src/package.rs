@@ -26,13 +26,14 @@ pub fn command(caller: &Path, arguments: &[&str]) -> DevResult {
         None => site::build(kind, &[]).map(|()| site::folder())?,
     };
     let program = build_with_site(&site, is_release)?;
-    write_archives(&program, &output).map(drop)
+    write_archives(&program, &site, &output).map(drop)
 }
 
 /// Packages the built site with the program that the other tests have built, and tries the archive as a user would.
 pub fn test_archive() -> DevResult {
     let program = build_with_site(&site::folder(), false)?;
-    let archive = write_archives(&program, &empty_folder(target_folder().join("archives"))?)?;
+    let archive =
+        write_archives(&program, &site::folder(), &empty_folder(target_folder().join("archives"))?)?;
     shell::command("bash tests/archive.sh").arg(archive).arg(site::folder()).run()
 }
 
@@ -43,7 +44,7 @@ fn build_with_site(site: &str, is_release: bool) -> DevResult<PathBuf> {
 }
 
 /// Returns the path of the archive that every system can unpack.
-fn write_archives(program: &Path, output: &Path) -> DevResult<PathBuf> {
+fn write_archives(program: &Path, site: &str, output: &Path) -> DevResult<PathBuf> {
     let name = format!("netsplit-{VERSION}-{}", shell::command("rustc --print host-tuple").read()?);
     let staging = empty_folder(target_folder().join("package"))?;
     let folder = staging.join(&name);
@@ -52,7 +53,7 @@ fn write_archives(program: &Path, output: &Path) -> DevResult<PathBuf> {
         fs::create_dir_all(copy.with_file_name(""))?;
         shell::command("cp -R").arg(document).arg(copy).run()?;
     }
-    shell::command("cp").arg(program).arg(&folder).run()?;
+    shell::command("cp").arg(program).arg(Path::new(site).join("notices.txt")).arg(&folder).run()?;
     shell::command("tar -cf archive").arg(&name).current_dir(&staging).run()?;
     let compress = |compressor: &str, suffix: &str| -> DevResult<PathBuf> {
         let path = output.join(format!("{name}.tar.{suffix}"));

@@ -14,7 +14,7 @@ use tracks::{Course, INDEX_NAME, PACKS_FOLDER, PackError, Task, TrackPack, pack_
 
 /// This many lessons have their own figure as their preview, and later ones the picture of their track. So the site fits
 /// a host that takes 1,000 files.
-const FIGURES_MAX: usize = 120;
+const FIGURES_MAX: usize = 110;
 
 #[derive(Default)]
 pub struct PageCard {

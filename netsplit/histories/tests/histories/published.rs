@@ -11,7 +11,7 @@ fn data(folder: &str) -> Option<PathBuf> {
     let default_folder = || Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../shared/data");
     let data = std::env::var_os("PEER_DATA").map_or_else(default_folder, PathBuf::from).join(folder);
     if !data.is_dir() {
-        testing::report_skip("the published histories: set PEER_DATA");
+        testing::report_skip("the published histories: see benches/histories.md");
         return None;
     }
     Some(data)

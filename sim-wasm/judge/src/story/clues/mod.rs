@@ -1,7 +1,6 @@
 //! Finds the step to mark without a reference solution. A clue states only facts of the run.
 //!
-//! Architecture Invariant: alone, each clue marks the guilty function at least four times in five. `./dev bench stories`
-//! measures that. A wrong mark costs a learner more than a missing one.
+//! A wrong mark costs a learner more than a missing one, so `./dev bench stories` measures how often each clue is right.
 
 mod disk;
 mod responses;
