@@ -94,7 +94,7 @@ fn format_story(story: &Story, check: &str, source: &str, file: &ProgramPaths) -
             lines.extend(format_excerpt(&step.excerpt(source), file));
         }
     }
-    if let Some(reason) = &story.reason {
+    if let Some(reason) = story.reason.as_deref().map(trace::with_commas_in_times) {
         lines.extend(story.suspect.is_none().then(|| format!("  {}", story.cause)));
         lines.push(format!("  {check} fails: {reason}"));
     }

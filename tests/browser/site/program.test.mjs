@@ -71,7 +71,8 @@ test("test --open shows the story of a module", async ({ page, allowOrigin }) =>
   const line = "test -w broadcast --node-count 3 --time-limit 6 --nemesis partition --nemesis-interval 3 --seeds 4 --story";
   const { story } = await openResult({ page, allowOrigin }, line, "--bin", guestPath("go.wasm"), "--", "gives-up");
   await expect(page.locator("h1")).toHaveText("A run of go.wasm");
-  await expect(part(page, "reason")).toHaveText(story.reason);
+  const withCommas = story.reason.replaceAll(/[\d.]+(?= ms)/g, (ms) => Number(ms).toLocaleString("en-US"));
+  await expect(part(page, "reason")).toHaveText(withCommas);
   const steps = part(page, "story").locator(".story-step");
   await expect(steps).toHaveCount(story.steps.length);
   await steps.nth(1).click();
