@@ -92,12 +92,7 @@ pub fn run_children(
             children: Mutex::default(),
             spares: Mutex::default(),
         });
-        let shared = Arc::clone(&cluster);
-        let create_node =
-            move || Box::new(ChildNode { cluster: Arc::clone(&shared), me: None }) as Box<dyn Process>;
-        let file = worker_api::ExternalFile::new("children", &[], &[]);
-        judge::register_program(&file, Ok(Arc::new(create_node)));
-        let program = TaskProgram { spec: spec.clone(), source: file.text() };
+        let program = TaskProgram { spec: spec.clone(), source: register(&cluster).text() };
         let (stopwatch, mut passed) = (Stopwatch::start(), 0);
         let report = judge::run_paced(&program, scenario, seed, |world| {
             cluster.follow_pauses(world);
@@ -116,6 +111,18 @@ pub fn run_children(
         }
         Ok(report)
     })
+}
+
+/// The judge's list of programs outlives the run, so it must not keep the spare processes and their files.
+fn register(cluster: &Arc<ChildCluster>) -> worker_api::ExternalFile {
+    let cluster = Arc::downgrade(cluster);
+    let create_node = move || {
+        let cluster = cluster.upgrade().expect("only the cluster's own run creates nodes");
+        Box::new(ChildNode { cluster, me: None }) as Box<dyn Process>
+    };
+    let file = worker_api::ExternalFile::new("children", &[], &[]);
+    judge::register_program(&file, Ok(Arc::new(create_node)));
+    file
 }
 
 struct ChildNode {

@@ -1,7 +1,7 @@
 // Tests the package `sim` for CPython in a folder of `netsplit init`. These tests share their helpers with the page's, but open no page.
 
 import { spawnSync } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { temporaryFolder } from "../support/folders.mjs";
 import { expect, test } from "../support/harness.mjs";
@@ -111,10 +111,11 @@ test("a program that needs CPython gets the command that judges it there", () =>
   expect(netsplit(path, ...advised("wrong.py"))).toMatchObject({ status: 1, stdout: expect.stringContaining("FAIL  unique") });
 }, PYTHON);
 
-test("in real time, a node keeps its files through a kill", () => {
-  const path = temporaryFolder({ "node.py": `${idProgram("1")}\nfrom sim import disk\ndisk.append("starts", "+")\nprint("starts:", disk.read("starts"))` });
+test("in real time, a node keeps its files through a kill, and the command removes them", () => {
+  const path = temporaryFolder({ "node.py": `${idProgram("1")}\nfrom sim import disk\ndisk.append("starts", "+")\nprint("starts:", disk.read("starts"), __file__)` });
   const { stdout } = netsplit(path, ..."run projects/unique-ids node.py --real-time --scenario restarts --trace".split(" "));
-  expect(stdout).toContain("starts: ++");
+  const [, copy] = stdout.match(/starts: \+\+ (.*program\.py)/);
+  expect(existsSync(copy), copy).toBe(false);
 }, PYTHON);
 
 test("an editor finds each wrong call, with the package and with a task's stubs", () => {
