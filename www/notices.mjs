@@ -18,7 +18,8 @@ const INTRODUCTION = `Licence notices
 
 Netsplit's site and its program contain parts of the works below. No single build contains all of them.
 Each section names some works with their licences, and then gives a notice that comes with them.
-The source of each package is on crates.io or npmjs.com, under its name and version.`;
+The source of each package is on crates.io or npmjs.com, under its name and version.
+Ruff's module comes ready-built from npm. It has the notices of that package, which doesn't list the crates inside it.`;
 const WITHOUT_FILE = "These packages name their authors and licence, but have no licence file. Other sections have the text of that licence.";
 
 const read = (path) => readFileSync(path, "utf8").replaceAll("\r\n", "\n").trimEnd();
