@@ -121,6 +121,8 @@ pub struct EditorHandle {
     backend: Rc<RefCell<Option<EditorBackend>>>,
     /// Whether the text was replaced, and not just edited, since it was last saved.
     was_replaced: Rc<Cell<bool>>,
+    /// The text after the last edit, until it is saved.
+    unsaved: Rc<Cell<Option<String>>>,
 }
 
 impl PartialEq for EditorHandle {
@@ -163,7 +165,7 @@ fn is_loaded() -> bool {
 impl EditorHandle {
     /// Returns a handle for the editor of one part of this text. Replacing that part counts as replacing the whole.
     pub fn new_part(&self) -> Self {
-        Self { backend: Rc::default(), was_replaced: Rc::clone(&self.was_replaced) }
+        Self { was_replaced: Rc::clone(&self.was_replaced), ..Self::default() }
     }
 
     /// Makes the next save keep the earlier text as another version.
@@ -173,6 +175,15 @@ impl EditorHandle {
 
     pub fn take_replacement(&self) -> bool {
         self.was_replaced.take()
+    }
+
+    /// Keeps an edited text, in case the page is left before it renders that text.
+    pub fn note_edit(&self, text: &str) {
+        self.unsaved.set(Some(text.to_owned()));
+    }
+
+    pub fn take_edit(&self) -> Option<String> {
+        self.unsaved.take()
     }
 
     /// Opens CodeMirror inside `host`, and returns whether that succeeded.

@@ -114,13 +114,41 @@ pub fn use_autosave(
 ) -> Option<AttrValue> {
     let autosave = use_mut_ref(|| Autosave { text: program.clone(), is_current: true, replaced: None });
     let revision = use_storage_revision();
+    let save = {
+        let (autosave, slot, editor) = (Rc::clone(&autosave), Rc::clone(slot), editor.clone());
+        Callback::from(move |program: AttrValue| {
+            DraftVersions::update(&slot.id, |versions| {
+                autosave.borrow_mut().reconcile(&program, &editor, &slot.starter, versions)
+            });
+        })
+    };
     // This saves while rendering. Yew postpones effects after a slow render, so a reload could come first.
     use_memo((program.clone(), revision), |(program, _)| {
-        DraftVersions::update(&slot.id, |versions| {
-            autosave.borrow_mut().reconcile(program, editor, &slot.starter, versions)
-        });
+        editor.take_edit();
+        save.emit(program.clone());
     });
+    // After a slow render, Yew also postpones the next one. A link or a reload in between must not lose the last keys.
+    let (saved, editor) = (Rc::clone(&autosave), editor.clone());
+    use_leaving(Callback::from(move |()| {
+        if let Some(text) = editor.take_edit().filter(|text| saved.borrow().text != *text) {
+            save.emit(text.into());
+        }
+    }));
     let slot = Rc::clone(slot);
     use_effect_with((program.clone(), revision), move |_| on_saved.emit(DraftVersions::is_saved(&slot.id)));
     autosave.borrow().replaced.clone()
+}
+
+/// Calls the first render's `on_leave` when the component or the whole page goes away.
+#[hook]
+fn use_leaving(on_leave: Callback<()>) {
+    use_effect_with((), move |()| {
+        let on_hide = on_leave.clone();
+        let listener = crate::view::window()
+            .map(|window| EventListener::new(&window, "pagehide", move |_| on_hide.emit(())));
+        move || {
+            drop(listener);
+            on_leave.emit(());
+        }
+    });
 }

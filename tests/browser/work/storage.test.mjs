@@ -114,3 +114,34 @@ test("the page asks the browser to keep its storage once, after the first solved
   await run(page);
   expect(await asked()).toBe("1");
 });
+
+// After a render that seems slow, Yew waits for a timer. This holds that timer until the address has changed.
+async function editWhileRendersWait(editor) {
+  const { now } = Date;
+  const { setTimeout } = globalThis;
+  let time = now();
+  Date.now = () => (time += 20);
+  globalThis.setTimeout = (resume) => addEventListener("hashchange", () => setTimeout(resume), { once: true });
+  editor.netsplitSetText("# firs");
+  await new Promise(requestAnimationFrame);
+  Date.now = now;
+  globalThis.setTimeout = setTimeout;
+  editor.netsplitSetText("# first");
+}
+
+async function leaveAndReturn(page, open) {
+  await open("#/glossary");
+  await page.locator("[data-test=editor]").waitFor({ state: "detached" });
+  await page.goBack();
+}
+
+for (const [way, leave] of [["a reload", (page) => page.reload()], ["a link", leaveAndReturn]]) {
+  test(`keys that a slow page hasn't rendered survive ${way}`, async ({ page, open }) => {
+    for (const task of [ECHO, "projects/counter"]) {
+      await openTask(page, open, task);
+      await page.locator("[data-test=editor]").evaluate(editWhileRendersWait);
+      await leave(page, open);
+      await waitForProgram(page, "# first");
+    }
+  });
+}

@@ -49,6 +49,7 @@ impl FileEditors {
         if let Some(tabs) = self.files.borrow().hidden_tabs() {
             store::tabs::save(&self.task, &tabs);
         }
+        self.whole.note_edit(&program);
         self.on_action.emit(TaskAction::Edited(program));
         self.update.force_update();
     }

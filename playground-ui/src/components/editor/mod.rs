@@ -65,7 +65,7 @@ pub fn Editor(props: &EditorProps) -> Html {
     let (frame, host, area) = (use_node_ref(), use_node_ref(), use_node_ref());
     let bundle = use_bundle();
     let dark = use_context::<Theme>().is_some_and(|theme| theme.dark);
-    let on_event = use_latest(props.on_event.clone());
+    let on_event = use_latest(noting_edits(props));
     use_open_editor(props, dark, *bundle, (&host, &area), &on_event, bundle.setter());
     use_jump(props, *bundle);
     use_test_hook(&frame, &props.editor);
@@ -91,6 +91,16 @@ pub fn Editor(props: &EditorProps) -> Html {
                 oninput={on_input} onkeydown={on_key_down} />
         </div>
     }
+}
+
+fn noting_edits(props: &EditorProps) -> Callback<EditorEvent> {
+    let editor = props.editor.clone();
+    props.on_event.reform(move |event| {
+        if let EditorEvent::Edited(text) = &event {
+            editor.note_edit(text);
+        }
+        event
+    })
 }
 
 /// A text area can't show a message at its line.
