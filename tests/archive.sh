@@ -36,7 +36,7 @@ expect() {
 # The README starts in the archive's own folder, whose `tracks` is no course.
 cd netsplit-*/
 expect 0 "wasmtime" grep "^wasmtime " notices.txt
-expect 0 "2 passed, 0 failed" netsplit verify echo
+expect 0 "1 passed, 0 failed" netsplit verify echo
 expect 0 "Created" netsplit new demos/mine
 expect 0 "01-messages/echo" netsplit list
 cd ..

@@ -12,7 +12,7 @@ use worker_api::NodePrograms;
 fn the_valid_course_passes_without_problems_or_advice() {
     let report = CanaryCourse::valid("valid").verify(3);
     assert_eq!((report.tasks[0].problems.as_slice(), report.tasks[0].advice.as_slice()), (&[][..], &[][..]));
-    assert_eq!((report.passed(), report.failed()), (2, 0));
+    assert_eq!((report.passed(), report.failed()), (1, 0));
     assert_eq!((report.tasks[0].caught, report.tasks[0].mistakes), (3, 3));
     let text = netsplit::verify::summary::text(&report);
     assert!(text.contains("1 task in 1 track, with 1 scenario: 3 of 3 mistakes caught"), "{text}");

@@ -24,17 +24,22 @@ pub struct CourseReport {
 }
 
 impl CourseReport {
-    /// Returns the number of valid tasks and demos. The course's own files count as one more task.
+    /// Returns the number of valid tasks and demos.
     #[must_use]
     pub fn passed(&self) -> usize {
-        self.tasks.len() + self.proved_before + self.demos.len() + 1 - self.failed()
+        self.tasks.len() + self.proved_before + self.demos.len() - self.invalid_count()
     }
 
+    /// Problems in the course's own files count as one more failure.
     #[must_use]
     pub fn failed(&self) -> usize {
+        self.invalid_count() + usize::from(!self.course_errors.is_empty())
+    }
+
+    fn invalid_count(&self) -> usize {
         let tasks = self.tasks.iter().filter(|task| !task.problems.is_empty()).count();
         let demos = self.demos.iter().filter(|demo| !demo.problems.is_empty()).count();
-        tasks + demos + usize::from(!self.course_errors.is_empty())
+        tasks + demos
     }
 }
 

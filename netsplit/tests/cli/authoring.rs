@@ -13,7 +13,7 @@ pub fn with_finished_task(test: &str) -> UserFolder {
     for path in FileTree::Folder(folder.0.clone()).paths().unwrap() {
         folder.write(&path, folder.read(&path).replace(PLACEHOLDER, "Written"));
     }
-    folder.expect("verify double --bless", 0, "2 passed, 0 failed");
+    folder.expect("verify double --bless", 0, "1 passed, 0 failed");
     folder
 }
 

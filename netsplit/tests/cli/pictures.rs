@@ -25,7 +25,7 @@ fn with_figure(test: &str) -> UserFolder {
 fn a_figure_must_be_what_the_run_gives() {
     let folder = with_figure("figure");
     folder.expect("verify", 1, "The figure first differs from figures.json");
-    folder.expect("verify --pictures --bless", 0, "2 passed");
+    folder.expect("verify --pictures --bless", 0, "1 passed");
     assert!(folder.read(&format!("{TASK}/figures.json")).contains("<Asked>"));
     folder.write(MODULE, FUNCTION.replace("<Asked>", "Requests"));
     folder.expect("verify", 1, "The figure first differs from figures.json");
