@@ -35,6 +35,9 @@ extern "C" {
     #[wasm_bindgen(js_name = netsplitCrash)]
     pub fn show_crash(cause: &str);
 
+    #[wasm_bindgen(js_name = netsplitBugReport)]
+    pub fn bug_report(cause: &str) -> web_sys::Node;
+
     /// Names the current entry of the browser's history. `www/browser/place.js` has this function.
     #[wasm_bindgen(js_name = netsplitHistoryEntry)]
     pub fn history_entry() -> String;

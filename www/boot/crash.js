@@ -38,10 +38,14 @@ function open(notice) {
   notice.inert = false;
 }
 
+function reportWithAddress(cause) {
+  return bugReport(cause + "\naddress " + fragment().replace(LONG_VALUE, "=…"));
+}
+
 function showCrash(cause) {
   if (hasCrashed) return;
   hasCrashed = true;
-  var report = bugReport(cause + "\naddress " + fragment().replace(LONG_VALUE, "=…"));
+  var report = reportWithAddress(cause);
   var notice = element("dialog", "", [element("h1", TITLE), element("p", ADVICE), rescuedPrograms(), report, reloadButton()]);
   notice.id = "boot-stopped";
   notice.className = "boot-stopped";
@@ -73,6 +77,8 @@ function showTrap(error) {
 export function watchForCrashes() {
   // The app calls this with the message and the place of a panic, just before its trap.
   window.netsplitCrash = showCrash;
+  // The app survives a crash of the simulator, and shows this in a notice of its own.
+  window.netsplitBugReport = reportWithAddress;
   addEventListener("error", function (event) { showTrap(event.error); });
   addEventListener("unhandledrejection", function (event) { showTrap(event.reason); });
   // The app's shortcuts would swallow the keys that the notice needs, and F5.

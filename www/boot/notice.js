@@ -84,6 +84,7 @@ function listOf(lines) {
 export function reloadButton() {
   var button = element("button", "Reload the page");
   button.type = "button";
+  button.className = "button";
   button.onclick = function () { location.reload(); };
   return button;
 }
@@ -96,6 +97,7 @@ function details(error) {
 function copyButton(text) {
   var button = element("button", "Copy the details");
   button.type = "button";
+  button.className = "button";
   button.setAttribute("aria-live", "polite");
   button.onclick = function () {
     getSelection().selectAllChildren(text);

@@ -77,12 +77,7 @@ pub mod problems {
         "The simulator didn't respond for a minute. Undo your last change, or try again.";
     pub const OUT_OF_MEMORY: &str = "The simulator ran out of memory. Undo your last change, or start again.";
     pub const TOO_DEEP: &str = "Calls or values in the program are nested too deeply. Undo your last change.";
-
-    pub fn bug(message: &str) -> String {
-        format!(
-            "The simulator hit a bug in Netsplit: {message}. Please report it with a link to this session."
-        )
-    }
+    pub const BUG: &str = "The simulator hit a bug in Netsplit. Please report it with these details:";
 }
 
 pub mod guide {

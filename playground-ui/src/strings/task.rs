@@ -177,13 +177,13 @@ pub mod outcomes {
         )
     }
 
-    pub fn bug(message: &str, seed: u64) -> (String, String) {
-        (
-            "The run failed because of a bug in Netsplit, not because of your program.".to_owned(),
-            format!(
-                "Your code is still here. Please report the bug with the seed {seed} and this text: {message}"
-            ),
-        )
+    pub const BUG: (&str, &str) = (
+        "The run failed because of a bug in Netsplit, not because of your program.",
+        "Your code is still here. Please report the bug with these details:",
+    );
+
+    pub fn bug_details(message: &str, seed: u64) -> String {
+        format!("{message}\nseed {seed}")
     }
 }
 
@@ -271,7 +271,11 @@ pub mod output {
     pub const EARLIER: &str = "Show earlier lines";
     pub const LATER: &str = "Show later lines";
 
+    /// A run that the viewer has changed has no title.
     pub fn nothing(scenario: &str) -> String {
+        if scenario.is_empty() {
+            return "Nothing was printed in this run.".to_owned();
+        }
         format!("Nothing was printed in \"{scenario}\".")
     }
 

@@ -62,6 +62,24 @@ test("a crash links to the issues only if the build knows its repository", async
   }
 });
 
+function refuseResponses() {
+  const { postMessage } = globalThis;
+  globalThis.postMessage = (data) => postMessage(data instanceof Uint8Array ? new Uint8Array([255]) : data);
+}
+
+test("a crash of the simulator offers its details, in a task and in a demo", async ({ page, context, open }) => {
+  await addWorkerScript(context, refuseResponses);
+  const copyFrom = async (notice) => {
+    await button(part(page, notice), "Copy the details").click();
+    return page.evaluate(() => navigator.clipboard.readText());
+  };
+  await openTask(page, open, ECHO);
+  await part(page, "run-button").click();
+  expect(await copyFrom("ending")).toContain(`seed 1\naddress #/${ECHO}\nbuild `);
+  await open(RAFT);
+  expect(await copyFrom("session-problem")).toContain(`address ${RAFT}\nbuild `);
+}, { ...LAPTOP, ...CLIPBOARD });
+
 async function enterFullScreen(page) {
   await keys(page, "f");
   await page.locator(":fullscreen").waitFor();

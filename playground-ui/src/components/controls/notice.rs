@@ -38,6 +38,17 @@ pub fn Notice(props: &NoticeProps) -> Html {
     }
 }
 
+#[derive(Properties, PartialEq)]
+pub struct BugReportProps {
+    pub cause: AttrValue,
+}
+
+/// Shows the details of a bug in Netsplit, with a button that copies them and a link for reports.
+#[component]
+pub fn BugReport(props: &BugReportProps) -> Html {
+    Html::VRef(crate::view::bug_report(&props.cause))
+}
+
 pub fn load_failure(title: &'static str, reason: &str, retry: &Callback<()>) -> Html {
     html! {
         <Notice level={NoticeLevel::Error} {title} test_id="load-failed">

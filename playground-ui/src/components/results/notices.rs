@@ -7,7 +7,7 @@ use super::earlier_code::earlier_fault;
 use super::node_programs::SwappedPrograms;
 use super::passed::passed_notice;
 use crate::components::controls::icon::{Icon, IconKind};
-use crate::components::controls::notice::{Notice, NoticeLevel};
+use crate::components::controls::notice::{BugReport, Notice, NoticeLevel};
 use crate::components::failures::SimilarMistakes;
 use crate::state::{OutputLine, RunConfig, RunStatus, TaskAction};
 use crate::strings::common;
@@ -143,11 +143,14 @@ pub fn OutcomeNotice(props: &OutcomeNoticeProps) -> Html {
         JobOutcome::StackOverflow => (NoticeLevel::Error, owned(outcomes::STACK_OVERFLOW)),
         JobOutcome::Outdated => (NoticeLevel::Warning, owned(outcomes::OUTDATED)),
         JobOutcome::LoadFailed(reason) => (NoticeLevel::Error, outcomes::load_failed(reason)),
-        JobOutcome::InternalError(message) => (NoticeLevel::Error, outcomes::bug(message, props.seed)),
+        JobOutcome::InternalError(_) => (NoticeLevel::Error, owned(outcomes::BUG)),
     };
     html! {
         <Notice {level} {title} test_id="ending">
             <p>{ advice }</p>
+            if let JobOutcome::InternalError(message) = &props.outcome {
+                <BugReport cause={outcomes::bug_details(message, props.seed)} />
+            }
             if props.outcome == JobOutcome::Outdated {
                 <button type="button" class="button is-small" onclick={|_| crate::view::reload()}>{ common::RELOAD }</button>
             }

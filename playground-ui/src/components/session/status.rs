@@ -2,7 +2,7 @@
 //! nothing moves when it appears. Only the notice of a problem takes room, because it would cover nodes.
 
 use super::controls::{SessionControls, ViewerIntent};
-use crate::components::controls::notice::{Notice, NoticeLevel};
+use crate::components::controls::notice::{BugReport, Notice, NoticeLevel};
 use crate::session::{SessionCommand, SessionState};
 use crate::strings::common;
 use crate::strings::live_run;
@@ -74,7 +74,10 @@ pub fn problem(controls: &Rc<SessionControls>) -> Option<Html> {
     };
     let level = if state.worker.failure.is_some() { NoticeLevel::Error } else { NoticeLevel::Warning };
     Some(html! {
-        <Notice {level} {title} test_id="session-problem">{ controls.button("is-small", label, Some(intent)) }</Notice>
+        <Notice {level} {title} test_id="session-problem">
+            if let Some(JobOutcome::InternalError(message)) = &state.worker.failure { <BugReport cause={message.clone()} /> }
+            { controls.button("is-small", label, Some(intent)) }
+        </Notice>
     })
 }
 
@@ -85,7 +88,7 @@ fn end_text(state: &SessionState) -> Option<&String> {
 
 fn failure_text(outcome: &JobOutcome) -> String {
     match outcome {
-        JobOutcome::InternalError(message) => return problems::bug(message),
+        JobOutcome::InternalError(_) => problems::BUG,
         JobOutcome::LoadFailed(reason) => return format!("{} ({reason})", problems::LOAD_FAILED),
         JobOutcome::TimedOut => problems::TIMED_OUT,
         JobOutcome::OutOfMemory => problems::OUT_OF_MEMORY,

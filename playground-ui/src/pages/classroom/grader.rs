@@ -134,7 +134,9 @@ impl Grader {
             JobOutcome::TimedOut => Some(texts::TIMED_OUT.to_owned()),
             JobOutcome::OutOfMemory => Some(texts::OUT_OF_MEMORY.to_owned()),
             JobOutcome::StackOverflow => Some(texts::TOO_DEEP.to_owned()),
-            JobOutcome::InternalError(message) => Some(crate::strings::session::problems::bug(message)),
+            JobOutcome::InternalError(message) => {
+                Some(format!("{} {message}", crate::strings::session::problems::BUG))
+            }
             JobOutcome::LoadFailed(_) | JobOutcome::Outdated => {
                 self.outage.replace(Some(outcome));
                 return self.redraw.emit(());
