@@ -127,6 +127,9 @@ test.always("the first lecture plays from its file, with a crash that isn't in t
   const second = await leader(page).getAttribute("data-process");
   await press(second.slice(1));
   await expect(leader(page)).not.toHaveAttribute("data-process", second);
+  await type(page, "Space");
+  await expect(button(page, "Next step")).toBeVisible();
+  await expect(part(page, "caption")).not.toContainText("The heartbeats stopped");
   await press("PageUp");
   await says(page, "caption", "keeps sending heartbeats");
   await expect(leader(page)).toHaveCount(1);

@@ -106,6 +106,14 @@ impl SlideDeck {
         self.session.state().has_left_fixed_run()
     }
 
+    /// A step's result can be false after the presenter's own action, such as a crash of the leader that it names.
+    fn moment_after_action(&self) -> Option<Html> {
+        let state = self.session.state();
+        let (step_end, actions) = state.actions_by_hand();
+        let has_acted = actions.last().is_some_and(|action| action.place.at >= step_end);
+        latest_moment(&self.session.player).filter(|_| has_acted)
+    }
+
     fn go_to(&self, step: usize) {
         self.session.send(SessionCommand::GoToStep(step));
     }
@@ -130,6 +138,7 @@ impl SlideDeck {
             }
             (StepPhase::Ready | StepPhase::Running, Some(_)) => (inline(&card.text), question(card)),
             (StepPhase::Ready | StepPhase::Running, None) => (Html::default(), inline(&card.text)),
+            (StepPhase::Reached(_), _) if let Some(moment) = self.moment_after_action() => return moment,
             (StepPhase::Reached(result), Some(answer)) => {
                 let answer = choice(&card.choices[answer], "slide-choice is-right");
                 (Html::from_iter([inline(&card.question), " ".into(), answer]), marked_text(player, result))
