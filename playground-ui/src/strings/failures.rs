@@ -71,7 +71,7 @@ pub mod story {
             ""
         };
         format!(
-            "The failing run had {}. This story tells a shorter run with only {}, so its values can differ.{caveat}",
+            "The failing run had {}. This story tells a shorter run with {}, so its values can differ.{caveat}",
             size(original),
             size(now)
         )

@@ -50,7 +50,7 @@ test("a bug in Go is found by the hunt, shrunk, told, and gone in the next build
   await run(page);
   await part(page, "hunt-find").waitFor(LONG_WAIT);
   await expect(part(page, "story")).toContainText("copy(", LONG_WAIT);
-  await expect(part(page, "shrink-status")).toContainText("a shorter run with only");
+  await expect(part(page, "shrink-status")).toContainText("a shorter run with");
   await drop(page, guest("go.wasm"));
   await part(page, "focus-pane").getByRole("button", { name: "Run the same faults" }).click();
   await expect(part(page, "focus-pane")).toContainText("This run passes");

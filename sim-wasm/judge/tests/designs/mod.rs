@@ -40,7 +40,7 @@ fn a_failure_of_another_design_is_shrunk_told_and_repeated() {
     assert_eq!(report.statistics.operations, 3 + 3, "every node still gets the topology");
     assert_eq!(
         story.cause,
-        "n1 keeps all its files in this restart, but afterwards it contradicts its own earlier response."
+        "n1 loses only its memory in this restart, but afterwards it contradicts its own earlier response."
     );
     let texts: Vec<&str> = story.steps.iter().map(|step| step.text.as_str()).collect();
     assert!(texts.contains(&"n1 restarts. It has `store.value` = 1 instead of 2."), "{texts:#?}");

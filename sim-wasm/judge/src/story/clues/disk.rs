@@ -183,7 +183,7 @@ pub fn forgetful_restart(facts: &ClueFacts<'_>) -> Option<StoryCause> {
         return None;
     }
     let text = format!(
-        "{} keeps all its files in this restart, but afterwards it contradicts its own earlier response.",
+        "{} loses only its memory in this restart, but afterwards it contradicts its own earlier response.",
         run.name(promise.node)
     );
     Some(StoryCause::at(run.end_of_fault(crash)?, text).about(["disk"]))
