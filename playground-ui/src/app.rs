@@ -4,8 +4,8 @@ use crate::content::CourseLoader;
 use crate::hooks::{Theme, use_restart_after_removal, use_theme_root, use_unload_warning};
 use crate::pages::task::BackgroundHunts;
 use crate::pages::{
-    AppPart, AssignmentPage, CasesPage, CoursePage, DemoPage, DemosPage, FinishedRunPage, GlossaryPage, Home,
-    Lazy, NotFound, PathDemo, ProjectsPage, TaskOrRunPage, TrackPage, lazy,
+    AppPart, CasesPage, CoursePage, DemoPage, DemosPage, GlossaryPage, Home, Lazy, NotFound, PathDemo,
+    ProjectsPage, TaskOrRunPage, TrackPage, lazy,
 };
 use crate::route::{CurrentFragment, Route};
 use crate::services::AppServices;
@@ -115,11 +115,11 @@ fn routed_page(route: Route) -> Html {
         Route::Projects => html! { <ProjectsPage key="projects" /> },
         Route::Demos => html! { <DemosPage key="demos" /> },
         Route::Sandbox => html! { <Lazy key="sandbox" part={AppPart::Sandbox} /> },
-        Route::FinishedRun => html! { <FinishedRunPage key="finished-run" /> },
+        Route::FinishedRun => html! { <Lazy key="finished-run" part={AppPart::FinishedRun} /> },
         Route::MakeDemo => html! { <Lazy key="make-demo" part={AppPart::DemoEditor} /> },
         Route::Teach => html! { <Lazy key="teach" part={AppPart::Teach} /> },
         Route::Assign => html! { <Lazy key="assign" part={AppPart::Assign} /> },
-        Route::Assignment => html! { <AssignmentPage key="assignment" /> },
+        Route::Assignment => html! { <Lazy key="assignment" part={AppPart::Assignment} /> },
         Route::Grade => html! { <Lazy key="grade" part={AppPart::Grading} /> },
         Route::Manual => html! { <Lazy key="manual" part={AppPart::Manual} /> },
         Route::Chapter { slug } => html! { <Lazy key="manual" part={AppPart::Manual} {slug} /> },

@@ -16,6 +16,7 @@ impl Task {
     }
 }
 
+#[cfg(not(target_arch = "wasm32"))]
 pub fn first_scenario(source: &str) -> Option<&str> {
     scenario_names(source).first().copied()
 }

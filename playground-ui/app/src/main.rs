@@ -8,6 +8,10 @@ use playground_ui::lazy::{self, AppPart, LoadedPart};
 part!(assign in grading);
 part!(grading in grading);
 part!(teach in grading);
+part!(assignment in assignment);
+part!(finished_run in run_tools);
+part!(focus_pane in run_tools);
+part!(trace_tab in run_tools);
 part!(demo_editor in demo_editor);
 part!(folder_form in folder);
 part!(linearizable in linearizable);
@@ -18,11 +22,14 @@ part!(task_run in session_run);
 async fn load(part: AppPart) -> LoadedPart {
     match part {
         AppPart::Assign => assign().await,
+        AppPart::Assignment => assignment().await,
         // Saving your work must not depend on the network.
         AppPart::BackupForm => Ok(lazy::backup_form()),
         AppPart::DemoEditor => demo_editor().await,
         // Lessons need the same code, so a file of its own would save nothing.
         AppPart::DemoText => Ok(lazy::demo_text()),
+        AppPart::FinishedRun => finished_run().await,
+        AppPart::FocusPane => focus_pane().await,
         AppPart::FolderForm => folder_form().await,
         AppPart::Grading => grading().await,
         AppPart::Linearizable => linearizable().await,
@@ -32,6 +39,7 @@ async fn load(part: AppPart) -> LoadedPart {
         AppPart::SessionEditor => Ok(lazy::session_editor()),
         AppPart::TaskRun => task_run().await,
         AppPart::Teach => teach().await,
+        AppPart::TraceTab => trace_tab().await,
         _ => parts::load(part).await,
     }
 }

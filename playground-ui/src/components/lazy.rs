@@ -1,6 +1,8 @@
 //! Shows a part of the app that loads when it is first used. `pages::lazy` has the views of the parts.
 
+use super::failures::FocusPaneProps;
 use super::loading::{status_page, when_loaded};
+use super::run_view::trace_tab::TraceTabProps;
 use super::{DebuggerProps, EmbedFormProps, SessionEditorProps, SessionToolProps};
 use crate::content::ContentError;
 use crate::hooks::{FetchState, use_load};
@@ -15,6 +17,7 @@ use yew::prelude::*;
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum AppPart {
     Assign,
+    Assignment,
     BackupForm,
     Debugger,
     DemoEditor,
@@ -24,6 +27,8 @@ pub enum AppPart {
     DirectedRun,
     /// The Embed dialog has the encoder of animations.
     EmbedForm,
+    FinishedRun,
+    FocusPane,
     /// The folder to keep has the package `sim`, and needs the writer of zip files.
     FolderForm,
     Grading,
@@ -37,6 +42,7 @@ pub enum AppPart {
     TaskRun,
     Teach,
     Timeline,
+    TraceTab,
 }
 
 impl AppPart {
@@ -48,10 +54,12 @@ impl AppPart {
                 | Self::DemoText
                 | Self::DirectedRun
                 | Self::EmbedForm
+                | Self::FocusPane
                 | Self::FolderForm
                 | Self::SessionEditor
                 | Self::TaskRun
                 | Self::Timeline
+                | Self::TraceTab
         )
     }
 }
@@ -91,11 +99,15 @@ pub struct LazyProps {
     #[prop_or_default]
     pub embed: Option<EmbedFormProps>,
     #[prop_or_default]
+    pub focus: Option<FocusPaneProps>,
+    #[prop_or_default]
     pub folder: Option<FolderProps>,
     #[prop_or_default]
     pub task: Option<Rc<Task>>,
     #[prop_or_default]
     pub tool: Option<SessionToolProps>,
+    #[prop_or_default]
+    pub trace_tab: Option<TraceTabProps>,
 }
 
 pub type PartView = Callback<LazyProps, Html>;

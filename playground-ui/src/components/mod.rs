@@ -45,8 +45,8 @@ pub use editor::widgets::{ApiReference, SolutionDiff};
 pub use embed::poster::RunPoster;
 pub use embed::{EmbedForm, EmbedFormProps, EmbedMenu, EmbedStart, link_box};
 pub use failures::{
-    FocusPane, InvariantButton, InvariantOffer, SearchList, SimilarMistakes, StorySteps, ToolContext,
-    find_notice, hunt_progress, story_reason,
+    FocusPane, FocusPaneProps, InvariantButton, InvariantOffer, SearchList, SimilarMistakes, StorySteps,
+    ToolContext, find_notice, hunt_progress, story_reason,
 };
 pub use header::Header;
 pub use header::backup::BackupForm;
@@ -70,6 +70,7 @@ pub use results::run_bar::{RunBar, RunProgress, SeedField};
 pub use results::run_options::RunOptions;
 pub use results::scenario::ScenarioRow;
 pub use run_view::RunView;
+pub use run_view::trace_tab::TraceTab;
 pub use session::{
     BesideRun, DemoOnPath, GuidePanel, PrintedLines, ScenePair, SessionDebugger, SessionEditor,
     SessionEditorProps, SessionProps, SessionTimeline, SessionToolProps, SessionView, latency_fields,

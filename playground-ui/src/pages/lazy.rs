@@ -7,12 +7,21 @@ pub use crate::components::lazy::{AppPart, LOADER, LazyProps, LoadedPart, PartLo
 use super::demo::{SharedDemoPage, explanation};
 use super::task::FolderForm;
 use super::task_run::{DirectedRun, TaskRun};
-use super::{AssignPage, GradePage, LinearizablePage, MakeDemoPage, ManualPage, SandboxPage, TeachPage};
-use crate::components::{BackupForm, Debugger, EmbedForm, SessionDebugger, SessionEditor, SessionTimeline};
+use super::{
+    AssignPage, AssignmentPage, FinishedRunPage, GradePage, LinearizablePage, MakeDemoPage, ManualPage,
+    SandboxPage, TeachPage,
+};
+use crate::components::{
+    BackupForm, Debugger, EmbedForm, FocusPane, SessionDebugger, SessionEditor, SessionTimeline, TraceTab,
+};
 use yew::prelude::*;
 
 pub fn assign() -> PartView {
     PartView::from(|_| html! { <AssignPage /> })
+}
+
+pub fn assignment() -> PartView {
+    PartView::from(|_| html! { <AssignmentPage /> })
 }
 
 pub fn backup_form() -> PartView {
@@ -42,6 +51,14 @@ pub fn directed_run() -> PartView {
 
 pub fn embed_form() -> PartView {
     PartView::from(|LazyProps { embed, .. }| html! { if let Some(props) = embed { <EmbedForm ..props /> } })
+}
+
+pub fn finished_run() -> PartView {
+    PartView::from(|_| html! { <FinishedRunPage /> })
+}
+
+pub fn focus_pane() -> PartView {
+    PartView::from(|LazyProps { focus, .. }| html! { if let Some(props) = focus { <FocusPane ..props /> } })
 }
 
 pub fn folder_form() -> PartView {
@@ -90,17 +107,26 @@ pub fn timeline() -> PartView {
     )
 }
 
+pub fn trace_tab() -> PartView {
+    PartView::from(
+        |LazyProps { trace_tab, .. }| html! { if let Some(props) = trace_tab { <TraceTab ..props /> } },
+    )
+}
+
 /// The loader for prerendering, which has all parts at hand.
 #[cfg(not(target_arch = "wasm32"))]
 pub async fn linked(part: AppPart) -> LoadedPart {
     Ok(match part {
         AppPart::Assign => assign(),
+        AppPart::Assignment => assignment(),
         AppPart::BackupForm => backup_form(),
         AppPart::Debugger => debugger(),
         AppPart::DemoEditor => demo_editor(),
         AppPart::DemoText => demo_text(),
         AppPart::DirectedRun => directed_run(),
         AppPart::EmbedForm => embed_form(),
+        AppPart::FinishedRun => finished_run(),
+        AppPart::FocusPane => focus_pane(),
         AppPart::FolderForm => folder_form(),
         AppPart::Grading => grading(),
         AppPart::Linearizable => linearizable(),
@@ -111,5 +137,6 @@ pub async fn linked(part: AppPart) -> LoadedPart {
         AppPart::TaskRun => task_run(),
         AppPart::Teach => teach(),
         AppPart::Timeline => timeline(),
+        AppPart::TraceTab => trace_tab(),
     })
 }

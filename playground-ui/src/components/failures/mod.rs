@@ -82,7 +82,7 @@ impl ToolContext {
     }
 }
 
-#[derive(Properties, PartialEq)]
+#[derive(Properties, PartialEq, Clone)]
 pub struct FocusPaneProps {
     pub focus: FailureFocus,
     pub is_unasked: bool,

@@ -7,12 +7,12 @@ pub mod event_filter;
 pub mod event_table;
 pub mod run_player;
 pub mod statistics;
+pub mod trace_tab;
 
-use super::controls::dom::{find, focus, reveal};
+use super::controls::dom::{find, focus};
 use super::controls::icon::{Icon, IconKind, icon_button};
 use super::controls::pane::pane_tab;
-use super::diagram::Diagram;
-use super::diagram::overview::OverviewStrip;
+use super::lazy::{AppPart, Lazy};
 use super::session::{
     SessionControls, ViewerIntent, prevent_ghost_click, run_cluster, status_bar, use_session_controls,
 };
@@ -29,13 +29,12 @@ use crate::strings::presenter::PRESENT;
 use crate::strings::task::view as texts;
 use crate::view::PageView;
 use details::EventDetails;
-use disk_view::disk_view;
-use event_table::EventTable;
 use picture::ClusterTarget;
 use run_player::use_run_session;
 use statistics::StatisticsLine;
 use std::rc::Rc;
 use trace::{DiskCrash, EventId, Outcome};
+use trace_tab::TraceTabProps;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq, Clone)]
@@ -97,10 +96,6 @@ fn OpenRun(props: &OpenRunProps) -> Html {
     use_trace_copies(&session, on_action);
     let printed = *use_memo(run.report.clone(), |report| OutputLine::all(report).count());
     let body = use_body(props, &controls);
-    // In a low column, the selected event's lane of the timeline can be out of view.
-    use_effect_with((controls.root.clone(), run_view.tab, run_view.seeks), |(root, ..)| {
-        reveal(root, ".is-selected-mark")
-    });
     let tab = if controls.is_presenting.get() { RunViewTab::Cluster } else { run_view.tab };
     let class = classes!(
         "pane",
@@ -151,7 +146,7 @@ fn use_body(props: &OpenRunProps, controls: &Rc<SessionControls>) -> Html {
             if is_cluster {
                 { run_cluster(controls, witness_bar, details, view.told_failure, picked, on_pick) }
             } else {
-                { witness_bar }{ tab_content(props, session) }{ details }
+                { witness_bar }{ tab_content(props, controls) }{ details }
             }
             if run_view.tab == RunViewTab::Details && run_view.record.is_none() { <StatisticsLine run={run.clone()} /> }
         </div>
@@ -219,23 +214,19 @@ fn tabs(view: &RunViewProps, session: &LiveSession, printed: usize) -> Html {
     }
 }
 
-fn tab_content(props: &OpenRunProps, session: &LiveSession) -> Html {
+fn tab_content(props: &OpenRunProps, controls: &SessionControls) -> Html {
     let OpenRunProps { run, view: RunViewProps { run_view, on_action, .. }, .. } = props;
-    let witness = run_view.marked_events();
-    match run_view.tab {
-        RunViewTab::Timeline => html! {
-            <>
-                <OverviewStrip run={run.clone()} viewport={run_view.viewport} {witness} {on_action} />
-                <Diagram run_view={run_view.clone()} {on_action} />
-            </>
-        },
-        RunViewTab::Events => html! {
-            <EventTable run={run.clone()} filter={run_view.filter.clone()} selected={run_view.selected} {witness}
-                {on_action} />
-        },
-        RunViewTab::Disk => disk_view(&run.report.trace, crashes(session).as_deref(), run_view, on_action),
-        _ => Html::default(),
+    if !matches!(run_view.tab, RunViewTab::Timeline | RunViewTab::Events | RunViewTab::Disk) {
+        return Html::default();
     }
+    let trace_tab = TraceTabProps {
+        run: run.clone(),
+        run_view: run_view.clone(),
+        crashes: crashes(&controls.session),
+        root: controls.root.clone(),
+        on_action: on_action.clone(),
+    };
+    html! { <Lazy part={AppPart::TraceTab} {trace_tab} /> }
 }
 
 /// Picking a message shows its content, and picking a node shows its variables.

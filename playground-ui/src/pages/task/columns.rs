@@ -99,9 +99,9 @@ pub fn use_visible_focus(panes: &Panes<'_>) {
             focused.as_ref().is_some_and(is_gone) && find_in_page(":focus").as_ref().is_none_or(is_gone);
         let is_asked = entries.replace(bench.entries) != bench.entries;
         // `www/browser/focus.js` can come first, and knows no better place than the whole page.
-        let is_on_page = || find_in_page(".task-layout:focus").is_some();
+        let is_on_page = find_in_page(".task-layout:focus").is_some();
         let current = bench.current;
-        if is_asked || is_lost || is_on_page() {
+        if is_asked || is_lost || is_on_page {
             focus_column(current, &editor);
         }
         // It can also come after this effect.

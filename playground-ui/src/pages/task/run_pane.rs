@@ -4,7 +4,7 @@ use super::controller::TaskController;
 use super::figures::ProjectFigures;
 use super::panes::Panes;
 use crate::components::{
-    DebuggerProps, FocusPane, InMenu, MenuGroup, Output, Results, ResultsPane, RunProgress, RunView,
+    DebuggerProps, FocusPaneProps, InMenu, MenuGroup, Output, Results, ResultsPane, RunProgress, RunView,
     SearchList, SimilarMistakes, ToolContext, debug_button, find_notice, hunt_progress, open_bug_notice,
     story_reason, why_button,
 };
@@ -197,7 +197,8 @@ impl Panes<'_> {
         };
         let context = self.tool_context();
         let is_unasked = self.controller.state.failures.is_unasked;
-        Some(self.with_lines(run, html! { <FocusPane focus={focus.clone()} {is_unasked} {context} /> }))
+        let pane = FocusPaneProps { focus: focus.clone(), is_unasked, context };
+        Some(self.with_lines(run, html! { <Lazy part={AppPart::FocusPane} focus={pane} /> }))
     }
 
     /// The searches stand below all scenarios, so the green box starts the first one and leads there.
