@@ -86,8 +86,13 @@ const fn name(name: &'static str, internal_name: &'static str) -> Export {
     Export { name, internal_name }
 }
 
+/// Only native code writes the manual and the stubs, so the worker's download does without their text.
+const fn manual_text(text: &'static str) -> &'static str {
+    if cfg!(target_arch = "wasm32") { "" } else { text.trim_ascii_end() }
+}
+
 const fn entry(name: &'static str, signature: &'static str, description: &'static str) -> ApiEntry {
-    ApiEntry { name, signature, description, example: None }
+    ApiEntry { name, signature, description: manual_text(description), example: None }
 }
 
 const fn function(
@@ -96,7 +101,7 @@ const fn function(
     description: &'static str,
     example: &'static str,
 ) -> ApiEntry {
-    ApiEntry { name, signature, description, example: Some(example) }
+    ApiEntry { name, signature, description: manual_text(description), example: Some(example) }
 }
 
 /// Returns `_sim_net_loss` for `net.loss`.

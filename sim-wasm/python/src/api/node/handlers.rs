@@ -1,6 +1,6 @@
 //! Reference entries for a node's identity, handlers, messages, timers and output.
 
-use crate::api::{ApiSection, entry};
+use crate::api::{ApiSection, entry, manual_text};
 
 pub const NODE: ApiSection = ApiSection {
     title: "The node",
@@ -161,21 +161,18 @@ pub const OUTPUT: ApiSection = ApiSection {
 
 pub const ASYNCIO: ApiSection = ApiSection {
     title: "Tasks with asyncio",
-    description: include_str!("asyncio.md").trim_ascii_end(),
+    description: manual_text(include_str!("asyncio.md")),
     entries: &[],
 };
 
 pub const MAELSTROM: ApiSection = ApiSection {
     title: "Programs for Maelstrom",
-    description: include_str!("maelstrom.md").trim_ascii_end(),
+    description: manual_text(include_str!("maelstrom.md")),
     entries: &[],
 };
 
 pub const PYTHON: ApiSection =
-    ApiSection { title: "Python", description: include_str!("python.md").trim_ascii_end(), entries: &[] };
+    ApiSection { title: "Python", description: manual_text(include_str!("python.md")), entries: &[] };
 
-pub const FILES: ApiSection = ApiSection {
-    title: "Several files",
-    description: include_str!("files.md").trim_ascii_end(),
-    entries: &[],
-};
+pub const FILES: ApiSection =
+    ApiSection { title: "Several files", description: manual_text(include_str!("files.md")), entries: &[] };
