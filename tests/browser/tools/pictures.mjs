@@ -8,7 +8,7 @@ import { mistakes, openTask, program, run } from "../support/course.mjs";
 import { FRAME_MS, advance, takeOverFrames } from "../support/frames.mjs";
 import { dist, root } from "../support/paths.mjs";
 import { serve } from "../support/serve.mjs";
-import { LAPTOP, RAFT, SMALL_LAPTOP, button, leader, openSession, part, playStep, says, settled } from "../support/session.mjs";
+import { LAPTOP, RAFT, SMALL_LAPTOP, button, leader, openSession, playStep, says, settled } from "../support/session.mjs";
 import { fourMoments, saveSheet } from "./moments.mjs";
 
 const folder = fileURLToPath(new URL("../../../docs/pictures/", import.meta.url));
@@ -27,14 +27,6 @@ async function openWithStoppedClock(fixtures, route) {
   await openSession(fixtures, route);
   // The prerendered page needs frames to make way for the app.
   while (await fixtures.page.locator("#still").count()) await fixtures.page.evaluate(() => globalThis.nextFrame(0));
-}
-
-async function home({ page, open }) {
-  await openWithStoppedClock({ page, open }, "#/");
-  await button(page, "Start the cluster").click();
-  while (!(await leader(page).count())) await advance(page);
-  await advance(page, 5);
-  await save(page, "home");
 }
 
 async function failedTask({ page, open }) {
@@ -83,23 +75,11 @@ async function momentSheets({ page }) {
   }
 }
 
-async function raftElection({ page, open }) {
-  await openWithStoppedClock({ page, open }, `${RAFT}?step=2`);
-  await page.locator(".guide-choice").last().click();
-  await part(page, "proceed").click();
-  await settled(page);
-  while (!(await page.locator("[data-role=candidate]").count())) await advance(page);
-  await advance(page, 5);
-  await save(page, "raft-election");
-}
-
-async function raftResults({ page, open }) {
-  for (const [step, choice, name] of [[3, 0, "raft-partition"], [5, 1, "raft-no-majority"]]) {
-    await openSession({ page, open }, `${RAFT}?step=${step}`);
-    await page.locator(".guide-choice").nth(choice).click();
-    await playStep(page);
-    await save(page, name);
-  }
+async function raftPartition({ page, open }) {
+  await openSession({ page, open }, `${RAFT}?step=3`);
+  await page.locator(".guide-choice").first().click();
+  await playStep(page);
+  await save(page, "raft-partition");
 }
 
 async function presenter({ page, open }) {
@@ -136,7 +116,7 @@ function encodeGif(frames, file) {
 
 mkdirSync(folder, { recursive: true });
 const [browser, site] = [await launch(), await serve(dist)];
-const pictures = [home, failedTask, taskMoments, momentSheets, raftElection, raftResults, presenter, movingPicture];
+const pictures = [failedTask, taskMoments, momentSheets, raftPartition, presenter, movingPicture];
 for (const take of pictures.filter(({ name }) => name.includes(process.argv[2] ?? ""))) {
   const page = await browser.newPage(LAPTOP);
   await take({ page, open: (route) => page.goto(site.url + route) });
