@@ -4,7 +4,8 @@ use std::sync::mpsc::{self, RecvTimeoutError};
 use std::thread::Builder;
 use std::time::Duration;
 
-const STACK_BYTES: usize = 1024 * 1024;
+/// `sim-wasm/worker/build.rs` sets the same size.
+const STACK_BYTES: usize = 8 << 20;
 
 /// This only turns a hang into a failure that names its case.
 const WATCHDOG: Duration = Duration::from_secs(600);
