@@ -178,7 +178,10 @@ pub fn advice(error: &RaisedError<'_>) -> Option<String> {
 
 fn is_about_iterator(text: &str) -> bool {
     let kinds = ["enumerate", "filter", "generator", "list_iterator", "map", "zip"];
-    kinds.iter().any(|kind| text.contains(&format!("'{kind}'")))
+    // In `items.map(...)`, the word names no type.
+    kinds
+        .iter()
+        .any(|kind| text.contains(&format!("'{kind}'")) && !text.contains(&format!("attribute '{kind}'")))
 }
 
 /// A program that raises an exception itself means something that we can't know, unless it exits.
