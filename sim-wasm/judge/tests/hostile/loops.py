@@ -82,6 +82,18 @@ def add(msg):
         try:
             deeper()
         except RecursionError:
+            pass
+        deeper()
+    deeper()
+
+#### recursion in an except block, which chains all its exceptions as in CPython
+#- ran out of memory
+@node.on("add")
+def add(msg):
+    def deeper():
+        try:
+            deeper()
+        except RecursionError:
             deeper()
     deeper()
 
