@@ -244,7 +244,7 @@ impl SupervisorCore {
         }
         if let Response::InternalError { message } = response.as_ref() {
             self.finish_job(JobOutcome::InternalError(message.clone()));
-            return self.kill_active();
+            return self.on_crash(generation, message);
         }
         self.note_activity(now_ms, generation);
         if let Some(running) = self.running {

@@ -182,6 +182,18 @@ fn repeated_startup_failures_fail_the_queued_jobs() {
 }
 
 #[test]
+fn workers_that_panic_before_they_are_ready_are_not_replaced_for_ever() {
+    let mut core = core();
+    core.handle(0.0, SupervisorInput::Submit(ONE));
+    core.handle(0.0, SupervisorInput::Loaded);
+    for number in 1..=3 {
+        let panic = Box::new(Response::InternalError { message: "no".to_owned() });
+        core.handle(0.0, SupervisorInput::Response(Generation(number), panic));
+    }
+    assert!(core.has_load_failed());
+}
+
+#[test]
 fn a_worker_of_another_release_is_refused() {
     let mut core = core();
     core.handle(0.0, SupervisorInput::Submit(ONE));

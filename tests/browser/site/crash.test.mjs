@@ -62,13 +62,15 @@ test("a crash links to the issues only if the build knows its repository", async
   }
 });
 
-function refuseResponses() {
+// The first response says that the worker is ready.
+function damageResponses() {
   const { postMessage } = globalThis;
-  globalThis.postMessage = (data) => postMessage(data instanceof Uint8Array ? new Uint8Array([255]) : data);
+  let responses = 0;
+  globalThis.postMessage = (data) => postMessage(data instanceof Uint8Array && ++responses > 1 ? new Uint8Array([255]) : data);
 }
 
 test("a crash of the simulator offers its details, in a task and in a demo", async ({ page, context, open }) => {
-  await addWorkerScript(context, refuseResponses);
+  await addWorkerScript(context, damageResponses);
   const copyFrom = async (notice) => {
     await button(part(page, notice), "Copy the details").click();
     return page.evaluate(() => navigator.clipboard.readText());

@@ -177,7 +177,7 @@ test("a project's failure is drawn as bars, told without the reference, and repe
   await assertAccessible(page);
 
   await explainFirstFailure(page);
-  await says(page, "shrink-status", "only 1 node and 12 requests");
+  await says(page, "shrink-status", "shorter run with 1 node and 12 requests");
   await says(page, "story", "memory.kept");
   await expect(part(page, "story-cause")).not.toContainText("reference solution");
   const gap = part(page, "story-gap").first();

@@ -75,8 +75,8 @@ pub fn problem(controls: &Rc<SessionControls>) -> Option<Html> {
     let level = if state.worker.failure.is_some() { NoticeLevel::Error } else { NoticeLevel::Warning };
     Some(html! {
         <Notice {level} {title} test_id="session-problem">
-            if let Some(JobOutcome::InternalError(message)) = &state.worker.failure { <BugReport cause={message.clone()} /> }
             { controls.button("is-small", label, Some(intent)) }
+            if let Some(JobOutcome::InternalError(message)) = &state.worker.failure { <BugReport cause={message.clone()} /> }
         </Notice>
     })
 }
