@@ -76,7 +76,8 @@ impl ClusterIndex {
 
     /// Hiding other processes than before indexes the traffic again.
     pub fn set_cast(&mut self, trace: &Trace, cast: ClusterCast) {
-        if cast.hidden != self.cast.hidden {
+        let mut names = trace.processes.iter().map(|process| &process.name);
+        if names.any(|name| cast.hidden.contains(name) != self.cast.hidden.contains(name)) {
             let mut fresh = Self { is_live: self.is_live, cast: cast.clone(), ..Self::default() };
             fresh.extend(trace, self.events);
             (self.flights, self.connections) = (fresh.flights, fresh.connections);
