@@ -5,7 +5,7 @@ import { eventCount, prepareRally, rally } from "../../tests/browser/support/ral
 import { longestTask } from "./main-thread.mjs";
 
 async function playFromMiddle(page) {
-  await page.locator(".stage-note", { hasText: "values" }).waitFor({ timeout: 120_000 });
+  await page.locator("[data-test=run-picture] .drawing").waitFor({ timeout: 120_000 });
   await toggleMenu(page);
   await page.getByLabel("Stop at key moments").uncheck();
   await page.getByRole("slider").fill("550");

@@ -41,7 +41,7 @@ export async function stepTimes(page, open) {
   const events = await eventCount(page);
   if (events < EVENTS_MIN) throw new Error(`the run has only ${events} events`);
   await showTab(page, "Cluster");
-  await page.locator(".stage-note", { hasText: "values" }).waitFor({ timeout: 120_000 });
+  await page.locator("[data-test=run-picture] .drawing").waitFor({ timeout: 120_000 });
   await page.getByRole("slider").fill("980");
   const replayMs = await timeClick(part(page, "debug-button"));
   await page.waitForTimeout(READING_MS);
