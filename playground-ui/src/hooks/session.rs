@@ -41,7 +41,8 @@ pub fn use_trace_copies(session: &Rc<LiveSession>, on_action: &Callback<RunViewA
         if !state.run.is_current() {
             return;
         }
-        let copy = || (SharedReport::unjudged(state.run.trace.clone()), Rc::new(state.run.record().clone()));
+        let copy =
+            || (SharedReport::unjudged((*state.run.trace).clone()), Rc::new(state.run.record().clone()));
         let action = RunViewAction::Live((!state.shows_report()).then(copy));
         drop(state);
         on_action.emit(action);

@@ -225,7 +225,7 @@ impl SessionState {
     pub(super) fn restore_report(&mut self) {
         let is_due = self.shows_report() && !self.run.is_current();
         let Some(judged) = self.judged.as_mut().filter(|_| is_due) else { return };
-        self.run.adopt(judged.report.trace.clone());
+        self.run.adopt(judged.report.live_trace());
         self.player.restore(judged.report.clone());
         let badges = judged.badges.take();
         self.show_report_badges(badges);

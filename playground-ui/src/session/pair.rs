@@ -44,7 +44,7 @@ impl LiveSession {
         let names = [self.program_name(), second.program_name()];
         let (mut state, other) = (self.state.borrow_mut(), second.state());
         let judged = other.judged.as_ref()?;
-        let traces = [&state.run.trace, &other.run.trace];
+        let traces = [&*state.run.trace, &*other.run.trace];
         let is_comparable = state.run.is_current()
             && other.run.is_current()
             && state.run.record().actions == other.run.record().actions;

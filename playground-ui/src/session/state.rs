@@ -85,7 +85,7 @@ impl SessionState {
         Self {
             steps: StepProgress::new(&demo, options.step_mode, opens_step),
             run: match &judged {
-                Some(judged) => LiveRun::branching_from(judged.report.trace.clone(), record),
+                Some(judged) => LiveRun::branching_from(judged.report.live_trace(), record),
                 None => LiveRun::new(record),
             },
             judged,

@@ -10,6 +10,7 @@ use trace::{
     Diagnostic, Digest, Event, EventId, EventKind, Origin, ScenarioReport, Severity, Statistics, Time, Trace,
 };
 use worker_api::Response;
+use worker_api::live::LiveTrace;
 use yew::Callback;
 
 #[derive(Debug, Clone)]
@@ -47,6 +48,10 @@ impl SharedReport {
     /// Every report of the task page has this. Code that repeats the run must use it, and not the latest configuration.
     pub fn config(&self) -> Option<&RunConfig> {
         self.config.as_deref()
+    }
+
+    pub fn live_trace(&self) -> LiveTrace {
+        LiveTrace::Judged(Rc::clone(&self.report))
     }
 
     /// Holds the trace of a live session for the views of judged runs. It has no checks, statistics or digest.

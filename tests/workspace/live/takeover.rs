@@ -6,13 +6,13 @@ use links::SessionLink;
 use rand::seq::SliceRandom;
 use rand::{Rng, SeedableRng};
 use rand_xoshiro::Xoshiro256PlusPlus;
-use trace::{EventId, EventKind, Origin, PartSelection, ProcessId, Time, Trace, Value};
+use trace::{EventId, EventKind, Origin, PartSelection, ProcessId, Time, Value};
 use tracks::Task;
 use worker_api::TaskSpec;
 use worker_api::debug::{DebugAnswer, DebugQuery, DebugRequest, RepeatedRun};
 use worker_api::failure::{RunPlan, TaskProgram};
 use worker_api::live::{
-    LiveAction, LiveRun, Place, RunStart, ScenarioStart, SessionRecord, scenario_requests,
+    LiveAction, LiveRun, LiveTrace, Place, RunStart, ScenarioStart, SessionRecord, scenario_requests,
 };
 
 const ACTIONS: usize = 4;
@@ -29,7 +29,7 @@ pub fn open(program: &TaskProgram, name: &str, task: Option<&Task>) -> TestViewe
     )
 }
 
-pub fn branching(judged: Trace, record: SessionRecord) -> TestViewer {
+pub fn branching(judged: impl Into<LiveTrace>, record: SessionRecord) -> TestViewer {
     TestViewer { run: LiveRun::branching_from(judged, record), simulator: judge::live_simulator() }
 }
 

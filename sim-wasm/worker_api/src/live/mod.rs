@@ -8,6 +8,7 @@
 //! is impossible in a replay is skipped, and its [`ActionResult`] says so.
 
 mod action;
+mod live_trace;
 mod record;
 mod requests;
 mod run;
@@ -17,6 +18,7 @@ mod start;
 mod verdict;
 
 pub use action::{LiveAction, Place, PlacedAction, SentContent};
+pub use live_trace::LiveTrace;
 pub use record::{SessionRecord, StepStart};
 pub use requests::scenario_requests;
 pub use run::{LiveRun, RunChange, TooManyActions, ViewTransition};

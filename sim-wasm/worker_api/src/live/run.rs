@@ -2,8 +2,8 @@
 //! has sent so far. It does no I/O, so tests and `verify` use it exactly as the page does.
 
 use super::{
-    ACTIONS_MAX, ActionResult, LiveAction, LiveSlice, Place, PlacedAction, RunStart, SessionRecord,
-    SliceRequest,
+    ACTIONS_MAX, ActionResult, LiveAction, LiveSlice, LiveTrace, Place, PlacedAction, RunStart,
+    SessionRecord, SliceRequest,
 };
 use std::cell::RefCell;
 use std::fmt;
@@ -17,7 +17,7 @@ const CHUNK_LEN: usize = 1_024;
 
 #[derive(Debug, Clone)]
 pub struct LiveRun {
-    pub trace: Trace,
+    pub trace: LiveTrace,
     pub views: Vec<ViewSnapshot>,
     /// The pairs of neighbours, if the setup has a topology.
     pub links: Vec<(ProcessId, ProcessId)>,
@@ -79,7 +79,7 @@ impl LiveRun {
     #[must_use]
     pub fn new(record: SessionRecord) -> Self {
         Self {
-            trace: Trace { processes: record.start.processes(), events: Vec::new() },
+            trace: Trace { processes: record.start.processes(), events: Vec::new() }.into(),
             views: Vec::new(),
             links: Vec::new(),
             results: Vec::new(),
@@ -102,7 +102,7 @@ impl LiveRun {
 
     /// `trace` is the judged run of the record's scenario, which holds until the first action.
     #[must_use]
-    pub fn branching_from(trace: Trace, record: SessionRecord) -> Self {
+    pub fn branching_from(trace: impl Into<LiveTrace>, record: SessionRecord) -> Self {
         let mut run = Self::new(SessionRecord::new(record.start.clone()));
         run.adopt(trace);
         run.replace_record(record);
@@ -110,7 +110,8 @@ impl LiveRun {
     }
 
     /// Takes the trace of a judged run, so that no worker is needed until the viewer acts.
-    pub fn adopt(&mut self, trace: Trace) {
+    pub fn adopt(&mut self, trace: impl Into<LiveTrace>) {
+        let trace = trace.into();
         assert!(self.record.actions.is_empty(), "a judged run has no actions");
         self.rewind(0, 0);
         self.known_until = trace.events.last().map_or(Time::ZERO, |event| event.at);
@@ -281,11 +282,11 @@ impl LiveRun {
         if kept_events == 0 || kept_events < self.trace.events.len() || kept_views < self.views.len() {
             self.rewind(kept_events, kept_views);
         }
-        self.trace.events.extend(slice.events);
+        self.trace.make_mut().events.extend(slice.events);
         match slice.scenario {
             // The processes that join later keep their seats.
             Some(scenario) if self.trace.processes.starts_with(&scenario.processes) => {}
-            Some(scenario) => self.trace.processes = scenario.processes,
+            Some(scenario) => self.trace.make_mut().processes = scenario.processes,
             // Hashing a long session at once would block the page.
             None => self.hash_chunks(usize::MAX),
         }
@@ -302,10 +303,12 @@ impl LiveRun {
 
     fn rewind(&mut self, events: usize, views: usize) {
         if let Some(setup) = self.record.start.cluster().filter(|_| events == 0) {
-            self.trace.processes = setup.processes();
+            self.trace.make_mut().processes = setup.processes();
         }
         self.rewinds.push(self.views.get(views).map_or(events, |view| view.event.index().min(events)));
-        self.trace.events.truncate(events);
+        if events < self.trace.events.len() {
+            self.trace.make_mut().events.truncate(events);
+        }
         self.chunk_digests.get_mut().truncate(events / CHUNK_LEN);
         self.views.truncate(views);
         self.latest_views = CurrentViews::default();
