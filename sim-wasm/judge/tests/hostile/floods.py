@@ -9,7 +9,7 @@ def add(msg):
         now()
 
 #### a loop of names that don't exist
-#> it made more than 200,000 calls without waiting
+#> a handler didn't end: it computed for too long without waiting
 @node.on("add")
 def add(msg):
     while True:

@@ -84,6 +84,8 @@ pub enum HostResponse {
     Held,
     /// The program terminates at this call.
     Abort,
+    /// The program has reached a limit, and terminates at this call with a `TimeoutError` that it can't catch.
+    OverLimit(&'static str),
 }
 
 impl HostResponse {
@@ -97,6 +99,7 @@ impl HostResponse {
             Self::Raise(kind, message) => ExtFunctionResult::Error(MontyException::new(kind, Some(message))),
             Self::Pending | Self::Held => ExtFunctionResult::Future(id),
             Self::Abort => ExtFunctionResult::Error(terminated_error()),
+            Self::OverLimit(message) => ExtFunctionResult::Error(limit_error(message)),
         }
     }
 }
@@ -140,8 +143,7 @@ impl<'a> HostLink<'a> {
 
     pub fn admit_call(&mut self) -> Result<(), MontyException> {
         self.flush();
-        let refusal = || MontyException::new(ExcType::TimeoutError, Some(TOO_MANY_CALLS.to_owned()));
-        self.host.admit_call().then_some(()).ok_or_else(refusal)
+        self.host.admit_call().then_some(()).ok_or_else(|| limit_error(TOO_MANY_CALLS))
     }
 }
 
@@ -155,10 +157,10 @@ impl DirectHost for HostLink<'_> {
             // The interpreter takes the call of any undefined name for a call of the host.
             _ => return Ok(ExtFunctionResult::NotFound(name.to_owned())),
         };
-        if matches!(response, HostResponse::Abort) {
-            Err(terminated_error())
-        } else {
-            Ok(response.into_result(id))
+        match response {
+            HostResponse::Abort => Err(terminated_error()),
+            HostResponse::OverLimit(message) => Err(limit_error(message)),
+            _ => Ok(response.into_result(id)),
         }
     }
 
@@ -204,6 +206,10 @@ impl PrintWriterCallback for HostLink<'_> {
 
 pub fn terminated_error() -> MontyException {
     MontyException::new(ExcType::RuntimeError, Some("this program has ended".to_owned()))
+}
+
+fn limit_error(message: &str) -> MontyException {
+    MontyException::new(ExcType::TimeoutError, Some(message.to_owned()))
 }
 
 fn is_host_function(name: &str) -> bool {

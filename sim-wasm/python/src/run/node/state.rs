@@ -202,6 +202,11 @@ impl IncarnationState {
         self.wakeups.1 <= WAKEUPS_PER_INSTANT_MAX
     }
 
+    /// Returns whether the current wakeup is the last one that this instant admits.
+    pub const fn is_out_of_wakeups(&self) -> bool {
+        self.wakeups.1 >= WAKEUPS_PER_INSTANT_MAX
+    }
+
     pub fn wake_event_loop(&mut self) {
         self.ready.extend(self.idle_event_loop.take().map(|call| (call, HostResponse::none())));
     }

@@ -2,6 +2,7 @@
 
 use super::NodeHost;
 use crate::interpreter::host::{HostResponse, HostResult};
+use crate::interpreter::resource_limits::TOO_MANY_WAKEUPS;
 use crate::run::arguments::{Arguments, duration_of, integer_at};
 use crate::run::node::state::TimerPurpose;
 use engine::Effect;
@@ -16,6 +17,10 @@ const TOP_LEVEL_SLEEP_MAX: Duration = Duration::from_secs(3_600);
 impl NodeHost<'_> {
     pub(super) fn sleep(&mut self, id: u32, arguments: &Arguments<'_>) -> HostResult {
         let after = arguments.duration_or("ms", None)?;
+        // The wakeup itself would be refused too, but its error could name no line.
+        if after == Time::ZERO && self.state.is_out_of_wakeups() {
+            return Ok(HostResponse::OverLimit(TOO_MANY_WAKEUPS));
+        }
         self.check_wait_limit(1)?;
         self.set_timer(after, TimerPurpose::Wake { call: id });
         Ok(HostResponse::Pending)
