@@ -31,10 +31,10 @@ impl Viewport {
         Self { axis, from: -end * MARGIN, to: end, end, scale: TimeScale::default() }
     }
 
-    /// Shows the whole run, and folds its idle time.
+    /// Shows the whole run, with the folds of `scale`.
     #[must_use]
-    pub fn folded_run(trace: &Trace, axis: Axis) -> Self {
-        Self { scale: TimeScale::folded(trace), ..Self::full_run(trace, axis) }
+    pub fn folded_run(trace: &Trace, axis: Axis, scale: TimeScale) -> Self {
+        Self { scale, ..Self::full_run(trace, axis) }
     }
 
     #[must_use]

@@ -29,7 +29,7 @@ pub use module::{ModuleInput, ModuleStatus, use_module_check};
 pub use page::{HEADING_ID, has_navigated, use_page};
 pub use player::{prefers_reduced_motion, use_clock, use_frames, use_player};
 pub use session::{use_new_session, use_session, use_trace_copies};
-pub use size::{AssumedSize, use_media_query, use_size, use_text_scale, use_width, with_assumed_size};
+pub use size::{AssumedSize, measured_text_scale, use_media_query, use_size, use_width, with_assumed_size};
 pub use storage::{
     announce_change, announce_choice, announce_import, use_choice_count, use_import_count,
     use_navigation_count, use_restart_after_removal, use_storage_revision, use_unload_warning,

@@ -2,9 +2,14 @@
 
 use crate::view::text_scale;
 use gloo::events::EventListener;
+use std::cell::Cell;
 use wasm_bindgen::prelude::*;
 use web_sys::{Element, ResizeObserver};
 use yew::prelude::*;
+
+thread_local! {
+    static TEXT_SCALE: Cell<f64> = Cell::new(text_scale());
+}
 
 /// A prerendered page can't measure anything, so this context names the likely size.
 #[derive(Clone, Copy, PartialEq)]
@@ -30,6 +35,7 @@ pub fn use_size(node: &NodeRef, fallback: (f64, f64)) -> (f64, f64) {
                 let measure = Closure::<dyn Fn()>::new(move || {
                     let current = (f64::from(target.client_width()), f64::from(target.client_height()));
                     if current.0 > 0.0 {
+                        TEXT_SCALE.set(text_scale());
                         size.set(current);
                     }
                 });
@@ -52,10 +58,9 @@ pub fn use_width(node: &NodeRef, fallback: f64) -> f64 {
     use_size(node, (fallback, 0.0)).0
 }
 
-/// Returns [`text_scale`] for a picture of this width. Reading a style is slow, so only a new width reads it again.
-#[hook]
-pub fn use_text_scale(width: f64) -> f64 {
-    *use_memo(width, |_| text_scale())
+/// Returns [`text_scale`] as it was when a size was last measured. Reading it during a render would force a layout.
+pub fn measured_text_scale() -> f64 {
+    TEXT_SCALE.get()
 }
 
 #[hook]

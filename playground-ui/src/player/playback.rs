@@ -55,7 +55,7 @@ impl Playback {
         let limit = RunCursor::after(&report.trace, usize::MAX).at;
         let kept_span = Some(limit.max(Time::from_ms(1)));
         Self {
-            scale: TimeScale::folded(&report.trace),
+            scale: report.folded_scale(),
             report: Some(report),
             limit,
             kept_span,

@@ -3,7 +3,8 @@
 
 use super::RunConfig;
 use crate::supervisor::JobUpdate;
-use std::cell::RefCell;
+use picture::TimeScale;
+use std::cell::{OnceCell, RefCell};
 use std::ops::Deref;
 use std::rc::Rc;
 use trace::{
@@ -17,11 +18,12 @@ use yew::Callback;
 pub struct SharedReport {
     report: Rc<ScenarioReport>,
     config: Option<Rc<RunConfig>>,
+    folded_scale: Rc<OnceCell<TimeScale>>,
 }
 
 impl From<ScenarioReport> for SharedReport {
     fn from(report: ScenarioReport) -> Self {
-        Self { report: Rc::new(report), config: None }
+        Self { report: Rc::new(report), config: None, folded_scale: Rc::default() }
     }
 }
 
@@ -48,6 +50,11 @@ impl SharedReport {
     /// Every report of the task page has this. Code that repeats the run must use it, and not the latest configuration.
     pub fn config(&self) -> Option<&RunConfig> {
         self.config.as_deref()
+    }
+
+    /// Finding the folds reads every event, so all views of a run share the result.
+    pub fn folded_scale(&self) -> TimeScale {
+        *self.folded_scale.get_or_init(|| TimeScale::folded(&self.trace))
     }
 
     pub fn live_trace(&self) -> LiveTrace {

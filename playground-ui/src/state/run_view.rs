@@ -194,7 +194,8 @@ impl RunViewState {
         let is_same_scenario = self.run.as_ref().is_some_and(|old| old.report.scenario == report.scenario);
         let filter = if is_same_scenario { std::mem::take(&mut self.filter) } else { EventFilter::default() };
         let witness = first_witness(report).unwrap_or_default();
-        let viewport = Viewport::folded_run(&report.trace, self.axis).fit_events(&report.trace, &witness);
+        let viewport = Viewport::folded_run(&report.trace, self.axis, report.folded_scale())
+            .fit_events(&report.trace, &witness);
         let selected = report.opening_event();
         let viewport = selected.map_or(viewport, |event| viewport.scrolled_to(&report.trace, event));
         *self = Self {
@@ -217,7 +218,7 @@ impl RunViewState {
         let Some(report) = report.or_else(|| self.judged.clone()).filter(is_new) else { return };
         let whole = match record {
             Some(_) => Viewport::full_run(&report.trace, self.axis),
-            None => Viewport::folded_run(&report.trace, self.axis),
+            None => Viewport::folded_run(&report.trace, self.axis, report.folded_scale()),
         };
         let viewport = self.viewport.map_or(whole, |old| whole.at_range_of(&old));
         if record != self.record {

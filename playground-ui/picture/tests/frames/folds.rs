@@ -77,7 +77,8 @@ fn a_hop_beside_the_selected_event_gets_room_even_inside_a_fold() {
         // The surroundings have six hops. They get a fifth of the slider, and the viewport without its padding.
         let scale = TimeScale::folded(&trace).magnified_at(&trace, event_at(&trace, ms));
         assert!((share(&scale, ms - 5, ms) - 0.2 / 6.0).abs() < 1e-3);
-        let viewport = Viewport::folded_run(&trace, Axis::Time).zoomed_to(&trace, event_at(&trace, ms));
+        let viewport = Viewport::folded_run(&trace, Axis::Time, TimeScale::folded(&trace))
+            .zoomed_to(&trace, event_at(&trace, ms));
         let sent = viewport.fraction_of(&trace, event_at(&trace, ms - 5));
         assert!((0.5 - sent - 1.0 / 6.0 / 1.12).abs() < 1e-3);
     }
@@ -86,7 +87,8 @@ fn a_hop_beside_the_selected_event_gets_room_even_inside_a_fold() {
 #[test]
 fn the_diagram_and_the_overview_draw_the_fold_between_true_ticks() {
     let trace = long_tail();
-    let (index, viewport) = (TraceIndex::new(&trace), Viewport::folded_run(&trace, Axis::Time));
+    let (index, viewport) =
+        (TraceIndex::new(&trace), Viewport::folded_run(&trace, Axis::Time, TimeScale::folded(&trace)));
     let selected = Some(event_at(&trace, 10_800));
     let options = RenderOptions { width: 500.0, height_max: f64::MAX, viewport, selected, witness: &[] };
     let scene = draw(&trace, &index, &options);

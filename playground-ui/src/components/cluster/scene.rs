@@ -3,7 +3,7 @@
 use super::stage::ClusterStage;
 use super::{ClusterViewProps, PlayerProps};
 use crate::components::DataDrawing;
-use crate::hooks::{AssumedSize, use_player, use_size, use_text_scale, with_assumed_size};
+use crate::hooks::{AssumedSize, measured_text_scale, use_player, use_size, with_assumed_size};
 use crate::player::Player;
 use crate::prerender;
 use crate::route::Route;
@@ -154,7 +154,7 @@ fn RunPicture(
         use_player(colors_of.as_ref().unwrap_or(player), Player::picture).filter(|_| colors_of.is_some());
     // The switch can give the whole scene to the picture.
     let snug_in = snug_in.filter(|scene| height < scene - 2.0);
-    let text_scale = use_text_scale(width);
+    let text_scale = measured_text_scale();
     // The height of a snug picture follows its scale, so it must not decide that scale.
     let room = (width, snug_in.unwrap_or(height));
     let scale = for_large_text(picture_scale(width, height, *is_projected), text_scale, room);

@@ -9,7 +9,7 @@ use super::process::ProcessGlyph;
 use super::rows::shows_program;
 use super::scene::{is_strip, is_upright};
 use crate::describe::cluster::{call_summary, fault_name};
-use crate::hooks::{prefers_reduced_motion, use_frames, use_player, use_size, use_text_scale};
+use crate::hooks::{measured_text_scale, prefers_reduced_motion, use_frames, use_player, use_size};
 use crate::player::Player;
 use crate::strings::cluster as texts;
 use picture::{
@@ -64,7 +64,7 @@ pub struct StageLayerProps {
 pub fn ClusterStage(props: &ClusterViewProps) -> Html {
     let (player, node) = (&props.player, use_node_ref());
     let (width, height) = use_size(&node, (560.0, 340.0));
-    let text_scale = use_text_scale(width);
+    let text_scale = measured_text_scale();
     let (size, is_still) =
         (stage_size(props, width, height).magnified_to(text_scale), prefers_reduced_motion());
     let (revision, _) = use_player(player, |player| (player.playback().revision, player.cursor().events));

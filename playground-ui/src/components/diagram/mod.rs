@@ -7,7 +7,7 @@ pub mod tools;
 
 use crate::components::protect_code;
 use crate::describe::shape_sentence;
-use crate::hooks::{use_size, use_text_scale};
+use crate::hooks::{measured_text_scale, use_size};
 use crate::state::{IndexedRun, RunViewAction, RunViewState};
 use crate::strings::task::view as texts;
 use input::{keys_callback, use_pointer, use_wheel};
@@ -39,7 +39,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     let DiagramProps { run_view, on_action, is_live, is_projected } = props;
     let room = use_size(&node, (640.0, f64::MAX));
     let lanes = run_view.run.as_ref().filter(|_| *is_projected).map(|run| run.trace_index.lanes.len());
-    let text_scale = use_text_scale(room.0);
+    let text_scale = measured_text_scale();
     let scale = lanes.map_or(text_scale, |lanes| projected_scale(room, lanes));
     let width = (room.0 / scale - GUTTER_WIDTH).max(120.0);
     let scene = use_scene(run_view, width, if *is_live { room.1 / scale } else { f64::MAX });

@@ -2,7 +2,7 @@
 
 use super::input::pointer_position;
 use super::scene::GUTTER_WIDTH;
-use crate::hooks::{use_text_scale, use_width};
+use crate::hooks::{measured_text_scale, use_width};
 use crate::state::{IndexedRun, RunViewAction, ViewportChange};
 use crate::strings::task::view as texts;
 use picture::{Overview, Viewport, overview};
@@ -27,7 +27,7 @@ pub struct OverviewProps {
 pub fn OverviewStrip(props: &OverviewProps) -> Html {
     let node = use_node_ref();
     let room = use_width(&node, 640.0);
-    let scale = use_text_scale(room);
+    let scale = measured_text_scale();
     let width = (room / scale - GUTTER_WIDTH).max(120.0);
     let dependencies = (props.run.clone(), props.viewport, props.witness.clone(), width);
     let strip = use_memo(dependencies, |(run, viewport, witness, width)| {

@@ -1,6 +1,6 @@
 //! Draws the operations that can't all be true: one row per client, and one bar from each request to its response.
 
-use crate::hooks::{use_text_scale, use_width};
+use crate::hooks::{measured_text_scale, use_width};
 use crate::state::SharedReport;
 use crate::strings::failures::operations as texts;
 use picture::{ChartBar, ChartRow, OperationChart, OrderTick};
@@ -29,7 +29,7 @@ pub struct OperationBarsProps {
 pub fn OperationBars(props: &OperationBarsProps) -> Html {
     let host = use_node_ref();
     let room = use_width(&host, WIDTH_MAX / 2.0);
-    let scale = use_text_scale(room);
+    let scale = measured_text_scale();
     let cells = ((room / scale).min(WIDTH_MAX) / CELL) as usize;
     let chart = use_memo((props.report.clone(), props.check.clone(), cells), |(report, check, cells)| {
         let Outcome::Fail { witness, .. } = &report.checks.iter().find(|found| found.name == *check)?.outcome

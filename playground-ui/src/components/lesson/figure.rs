@@ -1,7 +1,7 @@
 //! A figure of a lesson: the picture of a moment in a real run, which a click opens in the run view.
 
 use crate::components::DataDrawing;
-use crate::hooks::{use_text_scale, use_width};
+use crate::hooks::{measured_text_scale, use_width};
 use crate::state::AwaitedFigure;
 use crate::strings::task::figure as texts;
 use picture::DrawingOptions;
@@ -34,7 +34,7 @@ pub fn FigureView(FigureViewProps { name, caption }: &FigureViewProps) -> Html {
     let (node, context) = (use_node_ref(), use_context::<FigureContext>());
     let default = DrawingOptions::default();
     let measured = use_width(&node, 0.0);
-    let text_scale = use_text_scale(measured);
+    let text_scale = measured_text_scale();
     let room = if measured > 0.0 { measured / text_scale } else { default.width };
     let best = WIDTHS.into_iter().rfind(|width| *width <= room).unwrap_or(WIDTHS[0]);
     let widths = WIDTHS.into_iter().filter(|width| *width == best || crate::prerender::IS_ACTIVE);
