@@ -9,6 +9,7 @@ mod load;
 mod module;
 mod page;
 mod player;
+mod resize;
 mod session;
 mod size;
 mod storage;

@@ -1,10 +1,10 @@
 //! Tracks the size of an element with a `ResizeObserver`, and that of the screen with a media query.
 
+use super::resize::ResizeListener;
 use crate::view::text_scale;
 use gloo::events::EventListener;
 use std::cell::Cell;
-use wasm_bindgen::prelude::*;
-use web_sys::{Element, ResizeObserver};
+use web_sys::Element;
 use yew::prelude::*;
 
 thread_local! {
@@ -27,29 +27,22 @@ pub fn with_assumed_size(size: (f64, f64), content: Html) -> Html {
 pub fn use_size(node: &NodeRef, fallback: (f64, f64)) -> (f64, f64) {
     let assumed = use_context::<AssumedSize>();
     let size = use_state(|| assumed.map_or(fallback, |size| size.0));
-    {
-        let (size, node) = (size.clone(), node.clone());
-        use_effect_with((), move |()| {
-            let subscription = node.cast::<Element>().and_then(|element| {
-                let target = element.clone();
-                let measure = Closure::<dyn Fn()>::new(move || {
-                    let current = (f64::from(target.client_width()), f64::from(target.client_height()));
+    let (set_size, node) = (size.setter(), node.clone());
+    use_effect_with((), move |()| {
+        let listener = node.cast::<Element>().map(|element| {
+            ResizeListener::new(
+                element,
+                Callback::from(move |element: Element| {
+                    let current = (f64::from(element.client_width()), f64::from(element.client_height()));
                     if current.0 > 0.0 {
                         TEXT_SCALE.set(text_scale());
-                        size.set(current);
+                        set_size.set(current);
                     }
-                });
-                let observer = ResizeObserver::new(measure.as_ref().unchecked_ref()).ok()?;
-                observer.observe(&element);
-                Some((observer, measure))
-            });
-            move || {
-                if let Some((observer, _measure)) = subscription {
-                    observer.disconnect();
-                }
-            }
+                }),
+            )
         });
-    }
+        move || drop(listener)
+    });
     *size
 }
 
