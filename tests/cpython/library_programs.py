@@ -1,6 +1,7 @@
 """Random programs over the everyday library. Each applies random operations to a few objects and prints the results."""
 
 import random
+import sys
 from collections.abc import Callable
 
 HEADER = """\
@@ -130,6 +131,9 @@ def nested(rng: random.Random, depth: int) -> object:
 
 
 def conversions(rng: random.Random) -> list[str]:
+    # We follow CPython 3.14. Older versions read the time of every UUID as if it had version 1.
+    time = "u.time" if sys.version_info >= (3, 14) else "u.version in (6, 7) or u.time"
+
     def expressions() -> list[str]:
         numbers = [rng.randint(-3, 2 ** rng.choice([7, 16, 33])) for _ in range(2)]
         uuid = f"uuid.UUID(int={rng.getrandbits(128)}, version={rng.choice([None, 1, 4])})"
@@ -138,7 +142,7 @@ def conversions(rng: random.Random) -> list[str]:
             f"json.dumps([{nested(rng, 1)!r}, {data(rng)}], default={rng.choice(['list', 'repr', 'None'])})",
             f"pow({rng.randint(-50, 50)}, -{rng.randint(1, 3)}, {rng.randint(-30, 30)})",
             f"array.array({rng.choice('bBhHiIqQfd')!r}, {numbers}).tobytes()",
-            f"[(u, u.version, u.fields, u.time, uuid.uuid5(u, 'a')) for u in [{uuid}]]",
+            f"[(u, u.version, u.fields, {time}, uuid.uuid5(u, 'a')) for u in [{uuid}]]",
         ]
 
     return ["import array, json, pprint, uuid", *shown(rng, expressions)]

@@ -39,6 +39,7 @@ log = []
 assert list(outer(log)) == [0, 1, 2, 3, "a", "b"] and log == ["done", "left"]
 both = outer(log)
 assert (next(both), both.send(2), both.send(9)) == (0, 2, "a")
+assert type(raised(lambda: both.send(1))) is AttributeError
 both = outer(log)
 assert (next(both), both.throw(KeyError(7))) == (0, (7,))
 log.clear()

@@ -10,6 +10,11 @@ class Squares:
         return 3
 
 
+class OnlySized:
+    def __len__(self):
+        return 0
+
+
 def raised(function, *args):
     try:
         function(*args)
@@ -26,6 +31,7 @@ assert str(raised(list, zip("a", "a", "ab", strict=True))) == "zip() argument 3 
 assert str(raised(list, zip("a", "", strict=True))) == "zip() argument 2 is shorter than argument 1"
 assert next(reversed([1, 2])) == 2
 assert list(Squares()) == [0, 1, 4] and list(reversed(Squares())) == [4, 1, 0] and 4 in Squares()
+assert type(raised(reversed, OnlySized())) is TypeError
 seen = []
 seen.extend(letter for letter in "aba" if letter not in seen)
 assert seen == ["a", "b"]
