@@ -3,6 +3,7 @@
 use super::resize::ResizeListener;
 use crate::view::text_scale;
 use gloo::events::EventListener;
+use gloo::timers::callback::Timeout;
 use std::cell::Cell;
 use web_sys::Element;
 use yew::prelude::*;
@@ -29,21 +30,32 @@ pub fn use_size(node: &NodeRef, fallback: (f64, f64)) -> (f64, f64) {
     let size = use_state(|| assumed.map_or(fallback, |size| size.0));
     let (set_size, node) = (size.setter(), node.clone());
     use_effect_with((), move |()| {
-        let listener = node.cast::<Element>().map(|element| {
-            ResizeListener::new(
-                element,
-                Callback::from(move |element: Element| {
-                    let current = (f64::from(element.client_width()), f64::from(element.client_height()));
-                    if current.0 > 0.0 {
-                        TEXT_SCALE.set(text_scale());
-                        set_size.set(current);
-                    }
-                }),
-            )
-        });
+        let listener = node.cast().map(|element| ResizeListener::new(element, size_callback(set_size)));
         move || drop(listener)
     });
     *size
+}
+
+/// A height changes when a neighbour gets new content, and that frame is slow already. So a new height alone is reported
+/// after the frame. A new width is reported at once, because the element may have just appeared.
+fn size_callback(set_size: UseStateSetter<(f64, f64)>) -> Callback<Element> {
+    let (last_width, pending) = (Cell::new(0), Cell::new(None));
+    Callback::from(move |element: Element| {
+        let (width, height) = (element.client_width(), element.client_height());
+        let is_new_width = last_width.replace(width) != width;
+        pending.set(None);
+        if width == 0 {
+            return;
+        }
+        TEXT_SCALE.set(text_scale());
+        let set_size = set_size.clone();
+        let report = move || set_size.set((f64::from(width), f64::from(height)));
+        if is_new_width {
+            report();
+        } else {
+            pending.set(Some(Timeout::new(0, report)));
+        }
+    })
 }
 
 #[hook]
