@@ -17,6 +17,10 @@ use std::path::{Path, PathBuf};
 /// The fastest round counts.
 const ROUNDS: usize = 5;
 
+/// A history's native rounds take only milliseconds, and a shared core can be slow for seconds. So they are
+/// repeated in several passes over all histories.
+const NATIVE_PASSES: usize = 20;
+
 /// The check, the kind of sample and the number of operations of each generated history.
 const GENERATED: [(&str, &str, u32); 4] = [
     ("stack", "stack", 510),
@@ -136,13 +140,25 @@ fn measure() -> Result<Vec<CheckerTiming>, String> {
     // All rounds run in one Node process, which optimises the code as a long-lived worker does.
     let requests = benchmarks.iter().flat_map(|benchmark| vec![benchmark.request(); ROUNDS]);
     let in_wasm = node::send_requests(&node::build()?, &requests.collect::<Vec<_>>())?;
-    let timing = |(benchmark, in_wasm): (&HistoryBenchmark, &[Vec<CaseReport>])| {
-        let native = benchmark.fastest(benchmark.check_natively()?)?;
+    let natively = native_rounds(&benchmarks)?;
+    let timing = |((benchmark, natively), in_wasm): ((&HistoryBenchmark, _), &[Vec<CaseReport>])| {
+        let native = benchmark.fastest(natively)?;
         let wasm_ms = benchmark.fastest(in_wasm.concat())?.ms;
         let name = benchmark.name.clone();
         Ok(CheckerTiming { name, operations: native.operations, native_ms: native.ms, wasm_ms })
     };
-    benchmarks.iter().zip(in_wasm.chunks(ROUNDS)).map(timing).collect()
+    benchmarks.iter().zip(natively).zip(in_wasm.chunks(ROUNDS)).map(timing).collect()
+}
+
+/// Returns the reports of all passes for each history.
+fn native_rounds(benchmarks: &[HistoryBenchmark]) -> Result<Vec<Vec<CaseReport>>, String> {
+    let mut rounds = vec![Vec::new(); benchmarks.len()];
+    for _ in 0..NATIVE_PASSES {
+        for (benchmark, rounds) in benchmarks.iter().zip(&mut rounds) {
+            rounds.extend(benchmark.check_natively()?);
+        }
+    }
+    Ok(rounds)
 }
 
 /// Reads `expected.tsv`, whose columns are the file, the model, the initial value, and whether the history is

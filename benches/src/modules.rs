@@ -15,6 +15,9 @@ const CHALLENGE: &str = "test -w broadcast --node-count 25 --time-limit 20 --rat
 /// Each module with its budget in seconds. Maelstrom itself waits for 30.
 const GUESTS: [(&str, &str, f64); 2] = [("Go", "go.wasm", 30.0), ("Rust", "rust.wasm", 8.0)];
 
+/// The fastest round counts. The interpreter has no budget and is slow, so it runs only once.
+const ROUNDS: usize = 3;
+
 #[derive(Parser)]
 struct TestCommand {
     #[command(flatten)]
@@ -34,23 +37,29 @@ pub fn rows() -> Result<Vec<BenchRow>, String> {
     for (language, name, budget) in GUESTS {
         let module = folder.join(name);
         let interpreted = natively(&module, "1")?;
-        for (place, run) in [("native", natively(&module, "")?), ("Chromium", in_browser(&module)?)] {
-            if run.digest != interpreted.digest {
+        let (mut native_runs, mut browser_runs) = (Vec::new(), Vec::new());
+        for _ in 0..ROUNDS {
+            native_runs.push(natively(&module, "")?);
+            browser_runs.push(in_browser(&module)?);
+        }
+        for (place, runs) in [("native", native_runs), ("Chromium", browser_runs)] {
+            if let Some(run) = runs.iter().find(|run| run.digest != interpreted.digest) {
                 return Err(format!(
                     "{name}, {place}: the digest is {}, but {} in the interpreter",
                     run.digest, interpreted.digest
                 ));
             }
+            let seconds = runs.iter().map(|run| run.seconds).fold(f64::INFINITY, f64::min);
             rows.push(BenchRow {
                 name: format!("challenge 3d in {language}, {place}"),
-                value: run.seconds,
+                value: seconds,
                 unit: "s".to_owned(),
                 baseline: Some(Baseline {
                     name: "native interpreter".to_owned(),
                     value: interpreted.seconds,
                 }),
                 budget: Some(format!("{budget} at the most")),
-                within_budget: Some(run.seconds <= budget),
+                within_budget: Some(seconds <= budget),
             });
         }
     }

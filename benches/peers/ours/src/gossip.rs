@@ -110,10 +110,14 @@ fn timed(keeps_events: bool) -> (f64, u64) {
 pub fn print() {
     let (mut off, mut on) = (f64::INFINITY, f64::INFINITY);
     let mut deliveries = 0;
+    // The machine's speed can change between rounds, so the cost compares only the two runs of one round.
+    let mut ratios = Vec::new();
     for _ in 0..ROUNDS {
-        off = off.min(timed(false).0);
-        let (seconds, delivered) = timed(true);
-        on = on.min(seconds);
+        let (without_trace, _) = timed(false);
+        let (with_trace, delivered) = timed(true);
+        off = off.min(without_trace);
+        on = on.min(with_trace);
+        ratios.push(with_trace / without_trace);
         deliveries = delivered;
     }
     let simulated = LENGTH.as_ms() as f64 / 1_000.0;
@@ -123,7 +127,9 @@ pub fn print() {
         rows.push(Row::new(&name, deliveries as f64 / seconds, "msgs/s"));
         rows.push(Row::new(&name, simulated / seconds, "simulated : wall"));
     }
-    let cost = Row::new("what keeping the trace costs", (on / off - 1.0) * 100.0, "%");
+    ratios.sort_by(f64::total_cmp);
+    let median_ratio = ratios[ratios.len() / 2];
+    let cost = Row::new("what keeping the trace costs", (median_ratio - 1.0) * 100.0, "%");
     rows.push(cost.at_most(COST_PERCENT_MAX));
     Row::print(&rows);
 }
