@@ -62,7 +62,9 @@ async function openSession(server, viewport) {
 export async function start(viewport) {
   const [display, port] = [await startDisplay(), await freePort()];
   const env = { ...ENVIRONMENT, PATH: process.env.PATH, HOME: temporaryFolder(HOME_FILES), DISPLAY: display.name };
-  const driver = await startProgram("WebKitWebDriver", [`--port=${port}`], { env });
+  const driver = await startProgram("WebKitWebDriver", [`--port=${port}`], { env, stdio: ["ignore", "ignore", "pipe"] });
+  // If the page's process crashes, the command fails with "unknown error". Only this output names the cause.
+  driver.child.stderr.unref().pipe(process.stderr);
   const server = `http://127.0.0.1:${port}`;
   await until("WebKitWebDriver to listen", () => command("GET", `${server}/status`).catch(() => undefined));
   return {
