@@ -4,13 +4,11 @@
 //! Architecture Invariant: a caller gets the results in the order of their numbers, and none after it has stopped. So
 //! its result doesn't depend on the number of cores.
 
-use crate::judging::{cores, guarded};
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::mpsc::{self, Receiver};
 use std::thread::{self, Scope};
-use trace::Diagnostic;
 
 /// The stack is large so that deep recursion reaches the interpreter's limit first. Unused pages are only
 /// reserved.
@@ -45,33 +43,6 @@ pub fn run_jobs<State, Output: Send>(
         drop(sender);
         accept_in_order(receiver, accept);
     });
-}
-
-/// Tries up to `count` seeds on all cores. Each core parses the programs once, in `prepare`.
-///
-/// # Errors
-/// Fails with the first error of `prepare` or `run`. A panic counts as an error.
-pub fn run_seeds<Runner, Output: Send>(
-    first_seed: u64,
-    count: u64,
-    prepare: impl Fn() -> Result<Runner, Vec<Diagnostic>> + Sync,
-    run: impl Fn(&Runner, u64) -> Result<Output, Vec<Diagnostic>> + Sync,
-    mut accept: impl FnMut(Output) -> ControlFlow<()>,
-) -> Result<(), Vec<Diagnostic>> {
-    let mut outcome = Ok(());
-    let run_seed = |runner: &Result<Runner, Vec<Diagnostic>>, number| match runner {
-        Ok(runner) => guarded(|| run(runner, first_seed.wrapping_add(number))),
-        Err(errors) => Err(errors.clone()),
-    };
-    let accept_seed = |result| match result {
-        Ok(output) => accept(output),
-        Err(errors) => {
-            outcome = Err(errors);
-            ControlFlow::Break(())
-        }
-    };
-    run_jobs(cores(), count, || guarded(&prepare), run_seed, accept_seed);
-    outcome
 }
 
 fn spawn<'scope>(scope: &'scope Scope<'scope, '_>, work: impl FnOnce() + Send + 'scope) {
@@ -121,18 +92,5 @@ mod tests {
         };
         run_jobs(2, u64::MAX, || (), run, accept);
         assert_eq!(accepted, [0, 1, 2]);
-    }
-
-    #[test]
-    fn the_first_seed_with_an_error_ends_the_seeds() {
-        let run = |(): &(), seed| if seed < 7 { Ok(seed) } else { panic!("seed {seed}") };
-        let mut accepted = Vec::new();
-        let accept = |seed| {
-            accepted.push(seed);
-            ControlFlow::Continue(())
-        };
-        let errors = run_seeds(5, 4, || Ok(()), run, accept).unwrap_err();
-        assert_eq!(errors[0].message, "a bug in Netsplit: seed 7");
-        assert_eq!(accepted, [5, 6]);
     }
 }

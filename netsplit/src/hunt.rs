@@ -1,9 +1,8 @@
 //! `--hunt`: runs a hunt on all cores.
 
-use crate::driver::run_seeds;
-use crate::judging::{guarded, on_judge_thread};
+use crate::judging::{guarded, on_judge_thread, run_seeds};
+use crate::shard::Shard;
 use crate::terminal;
-use crate::verify::Shard;
 use judge::Hunter;
 use serde_json::{Value as Json, json};
 use std::ops::ControlFlow;

@@ -1,5 +1,6 @@
 //! Calls the judge in parallel on all cores. A panic becomes a diagnostic.
 
+use crate::driver::run_jobs;
 use judge::RecordedRun;
 use std::ops::ControlFlow;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -68,7 +69,7 @@ fn on_threads<J: Sync, R: Send>(threads: usize, jobs: &[J], work: impl Fn(&J) ->
         results.push(result);
         ControlFlow::Continue(())
     };
-    crate::driver::run_jobs(threads, jobs.len() as u64, || (), |(), index| work(&jobs[index as usize]), keep);
+    run_jobs(threads, jobs.len() as u64, || (), |(), index| work(&jobs[index as usize]), keep);
     assert_eq!(results.len(), jobs.len(), "each job has a result");
     results
 }
@@ -90,6 +91,33 @@ pub fn with_progress_on<J: Sync, R: Send>(
         progress.inc(1);
         result
     })
+}
+
+/// Tries up to `count` seeds on all cores. Each core parses the programs once, in `prepare`.
+///
+/// # Errors
+/// Fails with the first error of `prepare` or `run`. A panic counts as an error.
+pub fn run_seeds<Runner, Output: Send>(
+    first_seed: u64,
+    count: u64,
+    prepare: impl Fn() -> Result<Runner, Vec<Diagnostic>> + Sync,
+    run: impl Fn(&Runner, u64) -> Result<Output, Vec<Diagnostic>> + Sync,
+    mut accept: impl FnMut(Output) -> ControlFlow<()>,
+) -> Result<(), Vec<Diagnostic>> {
+    let mut outcome = Ok(());
+    let run_seed = |runner: &Result<Runner, Vec<Diagnostic>>, number| match runner {
+        Ok(runner) => guarded(|| run(runner, first_seed.wrapping_add(number))),
+        Err(errors) => Err(errors.clone()),
+    };
+    let accept_seed = |result| match result {
+        Ok(output) => accept(output),
+        Err(errors) => {
+            outcome = Err(errors);
+            ControlFlow::Break(())
+        }
+    };
+    run_jobs(cores(), count, || guarded(&prepare), run_seed, accept_seed);
+    outcome
 }
 
 /// Runs `work` on a thread whose stack is large enough for the interpreter.
@@ -124,5 +152,18 @@ mod tests {
             (diagnostics[0].origin, diagnostics[0].message.as_str()),
             (Origin::Playground, "a bug in Netsplit: the queue is empty")
         );
+    }
+
+    #[test]
+    fn the_first_seed_with_an_error_ends_the_seeds() {
+        let run = |(): &(), seed| if seed < 7 { Ok(seed) } else { panic!("seed {seed}") };
+        let mut accepted = Vec::new();
+        let accept = |seed| {
+            accepted.push(seed);
+            ControlFlow::Continue(())
+        };
+        let errors = run_seeds(5, 4, || Ok(()), run, accept).unwrap_err();
+        assert_eq!(errors[0].message, "a bug in Netsplit: seed 7");
+        assert_eq!(accepted, [5, 6]);
     }
 }

@@ -1,4 +1,4 @@
-//! Tests that the modules of the page, and those of `python`, depend on each other in one direction only. Rust's
+//! Tests that the modules of the page, of `python` and of `netsplit` depend on each other in one direction only. Rust's
 //! visibility can't hide a module from some of its siblings, so this test parses the sources and resolves their paths.
 
 use proc_macro2::{TokenStream, TokenTree};
@@ -31,6 +31,42 @@ const PAGE_LAYERS: [&str; 19] = [
 ];
 
 const PYTHON_LAYERS: [&str; 7] = ["inspect", "run", "explain", "load", "interpreter", "api", "syntax"];
+
+/// The commands come first, down to `site`. The rest is what they share.
+const PROGRAM_LAYERS: &[&str] = &[
+    "cli",
+    "verify",
+    "mutate",
+    "draw",
+    "grade",
+    "init",
+    "list",
+    "check",
+    "new",
+    "maelstrom",
+    "run",
+    "site",
+    "external",
+    "local_program",
+    "playthrough",
+    "drawn_run",
+    "live_run",
+    "hunt",
+    "report",
+    "judging",
+    "driver",
+    "course",
+    "release_0_1",
+    "invariant",
+    "operation_chart",
+    "program_paths",
+    "shard",
+    "stopwatch",
+    "table",
+    "terminal",
+    "files",
+    "built_in",
+];
 
 /// Collects the paths that start with `crate` or `super`, as seen from the crate's root.
 #[derive(Default)]
@@ -129,10 +165,11 @@ impl Visit<'_> for UsedPaths {
 
 const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../playground-ui/src");
 const PYTHON: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../sim-wasm/python/src");
+const PROGRAM: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../netsplit/src");
 
 fn assert_layers(sources: &str, layers: &[&str]) {
     let entries = fs::read_dir(sources).unwrap().map(|entry| entry.unwrap().path());
-    for entry in entries.filter(|entry| !entry.ends_with("lib.rs")) {
+    for entry in entries.filter(|entry| !entry.ends_with("lib.rs") && !entry.ends_with("main.rs")) {
         let module = entry.file_stem().unwrap().to_str().unwrap();
         let layer = layers.iter().position(|name| *name == module);
         let allowed = &layers[layer.unwrap_or_else(|| panic!("the module {module:?} has no layer"))..];
@@ -146,6 +183,7 @@ fn assert_layers(sources: &str, layers: &[&str]) {
 fn modules_use_only_lower_layers() {
     assert_layers(PAGE, &PAGE_LAYERS);
     assert_layers(PYTHON, &PYTHON_LAYERS);
+    assert_layers(PROGRAM, PROGRAM_LAYERS);
 }
 
 #[test]

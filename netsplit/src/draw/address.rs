@@ -1,7 +1,7 @@
 //! Draws what an address or a demo's file shows: the picture at each step, or at the moment of a link.
 
 use super::{DrawOptions, NamedDrawing, note_task_options};
-use crate::verify::demos::{Playthrough, play_sides};
+use crate::playthrough::{Playthrough, play_sides};
 use crate::{course, judging, live_run};
 use links::SessionLink;
 use picture::{DrawingOptions, draw_picture};

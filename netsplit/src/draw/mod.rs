@@ -1,12 +1,10 @@
 //! `netsplit draw`: prints the pictures of tasks and demos as text, and writes them as SVG.
 
 mod address;
-pub mod drawn_run;
 
 use crate::course::{self, CourseOption};
-use crate::run::program;
-use crate::{files, judging, report, terminal};
-use drawn_run::{JudgedRun, event_at, failure, find_figure};
+use crate::drawn_run::{self, JudgedRun, event_at, failure, find_figure};
+use crate::{files, judging, local_program, report, terminal};
 use judge::PictureOptions;
 use picture::{Drawing, DrawingOptions, draw_picture};
 use std::path::PathBuf;
@@ -138,7 +136,7 @@ fn draw_figure(task: &Task, figure: &LessonFigure) -> Result<NamedDrawing, Strin
 
 fn draw_run(task: &Task, options: &DrawOptions) -> Result<Vec<NamedDrawing>, String> {
     let source = match &options.file {
-        Some(path) => program::read(task, &program::find_main(task, Some(path))?)?.text,
+        Some(path) => local_program::read(task, &local_program::find_main(task, Some(path))?)?.text,
         None if options.starter => task.starter.clone(),
         None => task.solution.clone(),
     };

@@ -1,7 +1,7 @@
 //! Runs a program for `sim` on the user's own CPython, and advises that if the simulator lacks a part of Python.
 
 use super::ChildCommand;
-use crate::run::program::LocalProgram;
+use crate::local_program::LocalProgram;
 use crate::{files, terminal};
 use publish::folder::{self, PACKAGE, PROGRAM_FILE};
 use std::path::Path;

@@ -1,7 +1,7 @@
 //! Reads a WASI module, and gives it to the fastest runtime of this build.
 
+use crate::local_program::LocalProgram;
 use crate::program_paths::ProgramPaths;
-use crate::run::program::LocalProgram;
 use std::fs::File;
 use std::io::Read as _;
 use std::path::Path;
@@ -27,7 +27,7 @@ pub fn read_module(path: &Path, arguments: &[String]) -> Result<Option<LocalProg
         judge::register_program(&file, Ok(Arc::new(move || program.node())));
     }
     let program = LocalProgram { text: file.text(), paths: ProgramPaths::single(&name) };
-    crate::run::program::with_invariants(program, path).map(Some)
+    crate::local_program::with_invariants(program, path).map(Some)
 }
 
 pub fn module_bytes(path: &Path) -> Result<Vec<u8>, String> {

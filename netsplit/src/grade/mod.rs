@@ -7,7 +7,7 @@ mod uploads;
 
 use crate::course::CourseOption;
 use crate::hunt::HuntOptions;
-use crate::verify::Shard;
+use crate::shard::Shard;
 use crate::{files, judging, report, table, terminal};
 use grading::{Gradebook, GradedTask, Roster, SEEDS_MAX, Upload};
 use import::ImportOptions;

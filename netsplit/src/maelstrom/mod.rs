@@ -12,9 +12,9 @@ pub use scenario::spec;
 
 use crate::external;
 use crate::judging::{self, with_progress_on};
+use crate::local_program::{self, LocalProgram};
 use crate::program_paths::ProgramPaths;
 use crate::report::{self, format_diagnostics_in};
-use crate::run::program::{self, LocalProgram};
 use crate::run::story::{ToldStory, announce_failure, tell_story};
 use crate::run::{page, run_of};
 use crate::{hunt, terminal};
@@ -122,13 +122,13 @@ fn read_simulated(options: &TestOptions) -> Result<Option<LocalProgram>, String>
     if is_python && !options.real_time && !options.arguments.is_empty() {
         return Err(external::NO_ARGUMENTS.to_owned());
     }
-    (is_python && !options.real_time).then(|| program::read_with_imports(&options.bin)).transpose()
+    (is_python && !options.real_time).then(|| local_program::read_with_imports(&options.bin)).transpose()
 }
 
 type SeedsResult = Result<SeedsOutcome, Vec<Diagnostic>>;
 
 fn run_in_real_time(options: &TestOptions, spec: &TaskSpec) -> Result<(LocalProgram, SeedsResult), String> {
-    let read = || program::read_with_imports(&options.bin);
+    let read = || local_program::read_with_imports(&options.bin);
     let command = external::cpython::node_command(&options.bin, &options.arguments, "--bin", read)?;
     let needs = [
         (options.hunting.hunt, "--hunt", "control the time"),

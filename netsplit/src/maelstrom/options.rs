@@ -2,8 +2,8 @@
 
 use super::nodes::NodeOptions;
 use crate::hunt::HuntOptions;
+use crate::shard::Shard;
 use crate::terminal;
-use crate::verify::Shard;
 use clap::{ValueEnum, value_parser};
 use std::path::PathBuf;
 use worker_api::FIRST_SEED;

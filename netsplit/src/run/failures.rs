@@ -4,8 +4,7 @@ use super::scenarios::{failing_find, list_failed, run_all, run_of, select, summa
 use super::story::{ToldStory, announce_failure, tell_story};
 use super::{RunError, RunJob, RunOptions, RunResult};
 use crate::course::did_you_mean;
-use crate::driver::run_seeds;
-use crate::judging::{guarded, on_judge_thread};
+use crate::judging::{guarded, on_judge_thread, run_seeds};
 use crate::program_paths::ProgramPaths;
 use crate::report::{format_diagnostics_in, note_found, program_errors};
 use crate::terminal::{self, FAIL, PASS, UNDECIDED};

@@ -1,8 +1,8 @@
 //! The file beside a program that keeps the finds of its hunts. Each line has a task, a hunt and a seed.
 //! While its bug is open, the number of events that finding it took follows.
 
-use super::{RunJob, program};
-use crate::{files, terminal};
+use super::RunJob;
+use crate::{files, local_program, terminal};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use worker_api::NodePrograms;
@@ -28,8 +28,8 @@ impl<'a> FindsFile<'a> {
     pub fn open(job: &RunJob<'a>) -> Result<Option<Self>, String> {
         let main = Path::new(job.file.main());
         let is_own = main.is_file()
-            && !program::is_in_project(main)
-            && !job.options.program.as_deref().is_some_and(program::is_mistake);
+            && !local_program::is_in_project(main)
+            && !job.options.program.as_deref().is_some_and(local_program::is_mistake);
         if !is_own || job.programs.own.spec.node_programs != NodePrograms::Learner {
             return Ok(None);
         }

@@ -8,7 +8,6 @@ mod finds;
 mod hunt;
 mod options;
 pub(crate) mod page;
-pub(crate) mod program;
 mod recording;
 mod scenarios;
 mod stages;
@@ -19,10 +18,10 @@ mod watch;
 pub use options::{EXAMPLES, RunOptions};
 pub(crate) use scenarios::run_of;
 
+use crate::local_program::{self, LocalProgram};
 use crate::program_paths::ProgramPaths;
 use crate::report::{diagnostics_as_json, format_diagnostics_in};
 use crate::{external, terminal};
-use program::LocalProgram;
 use publish::folder::PROGRAM_FILE;
 use serde_json::{Value as Json, json};
 use std::path::Path;
@@ -86,12 +85,12 @@ pub fn command(options: &RunOptions) -> Result<bool, String> {
         let spec = task.with_node_programs(task.spec(), &node_programs);
         return run_once(&task, spec, &starter, options, true);
     }
-    let path = program::find_main(&task, options.program.as_deref())?;
-    let spec = if program::is_mistake(&path) { task.spec_for_mistakes() } else { task.spec() };
+    let path = local_program::find_main(&task, options.program.as_deref())?;
+    let spec = if local_program::is_mistake(&path) { task.spec_for_mistakes() } else { task.spec() };
     let spec = task.with_node_programs(spec, &node_programs);
     let read = || match read_external(&task, &path, options)? {
         Some(program) => Ok(program),
-        None => program::read(&task, &path),
+        None => local_program::read(&task, &path),
     };
     let run = |program: &LocalProgram, is_first| run_once(&task, spec.clone(), program, options, is_first);
     if options.watch { watch::on_every_change(read, run) } else { run(&read()?, true) }

@@ -2,8 +2,8 @@
 
 use crate::course::CourseOption;
 use crate::hunt::HuntOptions;
+use crate::shard::Shard;
 use crate::terminal;
-use crate::verify::Shard;
 use std::path::PathBuf;
 use worker_api::{FIRST_SEED, SEEDS_PER_RUN};
 

@@ -99,9 +99,9 @@ pub(super) fn run_all(
 }
 
 fn child_command(job: &RunJob<'_>) -> Result<ChildCommand, String> {
-    let path = super::program::find_main(job.task, job.options.program.as_deref())?;
+    let path = crate::local_program::find_main(job.task, job.options.program.as_deref())?;
     let lead = format!("netsplit run {} --real-time", job.options.task);
-    let read = || super::program::read(job.task, &path);
+    let read = || crate::local_program::read(job.task, &path);
     let command = external::cpython::node_command(&path, &job.options.arguments, &lead, read)?;
     terminal::note(external::REAL_TIME);
     Ok(command)

@@ -3,7 +3,7 @@
 //! It compares the content at intervals. File system events would miss network drives and containers, and editors
 //! that save by renaming.
 
-use super::program::LocalProgram;
+use crate::local_program::LocalProgram;
 use crate::terminal;
 use std::io::IsTerminal as _;
 use std::time::Duration;

@@ -38,7 +38,6 @@ use tracks::{AuthorError, CourseScan, Task};
 use worker_api::{NodePrograms, ScenarioInfo, TaskSpec};
 
 pub use options::{EXAMPLES, VerifyOptions};
-pub use selection::Shard;
 
 /// With `--changed`, changed tasks run on this many seeds.
 pub const SEEDS_CHANGED: u32 = 20;

@@ -1,7 +1,7 @@
 //! The command line of `netsplit verify`.
 
-use super::Shard;
 use crate::course::{self, CourseOption};
+use crate::shard::Shard;
 use crate::terminal;
 use std::path::PathBuf;
 use tracks::demo::DEMOS_FOLDER;

@@ -3,33 +3,18 @@
 //! `verify --bless` writes `figures.json` and the thumbnails of demos, and `verify` compares them. They are stored because the
 //! site's build has no native interpreter, and compiling one would add minutes to `cargo install`.
 
-use crate::draw::drawn_run::{JudgedRun, find_figure};
+use crate::drawn_run::{JudgedRun, check_drawing, find_figure};
 use crate::stopwatch::CpuClock;
 use crate::verify::probe::{ProbeResult, TaskContext, load_failure};
 use crate::verify::problem::Problem;
 use crate::{files, judging};
 use judge::PictureOptions;
-use picture::{DrawingOptions, draw_picture};
 use std::path::Path;
 use trace::{ScenarioReport, Value};
 use tracks::{FIGURES_FILE, LessonFigure, Task};
 
 /// Each run is drawn about this often.
 pub const FRAMES: u64 = 24;
-const PHONE_WIDTH: f64 = 300.0;
-
-/// Fails if the data can't be drawn, or if labels overlap or leave the picture.
-pub fn check_drawing(data: &Value) -> Result<(), String> {
-    for options in
-        [DrawingOptions::default(), DrawingOptions { width: PHONE_WIDTH, ..DrawingOptions::default() }]
-    {
-        let drawing = draw_picture(data, &options);
-        if let Some(flaw) = drawing.error().map(str::to_owned).or_else(|| drawing.problems().pop()) {
-            return Err(flaw);
-        }
-    }
-    Ok(())
-}
 
 /// Reading JSON can change the last digit of a float, so fresh data takes the same way. The order of keys counts.
 pub fn is_stored_as(data: &Value, stored: &Value) -> bool {

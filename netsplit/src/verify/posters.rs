@@ -3,7 +3,7 @@
 //! It is the fullest picture of one run. A task without a picture function gets a graph of the run's messages.
 
 use super::pictures::{FRAMES, is_stored_as};
-use crate::draw::drawn_run::{JudgedRun, judge};
+use crate::drawn_run::{JudgedRun, judge};
 use crate::report::format_diagnostics;
 use crate::{files, judging};
 use judge::PictureOptions;

@@ -4,7 +4,7 @@
 //! A task's probes run trivial programs, the starter, the solution in every scenario and seed, the modules, and the known
 //! mistakes. Each module runs alone and together with the solution.
 
-use crate::draw::drawn_run::JudgedRun;
+use crate::drawn_run::JudgedRun;
 use crate::stopwatch::CpuClock;
 use crate::verify::MISTAKE_SEEDS_MIN;
 use crate::verify::coverage::ScenarioCoverage;

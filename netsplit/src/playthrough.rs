@@ -1,16 +1,17 @@
 //! Plays a demo once, like a viewer who follows all steps and then presses every button.
 
-use crate::live_run::AddressedRun;
+use crate::drawn_run::check_drawing;
+use crate::live_run::{self, AddressedRun};
 use crate::report::diagnostic_line;
-use crate::verify::pictures::check_drawing;
 use judge::PictureOptions;
 use live::LiveSimulator;
 use picture::PictureHistory;
 use std::rc::Rc;
 use trace::{CurrentViews, Diagnostic, ProcessId, Severity, Time, Value};
+use tracks::CourseSource;
 use tracks::demo::{
-    Demo, DemoAction, DemoButton, DemoCaption, DemoStep, Guide, StepMoment, StepOutcome, StepScene,
-    UNKNOWN_VALUE,
+    Demo, DemoAction, DemoButton, DemoCaption, DemoStart, DemoStep, Guide, StepMoment, StepOutcome,
+    StepScene, UNKNOWN_VALUE,
 };
 use worker_api::failure::RunPlan;
 use worker_api::live::{LiveRun, LiveSetup, Place, SessionRecord, ViewTransition};
@@ -19,6 +20,34 @@ use worker_api::{PICTURE_FIELD, PictureFrame};
 const SLICE: Time = Time::from_ms(100);
 /// The cluster gets this time to react to a button.
 const BUTTON_PAUSE: Time = Time::from_ms(500);
+
+/// Returns the demo's setup with the starter on its first `count` nodes.
+pub fn with_starter(demo: &Demo, setup: &LiveSetup, count: usize) -> LiveSetup {
+    setup.with_program(&demo.starter, |name| demo.editable.iter().take(count).any(|node| node == name))
+}
+
+/// Plays the steps once for each side of the demo. A side of a task's run has the name of its program.
+pub fn play_sides(
+    source: &CourseSource,
+    demo: &Rc<Demo>,
+    runs_starter: bool,
+) -> Result<Vec<(String, Playthrough)>, String> {
+    let address = match &demo.start {
+        DemoStart::Run(address) => address,
+        DemoStart::Cluster(setup) => {
+            let setup = if runs_starter { with_starter(demo, setup, usize::MAX) } else { setup.clone() };
+            return Ok(vec![(String::new(), Playthrough::play(demo, setup))]);
+        }
+    };
+    let runs = live_run::open(&live_run::find_task(source, address)?, address)?;
+    let mut sides =
+        Vec::from_iter(runs.first().map(|run| (run.program.to_string(), Playthrough::play_run(demo, run))));
+    for run in &runs[1..] {
+        let follower = Rc::new(sides[0].1.as_follower(demo));
+        sides.push((run.program.to_string(), Playthrough::play_run(&follower, run)));
+    }
+    Ok(sides)
+}
 
 pub struct Playthrough {
     pub lines: Vec<String>,

@@ -1,13 +1,9 @@
 //! Verifies demos: the steps must reach their goals with the module, with the Python starter, and with both in
 //! one cluster.
 
-mod playthrough;
-
-pub use playthrough::Playthrough;
-
 use super::VerifyOptions;
 use super::pictures::is_stored_as;
-use crate::live_run;
+use crate::playthrough::{Playthrough, play_sides, with_starter};
 use serde::Serialize;
 use std::path::Path;
 use std::rc::Rc;
@@ -80,34 +76,6 @@ pub fn verify_file(path: &str, seeds: u32) -> DemoReport {
         Err(problem) => (vec![problem], String::new()),
     };
     DemoReport { id: path.to_owned(), problems, transcript }
-}
-
-/// Returns the demo's setup with the starter on its first `count` nodes.
-fn with_starter(demo: &Demo, setup: &LiveSetup, count: usize) -> LiveSetup {
-    setup.with_program(&demo.starter, |name| demo.editable.iter().take(count).any(|node| node == name))
-}
-
-/// Plays the steps once for each side of the demo. A side of a task's run has the name of its program.
-pub fn play_sides(
-    source: &CourseSource,
-    demo: &Rc<Demo>,
-    runs_starter: bool,
-) -> Result<Vec<(String, Playthrough)>, String> {
-    let address = match &demo.start {
-        DemoStart::Run(address) => address,
-        DemoStart::Cluster(setup) => {
-            let setup = if runs_starter { with_starter(demo, setup, usize::MAX) } else { setup.clone() };
-            return Ok(vec![(String::new(), Playthrough::play(demo, setup))]);
-        }
-    };
-    let runs = live_run::open(&live_run::find_task(source, address)?, address)?;
-    let mut sides =
-        Vec::from_iter(runs.first().map(|run| (run.program.to_string(), Playthrough::play_run(demo, run))));
-    for run in &runs[1..] {
-        let follower = Rc::new(sides[0].1.as_follower(demo));
-        sides.push((run.program.to_string(), Playthrough::play_run(&follower, run)));
-    }
-    Ok(sides)
 }
 
 fn thumbnail(demo: &Demo, pictures: &[Option<Value>]) -> Option<Value> {
