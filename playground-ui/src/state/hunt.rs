@@ -31,6 +31,7 @@ pub enum HuntPhase {
 
 #[derive(Debug, Clone, PartialEq)]
 pub enum HuntAction {
+    SetBudget(u64),
     SetRechecks(Vec<Recheck>),
     Resume,
     Stop,
@@ -90,6 +91,7 @@ impl HuntState {
 
     pub fn apply(&mut self, action: HuntAction) {
         match action {
+            HuntAction::SetBudget(events) => self.budget = events,
             HuntAction::SetRechecks(rechecks) => {
                 self.rechecks =
                     rechecks.into_iter().map(|recheck| (recheck, OrderedRuns::default())).collect();

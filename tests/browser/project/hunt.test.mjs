@@ -4,6 +4,7 @@ import { assertAccessible } from "../support/accessibility.mjs";
 import { openTask, run, setProgram } from "../support/course.mjs";
 import { choose, download } from "../support/files.mjs";
 import { expect, test } from "../support/harness.mjs";
+import { WHOLE_HUNT } from "../support/hunts.mjs";
 import { netsplit } from "../support/program.mjs";
 import { WRAPPING } from "../support/projects.mjs";
 import { LAPTOP, button, link, part, says } from "../support/session.mjs";
@@ -37,7 +38,7 @@ test.always("a hunt starts by itself, and its find is shrunk, kept in a backup a
   await runProgram(page, RIGHT);
   await says(page, "run-progress", "The old run passes, but only a hunt can tell whether the bug is gone");
   await expect(page.locator("[data-test=hunt-find], [data-scenario^=hunt]")).toHaveCount(0);
-}, LAPTOP);
+}, { ...LAPTOP, ...WHOLE_HUNT });
 
 test("a button or an edit stops the hunt and ends its workers", async ({ page, open }) => {
   const workers = () => page.workers().length;
@@ -55,7 +56,7 @@ test("a button or an edit stops the hunt and ends its workers", async ({ page, o
   await says(page, "hunt", "Your change has stopped the hunt");
   await expect.poll(workers).toBe(2);
   await expect(page.locator(".standing[data-standing=survived]")).toHaveCount(0);
-}, LAPTOP);
+}, { ...LAPTOP, ...WHOLE_HUNT });
 
 test("the hunt of a stage goes on in the next stage, and its button ends its workers", async ({ page, open }) => {
   await openTask(page, open, STAGE);
@@ -68,7 +69,7 @@ test("the hunt of a stage goes on in the next stage, and its button ends its wor
   await button(page, "Stop the hunt").click();
   await expect.poll(() => page.workers().length).toBe(2);
   await expect(part(page, "background-hunt")).toHaveCount(0);
-}, LAPTOP);
+}, { ...LAPTOP, ...WHOLE_HUNT });
 
 test("an assignment demands the hunt, and a stored mark doesn't change the grade", async ({ page, open }) => {
   await open("#/assign");

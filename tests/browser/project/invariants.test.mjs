@@ -3,6 +3,7 @@
 import { assertAccessible } from "../support/accessibility.mjs";
 import { openTask, run, setProgram } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
+import { WHOLE_HUNT } from "../support/hunts.mjs";
 import { idProgram } from "../support/projects.mjs";
 import { LAPTOP, SANDBOX, button, keys, openSession, part, replayWith, says } from "../support/session.mjs";
 
@@ -74,7 +75,7 @@ test("an invariant that a hunt has broken is repeated, and the Run still passes"
   await run(page);
   await says(page, "hunt-find", "earlier hunt");
   await expect(part(page, "solved")).toBeAttached();
-}, LAPTOP);
+}, { ...LAPTOP, ...WHOLE_HUNT });
 
 test("a live session shows a broken invariant from its step on", async ({ page, open }) => {
   await openSession({ page, open }, SANDBOX);

@@ -6,6 +6,7 @@ import { openTask, run, setProgram, toggleMenu } from "../support/course.mjs";
 import { temporaryFolder } from "../support/folders.mjs";
 import { BROADCAST, dropFiles, guest, guestPath, nativeRuns, tinyModule } from "../support/guests.mjs";
 import { expect, test } from "../support/harness.mjs";
+import { WHOLE_HUNT } from "../support/hunts.mjs";
 import { CLIPBOARD, button, configure, copyLink, digest, keys, node, part, settled } from "../support/session.mjs";
 import { LONG_WAIT } from "../support/waits.mjs";
 import { addWorkerScript, slowClocks } from "../support/workers.mjs";
@@ -54,7 +55,7 @@ test("a bug in Go is found by the hunt, shrunk, told, and gone in the next build
   await drop(page, guest("go.wasm"));
   await part(page, "focus-pane").getByRole("button", { name: "Run the same faults" }).click();
   await expect(part(page, "focus-pane")).toContainText("This run passes");
-}, { needs: "go" });
+}, { needs: "go", ...WHOLE_HUNT });
 
 const MISBEHAVIOURS = [
   [[0x03, 0x40, 0x0c, 0, 0x0b], "The program is in an endless loop"],

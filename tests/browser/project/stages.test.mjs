@@ -130,7 +130,7 @@ test("the last stage earns the achievement, and compares the figures with the re
   await open("#/course");
   await says(page, "achievement", project("broadcast").achievement);
   await expect(page.locator("[data-project=broadcast]")).toContainText("5 of 5 stages passed");
-}, LAPTOP);
+}, { ...LAPTOP, huntEvents: 50_000 });
 
 test("the home page, a track and its last task lead to projects, which the course doesn't count", async ({ page, open }) => {
   await open("#/");

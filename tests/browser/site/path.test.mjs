@@ -4,6 +4,7 @@ import { assertAccessible } from "../support/accessibility.mjs";
 import { visibleControls } from "../support/controls.mjs";
 import { openTask, program, run, setProgram, showColumn, tasks, toml } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
+import { WHOLE_HUNT } from "../support/hunts.mjs";
 import { CLIPBOARD, PHONE, SMALL_LAPTOP, button, link, node, part, says, settled } from "../support/session.mjs";
 import { storeRecords } from "../support/work.mjs";
 
@@ -89,7 +90,7 @@ test("the path ends with the learner's own Raft, which a link carries to another
   await page.goto("about:blank");
   await page.goto(address);
   await node(page, "n1", ":not([data-status=running])").waitFor();
-}, { ...SMALL_LAPTOP, ...CLIPBOARD });
+}, { ...SMALL_LAPTOP, ...CLIPBOARD, ...WHOLE_HUNT });
 
 test("the address of the start button chooses the path without the app's help", async ({ page, open }) => {
   await open();

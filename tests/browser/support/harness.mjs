@@ -5,6 +5,7 @@
 
 import { expect, test as base } from "@playwright/test";
 import { openArticle } from "./host.mjs";
+import { SHORT_HUNT_EVENTS, shortenHunts } from "./hunts.mjs";
 import { dist } from "./paths.mjs";
 import { Problems, reportWorkerViolations } from "./problems.mjs";
 import { serve } from "./serve.mjs";
@@ -30,6 +31,8 @@ const withFixtures = base.extend({
   offlineCopy: [false, { option: true }],
   // Whether the prerendered page has its content. Otherwise, a test that finds an element knows that the app has started.
   stills: [false, { option: true }],
+  // The budget of each hunt that the task page starts. A test whose subject is the hunt has WHOLE_HUNT.
+  huntEvents: [SHORT_HUNT_EVENTS, { option: true }],
 
   // oxlint-disable-next-line no-empty-pattern -- Playwright reads a fixture's dependencies from this pattern.
   async problems({}, use) {
@@ -38,11 +41,12 @@ const withFixtures = base.extend({
     expect(problems.unexpected()).toEqual([]);
   },
 
-  async context({ context, problems, offlineCopy, stills }, use) {
+  async context({ context, problems, offlineCopy, stills, huntEvents }, use) {
     await problems.watch(context);
     await addWorkerScript(context, reportWorkerViolations);
     if (!offlineCopy) await withoutOfflineCopy(context);
     if (!stills) await context.addInitScript(emptyStills);
+    if (huntEvents) await context.addInitScript(shortenHunts, huntEvents);
     await use(context);
   },
 
@@ -82,7 +86,7 @@ function register(name, body, { needs, ...options }, isFixed) {
 }
 
 /**
- * Registers a test. `options` are those of Playwright, such as `{ colorScheme: "dark" }`, and the three above.
+ * Registers a test. `options` are those of Playwright, such as `{ colorScheme: "dark" }`, and those above.
  * `needs` names a tool that may be missing: "git", "go" or "python".
  */
 export const test = (name, body, options = {}) => register(name, body, options, false);

@@ -3,6 +3,7 @@
 import { fromMenu, openDebugger, openTask, run, setProgram, showAllResults, showColumn, showOptions, showTab, toggleMenu, waitUntilIdle } from "../support/course.mjs";
 import { workerDelays } from "../support/delays.mjs";
 import { expect, test } from "../support/harness.mjs";
+import { WHOLE_HUNT } from "../support/hunts.mjs";
 import { WRAPPING, idProgram } from "../support/projects.mjs";
 import { LAPTOP, PHONE, button, keys, link, part, says, type } from "../support/session.mjs";
 import { ECHO } from "../support/work.mjs";
@@ -69,7 +70,7 @@ test("a hunt's find waits behind a button while the learner presents", async ({ 
   await button(page, "Show the new failure").click();
   await expect(part(page, "focus-pane")).toBeVisible();
   await expect(part(page, "late-result")).toHaveCount(0);
-}, LAPTOP);
+}, { ...LAPTOP, ...WHOLE_HUNT });
 
 test("a debugger that opens during a Run stays with the earlier program", async ({ page, open }) => {
   const workers = await openProgram({ page, open }, IDS, idProgram('"OLD"'));
@@ -141,4 +142,4 @@ test("the news of a hunt in the background stays inside the header", async ({ pa
       await control.click({ trial: true });
     }
   }
-}, LAPTOP);
+}, { ...LAPTOP, ...WHOLE_HUNT });

@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { assertAccessible } from "../support/accessibility.mjs";
 import { openTask, program, run, setProgram } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
+import { WHOLE_HUNT } from "../support/hunts.mjs";
 import { project } from "../support/projects.mjs";
 import { SMALL_LAPTOP, button, link, part, says } from "../support/session.mjs";
 import { ECHO, loadBackup, saveBackup, storeRecords } from "../support/work.mjs";
@@ -48,7 +49,7 @@ test("a find stays open until a hunt is survived, and opens again if the bug ret
   await page.evaluate(() => (localStorage.clear(), dispatchEvent(new Event("focus"))));
   const { version, tasks } = await saveBackup(page);
   expect([version, tasks[TASK].hunts.survived]).toEqual([5, 1]);
-}, SMALL_LAPTOP);
+}, { ...SMALL_LAPTOP, ...WHOLE_HUNT });
 
 for (const [text, note, standing] of [[RIGHT, "found no failure", "survived"], [WRONG, "found a bug", "open-bug"]]) {
   test(`a hunt goes on after Next, and says that it ${note}`, async ({ page, open }) => {
@@ -62,7 +63,7 @@ for (const [text, note, standing] of [[RIGHT, "found no failure", "survived"], [
     await assertAccessible(page);
     await open("#/08-store");
     await expectStanding(page.locator(`[data-task="${TASK}"]`), standing);
-  }, SMALL_LAPTOP);
+  }, { ...SMALL_LAPTOP, ...WHOLE_HUNT });
 }
 
 test("a hunt that a reload has ended starts again, but not one that the learner has stopped", async ({ page, open }) => {
@@ -78,7 +79,7 @@ test("a hunt that a reload has ended starts again, but not one that the learner 
   await says(page, "background-hunt", "found no failure");
   await expect.poll(isRemembered).toBe(false);
   expect((await saveBackup(page)).tasks[ECHO].passes).toMatchObject([{ program: program(ECHO, "solution"), survived: 1 }]);
-}, SMALL_LAPTOP);
+}, { ...SMALL_LAPTOP, ...WHOLE_HUNT });
 
 test("no page makes a project's claim before the hunt, or while a bug is open", async ({ page, open }) => {
   const [id, passed] = ["projects/primary-backup", { seeds: 3, tried: true }];

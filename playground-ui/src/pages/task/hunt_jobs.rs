@@ -149,13 +149,24 @@ impl SeedQueue {
     }
 }
 
+/// The browser tests shorten each hunt that isn't their subject.
+fn budget_in_tests() -> Option<u64> {
+    let events = js_sys::Reflect::get(&js_sys::global(), &"netsplitHuntEvents".into());
+    events.expect("the global object is an object").as_f64().map(|events| events as u64)
+}
+
 /// Works on the hunt while it is running and has a job.
 #[hook]
 pub fn use_hunt(job: Option<Rc<HuntJob>>, hunt: &HuntState, on_action: Callback<HuntAction>) {
     let supervisor = use_services().supervisor;
     let running = job.as_ref().filter(|_| hunt.is_running());
     use_memo(running.map(|_| hunt.job), |_| {
-        running.map(|job| SeedQueue::new(job, hunt).start(&supervisor, on_action))
+        running.map(|job| SeedQueue::new(job, hunt).start(&supervisor, on_action.clone()))
+    });
+    use_effect_with(running.map(|_| hunt.job), move |running| {
+        if let Some(events) = running.and_then(|_| budget_in_tests()) {
+            on_action.emit(HuntAction::SetBudget(events));
+        }
     });
     let hunt = hunt.clone();
     // An equal hunt that this one supersedes takes the record with it, so the first result saves it once more.
