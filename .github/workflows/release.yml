@@ -8,7 +8,6 @@ on:
   workflow_dispatch:
 
 permissions:
-  actions: read
   contents: read
 
 defaults:
@@ -45,6 +44,7 @@ jobs:
           - { system: ubuntu-24.04, image: "buildpack-deps:jammy" }
           - { system: ubuntu-24.04-arm, image: "buildpack-deps:jammy" }
           - { system: macos-latest }
+          # GitHub ends this runner in August 2027.
           - { system: macos-15-intel }
           - { system: windows-latest }
     runs-on: ${{ matrix.system }}
@@ -71,8 +71,9 @@ jobs:
           path: archives
 
   publish:
-    needs: archive
-    if: github.event_name == 'push'
+    needs: [test, archive]
+    # One system that fails doesn't hold back the others. Run its job again, and this one adds its archive.
+    if: ${{ !cancelled() && needs.test.result == 'success' && github.event_name == 'push' }}
     runs-on: ubuntu-latest
     permissions:
       contents: write
@@ -92,4 +93,5 @@ jobs:
           cp downloads/*/*.tar.* downloads/archive-ubuntu-24.04/*.zip release
           (cd release && sha256sum netsplit-* >SHA256SUMS)
           awk -v version="${GITHUB_REF_NAME#v}" '/^## / { is_wanted = $2 == version; next } is_wanted' CHANGELOG.md >notes.md
-          gh release create "$GITHUB_REF_NAME" --verify-tag --title "Netsplit ${GITHUB_REF_NAME#v}" --notes-file notes.md release/*
+          gh release upload "$GITHUB_REF_NAME" --clobber release/* ||
+            gh release create "$GITHUB_REF_NAME" --verify-tag --title "Netsplit ${GITHUB_REF_NAME#v}" --notes-file notes.md release/*

@@ -14,7 +14,6 @@ on:
         default: false
 
 permissions:
-  actions: read
   contents: read
 
 env:
@@ -33,16 +32,12 @@ jobs:
       - uses: ./.github/actions/setup
         with:
           cache-key: all-${{ inputs.all }}-site-${{ inputs.site }}
-      - name: Find the last commit that has passed, or else the first commit
-        if: ${{ !inputs.all }}
-        env:
-          GH_TOKEN: ${{ github.token }}
-        run: |
-          gh api "repos/$GITHUB_REPOSITORY/actions/workflows/pages.yml/runs?status=success&per_page=100" \
-            --jq '.workflow_runs[].head_sha' >"$RUNNER_TEMP/bases"
-          git rev-list --max-parents=0 HEAD >>"$RUNNER_TEMP/bases"
-          git rev-list --topo-order HEAD >"$RUNNER_TEMP/history"
-          echo "NETSPLIT_SINCE=$(grep -m 1 -Fxf "$RUNNER_TEMP/bases" "$RUNNER_TEMP/history")" >>"$GITHUB_ENV"
+      - name: Remember the commits that have passed, from which changes count
+        uses: actions/cache@v4
+        with:
+          path: .git/netsplit-passed
+          key: passed-${{ github.run_id }}
+          restore-keys: passed-
       - run: ./dev test ${{ inputs.all && '--all' || '' }}
       - name: Build the published site, and try it in three browsers
         if: inputs.site && !inputs.all

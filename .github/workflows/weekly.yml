@@ -8,7 +8,6 @@ on:
   workflow_dispatch:
 
 permissions:
-  actions: read
   contents: read
 
 jobs:
@@ -26,3 +25,17 @@ jobs:
         with:
           persist-credentials: false
       - run: ./dev unit
+
+  oldest-rust:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - name: Compile everything with the version that Cargo.toml promises
+        run: |
+          oldest=$(sed -n 's/^rust-version = "\(.*\)"/\1/p' Cargo.toml)
+          rustup toolchain install "$oldest" --profile minimal --target wasm32-unknown-unknown --no-self-update
+          cargo "+$oldest" check --locked --workspace --all-targets --features netsplit/compiler
+          cargo "+$oldest" check --locked --package netsplit-app --package netsplit-worker --all-features --target wasm32-unknown-unknown

@@ -78,7 +78,7 @@ fn forbidden_library(name: &str, library: &str) -> Option<&'static str> {
 
 fn cargo(arguments: &str) -> String {
     let mut command = Command::new(env!("CARGO"));
-    command.args(arguments.split(' ')).arg("--offline").current_dir(env!("CARGO_MANIFEST_DIR"));
+    command.args(arguments.split(' ')).arg("--locked").current_dir(env!("CARGO_MANIFEST_DIR"));
     let output = command.output().expect("cargo runs this test, so it can be run");
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     String::from_utf8(output.stdout).unwrap()
@@ -181,4 +181,22 @@ fn tests_use_the_same_features_as_the_program() {
     };
     let changed: Vec<String> = crates(&program).difference(&crates(&tests)).cloned().collect();
     assert_eq!(changed, [""; 0], "a dev-dependency changes the features of these crates");
+}
+
+#[test]
+fn no_dependency_needs_a_newer_rust_than_the_program_promises() {
+    let metadata: serde_json::Value =
+        serde_json::from_str(&cargo("metadata --all-features --format-version 1")).unwrap();
+    let packages = metadata["packages"].as_array().unwrap();
+    let name = |package: &serde_json::Value| package["name"].as_str().unwrap().to_owned();
+    let needed_minor = |package: &serde_json::Value| -> Option<u32> {
+        package["rust_version"].as_str().map(|version| version.split('.').nth(1).unwrap().parse().unwrap())
+    };
+    let promised =
+        packages.iter().find(|package| name(package) == "netsplit").and_then(needed_minor).unwrap();
+    let newer = packages.iter().filter(|package| needed_minor(package) > Some(promised));
+    assert_eq!(newer.map(name).collect::<Vec<_>>(), [""; 0]);
+    for text in [include_str!("../../README.md"), include_str!("../../CONTRIBUTING.md")] {
+        assert!(text.contains(&format!("Rust 1.{promised} or later")));
+    }
 }

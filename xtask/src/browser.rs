@@ -1,18 +1,19 @@
 //! Starts the scripts that drive browsers or Node: tests, screenshots and benchmarks.
 
 use crate::cargo;
-use crate::setup::{WASI_TARGET, WASM_TARGET, need_from_rustup, need_node, need_npm};
+use crate::setup::{need_node, need_npm};
 use crate::shell::{
     DevResult, RunCommand as _, cache_folder, command, executable, find_program, target_folder, variable,
 };
 use crate::test_tools::TestTool::{self, Chromium, Firefox, Go, Python, WebKit};
 use crate::test_tools::provide;
+use crate::toolchain::{WASI_TARGET, WASM_TARGET, need_target};
 use std::path::PathBuf;
 use std::process::Command;
 
 /// Builds the WASI modules of `tests/data/guests` for a command.
 fn add_guests(user: &mut Command) -> DevResult {
-    need_from_rustup("target", WASI_TARGET)?;
+    need_target(WASI_TARGET)?;
     let go = provide(&[Go])?;
     let folder = target_folder().join("guests");
     command("bash tests/data/guests/build.sh").arg(&folder).envs(go.clone()).run()?;
@@ -64,7 +65,7 @@ pub fn take_pictures(script: &str, arguments: &[&str]) -> DevResult {
 
 pub fn bench(arguments: &[&str]) -> DevResult {
     let mut benches = with_chromium(executable(cargo::output_path("release", "netsplit-benches")))?;
-    need_from_rustup("target", WASM_TARGET)?;
+    need_target(WASM_TARGET)?;
     cargo::release_build().arg("--package=netsplit-benches").env("NETSPLIT_SITE", "").run()?;
     add_guests(&mut benches)?;
     benches.args(arguments).hand_over()
@@ -77,6 +78,6 @@ pub fn bench_site(arguments: &[&str]) -> DevResult {
 
 pub fn bench_search(arguments: &[&str]) -> DevResult {
     need_node()?;
-    need_from_rustup("target", WASM_TARGET)?;
+    need_target(WASM_TARGET)?;
     command("node benches/search/bench.mjs").args(arguments).hand_over()
 }

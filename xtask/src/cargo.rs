@@ -1,9 +1,11 @@
 //! Builds, lints and tests the Rust code natively.
 
-use crate::setup::{WASI_TARGET, WASM_TARGET, need_from_rustup};
-use crate::shell::{DevResult, RunCommand as _, command, executable, info, target_folder, variable};
+use crate::shell::{
+    DevResult, RunCommand as _, absolute, command, executable, info, target_folder, variable,
+};
 use crate::test_tools::{TestTool, provide};
-use std::path::PathBuf;
+use crate::toolchain::{WASI_TARGET, WASM_TARGET, has_rustup, need_component, need_target};
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// Returns the path of a program in a profile's folder.
@@ -14,9 +16,12 @@ pub fn output_path(folder: &str, name: &str) -> PathBuf {
 /// Prepares a command that shares one build with all others: it has the features of the whole workspace, and Clippy
 /// compiles our crates. `cargo clippy` would go through all crates again.
 pub fn in_workspace(subcommand: &str) -> DevResult<Command> {
-    need_from_rustup("component", "clippy")?;
     let mut cargo = command(&format!("cargo {subcommand} --workspace"));
-    cargo.env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver");
+    // Another Rust may lack Clippy, or have one that doesn't know our settings.
+    if has_rustup() {
+        need_component("clippy")?;
+        cargo.env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver");
+    }
     Ok(cargo)
 }
 
@@ -45,6 +50,12 @@ pub fn release_build() -> Command {
     command("cargo build --release --package netsplit --features netsplit/compiler")
 }
 
+/// Builds the program with the site inside, and puts it into Cargo's folder of programs.
+pub fn install(caller: &Path, arguments: &[&str]) -> DevResult {
+    let mut install = command("cargo install --locked --features compiler --path");
+    install.arg(absolute("netsplit")).args(arguments).current_dir(caller).hand_over()
+}
+
 /// Builds the program of another package so that it shares its dependencies with [`release_build`].
 pub fn release_program(name: &str) -> DevResult<Command> {
     release_build().args(["--package", name, "--bin", name]).run()?;
@@ -52,28 +63,29 @@ pub fn release_program(name: &str) -> DevResult<Command> {
 }
 
 pub fn check_format() -> DevResult {
-    need_from_rustup("component", "rustfmt")?;
+    need_component("rustfmt")?;
     command("cargo fmt --all --check -- --color never").run()
 }
 
 pub fn lint() -> DevResult {
+    need_component("clippy")?;
     in_workspace("build --keep-going --lib --bins --tests")?.env("CARGO_BUILD_WARNINGS", "deny").run()
 }
 
 fn clippy(selection: &str) -> DevResult {
-    need_from_rustup("component", "clippy")?;
+    need_component("clippy")?;
     command(&format!("cargo clippy --quiet --keep-going {selection}"))
         .env("CARGO_BUILD_WARNINGS", "deny")
         .run()
 }
 
 pub fn clippy_for_wasm() -> DevResult {
-    need_from_rustup("target", WASM_TARGET)?;
+    need_target(WASM_TARGET)?;
     clippy(&format!("--package netsplit-app --package netsplit-worker --all-features --target {WASM_TARGET}"))
 }
 
 pub fn test(arguments: &[&str]) -> DevResult {
-    need_from_rustup("target", WASI_TARGET)?;
+    need_target(WASI_TARGET)?;
     // These tests had binaries of their own in earlier releases.
     let arguments =
         if matches!(arguments, ["--test", "transcripts" | "hostile"]) { &arguments[1..] } else { arguments };

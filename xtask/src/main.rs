@@ -1,6 +1,6 @@
 //! The commands of `./dev`, which starts this program in the checkout. Its first argument is the caller's folder.
 //!
-//! Architecture Invariant: this crate has no dependencies, so it builds in seconds. Cargo alone decides what to compile.
+//! Architecture Invariant: this crate needs no published crate, so it builds in seconds. Cargo alone decides what to compile.
 
 mod browser;
 mod cargo;
@@ -16,6 +16,7 @@ mod stages;
 mod test_tools;
 mod tidy;
 mod tiers;
+mod toolchain;
 
 use shell::{DevError, DevResult, RunCommand as _, command};
 use site::SiteKind;
@@ -54,6 +55,7 @@ fn execute(caller: &Path, name: &str, arguments: &[&str]) -> DevResult {
         "new" | "verify" | "mutate" => program::run(Path::new("."), &whole_line),
         "pack" => cargo::program("netsplit-pack")?.args(arguments).hand_over(),
         "digests" => cargo::program("netsplit-digests")?.args(arguments).hand_over(),
+        "install" => cargo::install(caller, arguments),
         "package" => package::command(caller, arguments),
         "monty" => monty::command(arguments),
         "test" => tiers::command(arguments),

@@ -2,14 +2,12 @@
 
 use crate::download::{from_archive, from_conda, install_somehow};
 use crate::shell::{DevResult, RunCommand as _, command, find_program, info, tools_folder, variable};
+use crate::toolchain::{WASM_TARGET, need_target};
 use std::env::consts::ARCH;
 use std::fs;
 
 /// The linter oxlint needs this version.
 const NODE_MIN: &str = "20.19";
-
-pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
-pub const WASI_TARGET: &str = "wasm32-wasip1";
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum HostSystem {
@@ -49,14 +47,6 @@ pub fn pinned_version(file: &str, key: &str) -> DevResult<String> {
     let text = fs::read_to_string(file)?;
     let value = text.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix(" = "));
     Ok(value.ok_or(format!("{file} has no {key}"))?.trim_matches(['"', '=']).to_owned())
-}
-
-/// `kind` is `target` or `component`.
-pub fn need_from_rustup(kind: &str, name: &str) -> DevResult {
-    if command("rustup").args([kind, "list", "--installed"]).read()?.contains(name) {
-        return Ok(());
-    }
-    command("rustup").args([kind, "add", name]).run()
 }
 
 pub fn need_node() -> DevResult {
@@ -133,6 +123,6 @@ pub fn need_site_tools() -> DevResult {
         );
     }
     need_npm()?;
-    need_from_rustup("target", WASM_TARGET)?;
+    need_target(WASM_TARGET)?;
     need_trunk()
 }

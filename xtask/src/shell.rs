@@ -43,7 +43,7 @@ pub fn target_folder() -> PathBuf {
     absolute(variable("CARGO_TARGET_DIR").as_deref().unwrap_or("target"))
 }
 
-/// All checkouts share this folder. It holds installed tools, the proofs of `verify`, and the states that have passed.
+/// All checkouts share this folder. It holds the installed tools and the proofs of `verify`.
 pub fn cache_folder() -> PathBuf {
     let in_home = || env::home_dir().unwrap_or_else(target_folder).join(".cache/netsplit");
     variable("NETSPLIT_CACHE").map_or_else(in_home, absolute)

@@ -4,10 +4,11 @@
 //! features. It also can't split a module.
 
 use crate::cargo;
-use crate::setup::{WASM_TARGET, need_site_tools};
+use crate::setup::need_site_tools;
 use crate::shell::{
     DevResult, RunCommand as _, command, empty_folder, executable, info, target_folder, variable,
 };
+use crate::toolchain::WASM_TARGET;
 use std::fs;
 use std::path::{Path, PathBuf};
 

@@ -34,6 +34,13 @@ pub struct StageReport {
     seconds: u64,
 }
 
+impl StageReport {
+    /// Returns whether the whole stage was skipped, or a test that only this change may have selected.
+    pub fn is_incomplete(&self) -> bool {
+        self.counts.skipped > 0 && (self.counts.passed == 0 || self.name == "browser")
+    }
+}
+
 impl fmt::Display for StageReport {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{:<12} {:>3}m{:02}s   {}", self.name, self.seconds / 60, self.seconds % 60, self.counts)

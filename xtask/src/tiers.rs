@@ -1,10 +1,11 @@
 //! `./dev test`: chooses the stages of a tier, and runs two at once, because linking and browsers often leave a core idle.
 
 use crate::history::TestedChange;
-use crate::setup::{WASI_TARGET, need_from_rustup, need_site_tools};
+use crate::setup::need_site_tools;
 use crate::shell::{DevError, DevResult, cache_folder, info};
 use crate::stages::{self, StageReport, TestCounts};
 use crate::test_tools::{TestTool, provide};
+use crate::toolchain::{WASI_TARGET, need_component, need_target};
 use std::ffi::OsString;
 use std::sync::Mutex;
 
@@ -37,6 +38,15 @@ pub fn command(arguments: &[&str]) -> DevResult {
         reports.push(stages::run(&["archive"], &environment)?);
     }
     summarize(&reports)?;
+    let incomplete: Vec<&str> =
+        reports.iter().filter(|report| report.is_incomplete()).map(|report| report.name.as_str()).collect();
+    if !incomplete.is_empty() {
+        info(&format!(
+            "not passed, because tests were skipped: {}. The next run tests these changes again",
+            incomplete.join(", ")
+        ));
+        return Ok(());
+    }
     change.as_ref().map_or(Ok(()), TestedChange::record_pass)
 }
 
@@ -73,9 +83,9 @@ fn full_tier(cache: &str) -> Vec<StageChain<'_>> {
 /// Two stages must not install the same tool at once. Returns the advice for the tools that are still missing.
 fn install_tools() -> DevResult<Vec<(String, OsString)>> {
     need_site_tools()?;
-    for (kind, name) in [("target", WASI_TARGET), ("component", "clippy"), ("component", "rustfmt")] {
-        need_from_rustup(kind, name)?;
-    }
+    need_target(WASI_TARGET)?;
+    need_component("clippy")?;
+    need_component("rustfmt")?;
     let mut environment = provide(&TestTool::ALL)?;
     environment.retain(|(name, _)| name.starts_with("NETSPLIT_NO_"));
     Ok(environment)

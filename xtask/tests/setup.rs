@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// Linux and macOS both have these.
-const UTILITIES: &str = "bash cat cksum cp dirname env find grep gzip id ln sh tar";
+const UTILITIES: &str = "bash cat cksum cp dirname env find grep gzip id ln sed sh tar";
 
 const SKIPPING_CARGO: &str = r#"[ "$1 ${NETSPLIT_NO_GO:+skips}" != "test skips" ] || echo "skip unit: a_test (needs go: $NETSPLIT_NO_GO)""#;
 
@@ -27,6 +27,7 @@ impl FakeMachine {
             cp "$project/dev" .; chmod +x dev; ln -s "{}" target/xtask/debug
             for name in {UTILITIES}; do ln -s "$(command -v $name)" bin/$name; done
             echo 'trunk-version = "=1.2.3"' >Trunk.toml
+            echo 'rust-version = "1.80"' >Cargo.toml
             touch package-lock.json; echo '{os_release}' >os-release"#,
             env!("CARGO_MANIFEST_DIR"),
             env!("CARGO_BIN_EXE_netsplit-xtask")
@@ -38,9 +39,11 @@ impl FakeMachine {
 
     fn equipped(name: &str, os_release: &str) -> Self {
         let machine = Self::fresh(name, "Linux", os_release);
-        for program in ["rustup", "cargo", "cc", "npm", "netsplit-pages"] {
+        for program in ["cargo", "cc", "npm", "netsplit-pages"] {
             machine.install(program, &format!("echo {program} $*"));
         }
+        machine.install("rustup", r#"[ "$1" = which ] && echo "$HOME/bin/rustc" || echo rustup $*"#);
+        machine.install("rustc", r#"echo "$HOME""#);
         machine.shell("mv bin/netsplit-pages target/debug");
         machine.install("node", "[ $1 = --version ] && echo v20.19.0 || echo $CHROMIUM");
         machine.install("go", "echo go1.22.0");
@@ -113,6 +116,42 @@ fn a_fresh_system_is_told_all_missing_packages_at_once() {
     ] {
         FakeMachine::fresh("fresh", kernel, os_release).expect("serve", 1, &["rustup.rs", compiler, node]);
     }
+}
+
+#[test]
+fn the_pinned_rust_is_used_although_another_one_comes_first() {
+    let machine = FakeMachine::equipped("two rusts", "ID=fedora");
+    machine.install("rustc", r#"echo "$HOME/pinned""#);
+    machine.install("cargo", "echo pinned cargo $1 with $(command -v rustc)");
+    machine.shell("mkdir -p pinned/bin; mv bin/rustc bin/cargo pinned/bin");
+    machine.install("rustup", r#"echo "$HOME/pinned/bin/rustc""#);
+    for other in ["cargo", "rustc"] {
+        machine.install(other, "exit 9");
+    }
+    machine.expect("install", 0, &["pinned cargo build", "pinned cargo install", "/pinned/bin/rustc"]);
+}
+
+#[test]
+fn without_rustup_a_rust_that_is_new_enough_builds_the_site() {
+    let machine = FakeMachine::equipped("no rustup", "ID=fedora");
+    let install_rust = |version: &str| {
+        machine
+            .install("rustc", &format!(r#"[ $1 = --version ] && echo rustc {version} || echo "$HOME/$4""#));
+    };
+    machine.shell("rm bin/rustup");
+    machine.install("cargo", r#"echo "wrapper: ${RUSTC_WORKSPACE_WRAPPER:-none}""#);
+    install_rust("1.79.2");
+    machine.expect("serve", 1, &["bin/rustc is Rust 1.79, but Netsplit needs 1.80 or later"]);
+    install_rust("1.100.0");
+    machine.expect(
+        "serve",
+        1,
+        &["lacks the target wasm32-unknown-unknown", "rust-std-wasm32-unknown-unknown"],
+    );
+    machine.shell("mkdir wasm32-unknown-unknown");
+    machine.expect("serve", 0, &["the site will be on"]);
+    assert!(!machine.expect("build", 0, &["wrapper: none", "built dist/"]).contains("clippy"));
+    machine.expect("clippy", 1, &["needs the pinned version of clippy"]);
 }
 
 #[test]
@@ -301,6 +340,27 @@ fn a_change_counts_until_every_stage_has_passed() {
     machine.expect_with(&[("NETSPLIT_SINCE", "HEAD")], "test", 0, &[&since_unproved]);
     machine.commit("touch d");
     machine.expect("test", 0, &[&since_fix]);
+}
+
+#[test]
+fn a_change_counts_again_after_a_stage_was_skipped() {
+    if testing::lacks(testing::NeededTool::Git) {
+        return;
+    }
+    let machine = FakeMachine::with_history("skipped");
+    let since_first = machine.commit("true");
+    let since_second = machine.commit("touch a");
+    let node = |result: &str| {
+        machine.install("node", &format!("[ $1 = --version ] && echo v20.19.0 || {{ {result}; }}"))
+    };
+    node("echo skip a test; echo 0 passed, 0 failed");
+    machine.expect("test", 0, &[&since_first, "not passed, because tests were skipped: browser, journeys."]);
+    node("echo skip a test; echo 1 passed, 0 failed");
+    machine.expect("test", 0, &[&since_first, "not passed, because tests were skipped: browser."]);
+    node("echo 1 passed, 0 failed");
+    machine.expect("test", 0, &[&since_first]);
+    machine.expect("test", 0, &[&since_second]);
+    machine.expect_with(&[("NETSPLIT_SINCE", "mian")], "test", 1, &["mian, which is no commit"]);
 }
 
 #[test]

@@ -1,58 +1,15 @@
-//! Uses git to find the tasks that a change affects. The queries fail if git can't run or `root` isn't in a
-//! repository.
+//! Finds the tasks that changed files affect. The crate `changes` says which files those are.
 
 use std::path::Path;
-use std::process::Command;
 use tracks::{BUG_ROUND_PREFIX, BUG_ROUNDS, PROJECTS, REPRODUCE_SUFFIX, Task};
 
-const DAY_SECONDS: i64 = 24 * 60 * 60;
-
-/// Returns the modified and untracked files, relative to `root`. In a clean checkout, as in CI, returns the
-/// files of the last commit.
-pub fn changed_files(root: &Path) -> Result<Vec<String>, String> {
-    if git(root, &["rev-parse", "--verify", "HEAD"]).is_err() {
-        return git(root, &["ls-files", "--cached", "--others", "--exclude-standard"]);
+/// Returns the changed files, relative to `root`. `since` is the base that the user has named.
+pub fn changed_files(root: &Path, since: Option<&str>) -> Result<Vec<String>, String> {
+    let checkout = changes::Checkout(root);
+    match since {
+        Some(_) => checkout.files_since(since),
+        None => checkout.files_since(checkout.base()?.as_deref()),
     }
-    let is_clean = git(root, &["status", "--porcelain"])?.is_empty();
-    if is_clean && git(root, &["rev-parse", "--verify", "HEAD^"]).is_ok() {
-        return git(root, &["diff", "--name-only", "--relative", "HEAD^", "HEAD"]);
-    }
-    changed_since(root, "HEAD")
-}
-
-/// Returns the commit from which changes count if the user names none: the latest tag. Without tags, it is the
-/// state one day before the last commit, because a push can have many commits. Fails if there is neither.
-pub fn default_base(root: &Path) -> Result<String, String> {
-    if let Ok(tag) = git(root, &["describe", "--tags", "--abbrev=0"]) {
-        return Ok(tag.concat());
-    }
-    let time = git(root, &["log", "-1", "--format=%ct"])?.concat();
-    let time: i64 = time.parse().map_err(|_| format!("git gave {time:?} as the time of a commit"))?;
-    let before = format!("--min-age={}", time - DAY_SECONDS);
-    let commits = git(root, &["rev-list", "-1", "--first-parent", &before, "HEAD"])?;
-    commits.into_iter().next().ok_or_else(|| "no commit is older than a day".to_owned())
-}
-
-/// Returns the files that differ from a commit, including untracked ones, relative to `root`.
-pub fn changed_since(root: &Path, commit: &str) -> Result<Vec<String>, String> {
-    let mut files =
-        git(root, &["diff", "--name-only", "--relative", "--no-renames", "--end-of-options", commit, "--"])?;
-    files.extend(git(root, &["ls-files", "--others", "--exclude-standard"])?);
-    Ok(files)
-}
-
-pub fn head_commit(root: &Path) -> Result<String, String> {
-    Ok(git(root, &["rev-parse", "HEAD"])?.concat())
-}
-
-fn git(root: &Path, arguments: &[&str]) -> Result<Vec<String>, String> {
-    let output = Command::new("git").arg("-C").arg(root).args(arguments).output();
-    let output = output.map_err(|error| format!("git can't be run: {error}. Install it and try again."))?;
-    if !output.status.success() {
-        let message = String::from_utf8_lossy(&output.stderr).trim().to_owned();
-        return Err(format!("git can't tell what changed: {message}"));
-    }
-    Ok(String::from_utf8_lossy(&output.stdout).lines().map(str::to_owned).collect())
 }
 
 /// Returns whether the task uses one of the files. `lib` modules and a track's given files are compared only by name.

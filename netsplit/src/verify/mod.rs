@@ -180,7 +180,7 @@ fn seed_counts(tasks: &[&Task], options: &VerifyOptions) -> Result<Vec<u32>, Str
     if !options.changed {
         return Ok(vec![default_seeds; tasks.len()]);
     }
-    let files = changed::changed_files(&options.course.folder("--changed")?)?;
+    let files = changed::changed_files(&options.course.folder("--changed")?, options.since.as_deref())?;
     let changed_seeds = default_seeds.max(SEEDS_CHANGED);
     Ok(tasks
         .iter()

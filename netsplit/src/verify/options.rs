@@ -16,6 +16,7 @@ Examples:
   netsplit verify --shard 1/4 --json          a quarter of the course";
 
 #[derive(Debug, Clone, PartialEq, Eq, Default, clap::Args)]
+#[command(group = clap::ArgGroup::new("uses_changes").args(["changed", "sample"]).multiple(true))]
 pub struct VerifyOptions {
     /// The track, task or demo [default: the whole course, with its demos]
     #[arg(value_name = "TRACK[/TASK]")]
@@ -35,14 +36,14 @@ pub struct VerifyOptions {
     /// First record how each mistake fails in mistakes/seen.toml or its find, and the data of figures and thumbnails
     #[arg(long)]
     pub bless: bool,
-    /// Use 20 seeds for the tasks that differ from the last commit
+    /// Use 20 seeds for the tasks that have changed
     #[arg(long)]
     pub changed: bool,
     /// Verify the tasks that have changed, and N others that depend on the commit
     #[arg(long, value_name = "N")]
     pub sample: Option<usize>,
-    /// Count changes from this commit [default: the latest tag, or else a day before the last commit]
-    #[arg(long, value_name = "COMMIT", requires = "sample")]
+    /// Count changes from this commit [default: the last one that has passed ./dev test, or else six hours before the last one]
+    #[arg(long, value_name = "COMMIT", requires = "uses_changes")]
     pub since: Option<String>,
     /// Verify one part of n, for several machines
     #[arg(long, value_name = "i/n", value_parser = Shard::parse, default_value = "1/1")]

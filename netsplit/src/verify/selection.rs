@@ -27,7 +27,7 @@ pub fn select_tasks<'a>(scan: &'a CourseScan, options: &VerifyOptions) -> Result
     }
     if let Some(size) = options.sample {
         let root = options.course.folder("--sample")?;
-        match changes(&root, options.since.as_deref()) {
+        match commit_and_changes(&root, options.since.as_deref()) {
             Ok((commit, files)) => {
                 let has_errors = |task: &Task| scan.errors.iter().any(|error| belongs_to(error, &task.id));
                 let is_required = |task: &Task| changed::affects(&files, task) || has_errors(task);
@@ -50,12 +50,8 @@ pub fn belongs_to(error: &AuthorError, id: &str) -> bool {
 }
 
 /// Returns the current commit, and the files that have changed.
-fn changes(root: &Path, since: Option<&str>) -> Result<(String, Vec<String>), String> {
-    let base = match since {
-        Some(commit) => commit.to_owned(),
-        None => changed::default_base(root)?,
-    };
-    Ok((changed::head_commit(root)?, changed::changed_since(root, &base)?))
+fn commit_and_changes(root: &Path, since: Option<&str>) -> Result<(String, Vec<String>), String> {
+    Ok((changes::Checkout(root).hash("HEAD")?, changed::changed_files(root, since)?))
 }
 
 /// Returns the required tasks and a uniform sample of `size` others. The commit hash seeds the sample.

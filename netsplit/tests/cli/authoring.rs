@@ -68,7 +68,7 @@ fn the_cache_skips_only_what_has_passed_unchanged() {
 }
 
 #[test]
-fn a_sample_has_the_tasks_that_changed_in_any_commit_of_the_last_day() {
+fn a_sample_has_the_tasks_that_changed_in_any_commit_of_the_last_hours() {
     if testing::lacks(testing::NeededTool::Git) {
         return;
     }

@@ -14,7 +14,7 @@ import { dist, executable, root } from "../support/paths.mjs";
 import { LAPTOP, button, leader, node, part, phase, says, settled, type } from "../support/session.mjs";
 
 // Every other command in a `sh` block is run.
-const BUILD_COMMANDS = ["./dev serve", "./dev test", "rustup run "];
+const BUILD_COMMANDS = ["./dev serve", "./dev test", "./dev install"];
 // These commands don't end, and get a free port.
 const SERVERS = [[/^netsplit serve/, "$& --port 0"], [/^python3 -m http.server \d+/, '"$PYTHON" -u -m http.server 0']];
 
