@@ -1,18 +1,19 @@
 // Writes the licence notices of everything that the site and the program `netsplit` contain into the site that Trunk builds.
-// The list comes from Cargo.lock and package-lock.json, and the texts from the packages' own files.
+// The list comes from the lock files, and `licences/texts.mjs` finds the texts. The build fails if a package has none.
 //
 // The result is kept until one of its inputs changes, so that a rebuild of `./dev serve` only copies it.
 
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { copyFileSync, existsSync, mkdirSync, readFileSync, readdirSync, renameSync, statSync, writeFileSync } from "node:fs";
+import { copyFileSync, existsSync, mkdirSync, readdirSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { read, readKept, textsOf } from "./licences/texts.mjs";
 
 const SHIPPED_CRATES = ["netsplit", "netsplit-app", "netsplit-worker"];
 const BUILD_PACKAGES = ["node_modules/@resvg/resvg-wasm"];
 const FONT_LICENCE = "www/fonts/OFL.txt";
-const INPUTS = ["Cargo.lock", "package-lock.json", "LICENSE-MIT", FONT_LICENCE, "www/notices.mjs"];
-const LICENCE_FILE = /^(licen[cs]e|copying|copyright|notice|unlicense)/i;
+const KEPT_FILES = readdirSync("www/licences").filter((name) => /\.(txt|mjs)$/.test(name)).map((name) => join("www/licences", name));
+const INPUTS = ["Cargo.lock", "package-lock.json", "LICENSE-MIT", "LICENSE-APACHE", FONT_LICENCE, "www/notices.mjs", ...KEPT_FILES];
 const RULE = `\n\n${"=".repeat(80)}\n\n`;
 const INTRODUCTION = `Licence notices
 
@@ -20,9 +21,6 @@ Netsplit's site and its program contain parts of the works below. No single buil
 Each section names some works with their licences, and then gives a notice that comes with them.
 The source of each package is on crates.io or npmjs.com, under its name and version.
 Ruff's module comes ready-built from npm. It has the notices of that package, which doesn't list the crates inside it.`;
-const WITHOUT_FILE = "These packages name their authors and licence, but have no licence file. Other sections have the text of that licence.";
-
-const read = (path) => readFileSync(path, "utf8").replaceAll("\r\n", "\n").trimEnd();
 
 /** Returns a pattern for the exact words of a part of one of our licences, with any line breaks. */
 function termsIn(path, part) {
@@ -37,20 +35,6 @@ const APACHE_TERMS = termsIn("LICENSE-APACHE", /TERMS AND CONDITIONS.*END OF TER
 const withoutCommonTerms = (text) =>
   text.replace(MIT_TERMS, "[The terms of the MIT License, as in the first section]").replace(APACHE_TERMS, "[The terms of the Apache License, as in the second section]");
 
-/** @typedef {{ title: string, texts: string[] }} Work */
-
-/**
- * @param {string} title
- * @param {string} folder
- * @param {string[]} origin The authors and the repository.
- * @returns {Work}
- */
-function work(title, folder, origin) {
-  const paths = readdirSync(folder).filter((name) => LICENCE_FILE.test(name)).sort().map((name) => join(folder, name));
-  const texts = paths.filter((path) => statSync(path).isFile()).map(read).map(withoutCommonTerms);
-  return texts.length > 0 ? { title, texts } : { title: [title, ...origin].join(", "), texts: [WITHOUT_FILE] };
-}
-
 /** Returns the crates that are linked on any system. Macros and the tools of builds and tests are left out. */
 function crates() {
   const json = execFileSync("cargo", ["metadata", "--format-version=1", "--locked", "--all-features"], { maxBuffer: 1 << 28 });
@@ -63,34 +47,36 @@ function crates() {
       if (dep_kinds.some(({ kind }) => kind === null) && !isMacro(pkg)) linked.add(pkg);
     }
   }
-  return packages.filter(({ id, source }) => source && linked.has(id)).map((crate) => {
-    const origin = [...crate.authors, crate.repository].filter(Boolean);
-    return work(`${crate.name} ${crate.version} (${crate.license})`, dirname(crate.manifest_path), origin);
-  });
+  const shipped = packages.filter(({ id, source }) => source && linked.has(id));
+  return shipped.map(({ name, version, license, manifest_path }) => ({ name, title: `${name} ${version} (${license})`, folder: dirname(manifest_path) }));
 }
 
 function npmPackages() {
   const locked = Object.entries(JSON.parse(read("package-lock.json")).packages);
   const shipped = locked.filter(([folder, { dev }]) => folder && !dev && !BUILD_PACKAGES.includes(folder));
-  return shipped.map(([folder, { version, license }]) => work(`${folder.split("node_modules/").at(-1)} ${version} (${license})`, folder, []));
+  return shipped.map(([folder, { version, license }]) => {
+    const name = folder.split("node_modules/").at(-1);
+    return { name, title: `${name} ${version} (${license})`, folder };
+  });
 }
 
 /** Works with the same text share one section. */
 function notices() {
   const unlocked = [
     { title: "Netsplit (MIT OR Apache-2.0)", texts: ["LICENSE-MIT", "LICENSE-APACHE"].map(read) },
-    { title: "Rust's standard library (MIT OR Apache-2.0), by the Rust Project Developers", texts: [read("LICENSE-APACHE")] },
-    { title: "The fonts (OFL-1.1)", texts: [read(FONT_LICENCE)] },
+    { title: "Rust's standard library ((MIT OR Apache-2.0) AND Unicode-3.0), by the Rust Project Developers", texts: [read("LICENSE-APACHE"), readKept("unicode.txt")] },
+    { title: "The fonts IBM Plex Sans and IBM Plex Mono (OFL-1.1)", texts: [read(FONT_LICENCE)] },
   ];
+  const locked = textsOf([...crates(), ...npmPackages()]).map(({ title, texts }) => ({ title, texts: texts.map(withoutCommonTerms) }));
   const sections = new Map();
-  for (const { title, texts } of [...unlocked, ...crates(), ...npmPackages()]) {
+  for (const { title, texts } of [...unlocked, ...locked]) {
     for (const text of texts) {
       const key = text.replaceAll(/\s/g, "");
-      if (!sections.has(key)) sections.set(key, { titles: [], text });
-      sections.get(key).titles.push(title);
+      if (!sections.has(key)) sections.set(key, { titles: new Set(), text });
+      sections.get(key).titles.add(title);
     }
   }
-  return [INTRODUCTION, ...[...sections.values()].map(({ titles, text }) => `${titles.join("\n")}\n\n${text}`)].join(RULE);
+  return [INTRODUCTION, ...[...sections.values()].map(({ titles, text }) => `${[...titles].join("\n")}\n\n${text}`)].join(RULE);
 }
 
 const kept = `node_modules/.cache/notices-${createHash("sha256").update(INPUTS.map(read).join()).digest("hex").slice(0, 16)}`;
