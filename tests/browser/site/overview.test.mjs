@@ -135,3 +135,13 @@ test("an achievement is a goal on its track until the task has survived its hunt
     await page.locator(`${parent} [data-earned=true]`).waitFor();
   }
 });
+
+test("the projects fill their card, in the same columns as the tracks", async ({ page, open }) => {
+  const columnsOf = (rows) => rows.evaluateAll((all) => [...new Set(all.map((row) => Math.round(row.getBoundingClientRect().x)))]);
+  await open("#/course");
+  await field(page).waitFor();
+  for (const width of [1366, 1024, 390]) {
+    await page.setViewportSize({ width, height: 700 });
+    expect(await columnsOf(part(page, "projects").locator("li")), `at ${width} px`).toEqual(await columnsOf(page.locator("[data-track]")));
+  }
+});

@@ -50,7 +50,7 @@ pub fn project_overview(progress: &CourseProgress) -> Option<Html> {
             <section class="path project-overview" data-test="projects">
                 <div><h2>{ texts::TITLE }</h2><p>{ texts::LEAD }</p></div>
                 <p class="link-row">{ link(Route::Projects, "button", texts::ALL) }</p>
-                <ol class="path-stages">{ for progress.projects.iter().map(row) }</ol>
+                <ol>{ for progress.projects.iter().map(row) }</ol>
             </section>
         }
     })
