@@ -4,7 +4,7 @@
 use super::drawing::{Drawing, DrawnShape, LabelArea, ShapeGroup};
 use super::fold::{FoldedPart, fold, largest};
 use super::item::{ItemTone, PictureItem, PictureReader, PictureRow};
-use super::text::{Font, spaced};
+use super::text::{Font, may_begin_line, spaced};
 use crate::StagePoint;
 use std::fmt::Write;
 
@@ -194,8 +194,8 @@ impl PictureCanvas<'_> {
         {
             self.text(Font::TIGHT, x, y, &item.label);
         } else {
-            let lines =
-                Font::LABEL.wrap(&item.label, room, if is_tall && item.label.contains(' ') { 2 } else { 1 });
+            let lines_max = if is_tall && item.label.contains(may_begin_line) { 2 } else { 1 };
+            let lines = Font::LABEL.wrap(&item.label, room, lines_max);
             for (index, line) in lines.iter().enumerate() {
                 self.text(Font::LABEL, x, y + 14.0 * index as f64 - 7.0 * (lines.len() - 1) as f64, line);
             }

@@ -117,17 +117,16 @@ impl Drawing {
         labels.filter(move |label| !self.groups.iter().any(|group| shows(group, label)))
     }
 
-    /// The attribute `data-theme="dark"` on the root element selects the dark theme.
+    /// Returns a file in the light theme.
     #[must_use]
     pub fn to_svg(&self) -> String {
         let Self { width, height, .. } = self;
         let mut svg = format!(
             "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"drawing\" role=\"img\" width=\"{width}\" \
-             height=\"{height}\" viewBox=\"0 0 {width} {height}\">\n<desc>{}</desc>\n<style>{}{}</style>\n\
+             height=\"{height}\" viewBox=\"0 0 {width} {height}\">\n<desc>{}</desc>\n<style>{}</style>\n\
              <rect class=\"d-paper\" width=\"{width}\" height=\"{height}\"/>\n",
             escape(&self.to_text()),
-            escape(TOKENS),
-            escape(STYLES)
+            escape(&portable_styles())
         );
         for ShapeGroup { x, y, class, tooltip, shapes, .. } in &self.groups {
             svg += &format!("<g class=\"{class}\" transform=\"translate({x} {y})\">");
@@ -173,4 +172,17 @@ impl Drawing {
         }
         problems
     }
+}
+
+/// Returns the styles in a form that drawing programs understand. They have no CSS variables, and would paint all in black.
+fn portable_styles() -> String {
+    // resvg knows only this spelling.
+    let mut styles = STYLES.replace("currentcolor", "currentColor");
+    let tokens = TOKENS.lines().filter_map(|line| line.trim().strip_suffix(';')?.split_once(": "));
+    // The light theme comes first, so nothing is left for the dark one to replace.
+    for (name, value) in tokens {
+        styles = styles.replace(&format!("var({name})"), value);
+    }
+    // The labels have room for our font. Arial is about as wide, unlike the default font of many systems.
+    styles.replace("\"Plex Sans\"", "\"Plex Sans\", \"IBM Plex Sans\", Arial")
 }

@@ -85,7 +85,7 @@ impl Font {
         if start.is_empty() { String::new() } else { format!("{start}…") }
     }
 
-    /// Breaks lines at spaces if it can, and shortens the last line.
+    /// Breaks lines between words if it can, and shortens the last line.
     pub fn wrap(self, text: &str, width: f64, lines_max: usize) -> Vec<String> {
         let (mut lines, mut rest) = (Vec::new(), text.trim());
         while !rest.is_empty() {
@@ -94,10 +94,10 @@ impl Font {
                 lines.push(self.shorten(rest, width));
                 break;
             }
-            let gap = rest[..end]
-                .rfind(' ')
-                .or_else(|| rest[..end].rfind(['-', '/', '_', ',']).map(|index| index + 1));
-            let end = if rest[end..].starts_with(' ') { end } else { gap.unwrap_or(end) };
+            let gaps = rest.match_indices(may_begin_line).map(|(index, _)| index);
+            let gap = gaps.filter(|index| (1..=end).contains(index)).max();
+            let after_joint = rest[..end].rfind(['-', '/', '_', ',']).map(|index| index + 1);
+            let end = gap.or(after_joint).unwrap_or(end);
             lines.push(rest[..end].to_owned());
             rest = rest[end..].trim_start();
         }
@@ -105,9 +105,17 @@ impl Font {
     }
 }
 
+/// Returns whether a line may end before this character. Chinese, Japanese and Thai have no spaces between words.
+pub const fn may_begin_line(character: char) -> bool {
+    // The ranges are the Thai vowels that begin a syllable, the Japanese syllables, and the Chinese characters.
+    matches!(character, ' ' | '\u{e40}'..='\u{e44}' | '\u{3041}'..='\u{30fa}' | '\u{3400}'..='\u{9fff}')
+}
+
 fn character_width(character: char) -> f64 {
     match character {
         ' '..='~' => f64::from(WIDTHS[character as usize - 32] - b'a' + 1) * 0.04,
+        // An accent or a Thai mark stands above or below its letter.
+        '\u{300}'..='\u{36f}' | '\u{e31}' | '\u{e34}'..='\u{e3a}' | '\u{e47}'..='\u{e4e}' => 0.0,
         '·' => 0.4,
         '–' | '×' | '−' | 'µ' => 0.64,
         '…' | '\0'..='\u{52f}' => 0.9,

@@ -89,6 +89,24 @@ fn text_stays_text_in_an_svg() {
 }
 
 #[test]
+fn an_svg_has_no_variables_because_drawing_programs_ignore_them() {
+    let svg = draw(r#"{"kind": "cells", "rows": ["a"]}"#).to_svg();
+    assert!(!svg.contains("var("), "{svg}");
+    assert!(svg.contains(".d-paper {\n  fill: #fffefc;"), "the paper is that of the light theme");
+}
+
+#[test]
+fn a_title_without_spaces_fills_its_first_line_and_stays_whole() {
+    for words in ["リーダーは過半数の票を待ちます。", "领导者会一直等待，直到获得多数。", "ผู้นำจะรอจนได้เสียง"]
+    {
+        let title = format!("n1 {}", words.repeat(3));
+        let drawing = draw(&format!(r#"{{"kind": "cells", "title": "{title}", "rows": []}}"#));
+        let lines: Vec<_> = drawing.groups.iter().flat_map(texts).take(2).collect();
+        assert_eq!(lines.concat(), title);
+    }
+}
+
+#[test]
 fn problems_finds_labels_that_overlap_or_leave_the_picture() {
     let mut drawing = draw(r#"{"kind": "cells", "rows": ["a", "b"]}"#);
     drawing.groups[1].x = drawing.groups[0].x + 2.0;
