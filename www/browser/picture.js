@@ -1,6 +1,6 @@
 // Loads the script that saves pictures when it is first needed.
 
-globalThis.netsplitPicture = async (frame, title, format) => {
-  const { draw } = await import(netsplitAddress.fileUrl("generated/export.js"));
-  return draw(frame, title, format);
-};
+const load = () => import(netsplitAddress.fileUrl("generated/export.js"));
+
+globalThis.netsplitPicture = async (frame, title, format) => (await load()).drawStill(frame, title, format);
+globalThis.netsplitFrames = async (frame, label, isPressed) => (await load()).drawFrames(frame, label, isPressed);

@@ -1,6 +1,7 @@
 // Sets the sentence that the page shows for this moment under a picture, with its bold and its marked words.
 
-import { element } from "./copy.js";
+import { KEEP_SPACES, element, portableFonts } from "./copy.js";
+import { breakIntoLines, countLines } from "./lines.js";
 
 // The first of these that is on screen is the caption. An open question follows its text.
 const SOURCES = [".guide-result", ".guide-text, .guide-question p", ".guide-moment", ".figure-sentence p", ".cluster-caption p:not(.quiet)"];
@@ -8,7 +9,14 @@ const FONT_PX = 16;
 const FONT_PX_MIN = 12;
 const LINE = 1.35;
 const MARGIN = 12;
-const ruler = new OffscreenCanvas(1, 1).getContext("2d");
+// Drawing programs ignore the font in the file. A line takes only this share of its room, in case their font is wider.
+const LINE_SHARE = 0.94;
+const BUTTON_PADDING = 10;
+const BUTTON_GAP = 6;
+// All frames of an animation have one size, so their caption has room for four lines, of which one can be a button.
+const FRAME_HEIGHT = 106;
+
+/** @typedef {{ shapes: SVGElement[], height: number, text: string }} Caption */
 
 function paragraphsOf(frame) {
   const root = frame.closest(".session, .run-view");
@@ -16,50 +24,79 @@ function paragraphsOf(frame) {
   return SOURCES.map(shown).find((parts) => parts.length) ?? [];
 }
 
-function wordsOf(paragraph) {
+function* piecesOf(paragraph) {
   const walker = document.createTreeWalker(paragraph, NodeFilter.SHOW_TEXT);
-  const words = [];
   while (walker.nextNode()) {
-    const { color, fontWeight, textDecorationLine } = getComputedStyle(walker.currentNode.parentElement);
-    const style = { fill: color, "font-weight": fontWeight, "text-decoration": textDecorationLine };
-    words.push(...walker.currentNode.data.split(/(?<= )/).map((text) => ({ text, style })));
+    const { data, parentElement } = walker.currentNode;
+    const { color, fontWeight, textDecorationLine } = getComputedStyle(parentElement);
     // The page puts a margin after the verdict on a prediction.
-    if (walker.currentNode.parentElement.matches("b")) words.push({ text: " ", style });
+    const text = parentElement.matches("b") ? `${data} ` : data;
+    yield { text, color, weight: fontWeight, decoration: textDecorationLine };
   }
-  return [...words, { text: " ", style: {} }];
+  yield { text: " ", color: "currentColor", weight: "400", decoration: "none" };
 }
 
-// A line breaks only after a space, so a comma stays with its word.
-function wrap(words, width, size, fontFamily) {
-  const [lines, widthOf] = [[[]], ({ text, style }) => {
-    ruler.font = `${style["font-weight"] ?? 400} ${size}px ${fontFamily}`;
-    return ruler.measureText(text).width;
-  }];
-  let [used, pending] = [0, []];
-  for (const word of words) {
-    pending.push(word);
-    if (!word.text.endsWith(" ")) continue;
-    const needed = pending.reduce((sum, part) => sum + widthOf(part), 0);
-    if (used > 0 && used + needed > width) [used, lines[lines.length]] = [0, []];
-    lines.at(-1).push(...pending);
-    [used, pending] = [used + needed, []];
+/** Returns the caption's text with single spaces, as the page shows it. */
+function runsOf(frame) {
+  const runs = [];
+  for (const piece of paragraphsOf(frame).flatMap((paragraph) => [...piecesOf(paragraph)])) {
+    const followsSpace = runs.at(-1)?.text.endsWith(" ") ?? true;
+    const spaced = piece.text.replaceAll(/[ \t\r\n]+/g, " ");
+    const text = followsSpace ? spaced.replace(/^ /, "") : spaced;
+    if (text) runs.push({ ...piece, text });
   }
-  return lines.filter((line) => line.length);
+  return runs;
+}
+
+function layoutOf(frame, size, padding = 0) {
+  const width = (frame.clientWidth - 2 * (MARGIN + padding)) * LINE_SHARE;
+  return { width, size, lineHeight: Math.round(size * LINE), fontFamily: portableFonts(getComputedStyle(frame).fontFamily) };
+}
+
+function textShape({ runs }, x, top, { size, lineHeight }) {
+  const span = ({ text, color, weight, decoration }) => element("tspan", { fill: color, "font-weight": weight, "text-decoration": decoration }, text);
+  return element("text", { x, y: top + lineHeight / 2 + size * 0.35, "font-size": size, ...KEEP_SPACES }, ...runs.map(span));
+}
+
+function setLines(lines, top, layout) {
+  const shapes = lines.map((line, index) => textShape(line, MARGIN, top + MARGIN / 2 + index * layout.lineHeight, layout));
+  return { shapes, text: shapes.map((shape) => shape.textContent).join("") };
+}
+
+/** @type {(frame: Element, top: number) => Caption} */
+export function stillCaption(frame, top) {
+  const layout = layoutOf(frame, FONT_PX);
+  const lines = breakIntoLines(runsOf(frame), layout);
+  return { ...setLines(lines, top, layout), height: lines.length > 0 ? lines.length * layout.lineHeight + MARGIN : 0 };
+}
+
+/** Returns the rows of a step's button, at the bottom of a frame. The frame has room for two of them. */
+function setButton(frame, { label, isPressed }, bottom) {
+  const token = (name) => getComputedStyle(frame).getPropertyValue(name).trim();
+  const layout = layoutOf(frame, FONT_PX - 2, BUTTON_PADDING);
+  const run = { text: label, color: token(isPressed ? "--on-accent" : "--accent"), weight: "600", decoration: "none" };
+  const lines = breakIntoLines(label ? [run] : [], layout).slice(0, 2);
+  if (lines.length === 0) return { shapes: [], height: 0 };
+  const [width, height] = [Math.max(...lines.map((line) => line.width)) + 2 * BUTTON_PADDING, lines.length * layout.lineHeight + BUTTON_GAP];
+  const top = bottom - MARGIN / 2 - height;
+  const colors = { fill: isPressed ? token("--accent") : "none", stroke: token("--accent") };
+  const texts = lines.map((line, index) => textShape(line, MARGIN + BUTTON_PADDING, top + BUTTON_GAP / 2 + index * layout.lineHeight, layout));
+  return { shapes: [element("rect", { x: MARGIN, y: top, width, height, rx: 6, ...colors }), ...texts], height: height + BUTTON_GAP / 2 };
 }
 
 /**
- * Returns the caption that begins at `top`, and its height. In a fixed `height`, a long text gets smaller.
- * @param {Element} frame
- * @param {{top: number, width: number, height?: number}} place
- * @returns {{shapes: SVGElement[], height: number}}
+ * Returns the captions for frames of an animation. A long text gets smaller, and a very long one takes several frames.
+ * @type {(frame: Element, top: number, button: { label: string, isPressed: boolean }) => Caption[]}
  */
-export function captionOf(frame, { top, width, height }) {
-  const [words, { fontFamily }] = [paragraphsOf(frame).flatMap(wordsOf), getComputedStyle(frame)];
-  const linesAt = (size) => wrap(words, width - 2 * MARGIN, size, fontFamily);
-  const heightAt = (size) => Math.ceil(linesAt(size).length * size * LINE + MARGIN);
-  let size = FONT_PX;
-  while (heightAt(size) > height && size > FONT_PX_MIN) size -= 1;
-  const line = (parts, index) => element("text", { x: MARGIN, y: top + MARGIN / 2 + (index + 0.8) * size * LINE, "font-size": size },
-    ...parts.map(({ text, style }) => element("tspan", style, text)));
-  return { shapes: linesAt(size).map(line), height: height ?? (words.length ? heightAt(size) : 0) };
+export function frameCaptions(frame, top, button) {
+  const runs = runsOf(frame);
+  const footer = setButton(frame, button, top + FRAME_HEIGHT);
+  const linesMax = ({ lineHeight }) => Math.floor((FRAME_HEIGHT - MARGIN - footer.height) / lineHeight);
+  let layout = layoutOf(frame, FONT_PX);
+  while (layout.size > FONT_PX_MIN && countLines(runs, layout) > linesMax(layout)) layout = layoutOf(frame, layout.size - 1);
+  const lines = breakIntoLines(runs, layout);
+  const captions = [];
+  while (lines.length > linesMax(layout)) captions.push({ ...setLines(lines.splice(0, linesMax(layout)), top, layout), height: FRAME_HEIGHT });
+  const last = setLines(lines, top, layout);
+  return [...captions, { shapes: [...last.shapes, ...footer.shapes], height: FRAME_HEIGHT, text: last.text + button.label }];
 }

@@ -1,9 +1,17 @@
 // Copies a part of the page into SVG. Styles become attributes, which drawing programs and the upload filters of blogs
 // understand better than CSS.
 
+import { shownLines } from "./lines.js";
+
 const LEFT_OUT = "button, select, input, dialog, .menu, .notice, .visually-hidden, .diagram-tools, .session-busy";
 const PROPERTIES = ["fill", "stroke", "stroke-width", "stroke-opacity", "stroke-dasharray", "stroke-linecap",
   "stroke-linejoin", "paint-order", "font-size", "font-weight", "font-family", "font-style", "text-anchor", "fill-opacity"];
+
+// Without this attribute, librsvg drops a space at the edge of a `tspan`.
+export const KEEP_SPACES = { "xml:space": "preserve" };
+
+/** Drawing programs ignore the font in a file. Arial is about as wide as ours, and most systems have it or its twin. */
+export const portableFonts = (family) => family.replace(/"?Plex Sans"?/, '"Plex Sans", "IBM Plex Sans", Arial');
 
 export function element(tag, attributes, ...children) {
   const node = document.createElementNS("http://www.w3.org/2000/svg", tag);
@@ -18,6 +26,8 @@ function styledCopy(original, inherited) {
   const own = [...original.attributes].filter(({ name }) => !/^(class|data-|aria-)/.test(name));
   const attributes = Object.fromEntries(own.map(({ name, value }) => [name, value]));
   for (const name of PROPERTIES) if (style[name] !== inherited[name]) attributes[name] = style[name];
+  if (attributes["font-family"]) attributes["font-family"] = portableFonts(style.fontFamily);
+  if (original.matches("text") && original.querySelector("tspan")) Object.assign(attributes, KEEP_SPACES);
   if (style.opacity !== "1") attributes.opacity = style.opacity;
   if (style.textDecorationLine !== "none") attributes["text-decoration"] = style.textDecorationLine;
   return element(original.localName, attributes, ...[...original.childNodes].map((child) => styledCopy(child, style)));
@@ -25,6 +35,11 @@ function styledCopy(original, inherited) {
 
 function placeOf(box, origin) {
   return { x: box.x - origin.x, y: box.y - origin.y, width: box.width, height: box.height };
+}
+
+function withoutPadding({ x, y, width, height }, style) {
+  const [top, right, bottom, left] = ["Top", "Right", "Bottom", "Left"].map((side) => Number.parseFloat(style[`padding${side}`]));
+  return { x: x + left, y: y + top, width: width - left - right, height: height - top - bottom };
 }
 
 function isPainted(color) {
@@ -41,15 +56,14 @@ function boxCopy(box, style) {
   return shapes;
 }
 
-// The names of faults, the titles of a pair and the lanes of the timeline are HTML. None of them has a second line.
+// The names of faults, the titles of a pair and the lanes of the timeline are HTML.
 function textCopy(node, origin) {
-  const range = new Range();
-  range.selectNode(node);
-  const [box, style] = [range.getClientRects()[0], getComputedStyle(node.parentElement)];
-  if (!box || !node.data.trim()) return [];
-  const { x, y, height } = placeOf(box, origin);
+  const style = getComputedStyle(node.parentElement);
   const font = { "font-size": style.fontSize, "font-weight": style.fontWeight, "font-style": style.fontStyle };
-  return [element("text", { x, y: y + height * 0.78, fill: style.color, ...font }, node.data)];
+  return shownLines(node).map(({ text, place }) => {
+    const { x, y, height } = placeOf(place, origin);
+    return element("text", { x, y: y + height * 0.78, fill: style.color, ...font }, text);
+  });
 }
 
 /**
@@ -66,6 +80,6 @@ export function copyOf(node, origin) {
   const box = placeOf(node.getBoundingClientRect(), origin);
   if (!(node instanceof SVGElement)) return [...boxCopy(box, style), ...[...node.childNodes].flatMap((child) => copyOf(child, origin))];
   const copy = styledCopy(node, {});
-  for (const [name, pixels] of Object.entries(box)) copy.setAttribute(name, Math.round(pixels));
+  for (const [name, pixels] of Object.entries(withoutPadding(box, style))) copy.setAttribute(name, Math.round(pixels));
   return [copy];
 }

@@ -1,12 +1,10 @@
 // Turns what a cluster's frame shows into an SVG file, a PNG file or a frame of an animation. A file needs no other file.
 // This script loads when the first picture is saved.
 
-import { captionOf } from "./caption.js";
-import { copyOf, element } from "./copy.js";
+import { frameCaptions, stillCaption } from "./caption.js";
+import { copyOf, element, portableFonts } from "./copy.js";
 
 const PNG_WIDTH = 1600;
-// All frames of an animation have one size, so their caption has room for four lines.
-const FRAME_CAPTION_HEIGHT = 100;
 const FONT_PATH = "generated/ibm-plex-sans-latin-wght-normal.woff2";
 let font;
 
@@ -19,14 +17,15 @@ async function fontFace() {
   return `@font-face{font-family:"Plex Sans";font-weight:100 700;font-display:swap;src:${source}}`;
 }
 
-async function drawSvg(frame, title, captionHeight) {
+const bottomOf = (frame) => Math.round(frame.getBoundingClientRect().height);
+
+async function drawSvg(frame, title, caption) {
   // The timeline lies on top of the scene.
   const [origin, content] = [frame.getBoundingClientRect(), frame.querySelector(".session-timelines") ?? frame];
-  const [width, top] = [Math.round(origin.width), Math.round(origin.height)];
-  const caption = captionOf(frame, { top, width, height: captionHeight });
+  const [width, top] = [Math.round(origin.width), bottomOf(frame)];
   const { backgroundColor, fontFamily } = getComputedStyle(frame.closest(".cluster"));
   const height = top + caption.height;
-  const svg = element("svg", { viewBox: `0 0 ${width} ${height}`, width, height, role: "img", "font-family": fontFamily },
+  const svg = element("svg", { viewBox: `0 0 ${width} ${height}`, width, height, role: "img", "font-family": portableFonts(fontFamily) },
     element("title", {}, title),
     element("rect", { width: "100%", height: "100%", fill: backgroundColor }),
     element("svg", { width, height: top }, ...copyOf(content, origin)),
@@ -35,7 +34,7 @@ async function drawSvg(frame, title, captionHeight) {
   font ||= await fontFace().catch(() => "");
   svg.append(element("style", {}, font));
   // A program can put control characters into a label, and XML forbids them.
-  return new Blob([new XMLSerializer().serializeToString(svg).replace(/\p{Cc}/gu, " ")], { type: "image/svg+xml" });
+  return new Blob([new XMLSerializer().serializeToString(svg).replace(/[\p{Cc}\uFFFE\uFFFF]/gu, " ")], { type: "image/svg+xml" });
 }
 
 async function toCanvas(svg, width) {
@@ -46,15 +45,26 @@ async function toCanvas(svg, width) {
   return canvas;
 }
 
+/** @type {(frame: Element, title: string, format: "svg" | "png") => Promise<Blob>} */
+export async function drawStill(frame, title, format) {
+  const svg = await drawSvg(frame, title, stillCaption(frame, bottomOf(frame)));
+  return format === "svg" ? svg : (await toCanvas(svg, PNG_WIDTH)).convertToBlob();
+}
+
 /**
+ * Returns the frames that show this moment, each with the text of its caption. While the button is pressed, the
+ * cluster moves, and only the end of a long caption stays.
  * @param {Element} frame
- * @param {string} title
- * @param {"svg" | "png" | "frame"} format
- * @returns {Promise<Blob | ImageData>}
+ * @param {string} label The words of the step's button, which may be empty.
+ * @param {boolean} isPressed
+ * @returns {Promise<{ image: ImageData, text: string }[]>}
  */
-export async function draw(frame, title, format) {
-  const svg = await drawSvg(frame, title, format === "frame" ? FRAME_CAPTION_HEIGHT : undefined);
-  if (format === "svg") return svg;
-  const canvas = await toCanvas(svg, format === "png" ? PNG_WIDTH : frame.clientWidth);
-  return format === "png" ? canvas.convertToBlob() : canvas.getContext("2d").getImageData(0, 0, canvas.width, canvas.height);
+export async function drawFrames(frame, label, isPressed) {
+  const captions = frameCaptions(frame, bottomOf(frame), { label, isPressed });
+  const frames = [];
+  for (const caption of isPressed ? captions.slice(-1) : captions) {
+    const canvas = await toCanvas(await drawSvg(frame, "", caption), frame.clientWidth);
+    frames.push({ image: canvas.getContext("2d").getImageData(0, 0, canvas.width, canvas.height), text: caption.text });
+  }
+  return frames;
 }

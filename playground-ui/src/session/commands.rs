@@ -1,6 +1,7 @@
 //! Everything that a viewer can do to a session, apart from moving its clock.
 
 use super::StepPhase;
+use super::bookmark::SessionBookmark;
 use super::state::{SeekGoal, SessionState, cluster_start};
 use crate::describe::actions::action_phrase;
 use crate::strings::session::status as texts;
@@ -37,8 +38,8 @@ pub enum SessionCommand {
     ShowResult(usize),
     /// Forgets the viewer's actions, and plays the step with this index.
     PlayStep(usize),
-    /// Brings back a record, and pauses at this place.
-    Restore(Box<SessionRecord>, Place),
+    /// Brings back the step, the moment and the changes that the viewer can undo, and pauses there.
+    Restore(Box<SessionBookmark>),
     /// Like `GoToStep`, but also returns to the built-in code.
     ReturnToScript(usize),
     Undo,
@@ -87,10 +88,7 @@ impl SessionState {
             SessionCommand::GoToStep(index) => self.restart(self.start().clone(), index)?,
             SessionCommand::ShowResult(index) => self.show_result(index)?,
             SessionCommand::PlayStep(index) => self.play_step(index)?,
-            SessionCommand::Restore(record, place) => {
-                self.replace(*record)?;
-                self.jump(SeekGoal::Place(place));
-            }
+            SessionCommand::Restore(bookmark) => self.return_to(*bookmark),
             SessionCommand::ReturnToScript(index) => self.restart(self.scripted_start(), index)?,
             SessionCommand::Undo => self.undo(),
             SessionCommand::Seek(place) => self.jump(SeekGoal::Place(place)),

@@ -7,6 +7,7 @@
 //! `components::SessionView` shows a session. On a task's page, its cluster is one tab of `components::RunView`.
 
 mod address;
+mod bookmark;
 mod card;
 mod commands;
 mod judged;

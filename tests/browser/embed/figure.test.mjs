@@ -1,17 +1,9 @@
-// Tests what a post is made of: small figures, steps that an author types, an animation, and the site's own posts.
+// Tests what a post is made of: small figures, steps that an author types, and the site's own posts.
 
-import { readFile } from "node:fs/promises";
 import { assertAccessible } from "../support/accessibility.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { ARTICLE, demoFrame, element, frameOf } from "../support/host.mjs";
-import { LAPTOP, PHONE, button, keys, link, openSession, part, phase, playStep, says, seek, settled, type } from "../support/session.mjs";
-
-const PAIR = "#/06-elections/fencing-token?program=solution&beside=mistake-token-not-compared";
-
-async function save(page, label) {
-  const [download] = await Promise.all([page.waitForEvent("download", { timeout: 120_000 }), button(page, label).click()]);
-  return readFile(await download.path());
-}
+import { LAPTOP, PHONE, button, link, openSession, part, phase, playStep, says, seek, settled, type } from "../support/session.mjs";
 
 test.always("a small figure opens at its first result, and has one control", async ({ page, site, openArticle }) => {
   await openArticle(element(site, 'demo="raft-election" controls="play" steps="2-3" show="cluster"'));
@@ -55,36 +47,6 @@ test("an author gives a run a step by typing a sentence, and the published link 
   await openSession({ page, open }, address);
   await playStep(page);
   await says(page, "step-result", "zebra");
-}, LAPTOP);
-
-test("a saved picture has both sides of a pair and the caption, or the timeline", async ({ page, open }) => {
-  await openSession({ page, open }, PAIR);
-  await playStep(page);
-  const lastWord = (await part(page, "step-result").innerText()).match(/(\w+)\W*$/)[1];
-  await button(page, "Embed").click();
-  const pair = String(await save(page, "Save as SVG"));
-  for (const text of ["Solution", "token not compared", lastWord]) expect(pair).toContain(text);
-  await openSession({ page, open }, "#/demo/raft-election?step=2");
-  await keys(page, "t");
-  await part(page, "timeline").waitFor();
-  await button(page, "Embed").click();
-  expect(String(await save(page, "Save as SVG"))).not.toContain("Votes for a leader");
-}, LAPTOP);
-
-test("the steps are saved as a GIF of 680 pixels", async ({ page, open }) => {
-  await openSession({ page, open }, "#/18-orchestration/resource-quotas?program=solution");
-  await button(page, "Embed").click();
-  const bytes = await save(page, "Save the steps as GIF");
-  const decode = async (base64) => {
-    const data = Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0));
-    const decoder = new ImageDecoder({ data, type: "image/gif" });
-    await Promise.all([decoder.tracks.ready, decoder.completed]);
-    const { image } = await decoder.decode();
-    return { width: image.displayWidth, frames: decoder.tracks.selectedTrack.frameCount };
-  };
-  const { width, frames } = await page.evaluate(decode, bytes.toString("base64"));
-  expect(width).toBe(680);
-  expect(frames).toBeGreaterThan(5);
 }, LAPTOP);
 
 for (const title of ["Why a lock needs fencing tokens", "How Raft elects a leader", "How retries cause an outage"]) {

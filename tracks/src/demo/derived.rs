@@ -7,7 +7,7 @@ use trace::{EventId, EventKind, Outcome, PartSelection, ScenarioReport, Time, Tr
 /// The sentence about a run's end quotes checks until it is this long.
 const HELD_CHARS_MAX: usize = 170;
 /// Steps without a text run when the viewer goes on, so only the first one has a button.
-const BUTTON: &str = "Play";
+pub(super) const BUTTON: &str = "Play";
 
 /// A judged run of one program.
 #[derive(Debug, Clone, Copy)]

@@ -289,6 +289,12 @@ impl DemoStep {
         !self.text.is_empty() || self.question.is_some()
     }
 
+    /// Returns whether the label of the button says what happens, unlike the labels that a step gets by default.
+    #[must_use]
+    pub fn has_own_button(&self) -> bool {
+        self.button != Self::default().button && self.button != derived::BUTTON
+    }
+
     pub fn all_actions(&self) -> impl Iterator<Item = &DemoAction> {
         self.scene.iter().chain(&self.actions)
     }

@@ -2,25 +2,37 @@
 //! puts the session back as it was.
 
 use super::gif::GifWriter;
-use super::picture::{draw, shown_frame};
+use super::picture::{drawn, shown_frame};
 use crate::session::{LiveSession, SessionCommand, StepPhase};
 use crate::strings::embed as texts;
 use gloo::timers::callback::Timeout;
 use picture::{Hurry, RunCursor};
-use wasm_bindgen::JsCast as _;
+use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
-use web_sys::ImageData;
+use web_sys::{Element, ImageData};
 
 const FRAME_MS: u32 = 100;
 /// The motion of one step takes at most this long.
 const MOTION_MS_MAX: f64 = 4_000.0;
-/// A text stays for this long per word, and a little longer.
-const WORD_MS: u32 = 230;
+/// A text stays this much longer than it takes to read.
 const PAUSE_MS: u32 = 1_200;
 /// The stage needs this long to take a new size, and its nodes to glide to other seats.
 const LAYOUT_MS: u32 = 500;
 /// `embed-menu.css` gives a frame with this attribute the size of the animation.
 const RECORDED: &str = "data-recorded";
+
+#[wasm_bindgen]
+extern "C" {
+    /// The promise gives a list of frames. A long caption takes several, unless the button is pressed.
+    #[wasm_bindgen(catch, js_name = netsplitFrames)]
+    fn draw_frames(frame: &Element, button: &str, is_pressed: bool) -> Result<js_sys::Promise, JsValue>;
+
+    type CaptionedFrame;
+    #[wasm_bindgen(method, getter)]
+    fn image(this: &CaptionedFrame) -> ImageData;
+    #[wasm_bindgen(method, getter)]
+    fn text(this: &CaptionedFrame) -> String;
+}
 
 /// `goes_on` gets the progress in words. If it returns `false`, there is no animation.
 pub async fn record(
@@ -28,8 +40,7 @@ pub async fn record(
     goes_on: &dyn Fn(String) -> bool,
 ) -> Result<Option<Vec<u8>>, &'static str> {
     let frame = shown_frame()?;
-    let before =
-        SessionCommand::Restore(Box::new(session.state().run.record().clone()), session.state().place());
+    let before = SessionCommand::Restore(Box::new(session.state().bookmark()));
     frame.set_attribute(RECORDED, "").expect("the name is valid");
     let mut recorder = AnimationRecorder { session, goes_on, writer: GifWriter::default() };
     let is_complete = recorder.record_steps().await;
@@ -53,15 +64,18 @@ impl AnimationRecorder<'_> {
             (self.goes_on)(progress.clone());
             self.perform(SessionCommand::ReturnToScript(index)).await?;
             let start = self.session.player.cursor();
-            if self.session.demo.steps[index].has_introduction() {
-                self.hold().await?;
+            let step = &self.session.demo.steps[index];
+            let button =
+                if step.has_own_button() { self.session.state().step_card().button } else { String::new() };
+            if step.has_introduction() || step.has_own_button() {
+                self.hold(&button).await?;
             }
             self.perform(SessionCommand::Proceed).await?;
             self.perform(SessionCommand::ShowResult(index)).await?;
-            if !self.play(start, self.session.player.cursor(), &progress).await? {
+            if !self.play(start, self.session.player.cursor(), &button, &progress).await? {
                 return Ok(false);
             }
-            self.hold().await?;
+            self.hold("").await?;
         }
         Ok(true)
     }
@@ -77,7 +91,13 @@ impl AnimationRecorder<'_> {
         Ok(())
     }
 
-    async fn play(&mut self, start: RunCursor, end: RunCursor, progress: &str) -> Result<bool, &'static str> {
+    async fn play(
+        &mut self,
+        start: RunCursor,
+        end: RunCursor,
+        button: &str,
+        progress: &str,
+    ) -> Result<bool, &'static str> {
         let player = &self.session.player;
         player.seek_cursor(start, false);
         let mut playhead = player.playback().playhead;
@@ -90,26 +110,46 @@ impl AnimationRecorder<'_> {
                 return Ok(false);
             }
             sleep(0).await;
-            self.add_frame(FRAME_MS).await?;
+            for frame in frames(button, true).await? {
+                self.add(&frame, FRAME_MS);
+            }
         }
         Ok(true)
     }
 
     /// Shows the open step for as long as its text takes to read.
-    async fn hold(&mut self) -> Result<(), &'static str> {
+    async fn hold(&mut self, button: &str) -> Result<(), &'static str> {
         sleep(LAYOUT_MS).await;
-        let card = self.session.state().step_card();
-        if card.phase == StepPhase::Missed {
+        if self.session.state().step_card().phase == StepPhase::Missed {
             return Err(texts::GIF_FAILED);
         }
-        self.add_frame(PAUSE_MS + WORD_MS * card.subject().split_whitespace().count() as u32).await
-    }
-
-    async fn add_frame(&mut self, duration_ms: u32) -> Result<(), &'static str> {
-        let image: ImageData = draw("", "frame").await?.unchecked_into();
-        self.writer.add(&image.data(), image.width() as u16, duration_ms);
+        for frame in frames(button, false).await? {
+            self.add(&frame, PAUSE_MS + reading_ms(&frame.text()));
+        }
         Ok(())
     }
+
+    fn add(&mut self, frame: &CaptionedFrame, duration_ms: u32) {
+        let image = frame.image();
+        self.writer.add(&image.data(), image.width() as u16, duration_ms);
+    }
+}
+
+async fn frames(button: &str, is_pressed: bool) -> Result<Vec<CaptionedFrame>, &'static str> {
+    let list: js_sys::Array = drawn(draw_frames(&shown_frame()?, button, is_pressed)).await?.unchecked_into();
+    Ok(list.iter().map(JsCast::unchecked_into).collect())
+}
+
+/// Counts letters, because many languages have no spaces between words. English gets about 250 words per minute.
+fn reading_ms(text: &str) -> u32 {
+    let letter_ms = |letter| match letter {
+        // A Chinese character is often a whole word.
+        '\u{3400}'..='\u{9fff}' | '\u{f900}'..='\u{faff}' | '\u{20000}'..='\u{3ffff}' => 130,
+        // A Japanese or Korean letter is a syllable.
+        '\u{3040}'..='\u{30ff}' | '\u{ac00}'..='\u{d7af}' => 75,
+        _ => 44,
+    };
+    text.chars().map(letter_ms).sum()
 }
 
 async fn sleep(ms: u32) {
@@ -117,4 +157,22 @@ async fn sleep(ms: u32) {
         drop(Timeout::new(ms, move || drop(resolve.call0(&resolve))).forget())
     };
     JsFuture::from(js_sys::Promise::new(wait)).await.expect("nothing rejects this promise");
+}
+
+#[cfg(test)]
+mod tests {
+    use super::reading_ms;
+
+    #[test]
+    fn a_sentence_stays_about_as_long_in_every_language() {
+        let english = reading_ms("The leader waits until it has the votes of a majority.");
+        for sentence in [
+            "リーダーは過半数の票を得るまで待ちます。",
+            "领导者会一直等待，直到获得多数选票。",
+            "리더는 과반수의 표를 얻을 때까지 기다립니다.",
+            "ผู้นำจะรอจนกว่าจะได้รับคะแนนเสียงข้างมาก",
+        ] {
+            assert!((english * 2 / 3..english * 3 / 2).contains(&reading_ms(sentence)), "{sentence}");
+        }
+    }
 }

@@ -13,7 +13,7 @@ use yew::prelude::*;
 
 #[wasm_bindgen]
 extern "C" {
-    /// The promise gives a file for the formats "svg" and "png", and the pixels of a frame for "frame".
+    /// The promise gives a file in the format "svg" or "png".
     #[wasm_bindgen(catch, js_name = netsplitPicture)]
     fn draw_picture(frame: &Element, title: &str, format: &str) -> Result<js_sys::Promise, JsValue>;
 }
@@ -76,13 +76,15 @@ pub fn shown_frame() -> Result<Element, &'static str> {
     find_in_page(".cluster-frame").filter(|frame| frame.client_width() > 0).ok_or(texts::NO_CLUSTER)
 }
 
-pub async fn draw(title: &str, format: &str) -> Result<JsValue, &'static str> {
-    let drawing = draw_picture(&shown_frame()?, title, format).or(Err(texts::PICTURE_FAILED))?;
+/// Waits for the result of a function of `www/export`.
+pub async fn drawn(call: Result<js_sys::Promise, JsValue>) -> Result<JsValue, &'static str> {
+    let drawing = call.or(Err(texts::PICTURE_FAILED))?;
     JsFuture::from(drawing).await.or(Err(texts::PICTURE_FAILED))
 }
 
 async fn save_still(name: &str, title: &str, extension: &str) -> Result<(), &'static str> {
-    save_file(name, draw(title, extension).await?.unchecked_ref()).or(Err(texts::PICTURE_FAILED))
+    let file = drawn(draw_picture(&shown_frame()?, title, extension)).await?;
+    save_file(name, file.unchecked_ref()).or(Err(texts::PICTURE_FAILED))
 }
 
 async fn save_animation(

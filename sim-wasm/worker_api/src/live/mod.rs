@@ -21,7 +21,7 @@ pub use action::{LiveAction, Place, PlacedAction, SentContent};
 pub use live_trace::LiveTrace;
 pub use record::{SessionRecord, StepStart};
 pub use requests::scenario_requests;
-pub use run::{LiveRun, RunChange, TooManyActions, ViewTransition};
+pub use run::{LiveRun, RecordHistory, RunChange, TooManyActions, ViewTransition};
 pub use setup::{LiveSetup, LoadSetup, ProcessSetup};
 pub use slice::{ActionResult, Catalog, CatalogEntry, CatalogOption, LiveSlice, ScenarioSlice, SliceRequest};
 pub use start::{RunStart, ScenarioStart};

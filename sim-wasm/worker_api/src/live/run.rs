@@ -15,6 +15,13 @@ const UNDO_MAX: usize = 100;
 /// Events per link of the hash chain.
 const CHUNK_LEN: usize = 1_024;
 
+/// A record with the earlier records that undo leads to.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct RecordHistory {
+    record: SessionRecord,
+    earlier: Vec<(SessionRecord, Place)>,
+}
+
 #[derive(Debug, Clone)]
 pub struct LiveRun {
     pub trace: LiveTrace,
@@ -224,6 +231,17 @@ impl LiveRun {
         let (record, place) = self.history.pop()?;
         self.replace_record(record);
         Some(place)
+    }
+
+    #[must_use]
+    pub fn history(&self) -> RecordHistory {
+        RecordHistory { record: self.record.clone(), earlier: self.history.clone() }
+    }
+
+    /// Forgets all changes since [`Self::history`], so that undo doesn't lead to them either.
+    pub fn restore(&mut self, history: RecordHistory) {
+        self.replace_record(history.record);
+        self.history = history.earlier;
     }
 
     fn replace_record(&mut self, record: SessionRecord) -> SessionRecord {
