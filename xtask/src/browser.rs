@@ -63,6 +63,13 @@ pub fn take_pictures(script: &str, arguments: &[&str]) -> DevResult {
     with_chromium(command(&format!("node tests/browser/tools/{script}.mjs")))?.args(arguments).hand_over()
 }
 
+/// One kind of page shows a run of the program, so the sheet needs that too.
+pub fn page_sheet(arguments: &[&str]) -> DevResult {
+    let mut script = with_chromium(command("node tests/browser/tools/page-sheet.mjs"))?;
+    let [netsplit] = cargo::build(["netsplit"])?;
+    script.env("NETSPLIT_BIN", netsplit).args(arguments).hand_over()
+}
+
 pub fn bench(arguments: &[&str]) -> DevResult {
     let mut benches = with_chromium(executable(cargo::output_path("release", "netsplit-benches")))?;
     need_target(WASM_TARGET)?;

@@ -73,6 +73,7 @@ fn execute(caller: &Path, name: &str, arguments: &[&str]) -> DevResult {
         "browser" => browser::test(arguments),
         "journeys" => browser::journeys(arguments),
         "recipes" => browser::recipes(arguments),
+        "shots" if arguments.len() == 1 => browser::page_sheet(arguments),
         "shots" | "sheets" | "pictures" => browser::take_pictures(name, arguments),
         "bench" => browser::bench(arguments),
         "bench-site" => browser::bench_site(arguments),

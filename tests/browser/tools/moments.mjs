@@ -20,12 +20,3 @@ export async function fourMoments(page, url, wrong) {
   const own = await run(page).then(shot);
   return [opened, starter, own, syntaxError];
 }
-
-/** Saves screenshots as one picture, as wide as the page. */
-export async function saveSheet(page, shots, columns, path) {
-  const images = shots.map((shot) => `<img style="width: 100%" src="data:image/png;base64,${shot.toString("base64")}">`);
-  const style = `display: grid; grid-template-columns: repeat(${columns}, 1fr); gap: 6px; margin: 0; background: gray`;
-  await page.goto("about:blank");
-  await page.setContent(`<!doctype html><body style="${style}">${images.join("")}`);
-  await page.locator("body").screenshot({ path });
-}

@@ -9,7 +9,8 @@ import { FRAME_MS, advance, takeOverFrames } from "../support/frames.mjs";
 import { dist, root } from "../support/paths.mjs";
 import { serve } from "../support/serve.mjs";
 import { LAPTOP, RAFT, SMALL_LAPTOP, button, leader, openSession, playStep, says, settled } from "../support/session.mjs";
-import { fourMoments, saveSheet } from "./moments.mjs";
+import { saveSheet } from "./contact-sheet.mjs";
+import { fourMoments } from "./moments.mjs";
 
 const folder = fileURLToPath(new URL("../../../docs/pictures/", import.meta.url));
 const GIF_BYTES_MAX = 1_000_000;

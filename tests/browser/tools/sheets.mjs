@@ -9,6 +9,7 @@ import { dist } from "../support/paths.mjs";
 import { demos } from "../support/sample.mjs";
 import { serve } from "../support/serve.mjs";
 import { openSession, part, playStep, settled, type } from "../support/session.mjs";
+import { saveSheet } from "./contact-sheet.mjs";
 
 const shoot = (page) => painted(page).then(() => page.screenshot({ type: "jpeg", quality: 85 }));
 
@@ -39,13 +40,6 @@ const VIEWS = [
   { view: "present", viewport: { width: 1024, height: 768 }, columns: 4, play: presented },
   { view: "embed", viewport: { width: 358, height: 656 }, columns: 6, play: embedded },
 ];
-
-async function saveSheet(page, shots, columns, path) {
-  const images = shots.map((shot) => `<img width="100%" src="data:image/jpeg;base64,${shot.toString("base64")}">`);
-  await page.setContent(`<body style="display: grid; grid: auto / repeat(${columns}, 1fr); gap: 8px; background: gray">${images.join("")}`);
-  await page.screenshot({ path, fullPage: true });
-  console.log(path);
-}
 
 const [folder, ...chosen] = process.argv.slice(2);
 if (!folder) {

@@ -1,27 +1,19 @@
-// Takes screenshots for review. Usage: `node shots.mjs <folder> [route ...]`, where the default route is "#/". It
-// captures each route at three widths, in light and dark, with names like `task-01-messages-echo-390-dark.png`.
+// Takes screenshots for review. Usage: `node shots.mjs <folder> <route ...>`. It captures each route at three widths,
+// in light and dark, with names like `task-01-messages-echo-390-dark.png`.
 
 import { mkdirSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { launch } from "../support/chromium.mjs";
 import { dist } from "../support/paths.mjs";
 import { serve } from "../support/serve.mjs";
+import { waitUntilStable } from "./stable.mjs";
 
 const SIZES = [[1440, 900], [1024, 768], [390, 844]];
 const THEMES = ["light", "dark"];
-// Transitions and late layout need this much time after the last request.
-const SETTLE_MS = 400;
 
 function fileName(route, width, theme) {
   const slug = route.replace(/[^\w-]+/g, "-").replace(/^-+|-+$/g, "") || "home";
   return `${slug}-${width}-${theme}.png`;
-}
-
-async function waitUntilStable(page) {
-  await page.waitForLoadState("networkidle");
-  await page.locator("h1").first().waitFor({ timeout: 15_000 }).catch(() => console.log("     no heading appeared"));
-  await page.evaluate(() => document.fonts.ready);
-  await page.waitForTimeout(SETTLE_MS);
 }
 
 async function takeScreenshot(browser, url, route, [width, height], theme, folder) {
@@ -36,12 +28,11 @@ async function takeScreenshot(browser, url, route, [width, height], theme, folde
   await context.close();
 }
 
-const [folder, ...routeArguments] = process.argv.slice(2);
-if (!folder) {
-  console.error("usage: node tests/browser/tools/shots.mjs <folder> [route ...]");
+const [folder, ...routes] = process.argv.slice(2);
+if (routes.length === 0) {
+  console.error("usage: ./dev shots <folder> [route ...]");
   process.exit(2);
 }
-const routes = routeArguments.length ? routeArguments : ["#/"];
 mkdirSync(resolve(folder), { recursive: true });
 const site = await serve(dist);
 const browser = await launch();

@@ -1,0 +1,46 @@
+// Makes one contact sheet of every kind of page, on a laptop and on a phone. Usage: `node page-sheet.mjs <folder>`.
+// The sheet `pages.png` has the top of each page. The whole pages lie beside it, with names like `course-390.png`.
+
+import { mkdirSync } from "node:fs";
+import { join } from "node:path";
+import { launch } from "../support/chromium.mjs";
+import { dist } from "../support/paths.mjs";
+import { serve } from "../support/serve.mjs";
+import { PHONE, SMALL_LAPTOP } from "../support/session.mjs";
+import { saveGroups } from "./contact-sheet.mjs";
+import { PAGE_KINDS } from "./page-kinds.mjs";
+import { waitUntilStable } from "./stable.mjs";
+
+const DEVICES = [SMALL_LAPTOP, { ...PHONE, viewport: { width: 390, height: 664 } }];
+const HEIGHT_MAX = 1_400;
+const COLUMNS = 5;
+const SHEET_WIDTH = 4_000;
+
+async function shoot({ name, address, prepare }, device) {
+  const page = await browser.newPage({ ...device, reducedMotion: "reduce", serviceWorkers: "block" });
+  page.on("pageerror", (error) => console.log(`     ${name}: ${error.message}`));
+  await page.goto(site.url + address);
+  await prepare?.(page);
+  await waitUntilStable(page);
+  const { width } = device.viewport;
+  await page.screenshot({ path: join(folder, `${name}-${width}.png`), fullPage: true });
+  const buffer = await page.screenshot({ fullPage: true, clip: { x: 0, y: 0, width, height: HEIGHT_MAX } });
+  await page.close();
+  return { buffer, width };
+}
+
+const [folder] = process.argv.slice(2);
+mkdirSync(folder, { recursive: true });
+const site = await serve(dist);
+const browser = await launch();
+const groups = [];
+for (const kind of PAGE_KINDS) {
+  console.log(kind.name);
+  const shots = [];
+  for (const device of DEVICES) shots.push(await shoot(kind, device));
+  groups.push({ title: kind.name, shots });
+}
+const sheet = await browser.newPage({ viewport: { width: SHEET_WIDTH, height: 400 } });
+await saveGroups(sheet, groups, COLUMNS, join(folder, "pages.png"));
+await browser.close();
+await site.close();
