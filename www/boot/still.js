@@ -5,8 +5,10 @@ import { build, fileUrl, folderOf, fragment, ownRoute, parameter, root, routeOf 
 var PANE_SIZES = ["lesson-width", "run-width"];
 // With these parameters, the app shows something else than the still does.
 var OTHER_CONTENT = /[?&](failure|session|term)=|[?&](view=present|controls=none)/;
-// A task's page also has the still of its live run.
-var POSTER = /<template id="poster">([^]*)<\/template>/;
+// After its own still, a page has that of its task's live run, and one for each step or stage of an embed.
+var POSTER = /<template id="poster">([^]*?)<\/template>/;
+var EMBEDS = /<template id="embeds">([^]*?)<\/template>/;
+var OWN_STILL = /(<div id="still"[^]*?)(<template id=|<\/body>)/;
 
 // A small figure has another layout than any still.
 var FIGURE = /[?&]controls=(play|slider|host)/;
@@ -68,9 +70,9 @@ function reveal() {
 }
 
 function stillIn(page) {
-  if (isTaskRun()) return (POSTER.exec(page) || [])[1];
-  var stills = page.replace(POSTER, "").match(/<div id="still"[^]*?(?=<div id="still"|<\/body>)/g) || [];
-  return stills[stillIndex()];
+  var pattern = isTaskRun() ? POSTER : embedKind() ? EMBEDS : OWN_STILL;
+  var match = pattern.exec(page);
+  return match && match[1].split(/(?=<div id="still")/)[stillIndex()];
 }
 
 function insert(page) {
@@ -87,7 +89,7 @@ export function removeStill() {
 export function loadStill(parsed) {
   var route = routeOf(fragment());
   if (ownRoute === null || hasOwnStill()) return parsed;
-  var download = route === undefined ? "" : fetch(fileUrl(folderOf(route) + (embedKind() ? "embeds.html" : "index.html")))
+  var download = route === undefined ? "" : fetch(fileUrl(folderOf(route) + "index.html"))
     .then(function (response) { return response.text(); })
     .catch(function () { return ""; });
   return parsed.then(function () {

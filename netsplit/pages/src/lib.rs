@@ -2,8 +2,11 @@
 //! page looks like the app that later takes its place.
 //!
 //! The result is the **still**. It also lists the files that the app asked for, so that `www/start` can load them together
-//! with the app. A demo or a project has one more page for embeds, with a still per step or stage. Yew's hydration would need equal
-//! markup, which stored progress and the size of the screen rule out. So `www/browser/handover.js` removes the still.
+//! with the app. Yew's hydration would need equal markup, which stored progress and the size of the screen rule out.
+//! So `www/browser/handover.js` removes the still.
+//!
+//! A page ends with the stills of its embeds: one per step or stage, and the poster of a task's live run. They have no files
+//! of their own, because some hosts take only 1,000 files.
 //!
 //! Architecture Invariant: a manifest, pack or template that is missing or damaged is an error, never a site with fewer pages.
 
@@ -29,8 +32,6 @@ use std::rc::Rc;
 use template::{PageParts, PageTemplate};
 use worker_api::{Request, Response};
 
-/// `www/boot/still.js` takes one still out of this page.
-const EMBEDS_PAGE: &str = "embeds.html";
 const NO_INDEX: &str = "<meta name=\"robots\" content=\"noindex\">\n";
 const SITEMAP: &str = "sitemap.xml";
 /// The preview of a page that has no picture. `www/previews.mjs` draws it.
@@ -57,12 +58,11 @@ fn damaged(path: &str, cause: impl Display) -> String {
     format!("The site's file {path} is damaged: {cause}.")
 }
 
-fn paths_of(route: &str, has_embeds: bool) -> Vec<String> {
+fn paths_of(route: &str) -> Vec<String> {
     let mut names = vec![START_PAGE.to_owned()];
     if route.is_empty() {
         names.push(SITEMAP.to_owned());
     }
-    names.extend(has_embeds.then(|| EMBEDS_PAGE.to_owned()));
     names.iter().map(|name| folder(route) + name).collect()
 }
 
@@ -74,6 +74,30 @@ fn root_of(route: &str) -> String {
 fn still_element(page: &RenderedPage, html: &str) -> String {
     let files = Vec::from_iter(page.files.iter().map(String::as_str)).join(" ");
     format!("<div id=\"still\" data-files=\"{}\">{html}</div>\n", escape(&files))
+}
+
+/// `www/boot/still.js` takes one of these stills out of the element.
+fn stills_template(id: &str, route: &str, pages: &[RenderedPage]) -> String {
+    if pages.is_empty() {
+        return String::new();
+    }
+    let still =
+        |page: &RenderedPage| still_element(page, &markup::as_still(&page.html, &root_of(route), "").html);
+    format!("<template id=\"{id}\">{}</template>", String::from_iter(pages.iter().map(still)))
+}
+
+/// A reader without JavaScript can't play a demo, and gets its steps and its key moment instead.
+fn demo_in_words(embeds: &[RenderedPage], root: &str, card: &PageCard) -> String {
+    let mut steps = Vec::from_iter(embeds.iter().filter_map(|page| markup::step_item(&page.html)));
+    steps.dedup();
+    let steps = markup::as_still(&steps.concat(), root, "").html;
+    let summary = escape(card.summary.as_deref().unwrap_or_default());
+    let mut content = format!("<h2>{summary}</h2><ol>{steps}</ol>");
+    if let Some((path, data)) = card.preview().zip(card.picture.as_ref()) {
+        let text = draw_picture(data, &DrawingOptions::default()).to_text();
+        content += &format!("<img src=\"{root}{path}.png\" alt=\"{}\">", escape(&text));
+    }
+    format!("<noscript><article class=\"prose demo-text\">{content}</article></noscript>")
 }
 
 fn is_demo(route: &str) -> bool {
@@ -120,8 +144,6 @@ impl SitePages {
         }
         let cards = catalog::read(&packs)?;
         manifest.pages = cards.keys().cloned().collect();
-        let with_embeds = cards.iter().filter(|(_, card)| card.embeds > 0);
-        manifest.with_embeds = with_embeds.map(|(route, _)| route.clone()).collect();
         let html = String::from_utf8(file(PAGE_TEMPLATE)?).map_err(|error| damaged(PAGE_TEMPLATE, error))?;
         let template = PageTemplate::parse(html).map_err(|cause| damaged(PAGE_TEMPLATE, cause))?;
         let site = Rc::new(PackedSite { packs, simulator: RefCell::default() });
@@ -155,11 +177,7 @@ impl SitePages {
     /// Returns all pages, the sitemap and the new manifest.
     #[must_use]
     pub fn files(&self) -> Vec<SiteFile> {
-        let paths = self
-            .cards
-            .iter()
-            .flat_map(|(route, card)| paths_of(route, card.embeds > 0))
-            .chain([MANIFEST.to_owned()]);
+        let paths = self.cards.keys().flat_map(|route| paths_of(route)).chain([MANIFEST.to_owned()]);
         paths.filter_map(|path| self.file(&path).map(|content| (path, content))).collect()
     }
 
@@ -170,9 +188,6 @@ impl SitePages {
             ("", SITEMAP) => self.sitemap(),
             ("", MANIFEST) => return Some(self.manifest.to_bytes()),
             (route, START_PAGE) => self.page(route, self.cards.get(route)?),
-            (route, EMBEDS_PAGE) => {
-                self.embeds_page(route, self.cards.get(route).filter(|card| card.embeds > 0)?)
-            }
             _ => return None,
         };
         Some(text.into_bytes())
@@ -197,40 +212,9 @@ impl SitePages {
         render_page(&format!("#/{route}{query}"), self.site.clone())
     }
 
-    /// A reader without JavaScript can't play a demo, and gets its steps and its key moment instead.
-    fn demo_in_words(&self, route: &str, root: &str, card: &PageCard) -> String {
-        let mut steps: Vec<_> = (1..=card.embeds)
-            .filter_map(|number| markup::step_item(&self.render(route, Some(number)).html))
-            .collect();
-        steps.dedup();
-        let steps = markup::as_still(&steps.concat(), root, "").html;
-        let summary = escape(card.summary.as_deref().unwrap_or_default());
-        let mut content = format!("<h2>{summary}</h2><ol>{steps}</ol>");
-        if let Some((path, data)) = card.preview().zip(card.picture.as_ref()) {
-            let text = draw_picture(data, &DrawingOptions::default()).to_text();
-            content += &format!("<img src=\"{root}{path}.png\" alt=\"{}\">", escape(&text));
-        }
-        format!("<noscript><article class=\"prose demo-text\">{content}</article></noscript>")
-    }
-
-    /// The title names the build, because `www/boot/still.js` ignores a page from another one.
-    fn embeds_page(&self, route: &str, card: &PageCard) -> String {
-        let still = |number| {
-            let page = self.render(route, Some(number));
-            still_element(&page, &markup::as_still(&page.html, &root_of(route), "").html)
-        };
-        let stills: String = (1..=card.embeds).map(still).collect();
-        format!(
-            "<!doctype html><meta charset=\"utf-8\">{NO_INDEX}<title>{}</title><body>{stills}</body>",
-            self.manifest.build
-        )
-    }
-
-    /// The still of a task's live run is a part of the task's page, because a site may have only 1,000 files.
     fn poster(&self, route: &str) -> String {
         let page = render_page(&format!("#/{route}?view=embed&program=solution"), self.site.clone());
-        let still = still_element(&page, &markup::as_still(&page.html, &root_of(route), "").html);
-        format!("<template id=\"poster\">{still}</template>")
+        stills_template("poster", route, &[page])
     }
 
     /// The home page and the tools keep the title and the description of the template.
@@ -240,10 +224,12 @@ impl SitePages {
         let mut body = String::new();
         if !card.is_tool {
             let page = self.render(route, None);
-            let words = if is_demo(route) { self.demo_in_words(route, root, card) } else { String::new() };
+            let embeds = Vec::from_iter((1..=card.embeds).map(|number| self.render(route, Some(number))));
+            let words = if is_demo(route) { demo_in_words(&embeds, root, card) } else { String::new() };
             let still = markup::as_still(&page.html, root, &words);
             body = still_element(&page, &still.html);
             body.extend(card.has_live_run.then(|| self.poster(route)));
+            body += &stills_template("embeds", route, &embeds);
             if !route.is_empty() {
                 title = format!("{}, Netsplit", escape(&page.title));
                 let summary = card.summary.as_ref().map(|summary| escape(summary).into_owned());

@@ -16,10 +16,10 @@ pub struct SiteManifest {
     /// The routes that have a page.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub pages: Vec<String>,
-    /// The routes that also have a page for embeds.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub with_embeds: Vec<String>,
-    /// Earlier releases wrote this many pages for the embeds of a route. A new copy of the site removes them.
+    /// Earlier releases wrote one more page for the embeds of these routes. A new copy of the site removes it.
+    #[serde(default, skip_serializing)]
+    with_embeds: Vec<String>,
+    /// Still earlier releases wrote this many pages for the embeds of a route.
     #[serde(default, skip_serializing)]
     embeds: BTreeMap<String, usize>,
 }
@@ -46,7 +46,8 @@ impl SiteManifest {
         let is_inside = |route: &&String| !route.starts_with('/') && !route.contains(['.', '\\', ':']);
         let embeds = |route: &str| self.embeds.get(route).map_or(0, |count| EMBEDS_MAX.min(*count));
         let paths = |route: &String| {
-            let mut paths = paths_of(route, self.with_embeds.contains(route));
+            let mut paths = paths_of(route);
+            paths.extend(self.with_embeds.contains(route).then(|| format!("{}embeds.html", folder(route))));
             paths.extend((1..=embeds(route)).map(|number| format!("{}embed-{number}.html", folder(route))));
             paths
         };
@@ -61,8 +62,8 @@ mod tests {
     #[test]
     fn a_manifest_names_no_file_outside_its_site() {
         let text = br#"{"build": "1", "files": {}, "pages": ["demo/a", "../blog", "/srv", "C:"],
-            "embeds": {"demo/a": 1, "/srv": 1}}"#;
+            "with_embeds": ["demo/a", "/srv"], "embeds": {"demo/a": 1, "/srv": 1}}"#;
         let paths = SiteManifest::parse("files.json", text).unwrap().page_paths();
-        assert_eq!(paths, ["demo/a/index.html", "demo/a/embed-1.html"]);
+        assert_eq!(paths, ["demo/a/index.html", "demo/a/embeds.html", "demo/a/embed-1.html"]);
     }
 }

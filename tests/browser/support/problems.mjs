@@ -20,7 +20,7 @@ export class Problems {
   /** Patterns of problems that must occur. */
   expected = [];
   /** Patterns of problems that may occur. An address with `#/` has no prerendered page if it is mistyped, or offline. */
-  allowed = [/Failed to load resource.*\/(index|embeds)\.html\?v=/];
+  allowed = [/Failed to load resource.*\/index\.html\?v=/];
   #seen = [];
 
   async watch(context) {
