@@ -70,7 +70,8 @@ impl CourseOption {
     }
 }
 
-fn is_course(root: &Path) -> Result<bool, String> {
+/// Returns whether the folder has a track or a demo. Fails if it can't be read.
+pub fn is_course(root: &Path) -> Result<bool, String> {
     let folders: Vec<PathBuf> = entries(root)?.into_iter().map(|entry| root.join(entry.name)).collect();
     if folders.iter().any(|folder| folder.join("track.toml").is_file()) {
         return Ok(true);

@@ -1,5 +1,5 @@
 //! Fetches the course index and one pack per track, and caches them until the page is reloaded.
-//! Demos have small packs of their own.
+//! The demos share a few small packs.
 //!
 //! The home page needs only the index, `course.pack`, with one title per task. A track's pack arrives with its first
 //! page, and holds shared code once (`tracks::TrackPack`). The search index arrives when the learner types. It has
@@ -10,7 +10,7 @@ use serde::de::DeserializeOwned;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
-use tracks::demo::{DEMO_INDEX_NAME, Demo, DemoCard, demo_pack_name};
+use tracks::demo::{DEMO_INDEX_NAME, Demo, DemoCard, DemoPack, demo_pack_name};
 use tracks::search::{SEARCH_INDEX_NAME, SearchIndex};
 use tracks::{Course, PACKS_FOLDER, Track, TrackPack};
 
@@ -68,7 +68,9 @@ impl CourseLoader {
         if let Some(track) = cached {
             return Ok(track);
         }
-        if !self.course().await?.tracks.iter().any(|track| track.slug == slug) {
+        let is_listed = self.course().await?.tracks.iter().any(|track| track.slug == slug);
+        // A player also has the tracks of its earlier posts, which may be from another course than its index.
+        if !is_listed && !crate::view::is_player() {
             return Err(ContentError::NotFound);
         }
         let pack: TrackPack = fetch_pack(&tracks::pack_name(slug)).await?;
@@ -84,14 +86,11 @@ pub async fn demo_list() -> Result<Rc<Vec<DemoCard>>, ContentError> {
 
 /// The list is fetched only after a failure, to tell a mistyped URL from a network error.
 pub async fn demo(slug: String) -> Result<Rc<Demo>, ContentError> {
-    if !slug.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-') {
+    let pack = fetch_pack::<DemoPack>(&demo_pack_name(&slug)).await;
+    if pack.is_err() && demo_list().await?.iter().all(|card| card.slug != slug) {
         return Err(ContentError::NotFound);
     }
-    let demo = fetch_pack(&demo_pack_name(&slug)).await;
-    if demo.is_err() && demo_list().await?.iter().all(|card| card.slug != slug) {
-        return Err(ContentError::NotFound);
-    }
-    demo.map(Rc::new)
+    pack?.into_iter().find(|demo| demo.card.slug == slug).map(Rc::new).ok_or(ContentError::NotFound)
 }
 
 pub async fn fetch_pack<T: DeserializeOwned>(name: &str) -> Result<T, ContentError> {

@@ -61,7 +61,7 @@ pub use folder::{
 pub use format::Replacement;
 #[cfg(not(target_arch = "wasm32"))]
 pub use lint::{ACTIVITY, HINT_COUNT, LESSON_WORDS_MAX, MISTAKES_MIN, PLACEHOLDER, is_slug, is_track_slug};
-pub use pack::{INDEX_NAME, PACKS_FOLDER, PackError, decode, encode, pack_name};
+pub use pack::{INDEX_NAME, PACKS_FOLDER, PackError, decode, encode, pack_name, pack_path};
 pub use path::{DEMO_MINUTES, LearningPath, PathNotes};
 pub use poster::{POSTER_FILE, Poster};
 pub use program_name::{MistakePrograms, ProgramName, mistakes_pack_name};

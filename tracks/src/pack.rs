@@ -18,6 +18,12 @@ pub fn pack_name(track: &str) -> String {
     format!("{track}.pack")
 }
 
+/// Returns the path of a pack's file in a built site.
+#[must_use]
+pub fn pack_path(name: &str) -> String {
+    format!("{PACKS_FOLDER}/{name}")
+}
+
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum PackError {
     WrongVersion,

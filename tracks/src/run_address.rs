@@ -62,6 +62,12 @@ impl RunAddress {
         })
     }
 
+    /// Returns the slug of the task's track.
+    #[must_use]
+    pub fn track(&self) -> &str {
+        self.task.split_once('/').expect("the ID of a task names its track").0
+    }
+
     /// Returns each parameter as `&name=value`.
     #[must_use]
     pub fn parameters(&self) -> String {

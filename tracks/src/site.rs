@@ -1,4 +1,4 @@
-//! Makes the files that the page fetches: one pack per track and per demo, an index of each kind, the search index,
+//! Makes the files that the page fetches: one pack per track, a few for the demos, an index of each kind, the search index,
 //! the glossary and the syllabi.
 //!
 //! Errors in the course don't stop packing, so an author can preview incomplete work.
@@ -6,7 +6,7 @@
 //! The home page loads only `course.pack`, with one title per task. A track's pack arrives with its first page, and the search
 //! index when the learner types. The manual is one more pack, made of the files that `docs/README.md` links to.
 
-use crate::demo::{DEMO_INDEX_NAME, Demo, demo_pack_name};
+use crate::demo::{DEMO_INDEX_NAME, Demo, DemoPack, demo_pack_name};
 use crate::glossary::GLOSSARY_NAME;
 use crate::search::{SEARCH_INDEX_NAME, SearchIndex};
 use crate::syllabus::SYLLABI_NAME;
@@ -14,6 +14,7 @@ use crate::{
     Course, CourseScan, CourseSource, INDEX_NAME, MistakePrograms, Track, TrackPack, encode,
     mistakes_pack_name, pack_name,
 };
+use std::collections::BTreeMap;
 use std::path::Path;
 
 /// Everything of a course that its site shows.
@@ -90,9 +91,17 @@ impl CourseContent {
             packs.push((mistakes_pack_name(&track.card.slug), encode(&mistakes)));
             packs.push((pack_name(&track.card.slug), encode(&TrackPack::new(track))));
         }
-        packs.extend(demos.iter().map(|demo| (demo_pack_name(&demo.card.slug), encode(demo))));
+        packs.extend(demo_packs(demos).into_iter().map(|(name, pack)| (name, encode(&pack))));
         packs
     }
+}
+
+fn demo_packs(demos: Vec<Demo>) -> BTreeMap<String, DemoPack> {
+    let mut packs = BTreeMap::<_, DemoPack>::new();
+    for demo in demos {
+        packs.entry(demo_pack_name(&demo.card.slug)).or_default().push(demo);
+    }
+    packs
 }
 
 fn replace_or_add<T>(list: &mut Vec<T>, item: T, key: fn(&T) -> &String) {

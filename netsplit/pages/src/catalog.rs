@@ -5,12 +5,12 @@ use publish::MANIFEST;
 use serde::de::DeserializeOwned;
 use std::collections::BTreeMap;
 use trace::{Digest, Value};
-use tracks::demo::{DEMO_INDEX_NAME, Demo, DemoCard, demo_pack_name};
+use tracks::demo::{DEMO_INDEX_NAME, Demo, DemoCard, DemoPack, demo_pack_name};
 use tracks::glossary::{GLOSSARY_NAME, Glossary};
 use tracks::manual::{MANUAL_NAME, Manual};
 use tracks::search::{SEARCH_INDEX_NAME, SearchIndex};
 use tracks::syllabus::{SYLLABI_NAME, Syllabus};
-use tracks::{Course, INDEX_NAME, PACKS_FOLDER, PackError, Task, TrackPack, pack_name};
+use tracks::{Course, INDEX_NAME, PackError, Task, TrackPack, pack_name, pack_path};
 
 /// This many lessons have their own figure as their preview, and later ones the picture of their track. So the site fits
 /// a host that takes 1,000 files.
@@ -53,11 +53,17 @@ fn pack_error(path: &str, error: &PackError) -> String {
 }
 
 fn pack<T: DeserializeOwned>(files: &BTreeMap<String, Vec<u8>>, name: &str) -> Result<T, String> {
-    let path = format!("{PACKS_FOLDER}/{name}");
+    let path = pack_path(name);
     let bytes = files
         .get(&path)
         .ok_or_else(|| format!("The site's file {path} is missing, or {MANIFEST} doesn't list it."))?;
     decode_pack(&path, bytes)
+}
+
+fn demo(files: &BTreeMap<String, Vec<u8>>, slug: &str) -> Result<Demo, String> {
+    let name = demo_pack_name(slug);
+    let demo = pack::<DemoPack>(files, &name)?.into_iter().find(|demo| demo.card.slug == slug);
+    demo.ok_or_else(|| crate::damaged(&pack_path(&name), format!("it lacks the demo {slug}")))
 }
 
 /// Returns the pages by their routes, such as `demo/gossip`. Fails if a pack is missing or damaged.
@@ -69,7 +75,7 @@ pub fn read(files: &BTreeMap<String, Vec<u8>>) -> Result<BTreeMap<String, PageCa
     let demos = pack::<Vec<DemoCard>>(files, DEMO_INDEX_NAME)?;
     let mut pages = course_cards(files, &demos)?;
     for DemoCard { slug, summary, thumbnail, .. } in demos {
-        let embeds = pack::<Demo>(files, &demo_pack_name(&slug))?.steps.len().max(1);
+        let embeds = demo(files, &slug)?.steps.len().max(1);
         pages.insert(
             format!("demo/{slug}"),
             PageCard { summary: Some(summary), picture: thumbnail, embeds, ..PageCard::default() },
@@ -96,7 +102,7 @@ fn course_cards(
     for card in pack::<Course>(files, INDEX_NAME)?.tracks {
         let name = pack_name(&card.slug);
         let track = pack::<TrackPack>(files, &name)?.into_track();
-        let track = track.map_err(|error| pack_error(&format!("{PACKS_FOLDER}/{name}"), &error))?;
+        let track = track.map_err(|error| pack_error(&pack_path(&name), &error))?;
         let picture = demos
             .iter()
             .filter(|demo| track.demos.contains(&demo.slug))

@@ -1,13 +1,23 @@
 //! A built site in which files can be replaced and removed, without a change to the original.
 
 use pages::{SiteManifest, SitePages, SiteUrl};
-use publish::MANIFEST;
+use publish::{MANIFEST, SiteFile};
+use serde::de::DeserializeOwned;
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
-use tracks::{FileTree, PACKS_FOLDER};
+use tracks::demo::{Demo, DemoPack, demo_pack_name};
+use tracks::{
+    FileTree, MistakePrograms, PACKS_FOLDER, Track, TrackPack, mistakes_pack_name, pack_name, pack_path,
+};
 
 /// The build writes compressed copies with these suffixes.
 pub const COMPRESSED: [&str; 2] = [".br", ".gz"];
+
+/// Returns the demo's pack without the other demos that share it.
+pub fn demo_pack(demo: Demo) -> SiteFile {
+    let path = pack_path(&demo_pack_name(&demo.card.slug));
+    (path, tracks::encode::<DemoPack>(&vec![demo]))
+}
 
 pub struct SiteFiles {
     built: FileTree,
@@ -45,19 +55,54 @@ impl SiteFiles {
         Ok(self.with_changes(self.built.paths()?).collect())
     }
 
-    /// The player for a demo has no folder of packs.
+    pub fn read_all(&self, paths: BTreeSet<String>) -> Result<Vec<SiteFile>, String> {
+        paths.into_iter().map(|path| self.read(&path).map(|bytes| (path, bytes.into_owned()))).collect()
+    }
+
+    /// The player for a demo may have no folder of packs.
     pub fn packs(&self) -> Result<BTreeSet<String>, String> {
         let mut built = Vec::new();
         if self.built.is_folder(PACKS_FOLDER) {
             let entries = self.built.list(PACKS_FOLDER);
             let entries = entries
                 .map_err(|error| format!("The site's folder {PACKS_FOLDER} can't be read: {error}"))?;
-            built.extend(entries.iter().map(|entry| format!("{PACKS_FOLDER}/{}", entry.name)));
+            built.extend(entries.iter().map(|entry| pack_path(&entry.name)));
         }
         Ok(self
             .with_changes(built)
             .filter(|path| path.starts_with(PACKS_FOLDER) && path.ends_with(".pack"))
             .collect())
+    }
+
+    pub fn pack<T: DeserializeOwned>(&self, name: &str) -> Result<T, String> {
+        let path = pack_path(name);
+        pages::decode_pack(&path, &self.read(&path)?)
+    }
+
+    pub fn demo(&self, slug: &str) -> Result<Demo, String> {
+        let pack: DemoPack = self.pack(&demo_pack_name(slug))?;
+        pack.into_iter()
+            .find(|demo| demo.card.slug == slug)
+            .ok_or_else(|| format!("The site has no demo {slug}."))
+    }
+
+    /// Of all packs, only those of tracks come in pairs.
+    pub fn has_track(&self, slug: &str) -> bool {
+        [pack_name(slug), mistakes_pack_name(slug)].iter().all(|name| self.is_file(&pack_path(name)))
+    }
+
+    /// Returns a track with the programs of its mistakes, or `None` if the site has no such track.
+    pub fn track(&self, slug: &str) -> Result<Option<Track>, String> {
+        if !self.has_track(slug) {
+            return Ok(None);
+        }
+        let track = self.pack::<TrackPack>(&pack_name(slug))?.into_track();
+        let mut track = track.map_err(|_| format!("The site's track {slug} is damaged."))?;
+        let mistakes: MistakePrograms = self.pack(&mistakes_pack_name(slug))?;
+        for (task, (_, programs)) in track.tasks.iter_mut().zip(mistakes) {
+            task.mistakes.iter_mut().zip(programs).for_each(|(mistake, program)| mistake.program = program);
+        }
+        Ok(Some(track))
     }
 
     fn with_changes(&self, built: Vec<String>) -> impl Iterator<Item = String> {

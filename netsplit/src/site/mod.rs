@@ -1,16 +1,18 @@
 //! The commands that hand out the built site: [`serve`], [`export`] and [`single`].
 
 mod copies;
+mod destination;
 pub mod export;
 mod files;
 mod own_course;
+mod player;
 pub mod serve;
 pub mod single;
 
 use crate::course::{CourseOption, built_in_course};
 use crate::{built_in, terminal};
 use files::SiteFiles;
-use publish::MANIFEST;
+use publish::{MANIFEST, PlayerParts};
 use std::ffi::OsStr;
 use std::path::PathBuf;
 use std::sync::LazyLock;
@@ -43,6 +45,16 @@ impl SiteOption {
                 Err(format!("Your course has errors, so nothing was written:\n{}", errors.join("\n")))
             }
         }
+    }
+
+    /// Returns the site for a player. It has the author's course only if the player needs one of its tracks, so an
+    /// unfinished course doesn't stop other demos.
+    fn open_for(&self, parts: &PlayerParts) -> Result<SiteFiles, String> {
+        if parts.tracks().is_empty() || self.own_folder()?.is_none() {
+            return self.built_site();
+        }
+        let own = self.course.open()?.files;
+        if parts.tracks().iter().any(|track| own.is_folder(track)) { self.open() } else { self.built_site() }
     }
 
     /// Returns the site with the readable parts of the author's course, and the errors of that course.

@@ -4,14 +4,15 @@
 //! one on request. The manual's pack stays.
 
 use super::SiteFiles;
+use super::files::demo_pack;
 use base64ct::{Base64, Encoding as _};
 use pages::SiteManifest;
 use publish::{MANIFEST, PAGE_TEMPLATE, TEMPLATE};
 use sha2::{Digest as _, Sha256};
 use std::collections::BTreeMap;
-use tracks::demo::{Demo, HOME_DEMO, demo_pack_name};
+use tracks::demo::{Demo, HOME_DEMO};
 use tracks::manual::MANUAL_NAME;
-use tracks::{CourseContent, PACKS_FOLDER};
+use tracks::{CourseContent, pack_path};
 
 /// `www/stamp.mjs` writes the build ID into these scripts, and into the two templates.
 const WORKER_SCRIPTS: [&str; 3] =
@@ -24,15 +25,13 @@ pub fn with_course(mut site: SiteFiles, course: CourseContent) -> Result<SiteFil
         site.set(&path, None);
     }
     site.set(publish::START_PAGE, None);
-    let path_of = |name: &str| format!("{PACKS_FOLDER}/{name}");
     let mut packs: BTreeMap<_, _> =
-        course.into_packs().into_iter().map(|(name, pack)| (path_of(&name), pack)).collect();
+        course.into_packs().into_iter().map(|(name, pack)| (pack_path(&name), pack)).collect();
     // Every home page runs this demo, even if the course doesn't have its task.
-    let home = path_of(&demo_pack_name(HOME_DEMO));
-    let demo: Demo = pages::decode_pack(&home, &site.read(&home)?)?;
-    packs.entry(home).or_insert_with(|| tracks::encode(&Demo { task: None, ..demo }));
+    let (home, pack) = demo_pack(Demo { task: None, ..site.demo(HOME_DEMO)? });
+    packs.entry(home).or_insert(pack);
     for path in site.packs()? {
-        if !packs.contains_key(&path) && path != path_of(MANUAL_NAME) {
+        if !packs.contains_key(&path) && path != pack_path(MANUAL_NAME) {
             site.set(&path, None);
         }
     }

@@ -2,12 +2,16 @@
 //!
 //! The site holds a template with its scripts inline, so this needs no bundler.
 
+use super::destination::check_outside;
+use super::files::demo_pack;
+use super::player::check_run;
 use super::{SiteFiles, SiteOption};
 use crate::{course, files, live_run, terminal};
-use publish::{SiteFile, TEMPLATE};
+use links::SessionLink;
+use publish::{PlayerForm, PlayerParts, SiteFile, TEMPLATE};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
-use tracks::demo::{Demo, demo_pack_name};
+use tracks::demo::{Demo, DemoText};
 use tracks::{PACKS_FOLDER, RunAddress};
 
 pub const EXAMPLES: &str = "\
@@ -19,6 +23,9 @@ Examples:
   netsplit single 03-gossip --out week-3.html    a track
   netsplit single 'paxos?view=present&step=2'    with the parameters of an address
   netsplit single 'pbft?program=solution'        the live run of a task";
+
+/// This page plays the demo in its parameter `file`.
+const OWN_DEMO_PAGE: &str = "demo";
 
 #[derive(Debug, clap::Args)]
 pub struct SingleOptions {
@@ -48,16 +55,16 @@ pub fn command(options: &SingleOptions) -> Result<bool, String> {
     };
     let slug = Path::new(&page).file_prefix().unwrap_or_default().display();
     let file = options.out.clone().unwrap_or_else(|| format!("netsplit-{slug}.html").into());
+    check_outside(&options.site.course, &file)?;
     if let Some(folder) = file.parent().filter(|folder| *folder != "" && !folder.is_dir()) {
         return Err(format!("There is no folder {}.", folder.display()));
     }
     let html = if course::is_demo_file(name) {
         let (demo, text) = course::read_demo_file(Path::new(name))?;
-        if let Some(address) = demo.run() {
-            live_run::find_task(&course::built_in_course(), address)?;
-        }
-        let route = format!("demo?file={}{}", links::encode_bytes(text.as_bytes()), query.replace('?', "&"));
-        player(&options.site.built_site()?, &demo, &route, &[])?
+        let link = links::encode_bytes(text.as_bytes());
+        own_demo(&options.site, &demo, &format!("?file={link}{}", query.replace('?', "&")))?
+    } else if options.only && page == OWN_DEMO_PAGE {
+        own_demo(&options.site, &linked_demo(query)?, query)?
     } else if options.only {
         only_demo(&options.site.open()?, &page, query)?
     } else {
@@ -85,7 +92,7 @@ fn find_run(name: &str, query: &str, site: &SiteOption) -> Result<String, String
 /// The sandbox and an author's demo have all their content in their parameters.
 fn tool_of(name: &str) -> Option<&'static str> {
     let last = name.trim_end_matches('/').rsplit('/').next()?;
-    ["sandbox", "demo"].into_iter().find(|tool| *tool == last)
+    ["sandbox", OWN_DEMO_PAGE].into_iter().find(|tool| *tool == last)
 }
 
 /// Returns the route of a page. A demo wins over a task of the same name, because the task can also be named with
@@ -120,21 +127,40 @@ pub fn html(site: &SiteFiles, route: &str, extras: &[SiteFile]) -> Result<String
     Ok(publish::single_page(&template, route, &content))
 }
 
+fn linked_demo(query: &str) -> Result<Demo, String> {
+    let link = tracks::parameter(query, "file").ok_or("--only needs a demo, and this address holds none.")?;
+    let bytes = links::decode_bytes(link).map_err(|error| error.to_string())?;
+    let demo = DemoText::decode(&bytes).and_then(|text| Demo::from_text(&text));
+    demo.map_err(|error| format!("The demo in this address has an error: {error}"))
+}
+
+/// `query` holds the demo's file.
+fn own_demo(option: &SiteOption, demo: &Demo, query: &str) -> Result<String, String> {
+    let site = option.open_for(&PlayerParts::of_demo(demo))?;
+    player(&site, demo, &format!("{OWN_DEMO_PAGE}{query}"), &[])
+}
+
 fn only_demo(site: &SiteFiles, page: &str, query: &str) -> Result<String, String> {
     let slug =
         page.strip_prefix("demo/").ok_or_else(|| format!("--only needs a demo, and {page} is none."))?;
-    let path = format!("{PACKS_FOLDER}/{}", demo_pack_name(slug));
-    let mut demo: Demo = pages::decode_pack(&path, &site.read(&path)?)?;
-    if demo.own_program().is_none() {
+    let mut demo = site.demo(slug)?;
+    if demo.own_program().is_none() && !has_edited_program(query) {
         demo.editable.clear();
     }
-    player(site, &demo, &format!("{page}{query}"), &[(path, tracks::encode(&demo))])
+    player(site, &demo, &format!("{page}{query}"), &[demo_pack(demo.clone())])
+}
+
+/// The link to a session can put a program in Python on the nodes of any demo. The page reports a damaged link.
+fn has_edited_program(query: &str) -> bool {
+    let link = tracks::parameter(query, "session").map(SessionLink::decode);
+    matches!(link, Some(Ok(link)) if link.record.start.program().is_some())
 }
 
 fn player(site: &SiteFiles, demo: &Demo, route: &str, extras: &[SiteFile]) -> Result<String, String> {
+    check_run(site, demo)?;
     let template = publish::as_player(&site.text(TEMPLATE)?);
-    let paths = publish::template_paths(&template).filter(|path| publish::is_needed_by(demo, path));
-    Ok(publish::single_page(&template, route, &gzipped(site, paths, extras)?))
+    let paths = PlayerParts::of_demo(demo).paths(PlayerForm::SingleFile { template: &template })?;
+    Ok(publish::single_page(&template, route, &gzipped(site, paths.iter().map(String::as_str), extras)?))
 }
 
 fn gzipped<'a>(

@@ -19,6 +19,7 @@ mod invariants;
 mod maelstrom;
 mod modules;
 mod pictures;
+mod player;
 mod projects;
 mod protocol_rules;
 mod release_0_1;

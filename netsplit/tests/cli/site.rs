@@ -112,6 +112,45 @@ fn the_site_replaces_an_earlier_copy_but_nothing_else() {
 }
 
 #[test]
+fn nothing_is_written_into_a_course() {
+    let folder = with_site("inside-course");
+    folder.write("mine.toml", "title = 'A'\nnodes = 3\nmodule = 'raft'");
+    for course in ["tracks", "lab"] {
+        folder.write(&format!("{course}/01-mine/track.toml"), "");
+    }
+    std::os::unix::fs::symlink("tracks/01-mine", folder.0.join("link")).unwrap();
+    for command in [
+        "site tracks",
+        "site tracks/01-mine/new/",
+        "site new/../tracks/site.zip",
+        "site link/new",
+        "site tracks/blog --demo mine.toml",
+        "site lab/public --root ./lab/",
+        "site public --root .",
+        "site tracks/public --root lab",
+        "single gossip --out tracks/gossip.html",
+    ] {
+        folder.expect(&format!("{command} --from built"), 2, "because your course is in");
+    }
+    let inside = folder.command("site public --from ../built").current_dir(folder.0.join("tracks")).output();
+    assert!(String::from_utf8_lossy(&inside.unwrap().stderr).contains("because your course is in"));
+    assert_eq!(tracks::FileTree::Folder(folder.0.join("tracks")).paths().unwrap(), ["01-mine/track.toml"]);
+    folder.write("built/page.template", "");
+    folder.run("site tracks/../tracks-site --demo mine.toml --from built", 0);
+}
+
+#[test]
+fn a_new_copy_removes_the_page_for_embeds_of_an_earlier_release() {
+    let folder = with_site("earlier-embeds");
+    folder.run("site public --from built", 0);
+    let manifest = r#"{"build": "0", "files": {}, "pages": ["demo/a"], "with_embeds": ["demo/a"]}"#;
+    folder.write("public/files.json", manifest);
+    folder.write("public/demo/a/embeds.html", "");
+    folder.run("site public --from built", 0);
+    assert!(!folder.0.join("public/demo/a/embeds.html").exists());
+}
+
+#[test]
 fn a_demo_or_track_that_is_missing_because_of_an_error_is_explained() {
     let folder = with_site("unreadable-course");
     folder.write("tracks/demos/mine.toml", "title = ");

@@ -60,7 +60,7 @@ pub mod publishing {
     pub const SAVE_PAGE: &str = "Save as HTML";
     pub const FOLDER: &str = "A folder for your blog";
     pub const FOLDER_TEXT: &str = "Unpack it beside your post, and add these two lines. To change the demo later, replace only the .toml \
-        file.";
+        file. All your posts can share the folder.";
     pub const SAVE_FOLDER: &str = "Save as zip";
     pub const BUSY: &str = "Collecting the files…";
     pub const EXAMPLE_HEAD: &str = "<!doctype html>\n<meta charset=\"utf-8\">\n\

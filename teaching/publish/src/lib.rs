@@ -1,4 +1,4 @@
-//! Puts the files of a built site into one HTML file or a zip file, and selects those that one demo needs.
+//! Puts the files of a built site into one HTML file or a zip file. [`PlayerParts`] selects those that a demo needs.
 //! [`folder`] makes the files with which a learner's program runs on CPython.
 //!
 //! Architecture Invariant: this crate does no I/O, so the page and the command line publish the same files.
@@ -10,12 +10,14 @@
 //! another site.
 
 pub mod folder;
+mod player;
+
+pub use player::{PlayerForm, PlayerParts};
 
 use base64ct::{Base64, Encoding as _};
 use flate2::{Compression, write::GzEncoder};
 use std::error::Error;
 use std::io::{Cursor, Write as _};
-use tracks::demo::{Demo, HOME_DEMO};
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipWriter};
 
@@ -29,50 +31,12 @@ pub const PAGE_TEMPLATE: &str = "page.template";
 /// The root element has this attribute if the page can only play demos.
 pub const PLAYER_MARK: &str = "data-player";
 
-/// The lazy parts of the app with all pages. A single file runs that app, and a folder runs the player.
-const APP_PARTS: &str = "parts/";
-/// The name of a part's file contains this if a live session can need it.
-const SESSION_PART: &str = "session_";
-
 const ROUTE_SLOT: &str = "data-route=\"{route}\"";
 /// The template has an empty element for each file. The file's path follows this text.
 const FILE_SLOT: &str = "<script type=\"text/plain\" data-file=\"";
 
 /// The path and the content of a file.
 pub type SiteFile = (String, Vec<u8>);
-
-/// Returns whether playing and editing a demo needs this file of the site, apart from the demo itself.
-#[must_use]
-pub fn is_needed_by(demo: &Demo, path: &str) -> bool {
-    let without_python = demo.cluster().filter(|setup| setup.program.is_none());
-    let is_home =
-        demo.card.slug == HOME_DEMO && without_python.is_some_and(|setup| setup.is_like_home_page());
-    let track = demo.run().and_then(|address| address.task.split('/').next());
-    let packs = track.iter().flat_map(|track| [tracks::pack_name(track), tracks::mistakes_pack_name(track)]);
-    let optional = [
-        ("netsplit-worker", !demo.editable.is_empty() || track.is_some()),
-        ("generated/editor.", !demo.editable.is_empty()),
-        ("netsplit-live-worker", without_python.is_some() && !is_home),
-        ("netsplit-home-worker", is_home),
-        ("netsplit-runtime", false),
-        ("generated/ruff.", false),
-        ("posts/", false),
-        (APP_PARTS, path.contains(SESSION_PART)),
-        (tracks::PACKS_FOLDER, packs.into_iter().any(|name| path.rsplit('/').next() == Some(&name))),
-    ];
-    optional.iter().all(|(prefix, is_needed)| *is_needed || !path.starts_with(prefix))
-}
-
-/// Returns the files of a folder that plays this demo, apart from its start page.
-pub fn player_paths(manifest: &str, demo: &Demo) -> Result<Vec<String>, String> {
-    let damaged = |cause: &str| format!("The site's file {MANIFEST} is damaged: {cause}.");
-    let manifest: serde_json::Value =
-        serde_json::from_str(manifest).map_err(|error| damaged(&error.to_string()))?;
-    let files = manifest["files"].as_object().ok_or_else(|| damaged("it lists no files"))?;
-    let is_of_app = |path: &str| path.starts_with("netsplit-playground-ui") || path.starts_with(APP_PARTS);
-    let is_needed = |path: &&String| is_needed_by(demo, path) && !is_of_app(path);
-    Ok(files.keys().filter(is_needed).cloned().collect())
-}
 
 /// Marks the start page or the template, so that the app offers nothing that is left out.
 #[must_use]

@@ -52,9 +52,9 @@ test("a link opens at its step after a service has encoded it", async ({ page, o
   }
 });
 
-test.always("without its compressed copies, the site fits a host that takes 1,000 files", () => {
+test.always("without its compressed copies, the site and 100 more files fit a host that takes 1,000", () => {
   const entries = readdirSync(dist, { recursive: true, withFileTypes: true });
-  expect(entries.filter((entry) => entry.isFile() && !/\.(br|gz)$/.test(entry.name)).length).toBeLessThanOrEqual(1000);
+  expect(entries.filter((entry) => entry.isFile() && !/\.(br|gz)$/.test(entry.name)).length).toBeLessThanOrEqual(1000 - 100);
 });
 
 test("404.html leads from a damaged link into the site", async ({ page, serveSite, expectProblem }) => {

@@ -125,7 +125,7 @@ test("an embed shows its cluster before any WebAssembly, and loads only its demo
   await handedOver(await demoFrame(page));
   expect(await node.boundingBox()).toEqual(before);
   const large = site.requests.filter((path) => /\.(wasm|pack)$|editor/.test(path));
-  expect(large.sort()).toEqual(["/generated/packs/demo-raft-election.pack", "/netsplit-home-worker_bg.wasm", "/netsplit-player_bg.wasm"]);
+  expect(large.sort()).toEqual(["/generated/packs/demo-home.pack", "/netsplit-home-worker_bg.wasm", "/netsplit-player_bg.wasm"]);
 }, { ...STILLS, ...ARTICLE });
 
 for (const [task, program, origin] of [

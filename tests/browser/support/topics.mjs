@@ -81,6 +81,7 @@ export const SOURCES = {
   "task/trade-off": "/tradeoff store/best",
   "task/visits": "visits.rs resumed_hunts",
   "teach/class": "/classroom store/assignment styles/pages/grades teaching/grading/src/",
+  "teach/exports": "publish/src/player site/player.rs site/single.rs make_demo/publishing",
   "teach/own-course": "netsplit/src/site/",
   "teach/own-demo": "pages/make_demo/ store/demos strings/authoring styles/pages/maker",
   "walk/oracles": "tests/browser/walk/",

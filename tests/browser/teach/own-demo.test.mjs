@@ -107,14 +107,15 @@ test.always("one of our demos, a file and a link each start a draft of their own
   await title("My draft finds");
 }, { ...LAPTOP, ...CLIPBOARD });
 
-test("a published folder follows its file, and has only what the demo needs", async ({ page, open, serveSite, expectProblem }) => {
+test("a published folder follows its file, and the command writes only what the demo needs", async ({ page, open, serveSite, expectProblem }) => {
   await open("#/make");
   await button(page, "Publish").click();
   const blog = unzip(await download(page, "Save as zip"));
-  const list = (folder) => readdirSync(join(blog, folder), { recursive: true }).sort();
-  expect(netsplit(blog, "site", "same", "--demo", FILE).stderr).toBe("");
-  expect(list("netsplit")).toEqual(list("same"));
-  expect(list("netsplit").join()).not.toMatch(/pack|,parts|ruff|runtime|live-worker|home-worker/);
+  const list = (...path) => readdirSync(join(...path), { recursive: true }).filter((name) => name !== "favicon.ico").sort();
+  expect(["same.zip", "least"].map((name) => netsplit(blog, "site", name, "--demo", FILE).stderr)).toEqual(["", ""]);
+  expect(list(blog, "netsplit")).toEqual(list(unzip(join(blog, "same.zip"))));
+  expect(list(blog, "netsplit").join()).not.toMatch(/,parts|ruff|runtime|home-worker/);
+  expect(list(blog, "least").join()).not.toMatch(/pack|,parts|ruff|runtime|live-worker|home-worker/);
   await page.goto(`${(await serveSite({ root: blog })).url}example.html`);
   const frame = await demoFrame(page);
   expect(await averageOf(frame)).toBe("30");

@@ -130,7 +130,7 @@ fn a_packed_demo_equals_its_files() {
             tracks::write_packs(root, root).unwrap();
             let read = |name: &str| std::fs::read(root.join(name)).unwrap();
             assert_eq!(tracks::decode::<Vec<DemoCard>>(&read(DEMO_INDEX_NAME)), Ok(vec![demo.card.clone()]));
-            assert_eq!(tracks::decode::<Demo>(&read(&demo_pack_name("test"))), Ok(demo));
+            assert_eq!(tracks::decode(&read(&demo_pack_name("test"))), Ok(vec![demo]));
         },
     );
 }

@@ -49,10 +49,20 @@ pub const HOME_DEMO: &str = "raft-election";
 /// The file name of the pack that lists all [`DemoCard`]s.
 pub const DEMO_INDEX_NAME: &str = "demos.pack";
 
-/// Each demo has its own pack, so that it loads without the course.
+/// The demos share this many packs, because some hosts take only 1,000 files.
+const SHARED_PACKS: usize = 5;
+
+/// The demos that have the same [`demo_pack_name`].
+pub type DemoPack = Vec<Demo>;
+
+/// The name follows from the slug, so that a demo loads without any index. The home page loads only its own demo.
 #[must_use]
 pub fn demo_pack_name(slug: &str) -> String {
-    format!("demo-{slug}.pack")
+    if slug == HOME_DEMO {
+        return "demo-home.pack".to_owned();
+    }
+    let sum: usize = slug.bytes().map(usize::from).sum();
+    format!("demo-{}.pack", sum % SHARED_PACKS)
 }
 
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]

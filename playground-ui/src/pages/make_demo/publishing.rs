@@ -7,7 +7,7 @@ use crate::fetch;
 use crate::route::Route;
 use crate::strings::authoring::publishing as texts;
 use crate::strings::causes;
-use publish::{MANIFEST, PAGE_TEMPLATE, START_PAGE, TEMPLATE};
+use publish::{MANIFEST, PAGE_TEMPLATE, PlayerForm, PlayerParts, START_PAGE, TEMPLATE};
 use tracks::demo::Demo;
 use yew::prelude::*;
 
@@ -97,13 +97,13 @@ async fn of_this_build(path: &str) -> Result<String, String> {
 
 async fn page(demo: &Demo, text: &str) -> Result<Vec<u8>, String> {
     let (template, mut files) = (publish::as_player(&of_this_build(TEMPLATE).await?), Vec::new());
-    for path in publish::template_paths(&template).filter(|path| publish::is_needed_by(demo, path)) {
+    for path in PlayerParts::of_demo(demo).paths(PlayerForm::SingleFile { template: &template })? {
         // Some hosts lack the compressed copies, or unpack them on the way.
         let packed = match fetch::bytes(&format!("{path}.gz")).await {
             Ok(bytes) if bytes.starts_with(b"\x1f\x8b") => bytes,
-            _ => publish::gzip(&fetch::bytes(path).await?),
+            _ => publish::gzip(&fetch::bytes(&path).await?),
         };
-        files.push((path.to_owned(), packed));
+        files.push((path, packed));
     }
     let address = format!("demo?file={}", links::encode_bytes(text.as_bytes()));
     Ok(publish::single_page(&template, &address, &files).into_bytes())
@@ -117,7 +117,11 @@ async fn folder(demo: &Demo, text: &str, name: String) -> Result<Vec<u8>, String
         (name, text.into()),
         (format!("{PLAYER_FOLDER}/{START_PAGE}"), start_page.into_bytes()),
     ];
-    for path in publish::player_paths(&of_this_build(MANIFEST).await?, demo)? {
+    let manifest = of_this_build(MANIFEST).await?;
+    let index = fetch::bytes(&tracks::pack_path(tracks::INDEX_NAME)).await?;
+    let mut parts = PlayerParts::of_demo(demo);
+    parts.add_all(&tracks::decode(&index).map_err(|error| error.to_string())?);
+    for path in parts.paths(PlayerForm::Folder { manifest: &manifest })? {
         files.push((format!("{PLAYER_FOLDER}/{path}"), fetch::bytes(&path).await?));
     }
     publish::zip(&files, ZIP_LEVEL).map_err(|error| error.to_string())

@@ -1,0 +1,138 @@
+//! Tests which files `site --demo` writes and keeps. The files of its sites only name their release, and the browser tests play real ones.
+
+use crate::UserFolder;
+use std::collections::BTreeSet;
+use std::path::Path;
+use tracks::{CourseContent, FileTree, Track, TrackPack, pack_path};
+
+const PROGRAMS: [&str; 4] =
+    ["netsplit-player.js", "netsplit-worker.js", "netsplit-live-worker.js", "generated/editor.js"];
+const CANARY_PACK: &str = "blog/generated/packs/01-canary.pack";
+
+fn track(course: &str, slug: &str) -> Track {
+    tracks::read_track(&Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(course), slug).unwrap()
+}
+
+fn canary() -> Track {
+    track("tests/data/release_0_1/course", "01-canary")
+}
+
+fn content(tracks: Vec<Track>) -> CourseContent {
+    let mut content = CourseContent::default();
+    content.scan.tracks = tracks;
+    content
+}
+
+fn write_site(folder: &UserFolder, release: &str, course: CourseContent) {
+    let programs = PROGRAMS.map(|path| (path.to_owned(), release.into()));
+    let packs = course.into_packs().into_iter().map(|(name, pack)| (pack_path(&name), pack));
+    let mut hashes = serde_json::Map::new();
+    for (path, bytes) in packs.chain(programs) {
+        folder.write(&format!("{release}/{path}"), bytes);
+        hashes.insert(path, "hash".into());
+    }
+    let manifest = serde_json::json!({"build": release, "files": hashes});
+    folder.write(&format!("{release}/files.json"), manifest.to_string());
+    folder.write(&format!("{release}/page.template"), "<html lang=\"en\">");
+    folder.write(&format!("{release}/index.html"), "home");
+}
+
+/// The site `first` has the track of the run, and the site `empty` has no track.
+fn with_posts(test: &str) -> UserFolder {
+    let folder = UserFolder::empty(test);
+    write_site(&folder, "first", content(vec![canary()]));
+    write_site(&folder, "empty", CourseContent::default());
+    folder.write("run.toml", "title = 'A'\nrun = '01-canary/double?program=solution'");
+    folder.write("python.toml", "title = 'B'\nnodes = 1\nprogram.code = 'pass'");
+    folder.write("module.toml", "title = 'C'\nnodes = 3\nmodule = 'raft'");
+    folder
+}
+
+fn paths(folder: &UserFolder, name: &str) -> BTreeSet<String> {
+    BTreeSet::from_iter(FileTree::Folder(folder.0.join(name)).paths().unwrap())
+}
+
+fn canary_in_blog(folder: &UserFolder) -> Track {
+    let pack = std::fs::read(folder.0.join(CANARY_PACK)).unwrap();
+    tracks::decode(&pack).and_then(TrackPack::into_track).unwrap()
+}
+
+#[test]
+fn a_player_gains_the_files_of_each_demo_and_renews_all_of_them() {
+    let folder = with_posts("player-grows");
+    folder.run("site blog --demo module.toml --from first", 0);
+    assert_eq!(Vec::from_iter(paths(&folder, "blog")), ["index.html", PROGRAMS[2], PROGRAMS[0]]);
+    folder.run("site blog --demo run.toml --from first", 0);
+    let before = paths(&folder, "blog");
+    assert!(before.contains("generated/packs/course.pack"), "{before:?}");
+    let mut renewed = canary();
+    renewed.tasks[0].solution = "# renewed".to_owned();
+    write_site(&folder, "second", content(vec![renewed]));
+    folder.run("site blog --demo python.toml --from second", 0);
+    assert_eq!(paths(&folder, "blog"), before);
+    assert_eq!(PROGRAMS.map(|path| folder.read(&format!("blog/{path}"))), ["second"; 4]);
+    assert_eq!(canary_in_blog(&folder).tasks[0].solution, "# renewed");
+}
+
+#[test]
+fn a_player_keeps_the_tasks_that_the_new_site_lacks() {
+    let folder = with_posts("player-keeps");
+    folder.run("site blog --demo run.toml --from first", 0);
+    folder.expect("site blog --from empty", 2, "the task 01-canary/double, which the site lacks");
+    let mut other = canary();
+    other.tasks[0].id = "01-canary/triple".to_owned();
+    other.tasks[0].card.slug = "triple".to_owned();
+    write_site(&folder, "other", content(vec![other]));
+    for site in ["empty", "other"] {
+        folder.expect(
+            &format!("site blog --demo module.toml --from {site}"),
+            0,
+            "as they were: 01-canary/double.",
+        );
+    }
+    let ids = Vec::from_iter(canary_in_blog(&folder).tasks.into_iter().map(|task| task.id));
+    assert_eq!(ids, ["01-canary/triple", "01-canary/double"]);
+    let mistakes = std::fs::read(folder.0.join("blog/generated/packs/mistakes-01-canary.pack")).unwrap();
+    let mistakes: tracks::MistakePrograms = tracks::decode(&mistakes).unwrap();
+    assert_eq!(mistakes[1].1[0], canary().tasks[0].mistakes[0].program);
+}
+
+#[test]
+fn a_track_in_an_unknown_format_needs_its_course() {
+    let folder = with_posts("player-format");
+    folder.run("site blog --demo run.toml --from first", 0);
+    folder.write(CANARY_PACK, [0]);
+    folder.expect(
+        "site blog --demo module.toml --from empty",
+        2,
+        "Name the folder of its course with --root",
+    );
+    assert_eq!(folder.read("blog/netsplit-player.js"), "first");
+    folder.run("site blog --demo module.toml --from first", 0);
+    assert_eq!(canary_in_blog(&folder).tasks[0].solution, canary().tasks[0].solution);
+}
+
+#[test]
+fn a_zip_file_has_all_programs_and_tracks_but_no_task_of_an_author() {
+    let folder = with_posts("player-zip");
+    let ours = content(vec![track("tracks", "01-messages")]);
+    write_site(&folder, "mixed", ours.with(content(vec![canary()])));
+    for (demo, has_canary) in [("module", false), ("run", true)] {
+        folder.run(&format!("site blog.zip --demo {demo}.toml --from mixed"), 0);
+        let archive = zip::ZipArchive::new(std::fs::File::open(folder.0.join("blog.zip")).unwrap()).unwrap();
+        let has = |path: &str| archive.index_for_name(path).is_some();
+        assert!(PROGRAMS.into_iter().chain(["generated/packs/01-messages.pack"]).all(has), "{demo}");
+        assert_eq!(has("generated/packs/01-canary.pack"), has_canary, "{demo}");
+    }
+}
+
+#[test]
+fn no_form_is_written_for_a_run_that_the_site_lacks() {
+    let folder = with_posts("player-unknown-run");
+    folder.write("typo.toml", "title = 'A'\nrun = '01-canary/double?program=mistake-x'");
+    for command in ["site blog --demo", "site blog.zip --demo", "single --out blog.html"] {
+        folder.expect(&format!("{command} run.toml --from empty"), 2, "There is no task 01-canary/double");
+        folder.expect(&format!("{command} typo.toml --from first"), 2, "no program \"mistake-x\"");
+    }
+    assert!(paths(&folder, "").iter().all(|path| !path.starts_with("blog")));
+}
