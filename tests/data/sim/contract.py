@@ -92,7 +92,8 @@ async def a_body_holds_only_json():
 async def each_rpc_gets_its_own_response():
     responses = await asyncio.gather(*[rpc("n2", {"type": "echo", "echo": number}, LONG) for number in range(3)])
     same([response["echo"] for response in responses], [0, 1, 2])
-    same((await asyncio.create_task(rpc("n2", {"type": "unknown"}, LONG)))["code"], 10)
+    refusal = await asyncio.create_task(rpc("n2", {"type": "unknown"}, LONG))
+    same([refusal["code"], refusal["text"]], [10, "no handler for the type unknown"])
     send("n2", {"type": "echo", "msg_id": -7})
     same(await inbox.take(), -7)
 

@@ -106,12 +106,13 @@ impl NodeHost<'_> {
         let body = message.get("body").cloned().unwrap_or(Value::Null);
         let sender = message.get("src").and_then(Value::as_text).and_then(|src| self.directory.address(src));
         if let (Some(to), Some(msg_id)) = (sender, body.get("msg_id")) {
-            let kind = body.get("type").cloned().unwrap_or(Value::Null);
+            let kind = body.get("type").unwrap_or(&Value::Null);
+            let kind = kind.as_text().map_or_else(|| kind.to_json(), str::to_owned);
             let response = Value::map([
                 ("type", Value::text("error")),
                 ("in_reply_to", msg_id.clone()),
                 ("code", Value::Int(10)),
-                ("text", Value::Text(format!("no step for messages of type {kind}"))),
+                ("text", Value::Text(format!("no handler for the type {kind}"))),
             ]);
             self.effects.push(Effect::Send { to, payload: Arc::new(Payload::Body(response)) });
         }
