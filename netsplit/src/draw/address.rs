@@ -2,7 +2,7 @@
 
 use super::{DrawOptions, NamedDrawing, note_task_options};
 use crate::playthrough::{Playthrough, play_sides};
-use crate::{course, judging, live_run};
+use crate::{course, judging, live_run, terminal};
 use links::SessionLink;
 use picture::{DrawingOptions, draw_picture};
 use std::path::Path;
@@ -103,7 +103,19 @@ pub fn draw_steps(
             drawings.push((format!("{}-{step}{suffix}", demo.card.slug), heading, drawing));
         }
     }
+    match early_stop(&demo, name, &sides[0].1) {
+        Some(message) if drawings.is_empty() => return Err(message),
+        Some(message) => terminal::note(&message),
+        None => {}
+    }
     Ok(drawings)
+}
+
+/// Says why the later steps have no pictures, if the demo hasn't reached its end.
+fn early_stop(demo: &Demo, name: &str, played: &Playthrough) -> Option<String> {
+    let step = played.results.len() + 1;
+    (step <= demo.steps.len())
+        .then(|| format!("{name} stops in step {step}:\n  {}", played.problems.join("\n  ")))
 }
 
 fn draw_moment(source: &CourseSource, demo: Demo, link: &str) -> Result<Vec<NamedDrawing>, String> {

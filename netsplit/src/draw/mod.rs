@@ -102,7 +102,10 @@ fn draw_demos(target: &str, options: &DrawOptions) -> Result<Vec<Result<NamedDra
         if target == DEMOS_FOLDER || target == id {
             let drawings =
                 judging::on_judge_thread(|| address::draw_steps(&source, demo.clone(), &id, "", options));
-            results.extend(drawings?.into_iter().map(Ok));
+            match drawings {
+                Ok(drawings) => results.extend(drawings.into_iter().map(Ok)),
+                Err(message) => results.push(Err(message)),
+            }
         }
     }
     Ok(results)

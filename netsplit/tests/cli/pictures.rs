@@ -53,3 +53,11 @@ fn draw_prints_text_and_writes_svg() {
     folder.expect("draw double --scenario missing", 1, "There is no such scenario");
     UserFolder::empty("draw-demo").expect("draw demos/b-tree", 0, "demos/b-tree, after step 4:");
 }
+
+#[test]
+fn draw_says_why_a_demo_stops_before_its_picture() {
+    let folder = UserFolder::empty("draw-stops");
+    let step = "{ text = 'A', result = 'B', within_ms = 1, until = [{ responses = 'type = never' }] }";
+    folder.write("mine.toml", format!("title = 'A'\nnodes = 1\nmodule = 'echo'\nsteps = [{step}]"));
+    folder.expect("draw mine.toml", 2, "stops in step 1:\n  step 1 hasn't reached its goal");
+}

@@ -79,7 +79,7 @@ pub struct DemoFile {
 #[derive(Debug, Deserialize)]
 #[serde(untagged, expecting = "expected a number of nodes or a list of names")]
 pub enum DemoNodes {
-    Count(u8),
+    Count(i64),
     Names(Vec<String>),
 }
 

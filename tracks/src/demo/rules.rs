@@ -1,13 +1,13 @@
 //! The rules of a demo's file that its types don't express.
 
-use super::file::{DemoError, DemoFile};
+use super::file::{DemoError, DemoFile, DemoNodes};
 use super::{
     DemoAction, DemoPicture, DemoStart, DemoStep, Selector, SliderPosition, StepCondition, StepMoment,
 };
 use crate::source::line_of;
 use crate::{ProgramName, RunAddress, parameter};
 use toml::Spanned;
-use worker_api::live::LiveSetup;
+use worker_api::live::{LiveSetup, NODES_MAX};
 
 /// A broken rule. Its line is the first one after the byte `start` that has the text `near`.
 pub struct BrokenRule {
@@ -31,6 +31,7 @@ fn broken(near: &str, message: &str) -> BrokenRule {
 impl DemoFile {
     pub(super) fn checked_start(&self, starter: &str) -> Result<DemoStart, BrokenRule> {
         self.check_numbers()?;
+        self.check_node_count()?;
         let Some(address) = &self.run else {
             let setup = self.setup();
             self.check_cluster(&setup, starter)?;
@@ -116,6 +117,17 @@ impl DemoFile {
             holds.then_some(()).ok_or_else(|| broken(near, message))?;
         }
         Ok(())
+    }
+
+    /// The setup checks this too, but only after it has made a name for each node.
+    fn check_node_count(&self) -> Result<(), BrokenRule> {
+        match self.nodes {
+            Some(DemoNodes::Count(count)) if !(1..=NODES_MAX as i64).contains(&count) => Err(broken(
+                "\nnodes",
+                &format!("The number of nodes must be from 1 to {NODES_MAX}, but it is {count}"),
+            )),
+            _ => Ok(()),
+        }
     }
 
     fn check_cluster(&self, setup: &LiveSetup, starter: &str) -> Result<(), BrokenRule> {

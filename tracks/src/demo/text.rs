@@ -118,6 +118,8 @@ mod tests {
     fn an_error_names_its_line() {
         for (old, new, cause) in [
             ("nodes = 5", "nodes = 51", "from 1 to 50"),
+            ("nodes = 5", "nodes = 1000", "from 1 to 50, but it is 1000"),
+            ("nodes = 5", "nodes = -1", "from 1 to 50, but it is -1"),
             ("slowdown = 20", "slowdown = 0", "from 1 to 2000"),
             ("label = ", "lable = ", "unknown field `lable`"),
             ("label = \"", "label = “", "curly quotes"),
