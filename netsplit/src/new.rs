@@ -3,6 +3,7 @@
 
 use crate::{course, files, terminal};
 use std::path::{Path, PathBuf};
+use toml::de::DeTable;
 use tracks::demo::NEW_DEMO;
 use tracks::{PLACEHOLDER, is_slug, is_track_slug};
 
@@ -130,9 +131,8 @@ pub fn command(root: &Path, id: &str) -> Result<bool, String> {
     let folder = unused(root.join(track).join(task))?;
     let track_file = root.join(track).join("track.toml");
     let track_text = if track_file.exists() { files::read(&track_file)? } else { TRACK.to_owned() };
-    let updated = append_task(&track_text, task).ok_or_else(|| {
-        format!("{} has no list `tasks = [...]`. Add one and try again.", track_file.display())
-    })?;
+    let updated =
+        append_task(&track_text, task).map_err(|problem| format!("{}: {problem}", track_file.display()))?;
     for (name, text) in files_of_task(task) {
         files::write(&folder.join(name), text)?;
     }
@@ -176,22 +176,29 @@ fn mistake(line: &str) -> String {
     )
 }
 
-/// Returns the text of `track.toml` with the task appended to `tasks`.
-fn append_task(text: &str, task: &str) -> Option<String> {
-    let start = text.lines().position(|line| line.starts_with("tasks") && line.contains('['))?;
-    let from: usize = text.split_inclusive('\n').take(start).map(str::len).sum();
-    let end = from + text[from..].find(']')?;
-    let items = text[from..end].trim_end();
-    let comma = if items.ends_with(['[', ',']) { "" } else { "," };
-    let separator = if items.contains('\n') {
-        "\n    "
-    } else if items.ends_with('[') {
-        ""
-    } else {
-        " "
-    };
-    let close = if items.contains('\n') { ",\n" } else { "" };
-    Some(format!("{}{items}{comma}{separator}\"{task}\"{close}{}", &text[..from], &text[end..]))
+/// Returns the text of `track.toml` with the task in `tasks`. All comments stay where they are.
+fn append_task(text: &str, task: &str) -> Result<String, String> {
+    let table = DeTable::parse(text).map_err(|error| format!("{error}Correct the file, and try again."))?;
+    let list = table.get_ref().get("tasks").and_then(|list| Some((list.span(), list.get_ref().as_array()?)));
+    let (span, items) = list.ok_or("there is no list `tasks = [...]`. Add one, and try again.")?;
+    if items.iter().any(|item| item.get_ref().as_str() == Some(task)) {
+        return Ok(text.to_owned());
+    }
+    let items_end = items.last().map_or(span.start + "[".len(), |item| item.span().end);
+    let (head, rest) = text.split_at(items_end);
+    // Only a comma, comments and spaces can follow the last item.
+    let gap = &text[items_end..span.end];
+    let has_comma = gap.lines().any(|line| line.trim_start().starts_with(','));
+    Ok(match gap.rfind('\n') {
+        Some(last_break) => {
+            let comma = if has_comma || items.is_empty() { "" } else { "," };
+            let (comments, tail) = rest.split_at(last_break + "\n".len());
+            let line_end = if comments.ends_with("\r\n") { "\r\n" } else { "\n" };
+            format!("{head}{comma}{comments}    \"{task}\",{line_end}{tail}")
+        }
+        None if items.is_empty() => format!("{head}\"{task}\"{rest}"),
+        None => format!("{head}, \"{task}\"{rest}"),
+    })
 }
 
 #[cfg(test)]
@@ -204,10 +211,25 @@ mod tests {
             ("tasks = []\n", "tasks = [\"x\"]\n"),
             ("a = 1\ntasks = [\"a\"]\nb = []\n", "a = 1\ntasks = [\"a\", \"x\"]\nb = []\n"),
             ("tasks = [\n    \"a\",\n]\n", "tasks = [\n    \"a\",\n    \"x\",\n]\n"),
+            (
+                "tasks = [\n  'a'  # in March, or later\n]",
+                "tasks = [\n  'a',  # in March, or later\n    \"x\",\n]",
+            ),
+            (
+                "tasks = [ # see [1]\n  'a',\n  # 'b',\n]",
+                "tasks = [ # see [1]\n  'a',\n  # 'b',\n    \"x\",\n]",
+            ),
+            ("tasks = [ # none]\r\n]\r\n", "tasks = [ # none]\r\n    \"x\",\r\n]\r\n"),
+            (
+                "b = \"\"\"\ntasks = []\"\"\"\n 'tasks'=['a',] # ]",
+                "b = \"\"\"\ntasks = []\"\"\"\n 'tasks'=['a', \"x\",] # ]",
+            ),
+            ("tasks = ['x', 'a']", "tasks = ['x', 'a']"),
         ];
         for (before, after) in cases {
-            assert_eq!(append_task(before, "x").as_deref(), Some(after));
+            assert_eq!(append_task(before, "x").as_deref(), Ok(after));
         }
-        assert_eq!(append_task("title = \"x\"\n", "x"), None);
+        assert!(append_task("title = \"x\"\n", "x").unwrap_err().contains("no list"));
+        assert!(append_task("tasks = []\ntitle = \n", "x").unwrap_err().contains("line 2"));
     }
 }
