@@ -25,9 +25,19 @@ pub fn read_text_file(bytes: &[u8]) -> Result<String, TextFileError> {
 /// Returns whether a tool has left this file or folder behind.
 #[must_use]
 pub fn is_clutter(name: &str) -> bool {
-    let known = ["__pycache__", "__MACOSX", "Thumbs.db", "desktop.ini"];
+    let known = ["__pycache__", "__MACOSX", "Thumbs.db", "desktop.ini", "Icon\r"];
     name.starts_with('.')
+        || name.starts_with("~$")
+        || (name.starts_with('#') && name.ends_with('#'))
+        || is_backup(name)
         || name.ends_with('~')
         || name.ends_with("Zone.Identifier")
         || known.iter().any(|other| other.eq_ignore_ascii_case(name))
+}
+
+/// Accepts `lesson.md.bak`, but not `anna.bak`, which can be a student's folder.
+fn is_backup(name: &str) -> bool {
+    let mut extensions = name.rsplit('.');
+    extensions.next().is_some_and(|last| ["bak", "orig", "rej", "save", "swp", "tmp"].contains(&last))
+        && extensions.next().is_some_and(|original| ["json", "md", "py", "toml"].contains(&original))
 }

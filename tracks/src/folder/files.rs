@@ -9,6 +9,9 @@ use crate::{TextFileError, format, read_text_file};
 /// The first part of each path in the base course.
 pub(super) const BASE_NAME: &str = "<built-in course>";
 
+const REPOSITORY_FILES: [&str; 8] =
+    ["AUTHORS", "CHANGELOG", "CONTRIBUTING", "COPYING", "LICENCE", "LICENSE", "NOTICE", "README"];
+
 impl CourseReader {
     /// Returns the tree that holds a path, and the path inside it.
     fn locate<'a>(&self, path: &'a str) -> (&FileTree, &'a str) {
@@ -92,12 +95,22 @@ impl CourseReader {
         if self.is_folder(path) { self.read_folder(path) } else { Vec::new() }
     }
 
+    /// Leaves out the files that speak to people who browse the folder, such as a README.
     pub(super) fn read_folder(&mut self, path: &str) -> Vec<FolderEntry> {
         let (tree, inside) = self.locate(path);
-        tree.list(inside).unwrap_or_else(|error| {
+        let mut entries = tree.list(inside).unwrap_or_else(|error| {
             let message = format!("this folder cannot be read ({error})");
             self.report(AuthorError::new(LintRule::UnreadableFile, path, message, "check its path"));
             Vec::new()
-        })
+        });
+        entries.retain(|entry| entry.is_folder || !is_repository_file(&entry.name));
+        entries
     }
+}
+
+/// Accepts names such as `README.md`, `Readme.de.txt` and `LICENSE-MIT`.
+fn is_repository_file(name: &str) -> bool {
+    let first_word = name.split(['.', '-', '_']).next().unwrap_or_default();
+    let is_content = name.ends_with(".py") || name.ends_with(".toml") || name.ends_with(".json");
+    !is_content && REPOSITORY_FILES.iter().any(|known| known.eq_ignore_ascii_case(first_word))
 }
