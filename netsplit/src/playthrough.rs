@@ -94,6 +94,13 @@ impl Playthrough {
         this.follow(demo)
     }
 
+    /// Starts the nodes, and returns what they report.
+    pub fn start_diagnostics(demo: &Rc<Demo>, setup: LiveSetup) -> Vec<Diagnostic> {
+        let mut this = Self::new(demo, SessionRecord::new(setup));
+        this.wait(Time::ZERO);
+        this.run.diagnostics
+    }
+
     /// Begins with the judged run, as the page does.
     pub fn play_run(demo: &Rc<Demo>, AddressedRun { start, report, .. }: &AddressedRun) -> Self {
         let mut this = Self::new(demo, SessionRecord::new(start.clone()));

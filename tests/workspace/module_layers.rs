@@ -48,6 +48,8 @@ const PROGRAM_LAYERS: &[&str] = &[
     "site",
     "external",
     "local_program",
+    "load_errors",
+    "text_warnings",
     "playthrough",
     "drawn_run",
     "live_run",

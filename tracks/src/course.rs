@@ -10,6 +10,7 @@ use crate::project::{Project, ProjectCard};
 use crate::signature::FailureSignature;
 use crate::source;
 use serde::{Deserialize, Serialize};
+use std::ops::Range;
 use worker_api::failure::{ProgramPair, TaskProgram, VariationRules};
 use worker_api::{GivenFile, NodePrograms, SOLUTION_FILE, Submission, TaskKind, TaskSpec};
 
@@ -213,23 +214,36 @@ impl Mistake {
     }
 }
 
+/// The bytes of a lesson that hold its recipe, with and without the tags.
+pub(crate) struct RecipePlace {
+    pub fold_out: Range<usize>,
+    pub steps: Range<usize>,
+}
+
 impl Task {
     /// Returns the steps of the solution. They are a fold-out in the lesson's file, and the last hint in the page.
     #[must_use]
     pub fn recipe(&self) -> Option<&str> {
-        self.split_at_recipe().map(|[_, recipe, _]| recipe)
+        Self::find_recipe(&self.lesson).map(|recipe| &self.lesson[recipe.steps])
     }
 
     #[must_use]
     pub fn lesson_without_recipe(&self) -> String {
-        self.split_at_recipe()
-            .map_or_else(|| self.lesson.clone(), |[before, _, after]| [before, after].concat())
+        let mut lesson = self.lesson.clone();
+        if let Some(recipe) = Self::find_recipe(&lesson) {
+            lesson.replace_range(recipe.fold_out, "");
+        }
+        lesson
     }
 
-    fn split_at_recipe(&self) -> Option<[&str; 3]> {
-        let (before, rest) = self.lesson.split_once("<details><summary>Stuck? Show the steps</summary>")?;
-        let (recipe, after) = rest.split_once("</details>")?;
-        Some([before, recipe, after])
+    pub(crate) fn find_recipe(lesson: &str) -> Option<RecipePlace> {
+        const OPENING: &str = "<details><summary>Stuck? Show the steps</summary>";
+        const CLOSING: &str = "</details>";
+        let start = lesson.find(OPENING)?;
+        // The steps can have fold-outs of their own.
+        let mut ends = lesson[start..].match_indices(CLOSING).map(|(length, _)| start + length).zip(1..);
+        let (end, _) = ends.find(|(end, count)| lesson[start..*end].matches("<details").count() <= *count)?;
+        Some(RecipePlace { fold_out: start..end + CLOSING.len(), steps: start + OPENING.len()..end })
     }
 
     /// Returns the parts of the task that the judge needs.

@@ -95,4 +95,6 @@ pub enum LintRule {
     Imports,
     /// No placeholder from `netsplit new` is left.
     Placeholder,
+    /// The page shows all of a text. A violation is only a warning.
+    ShownText,
 }

@@ -17,6 +17,7 @@ mod template;
 
 pub use catalog::decode_pack;
 pub use manifest::SiteManifest;
+pub use playground_ui::Route;
 
 use catalog::PageCard;
 use html_escape::encode_double_quoted_attribute as escape;

@@ -1,5 +1,6 @@
 //! The commands that hand out the built site: [`serve`], [`export`] and [`single`].
 
+mod checks;
 mod copies;
 mod destination;
 pub mod export;
@@ -39,12 +40,10 @@ impl From<CourseOption> for SiteOption {
 impl SiteOption {
     /// Returns the site with the author's course, if there is one. Fails if that course has errors.
     pub fn open(&self) -> Result<SiteFiles, String> {
-        match self.preview()? {
-            (site, errors) if errors.is_empty() => Ok(site),
-            (_, errors) => {
-                Err(format!("Your course has errors, so nothing was written:\n{}", errors.join("\n")))
-            }
+        if self.own_folder()?.is_some() {
+            self.check_course()?;
         }
+        Ok(self.preview()?.0)
     }
 
     /// Returns the site for a player. It has the author's course only if the player needs one of its tracks, so an

@@ -61,6 +61,8 @@ struct ServedSite {
     option: SiteOption,
     files: SiteFiles,
     course_hash: u64,
+    /// The errors of the author's course.
+    errors: Vec<String>,
 }
 
 impl ServedSite {
@@ -68,13 +70,27 @@ impl ServedSite {
         let course_hash = course_hash(&option)?;
         let (files, errors) = option.preview()?;
         if let Some(folder) = option.own_folder()? {
+            option.warn_of_texts().unwrap_or_else(|error| terminal::print_error(&error));
             errors.iter().for_each(|error| terminal::print_error(error));
             terminal::note(&format!(
                 "Read your course from {}. Reload the page after each change.",
                 folder.display()
             ));
         }
-        Ok(Self { option, files, course_hash })
+        Ok(Self { option, files, course_hash, errors })
+    }
+
+    fn respond(&mut self, request: &Request<Incoming>) -> Result<Response<Full<Bytes>>, String> {
+        let mut response = respond(self.files_for(request.uri())?, request)?;
+        // A task, track or demo that can't be read has no page.
+        if response.status() == StatusCode::NOT_FOUND && !self.errors.is_empty() {
+            let errors = self.errors.join("\n\n");
+            let text = format!(
+                "This page is missing, and your course has errors. Correct them, and reload.\n\n{errors}"
+            );
+            response = text_response(StatusCode::NOT_FOUND, &text);
+        }
+        Ok(response)
     }
 
     /// The author's course is read again only when a page starts, so that all files of one visit fit together.
@@ -128,7 +144,7 @@ async fn serve(site: ServedSite, address: SocketAddr, opens_browser: bool) -> st
         let site = site.clone();
         let service = hyper::service::service_fn(move |request: Request<Incoming>| {
             let mut site = site.lock().expect("no response panics");
-            let response = site.files_for(request.uri()).and_then(|files| respond(files, &request));
+            let response = site.respond(&request);
             std::future::ready(Ok::<_, Infallible>(response.unwrap_or_else(|message| failure(&message))))
         });
         tokio::spawn(http1::Builder::new().serve_connection(TokioIo::new(stream), service));
@@ -138,9 +154,11 @@ async fn serve(site: ServedSite, address: SocketAddr, opens_browser: bool) -> st
 /// Shows the message in both the terminal and the browser.
 fn failure(message: &str) -> Response<Full<Bytes>> {
     terminal::print_error(message);
-    let response = Response::builder()
-        .status(StatusCode::INTERNAL_SERVER_ERROR)
-        .header(header::CONTENT_TYPE, content_type("txt"));
+    text_response(StatusCode::INTERNAL_SERVER_ERROR, message)
+}
+
+fn text_response(status: StatusCode, message: &str) -> Response<Full<Bytes>> {
+    let response = Response::builder().status(status).header(header::CONTENT_TYPE, content_type("txt"));
     response.body(format!("{message}\n").into()).expect(VALID)
 }
 

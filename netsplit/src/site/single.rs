@@ -5,7 +5,7 @@
 use super::destination::check_outside;
 use super::files::demo_pack;
 use super::player::check_run;
-use super::{SiteFiles, SiteOption};
+use super::{SiteFiles, SiteOption, checks};
 use crate::{course, files, live_run, terminal};
 use links::SessionLink;
 use publish::{PlayerForm, PlayerParts, SiteFile, TEMPLATE};
@@ -60,7 +60,7 @@ pub fn command(options: &SingleOptions) -> Result<bool, String> {
         return Err(format!("There is no folder {}.", folder.display()));
     }
     let html = if course::is_demo_file(name) {
-        let (demo, text) = course::read_demo_file(Path::new(name))?;
+        let (demo, text) = checks::read_demo_file(Path::new(name))?;
         let link = links::encode_bytes(text.as_bytes());
         own_demo(&options.site, &demo, &format!("?file={link}{}", query.replace('?', "&")))?
     } else if options.only && page == OWN_DEMO_PAGE {

@@ -3,7 +3,9 @@
 
 use super::VerifyOptions;
 use super::pictures::is_stored_as;
+use super::results::CourseReport;
 use crate::playthrough::{Playthrough, play_sides, with_starter};
+use crate::text_warnings;
 use serde::Serialize;
 use std::path::Path;
 use std::rc::Rc;
@@ -70,12 +72,17 @@ fn scan(source: &CourseSource, filter: &str) -> (Vec<Demo>, Vec<tracks::AuthorEr
 }
 
 /// Plays a demo that stands alone.
-pub fn verify_file(path: &str, seeds: u32) -> DemoReport {
+pub fn verify_file(path: &str, seeds: u32) -> CourseReport {
+    let mut report = CourseReport::default();
     let (problems, transcript) = match crate::course::read_demo_file(Path::new(path)) {
-        Ok((demo, _)) => play(&crate::course::built_in_course(), &Rc::new(demo), seeds),
+        Ok((demo, text)) => {
+            report.warnings = text_warnings::of_demo_file(Path::new(path), &text);
+            play(&crate::course::built_in_course(), &Rc::new(demo), seeds)
+        }
         Err(problem) => (vec![problem], String::new()),
     };
-    DemoReport { id: path.to_owned(), problems, transcript }
+    report.demos.push(DemoReport { id: path.to_owned(), problems, transcript });
+    report
 }
 
 fn thumbnail(demo: &Demo, pictures: &[Option<Value>]) -> Option<Value> {

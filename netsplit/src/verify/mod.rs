@@ -27,7 +27,7 @@ pub mod summary;
 
 use crate::course::{did_you_mean, scan_for};
 use crate::judging::{in_parallel, list, with_progress};
-use crate::{files, terminal};
+use crate::{files, terminal, text_warnings};
 use cache::ProofCache;
 use probe::{ProbeResult, TaskContext, TaskProbe};
 use problem::Problem;
@@ -80,8 +80,7 @@ pub fn verify(options: &VerifyOptions) -> Result<CourseReport, String> {
             ("--cache", options.cache.is_some()),
         ];
         terminal::note_unused("for a demo's file", &of_course);
-        let demos = vec![demos::verify_file(file, options.seeds.unwrap_or(1))];
-        return Ok(CourseReport { course_errors: Vec::new(), tasks: Vec::new(), demos, proved_before: 0 });
+        return Ok(demos::verify_file(file, options.seeds.unwrap_or(1)));
     }
     let source = options.course.open()?;
     let options = &options.with_full_id(&source)?;
@@ -100,7 +99,14 @@ pub fn verify(options: &VerifyOptions) -> Result<CourseReport, String> {
         let mut valid = tasks.iter().zip(&reports).filter(|(_, report)| report.problems.is_empty());
         valid.try_for_each(|(task, _)| cache.add(task))?;
     }
-    Ok(CourseReport { course_errors, tasks: reports, demos, proved_before: selected_count - tasks.len() })
+    let warnings = text_warnings::of_course(&source, false, |path| selection::includes_file(options, path))?;
+    Ok(CourseReport {
+        course_errors,
+        warnings,
+        tasks: reports,
+        demos,
+        proved_before: selected_count - tasks.len(),
+    })
 }
 
 /// Loads the scenarios of the selected tasks. A task comes with a problem if loading fails.

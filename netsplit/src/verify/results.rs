@@ -13,10 +13,12 @@ use tracks::prose::{Advice, advice};
 use tracks::{ACTIVITY, AuthorError};
 
 /// The results for the selected tasks of a course.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub struct CourseReport {
     /// File errors that belong to no readable task.
     pub course_errors: Vec<AuthorError>,
+    /// The lines of texts that the page would drop or can't resolve. They make nothing invalid.
+    pub warnings: Vec<AuthorError>,
     pub tasks: Vec<TaskReport>,
     pub demos: Vec<DemoReport>,
     /// The number of valid tasks that `--cache` has skipped. They have no report.

@@ -4,6 +4,7 @@ use crate::terminal;
 use crate::verify::{VerifyOptions, changed};
 use std::path::Path;
 use trace::Digest;
+use tracks::demo::DEMOS_FOLDER;
 use tracks::{AuthorError, CourseScan, REPRODUCE_SUFFIX, Task};
 
 /// Returns the selected tasks in course order. Fails if the filter matches no track or task, or if git
@@ -47,6 +48,19 @@ pub fn belongs_to(error: &AuthorError, id: &str) -> bool {
     error.path.split_once('/').is_some_and(|(_, path)| {
         path.strip_prefix(id).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
     })
+}
+
+/// Returns whether the filter covers the file with this path in the course.
+#[must_use]
+pub fn includes_file(options: &VerifyOptions, path: &str) -> bool {
+    let Some(filter) = &options.filter else { return true };
+    match filter.split_once('/') {
+        // A demo's ID leaves out the folder of its topic.
+        Some((DEMOS_FOLDER, slug)) => {
+            path.starts_with(DEMOS_FOLDER) && path.ends_with(&format!("/{slug}.toml"))
+        }
+        _ => Path::new(path).starts_with(filter),
+    }
 }
 
 /// Returns the current commit, and the files that have changed.

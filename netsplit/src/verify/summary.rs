@@ -3,6 +3,7 @@
 use crate::stopwatch;
 use crate::table::table;
 use crate::terminal::format_totals;
+use crate::text_warnings;
 use crate::verify::demos::DemoReport;
 use crate::verify::results::{CourseReport, TaskReport};
 use serde::Serialize;
@@ -28,6 +29,7 @@ pub fn text(report: &CourseReport) -> String {
         out += &demo.transcript;
         write_list(&mut out, &format!("{} has problems:", demo.id), &demo.problems);
     }
+    write_list(&mut out, text_warnings::HEADING, &warnings(report));
     out + &results_table(report)
 }
 
@@ -44,6 +46,10 @@ fn write_list(out: &mut String, heading: &str, items: &[String]) {
 
 fn problems(task: &TaskReport) -> Vec<String> {
     task.problems.iter().map(|problem| problem.message(&task.id)).collect()
+}
+
+fn warnings(report: &CourseReport) -> Vec<String> {
+    report.warnings.iter().map(ToString::to_string).collect()
 }
 
 fn advice(task: &TaskReport) -> Vec<String> {
@@ -110,6 +116,7 @@ struct JsonCourseReport {
     passed: usize,
     failed: usize,
     course: Vec<String>,
+    warnings: Vec<String>,
     tasks: Vec<JsonTask>,
     demos: Vec<DemoReport>,
 }
@@ -154,6 +161,7 @@ pub fn json(report: &CourseReport) -> String {
         passed: report.passed(),
         failed: report.failed(),
         course: report.course_errors.iter().map(ToString::to_string).collect(),
+        warnings: warnings(report),
         tasks: report.tasks.iter().map(json_task).collect(),
         demos: report.demos.clone(),
     };

@@ -6,13 +6,18 @@ use tracks::{FileTree, PLACEHOLDER};
 
 const SOLUTION: &str = "tracks/01-mine/double/solution.py";
 
-pub fn with_finished_task(test: &str) -> UserFolder {
+/// The task has no placeholders, but `verify --bless` hasn't run.
+pub fn with_written_task(test: &str) -> UserFolder {
     let folder = UserFolder::empty(test);
     folder.expect("new 01-mine/double", 0, "netsplit verify 01-mine/double --bless");
-    folder.expect("verify", 1, PLACEHOLDER);
     for path in FileTree::Folder(folder.0.clone()).paths().unwrap() {
         folder.write(&path, folder.read(&path).replace(PLACEHOLDER, "Written"));
     }
+    folder
+}
+
+pub fn with_finished_task(test: &str) -> UserFolder {
+    let folder = with_written_task(test);
     folder.expect("verify double --bless", 0, "1 passed, 0 failed");
     folder
 }
@@ -25,6 +30,8 @@ fn a_new_course_uses_the_built_in_library_and_keeps_the_built_in_tasks_in_reach(
     folder.expect("new 01-mine/double", 2, "exists already");
     folder.expect(&format!("grade {SOLUTION} --task double"), 0, "1 of 1 hand-ins passed");
     folder.expect("init echo", 0, "01-messages/echo");
+    folder.run("new 01-mine/triple", 0);
+    folder.expect("verify triple", 1, PLACEHOLDER);
 }
 
 #[test]

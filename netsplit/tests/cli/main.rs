@@ -22,6 +22,7 @@ mod pictures;
 mod player;
 mod projects;
 mod protocol_rules;
+mod publishing;
 mod release_0_1;
 mod run;
 mod several_files;

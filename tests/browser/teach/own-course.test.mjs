@@ -51,6 +51,26 @@ test("serve shows an unfinished task beside ours, and a reload shows each change
   }
 });
 
+test("serve shows a lesson's HTML, and a broken task's error in place of its page", async ({ page, allowOrigin }) => {
+  const cwd = newCourse();
+  const [lesson, settings] = ["lesson.md", "task.toml"].map((name) => join(cwd, TASK, name));
+  const texts = ["2<sup>32</sup> keys go to <successor>.", '<div class="note">A note.</div>', "<details open><summary>Why?</summary>So.</details>"];
+  writeFileSync(lesson, ["# Title", ...texts].join("\n\n"));
+  const server = spawn(executable("NETSPLIT_BIN"), ["serve", "--port", "0", "--alone", "--from", dist], { cwd });
+  try {
+    const [url] = String(await once(server.stdout, "data")).match(/http:\S+/);
+    allowOrigin(url);
+    await page.goto(`${url}01-mine/double/`);
+    await expect(part(page, "lesson").locator(".prose > *")).toHaveText(["232 keys go to <successor>.", "A note.", "Why?So."]);
+    await expect(part(page, "lesson").locator("sup, details[open] > summary")).toHaveText(["32", "Why?"]);
+    await page.close();
+    writeFileSync(settings, "title = ");
+    expect(await (await fetch(`${url}01-mine/double/`)).text()).toContain(`${TASK}/task.toml:1: `);
+  } finally {
+    server.kill();
+  }
+});
+
 test("a course stands alone in place of an earlier site, and is graded there", async ({ page, serveSite }) => {
   const cwd = newCourse();
   const root = join(cwd, "public");

@@ -18,12 +18,15 @@ mod project_programs;
 mod starter;
 mod syllabi;
 mod task;
+mod texts;
 
 pub use bug_round::bug_round_ids;
 pub use demos::scan_demos;
 pub use file_tree::{FileTree, FolderEntry};
 pub use project::{PROJECT_FILE, SOLUTION_FOLDERS};
 pub use project_programs::apply_edits;
+pub use syllabi::has_demo;
+pub use texts::demo_text_warnings;
 
 use crate::LearningPath;
 use crate::course::{Task, Track, TrackCard};
@@ -38,14 +41,13 @@ use library::ModuleFiles;
 use std::collections::BTreeSet;
 use std::path::Path;
 
-const NON_TRACK_ENTRIES: [&str; 10] = [
+const NON_TRACK_ENTRIES: [&str; 9] = [
     glossary::GLOSSARY_FOLDER,
     path::PATH_FILE,
     path::PATHS_FOLDER,
     syllabi::LECTURES_FILE,
     syllabi::SYLLABI_FILE,
     "Cargo.toml",
-    "README.md",
     "demos",
     "lib",
     "src",
@@ -77,6 +79,18 @@ pub struct CourseSource {
 impl CourseSource {
     pub(crate) fn folder(root: &Path) -> Self {
         Self { files: FileTree::Folder(root.to_owned()), base: None }
+    }
+
+    /// Returns the name of the course's folder. Paths in errors begin with it.
+    #[must_use]
+    pub fn name(&self) -> String {
+        match &self.files {
+            FileTree::Folder(root) => {
+                let root = root.canonicalize().unwrap_or_else(|_| root.clone());
+                root.file_name().map_or_else(|| ".".to_owned(), |name| name.to_string_lossy().into_owned())
+            }
+            FileTree::Embedded(_) => "tracks".to_owned(),
+        }
     }
 
     /// Reads and lints the course.
@@ -123,7 +137,6 @@ pub fn read_track(root: &Path, slug: &str) -> Result<Track, Vec<AuthorError>> {
 
 struct CourseReader {
     source: CourseSource,
-    /// The name of the course's folder. Paths in errors begin with it.
     course_name: String,
     errors: Vec<AuthorError>,
     module_files: ModuleFiles,
@@ -133,16 +146,9 @@ struct CourseReader {
 
 impl CourseReader {
     fn new(source: &CourseSource) -> Self {
-        let course_name = match &source.files {
-            FileTree::Folder(root) => {
-                let root = root.canonicalize().unwrap_or_else(|_| root.clone());
-                root.file_name().map_or_else(|| ".".to_owned(), |name| name.to_string_lossy().into_owned())
-            }
-            FileTree::Embedded(_) => "tracks".to_owned(),
-        };
         Self {
             source: source.clone(),
-            course_name,
+            course_name: source.name(),
             errors: Vec::new(),
             module_files: ModuleFiles::new(),
             base_module_files: ModuleFiles::new(),
@@ -174,7 +180,7 @@ impl CourseReader {
             } else {
                 self.report_unexpected_file(
                     &format!("{course}/{name}"),
-                    "a course's folder may contain only tracks, demos, glossary, lib, paths, path.toml, syllabi.toml, lectures.toml and README.md",
+                    "a course's folder may contain only tracks, demos, glossary, lib, paths, path.toml, syllabi.toml, lectures.toml, a README and a LICENSE",
                 );
             }
         }
@@ -248,7 +254,7 @@ impl CourseReader {
             if !is_folder && name != "track.toml" {
                 self.report_unexpected_file(
                     &entry_path,
-                    "a track's folder may contain only track.toml, given/, lib/ and tasks",
+                    "a track's folder may contain only track.toml, given/, lib/, tasks and a README",
                 );
             } else if *is_folder
                 && name != GIVEN_FOLDER

@@ -54,22 +54,15 @@ impl CourseReader {
         }
     }
 
-    /// The tracks, projects and tasks that a project or an incident names or links to must exist.
+    /// The tracks and the project that a project or an incident names must exist.
     pub(super) fn check_references(&mut self, path: &str, task: &Task) {
-        let texts = task.stages().iter().flat_map(|stage| stage.hints.iter().chain([&stage.brief]));
-        let links = texts
-            .chain([&task.lesson])
-            .chain(task.case.iter().map(|case| &case.story))
-            .flat_map(|text| text.split("](#/").skip(1));
-        let links = links.filter_map(|rest| rest.split([')', '?']).next()).map(str::to_owned);
         let tracks = task.card.project.iter().flat_map(|card| card.tracks.clone());
         let tracks = tracks.chain(task.card.case.iter().flat_map(|card| card.tracks.clone()));
         let base = task.project.iter().filter_map(|project| project.starts_from.as_ref());
-        for target in links.chain(tracks).chain(base.map(|slug| format!("{PROJECTS}/{slug}"))) {
+        for target in tracks.chain(base.map(|slug| format!("{PROJECTS}/{slug}"))) {
             let exists = |name: &&str| self.is_file(&self.own_or_base(&format!("{target}/{name}")));
-            let is_page = target.starts_with("demo/") || target.starts_with("manual/") || target == "sandbox";
-            if !is_page && !["track.toml", "task.toml", PROJECT_FILE].iter().any(exists) {
-                let message = format!("a text refers to {target}, which is no track, task or project");
+            if !["track.toml", "task.toml", PROJECT_FILE].iter().any(exists) {
+                let message = format!("there is no track, task or project {target}");
                 self.report(AuthorError::new(LintRule::Fields, path, message, "correct the name"));
             }
         }

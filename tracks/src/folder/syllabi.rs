@@ -79,7 +79,8 @@ impl CourseReader {
     }
 }
 
-pub(super) fn has_demo(files: &FileTree, slug: &str) -> bool {
+#[must_use]
+pub fn has_demo(files: &FileTree, slug: &str) -> bool {
     let name = format!("{slug}.toml");
     let mut entries = files.list(DEMOS_FOLDER).unwrap_or_default().into_iter();
     entries.any(|entry| entry.name == name || files.is_file(&format!("{DEMOS_FOLDER}/{}/{name}", entry.name)))

@@ -94,6 +94,36 @@ fn unexpected_files_are_reported() {
 }
 
 #[test]
+fn the_files_of_editors_and_of_a_repository_are_skipped_in_every_folder() {
+    let course = TempCourse::valid("skipped");
+    let expected = course.tracks();
+    for folder in [".", "lib", "glossary", "01-messages", "01-messages/echo", "01-messages/echo/given"] {
+        for name in [
+            "#lesson.md#",
+            "lesson.md.bak",
+            "a.py.orig",
+            "~$lesson.md",
+            "README.md",
+            "LICENSE",
+            "Licence.txt",
+        ] {
+            course.write(&format!("{folder}/{name}"), "x");
+        }
+    }
+    assert_eq!(course.tracks(), expected);
+    course.write("lib/license.py", "x");
+    assert_eq!(course.errors(), single_error(LintRule::UnexpectedFile, "tracks/lib/license.py", None));
+}
+
+#[test]
+fn a_recipe_ends_after_its_own_fold_outs() {
+    let steps = "a <details>b</details> c";
+    let lesson = format!("1 <details><summary>Stuck? Show the steps</summary>{steps}</details> 2");
+    let task = Task { lesson, ..Task::default() };
+    assert_eq!((task.recipe(), task.lesson_without_recipe().as_str()), (Some(steps), "1  2"));
+}
+
+#[test]
 fn missing_and_empty_files_are_reported_together() {
     let course = TempCourse::valid("missing");
     fs::remove_file(course.0.join("01-messages/echo/lesson.md")).unwrap();

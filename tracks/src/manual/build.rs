@@ -17,8 +17,7 @@ impl Manual {
         let read = |path: &str| {
             std::fs::read_to_string(checkout.join(path)).map_err(|error| format!("{path}: {error}"))
         };
-        let mut paths = vec![CONTENTS.to_owned()];
-        paths.extend(link_targets(&read(CONTENTS)?).map(|target| resolve(CONTENTS, target)));
+        let paths = chapter_paths(&read(CONTENTS)?);
         let chapter = |path: &String| {
             let text = match LICENCES.iter().find(|(file, _)| file == path) {
                 Some((_, title)) => format!("# {title}\n```\n{}\n```", read(path)?),
@@ -28,6 +27,17 @@ impl Manual {
         };
         Ok(Self { chapters: paths.iter().map(chapter).collect::<Result<_, String>>()? })
     }
+}
+
+/// `contents` is the text of `docs/README.md`.
+#[must_use]
+pub fn chapter_slugs(contents: &str) -> Vec<String> {
+    chapter_paths(contents).iter().map(|path| slug(path)).collect()
+}
+
+fn chapter_paths(contents: &str) -> Vec<String> {
+    let linked = link_targets(contents).map(|target| resolve(CONTENTS, target));
+    std::iter::once(CONTENTS.to_owned()).chain(linked).collect()
 }
 
 fn link_targets(text: &str) -> impl Iterator<Item = &str> {

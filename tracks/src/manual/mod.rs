@@ -3,6 +3,9 @@
 #[cfg(not(target_arch = "wasm32"))]
 mod build;
 
+#[cfg(not(target_arch = "wasm32"))]
+pub use build::chapter_slugs;
+
 use crate::search::has_keywords;
 use serde::{Deserialize, Serialize};
 

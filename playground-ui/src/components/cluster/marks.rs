@@ -1,5 +1,6 @@
 //! Underlines the words of a sentence whose subjects the scene marks, in the colour of those marks.
 
+use crate::components::controls::markdown::render_caption;
 use crate::hooks::use_player;
 use crate::player::Player;
 use crate::view::{fragment, parameter};
@@ -34,17 +35,7 @@ pub fn MarkedText(MarkedTextProps { player, text, picture }: &MarkedTextProps) -
     let names = picture.clone().or(shown).map(|data| draw_picture(&data, &options).names).unwrap_or_default();
     let mut marks: Vec<Range<usize>> = names.into_iter().flat_map(|name| name.places).collect();
     marks.extend(named_servers(player, text));
-    let (mut start, mut parts) = (0, Vec::new());
-    for (index, part) in text.split("**").enumerate() {
-        let content = with_code(part, start, &marks);
-        parts.push(if index % 2 == 1 {
-            html! { <strong>{ content }</strong> }
-        } else {
-            content
-        });
-        start += part.len() + "**".len();
-    }
-    parts.into_iter().collect()
+    render_caption(text, &|range| with_marks(&text[range.clone()], range.start, &marks))
 }
 
 fn named_servers(player: &Player, text: &str) -> Vec<Range<usize>> {
@@ -63,20 +54,6 @@ fn named_servers(player: &Player, text: &str) -> Vec<Range<usize>> {
 }
 
 /// `start` is the place of this text in the whole sentence.
-fn with_code(text: &str, mut start: usize, marks: &[Range<usize>]) -> Html {
-    let mut parts = Vec::new();
-    for (index, part) in text.split('`').enumerate() {
-        let content = with_marks(part, start, marks);
-        parts.push(if index % 2 == 1 {
-            html! { <code>{ content }</code> }
-        } else {
-            content
-        });
-        start += part.len() + '`'.len_utf8();
-    }
-    parts.into_iter().collect()
-}
-
 fn with_marks(text: &str, start: usize, marks: &[Range<usize>]) -> Html {
     let is_marked = |at: usize| marks.iter().any(|mark| mark.contains(&(start + at)));
     let (mut parts, mut done) = (Vec::new(), 0);

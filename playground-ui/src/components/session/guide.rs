@@ -6,7 +6,7 @@ use crate::components::cluster::{MarkedText, latest_moment, marked_text};
 use crate::components::controls::dom::{focus, has_modifier, targets};
 use crate::components::controls::icon::{Icon, IconKind};
 use crate::components::controls::keys::shortcut;
-use crate::components::controls::markdown::render_code_spans;
+use crate::components::controls::markdown::render_caption;
 use crate::hooks::use_session;
 use crate::route::{Destination, Link, Route};
 use crate::session::{LiveSession, SessionCommand, StepCard, StepPhase};
@@ -253,13 +253,5 @@ fn paragraph(class: &'static str, text: &str) -> Html {
 
 /// Renders only bold text and code, because a placeholder can hold text from the program in a stranger's link.
 pub fn inline(text: &str) -> Html {
-    let span = |(index, part): (usize, &str)| {
-        let content = render_code_spans(part);
-        if index % 2 == 1 {
-            html! { <strong>{ content }</strong> }
-        } else {
-            content
-        }
-    };
-    text.split("**").enumerate().map(span).collect()
+    render_caption(text, &|range| Html::from(&text[range]))
 }

@@ -1,0 +1,157 @@
+//! Finds an author's Python that doesn't load: it can't be parsed, or its top level raises an exception.
+//!
+//! Architecture Invariant: `verify` rejects everything that this file reports, so no valid course is refused.
+
+use crate::judging::{self, guarded, on_judge_thread, with_progress};
+use crate::playthrough::{Playthrough, with_starter};
+use python::{LibraryNodes, NodeProgram, PictureFunction, PictureProgram, PythonScript, Scenarios};
+use std::rc::Rc;
+use trace::{Diagnostic, Origin, Severity, TracebackFrame};
+use tracks::demo::{DEMOS_FOLDER, Demo};
+use tracks::{CourseContent, CourseSource, SOLUTION_FOLDERS, Task};
+use worker_api::{FIRST_SEED, PictureSpec, SOLUTION_FILE, Submission, TaskSpec};
+
+const SCENARIOS_FILE: &str = "scenarios.py";
+
+struct LoadError {
+    /// The file or folder that was being loaded, as a path in the course.
+    path: String,
+    diagnostic: Box<Diagnostic>,
+}
+
+/// Returns the first error of each task and demo, with its file and line.
+pub fn of_course(source: &CourseSource, content: &CourseContent) -> Result<Vec<String>, String> {
+    let tasks: Vec<&Task> = crate::course::tasks(&content.scan).collect();
+    let mut errors = with_progress("tasks loaded", &tasks, |task| load_task(task).err());
+    errors.extend(judging::in_parallel(&content.demos, |demo| {
+        let path = [DEMOS_FOLDER, &demo.card.topic, &demo.card.slug].join("/").replace("//", "/") + ".toml";
+        load_demo(demo).err().map(|diagnostic| LoadError { path, diagnostic })
+    }));
+    let paths = source.files.paths()?;
+    let describe = |error: LoadError| {
+        message(&format!("{}/{}", source.name(), locate(source, &paths, &error)), &error.diagnostic)
+    };
+    let mut messages: Vec<String> = errors.into_iter().flatten().map(describe).collect();
+    // Several tasks can share a file.
+    messages.sort();
+    messages.dedup();
+    Ok(messages)
+}
+
+/// Fails if the program of a demo that stands alone doesn't load. `name` is its file.
+pub fn check_demo(name: &str, demo: &Demo) -> Result<(), String> {
+    on_judge_thread(|| load_demo(demo)).map_err(|diagnostic| {
+        let line = diagnostic.line().map(|line| format!(":{}", line + demo.starter_offset));
+        message(&format!("{name}{}", line.unwrap_or_default()), &diagnostic)
+    })
+}
+
+fn message(location: &str, diagnostic: &Diagnostic) -> String {
+    format!("{location}: this Python doesn't load: {}", diagnostic.message)
+}
+
+fn load_task(task: &Task) -> Result<(), LoadError> {
+    let in_file = |name: &str| {
+        let path = format!("{}/{name}", task.id);
+        move |mut errors: Vec<Diagnostic>| LoadError { path, diagnostic: Box::new(errors.remove(0)) }
+    };
+    let (spec, mistake_spec) = (task.spec(), task.spec_for_mistakes());
+    let scenarios = judging::list(&spec).map_err(in_file(SCENARIOS_FILE))?;
+    guarded(|| parse_library_programs(task)).map_err(in_file(SCENARIOS_FILE))?;
+    let solution_file = if task.project.is_some() { SOLUTION_FOLDERS[0] } else { SOLUTION_FILE };
+    parse(&spec, &task.starter).map_err(in_file("starter.py"))?;
+    parse(&spec, &task.solution).map_err(in_file(solution_file))?;
+    for mistake in &task.mistakes {
+        parse(&mistake_spec, &mistake.program).map_err(in_file(&mistake.file()))?;
+    }
+    let figures = task.figures.iter().map(|figure| &figure.picture);
+    for picture in task.picture.iter().chain(figures).filter_map(|name| task.picture_spec(Some(name))) {
+        guarded(|| load_picture(&picture)).map_err(in_file("task.toml"))?;
+    }
+    // The top level of a program runs only when a node starts.
+    let Some(first) = scenarios.first() else { return Ok(()) };
+    let report =
+        judging::run(&spec, &task.solution, &first.name, FIRST_SEED).map_err(in_file(solution_file))?;
+    check_top_level(&report.diagnostics).map_err(|error| in_file(solution_file)(vec![*error]))
+}
+
+fn parse(spec: &TaskSpec, program: &str) -> Result<(), Vec<Diagnostic>> {
+    guarded(|| {
+        let parsed = match spec.submission {
+            Submission::Node => NodeProgram::new(&spec.given, &[], program).map(drop),
+            Submission::FaultSchedule => PythonScript::fault_schedule(program).map(drop),
+        };
+        parsed.map_err(|error| vec![error])
+    })
+}
+
+/// A module that no file imports is a program for nodes, which a scenario parses only when it runs.
+fn parse_library_programs(task: &Task) -> Result<(), Vec<Diagnostic>> {
+    let sources = || task.library.iter().map(|(_, text)| text).chain([&task.scenarios]);
+    for (name, text) in &task.library {
+        if !sources().any(|source| source.contains(&format!("lib.{name} "))) {
+            LibraryNodes::new(name, text).map_err(|error| vec![error])?;
+        }
+    }
+    Ok(())
+}
+
+fn load_picture(picture: &PictureSpec) -> Result<(), Vec<Diagnostic>> {
+    let Some((module, function)) = picture.name.split_once('.') else { return Ok(()) };
+    // Only this parse names the line of an error.
+    let import = format!("from lib.{module} import {function}\n");
+    Scenarios::parse(&import, &picture.library)
+        .map_err(|error| vec![Diagnostic { frames: Vec::new(), ..error }])?;
+    PictureProgram::parse(picture).and_then(PictureFunction::start).map(drop).map_err(|message| {
+        vec![Diagnostic::new(
+            Severity::Error,
+            Origin::Scenario,
+            format!("{message}, in lib/{module}.py"),
+            None,
+        )]
+    })
+}
+
+fn load_demo(demo: &Demo) -> Result<(), Box<Diagnostic>> {
+    let Some(setup) = demo.cluster().filter(|_| !demo.editable.is_empty()) else { return Ok(()) };
+    NodeProgram::single(&demo.starter).map_err(Box::new)?;
+    let setup = with_starter(demo, setup, usize::MAX);
+    check_top_level(&Playthrough::start_diagnostics(&Rc::new(demo.clone()), setup))
+}
+
+fn check_top_level(diagnostics: &[Diagnostic]) -> Result<(), Box<Diagnostic>> {
+    let is_at_top_level = |error: &&Diagnostic| {
+        let is_program_error = error.severity != Severity::Note && error.origin == Origin::Program;
+        is_program_error && error.frames.first().is_some_and(|frame| frame.function.is_none())
+    };
+    diagnostics.iter().find(is_at_top_level).map_or(Ok(()), |error| Err(Box::new(error.clone())))
+}
+
+/// A program is joined from several files, and functions are cut out of them. So this looks for the faulty line's text in the
+/// files, beginning with the nearest ones.
+fn locate(source: &CourseSource, paths: &[String], error: &LoadError) -> String {
+    let Some(TracebackFrame { file, line, code, .. }) = error.diagnostic.frames.last() else {
+        return error.path.clone();
+    };
+    let mut places = Vec::new();
+    for path in paths.iter().filter(|path| path.ends_with(".py") || **path == error.path) {
+        let is_named =
+            file.as_ref().map_or(path.starts_with(&error.path), |name| path.ends_with(&format!("/{name}")));
+        let shared_parts = path.split('/').zip(error.path.split('/')).take_while(|(a, b)| a == b).count();
+        let text = source.files.read(path).ok().and_then(|bytes| tracks::read_text_file(&bytes).ok());
+        for (number, text) in (1..).zip(text.iter().flat_map(|text| text.lines())) {
+            if text.trim() == code && (is_named || !code.is_empty()) {
+                places.push((
+                    (!is_named, std::cmp::Reverse(shared_parts), line.abs_diff(number)),
+                    path,
+                    number,
+                ));
+            }
+        }
+    }
+    match (places.into_iter().min(), file) {
+        (Some((_, path, number)), _) => format!("{path}:{number}"),
+        (None, Some(name)) => format!("{}, given file {name}", error.path),
+        (None, None) => format!("{}:{line}", error.path),
+    }
+}

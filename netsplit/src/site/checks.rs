@@ -1,0 +1,45 @@
+//! Checks an author's files before they are published. It takes only seconds, so it leaves the rest to `verify`.
+
+use super::SiteOption;
+use crate::{course, load_errors, terminal, text_warnings};
+use std::path::Path;
+use tracks::CourseContent;
+use tracks::demo::Demo;
+
+impl SiteOption {
+    /// Prints the warnings about the texts of the author's course.
+    pub(super) fn warn_of_texts(&self) -> Result<(), String> {
+        text_warnings::note(&text_warnings::of_course(&self.course.open()?, self.alone, |_| true)?);
+        Ok(())
+    }
+
+    /// Fails if the author's course has errors in its files, or Python that doesn't load.
+    pub(super) fn check_course(&self) -> Result<(), String> {
+        let source = self.course.open()?;
+        let content = CourseContent::read(&source);
+        self.warn_of_texts()?;
+        let mut errors: Vec<String> = content.scan.errors.iter().map(ToString::to_string).collect();
+        // A missing file would also make its program fail.
+        if errors.is_empty() {
+            errors = load_errors::of_course(&source, &content)?;
+        }
+        if !errors.is_empty() {
+            return Err(format!("Your course has errors, so nothing was written:\n{}", errors.join("\n")));
+        }
+        let root = self.course.root.as_ref().map(|root| format!(" --root {}", root.display()));
+        terminal::note(&format!(
+            "Your Python loads. Run `netsplit verify{}` to test that your tasks and demos also work.",
+            root.unwrap_or_default()
+        ));
+        Ok(())
+    }
+}
+
+/// Returns a demo that stands alone, and its text. Fails if its program doesn't load.
+pub fn read_demo_file(path: &Path) -> Result<(Demo, String), String> {
+    let (demo, text) = course::read_demo_file(path)?;
+    text_warnings::note(&text_warnings::of_demo_file(path, &text));
+    load_errors::check_demo(&path.display().to_string(), &demo)?;
+    terminal::print(&format!("To test the demo's steps, run `netsplit verify {}`.", path.display()));
+    Ok((demo, text))
+}
