@@ -17,7 +17,7 @@ pub fn of_course(
     source: &CourseSource,
     is_alone: bool,
     is_selected: impl Fn(&str) -> bool,
-) -> Result<Vec<AuthorError>, String> {
+) -> Vec<AuthorError> {
     let site = LinkTargets { source, is_alone, ids: OnceCell::new() };
     source.text_warnings(is_selected, &|address| site.check(address))
 }

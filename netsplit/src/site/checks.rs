@@ -9,7 +9,7 @@ use tracks::demo::Demo;
 impl SiteOption {
     /// Prints the warnings about the texts of the author's course.
     pub(super) fn warn_of_texts(&self) -> Result<(), String> {
-        text_warnings::note(&text_warnings::of_course(&self.course.open()?, self.alone, |_| true)?);
+        text_warnings::note(&text_warnings::of_course(&self.course.open()?, self.alone, |_| true));
         Ok(())
     }
 

@@ -70,7 +70,7 @@ impl ServedSite {
         let course_hash = course_hash(&option)?;
         let (files, errors) = option.preview()?;
         if let Some(folder) = option.own_folder()? {
-            option.warn_of_texts().unwrap_or_else(|error| terminal::print_error(&error));
+            option.warn_of_texts()?;
             errors.iter().for_each(|error| terminal::print_error(error));
             terminal::note(&format!(
                 "Read your course from {}. Reload the page after each change.",

@@ -99,7 +99,7 @@ pub fn verify(options: &VerifyOptions) -> Result<CourseReport, String> {
         let mut valid = tasks.iter().zip(&reports).filter(|(_, report)| report.problems.is_empty());
         valid.try_for_each(|(task, _)| cache.add(task))?;
     }
-    let warnings = text_warnings::of_course(&source, false, |path| selection::includes_file(options, path))?;
+    let warnings = text_warnings::of_course(&source, false, |path| selection::includes_file(options, path));
     Ok(CourseReport {
         course_errors,
         warnings,

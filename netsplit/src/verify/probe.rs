@@ -14,7 +14,7 @@ use crate::{judging, report};
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
-use trace::{Diagnostic, Origin, ScenarioReport, Severity};
+use trace::{Diagnostic, Origin, ScenarioReport, Severity, TracebackFrame};
 use tracks::prose::Advice;
 use tracks::{FailureSignature, Mistake, SOLUTION_FOLDERS, Task};
 use worker_api::{NodePrograms, SOLUTION_FILE, ScenarioInfo, Submission, TaskSpec};
@@ -371,6 +371,10 @@ pub fn load_failure(task: &Task, file: &str, errors: &[Diagnostic]) -> Problem {
         return Problem::LoadFailure { location: task.id.clone(), message: "No reason is known.".to_owned() };
     };
     let location = match first.origin {
+        // Functions are cut out of given code, so its lines have other numbers than in its file.
+        Origin::Program if let [TracebackFrame { file: Some(given), code, .. }] = &first.frames[..] => {
+            format!("In {}, the line `{code}` of {given}", task.id)
+        }
         Origin::Program => format!("{}/{file}", task.id),
         Origin::Scenario => format!("{}/scenarios.py", task.id),
         Origin::Playground => task.id.clone(),

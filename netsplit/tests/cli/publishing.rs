@@ -46,6 +46,8 @@ fn verify_and_site_name_the_lines_of_a_lesson_and_the_task_stays_valid() {
     let listed = report["warnings"].as_array().unwrap().iter().map(|warning| warning.as_str().unwrap());
     assert_starts(&Vec::from_iter(listed), &expected);
     assert_starts(&warnings(&folder.run(SITE, 2)), &expected);
+    folder.write(&format!("{TASK}/ring.png"), "x");
+    folder.expect(SITE, 2, "ring.png: the page can't show a picture from a file");
 }
 
 #[test]
@@ -81,7 +83,7 @@ fn every_kind_of_text_is_checked() {
 
 #[test]
 fn our_own_course_has_no_warnings() {
-    assert_eq!(text_warnings::of_course(&course::built_in_course(), false, |_| true), Ok(Vec::new()));
+    assert_eq!(text_warnings::of_course(&course::built_in_course(), false, |_| true), []);
 }
 
 #[test]
@@ -104,6 +106,8 @@ fn python_that_does_not_load_is_refused_with_its_file_and_line() {
         folder.write(&path, intact);
     }
     folder.expect(SITE, 2, "Your Python loads. Run `netsplit verify`");
+    append(&folder, &format!("{TASK}/given/double.py"), "x = = 1\n");
+    folder.expect("verify double", 1, "the line `x = = 1` of double.py can't be loaded");
 }
 
 #[test]

@@ -83,7 +83,17 @@ impl CourseReader {
                     .chain(&[MUTANTS_FILE, FIGURES_FILE, POSTER_FILE])
                     .any(|file| *file == name)
             };
-            if !is_expected {
+            if is_picture(&name) {
+                let message = "the page can't show a picture from a file";
+                let fix =
+                    "move it out of the course, and link to it on the web or draw a figure (docs/drawing.md)";
+                self.report(AuthorError::new(
+                    LintRule::UnexpectedFile,
+                    format!("{path}/{name}"),
+                    message,
+                    fix,
+                ));
+            } else if !is_expected {
                 let message = format!(
                     "a task's folder may contain only {}, {GIVEN_FOLDER}/ and mistakes/",
                     [&TASK_FILES, other_files].concat().join(", ")
@@ -213,4 +223,9 @@ impl CourseReader {
             find: None,
         })
     }
+}
+
+fn is_picture(name: &str) -> bool {
+    let name = name.to_ascii_lowercase();
+    [".gif", ".jpeg", ".jpg", ".png", ".svg", ".webp"].iter().any(|extension| name.ends_with(extension))
 }

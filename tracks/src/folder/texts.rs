@@ -4,7 +4,7 @@
 //! has none, because a scan of the course reports it.
 
 use super::project::{PROJECT_FILE, stage_bounds};
-use super::{CourseReader, CourseSource, path};
+use super::{CourseReader, CourseSource, FolderEntry, path};
 use crate::demo::DEMOS_FOLDER;
 use crate::markdown::{Markdown, Placed, pitfalls};
 use crate::source::line_of;
@@ -20,6 +20,8 @@ pub type LinkCheck<'a> = &'a dyn Fn(&str) -> Result<(), String>;
 const TASK_FIELDS: &[&str] = &["hints", "incident.hints", "stages.hints"];
 const PATH_FIELDS: &[&str] = &["notes.*.before", "notes.*.after"];
 const DEMO_FIELDS: &[&str] = &["text"];
+/// The deepest text is `TRACK/TASK/mistakes/NAME.py`.
+const DEPTH_MAX: usize = 4;
 
 impl CourseSource {
     /// Returns the warnings for the files whose path in the course `is_selected` accepts, sorted by location.
@@ -27,15 +29,15 @@ impl CourseSource {
         &self,
         is_selected: impl Fn(&str) -> bool,
         check_link: LinkCheck<'_>,
-    ) -> Result<Vec<AuthorError>, String> {
+    ) -> Vec<AuthorError> {
         let mut reader = CourseReader::new(self);
         let mut warnings = Vec::new();
-        for path in self.files.paths()?.iter().filter(|path| is_selected(path)) {
+        for path in reader.files_below("", DEPTH_MAX).iter().filter(|path| is_selected(path)) {
             warnings.extend(reader.warnings_of(path, check_link));
         }
         warnings.sort();
         warnings.dedup();
-        Ok(warnings)
+        warnings
     }
 }
 
@@ -72,6 +74,19 @@ fn kind_of(path: &str) -> Option<TextKind> {
 }
 
 impl CourseReader {
+    /// `folder` and the results are paths in the course. That of a folder is empty, or ends in a slash.
+    fn files_below(&mut self, folder: &str, depth: usize) -> Vec<String> {
+        let (path, mut paths) = (format!("{}/{folder}", self.course_name), Vec::new());
+        for FolderEntry { name, is_folder } in self.read_folder(path.trim_end_matches('/')) {
+            if !is_folder {
+                paths.push(format!("{folder}{name}"));
+            } else if depth > 1 {
+                paths.extend(self.files_below(&format!("{folder}{name}/"), depth - 1));
+            }
+        }
+        paths
+    }
+
     fn warnings_of(&mut self, inside: &str, check_link: LinkCheck<'_>) -> Vec<AuthorError> {
         let path = &format!("{}/{inside}", self.course_name);
         let Some(kind) = kind_of(inside) else { return Vec::new() };
@@ -85,7 +100,7 @@ impl CourseReader {
             TextKind::Lesson { settings } => {
                 let fields: Option<toml::Table> = self.read_toml(&format!("{folder}/{settings}"));
                 file.check_title(fields.as_ref().and_then(|fields| fields.get("title")?.as_str()), settings);
-                file.check_lesson();
+                file.check_lesson(settings == PROJECT_FILE);
             }
             TextKind::Story => file.check_markdown(text, |offset| offset),
             TextKind::Fields(fields) => file.check_fields(fields),
@@ -148,10 +163,11 @@ impl CheckedText<'_> {
     }
 
     /// The page renders each stage and the recipe on its own, so a tag or a link's label works only within its part.
-    fn check_lesson(&mut self) {
+    fn check_lesson(&mut self, has_stages: bool) {
         let text = self.text;
         let mut start = 0;
-        for end in stage_bounds(text, "## Stage ").unwrap_or_else(|| vec![text.len()]) {
+        for end in stage_bounds(text, "## Stage ").filter(|_| has_stages).unwrap_or_else(|| vec![text.len()])
+        {
             let mut part = text[start..end].to_owned();
             if let Some(recipe) = Task::find_recipe(&part) {
                 self.check_markdown(&part[recipe.steps.clone()], |offset| {
