@@ -3,23 +3,76 @@
 // This script is the same for all builds. The start page comes from the network whenever possible, and names its build
 // in the URLs of its files. So a reload starts a new release, and an open tab keeps getting the files of its own.
 // Responses are passed on unchanged, which streaming compilation and the browser's cache of compiled code need.
+//
+// Another project can take the site's address, above all on a local port. The worker then deletes the copy, and leaves.
 
 // A connection that takes longer than this to respond counts as lost.
 const NETWORK_MS_MAX = 3_000;
+const PROBE_MS_MAX = 1_000;
+const LOCAL_HOST = /^(localhost|127\.0\.0\.1|\[::1\])$/;
 const PAGE_END = /\/(index\.html)?$/;
 
 const root = self.registration.scope;
 
 const savedCopy = (url, cacheName) => caches.match(url, { cacheName, ignoreVary: true }).catch(() => undefined);
 
-async function networkFirst(request, fallback) {
-  const network = fetch(request);
+// Returns no response if the network fails or is too slow.
+function inTime(network) {
   const timeout = new Promise((resolve) => setTimeout(resolve, NETWORK_MS_MAX));
-  const response = await Promise.race([network, timeout]).catch(() => undefined);
-  // Visitors must see that a site is gone or needs a login. A missing file was only removed by a later release.
-  const errorStatusMin = request.mode === "navigate" ? 500 : 400;
-  if (response && response.status < errorStatusMin) return response;
-  return (await fallback()) ?? network;
+  return Promise.race([network, timeout]).catch(() => undefined);
+}
+
+// A missing file was only removed by a later release.
+async function networkFirst(request, url) {
+  const network = fetch(request);
+  const response = await inTime(network);
+  if (response && response.status < 400) return response;
+  return (await newestCopy(url)) ?? network;
+}
+
+// A host that is down or unreachable doesn't say that files.json is missing, and doesn't send another file in its place.
+async function isSiteGone() {
+  try {
+    const response = await fetch(`${root}files.json`, { cache: "no-store", signal: AbortSignal.timeout(PROBE_MS_MAX) });
+    return response.ok ? !(await response.text()).includes("netsplit-worker") : [404, 410].includes(response.status);
+  } catch {
+    return false;
+  }
+}
+
+// Other pages than the start page can belong to anything else on the host.
+async function isFromOtherProject(response, isStartPage) {
+  if (!response.ok) return isSiteGone();
+  return isStartPage && !(await response.clone().text()).includes("netsplit-build");
+}
+
+async function leave() {
+  await self.registration.unregister();
+  const names = (await caches.keys()).filter((name) => name.startsWith(`netsplit ${root} `));
+  await Promise.all(names.map((name) => caches.delete(name)));
+}
+
+// Visitors must see that a site is gone or needs a login. On their own computer, status 500 is from a program that they write.
+const isOutage = ({ status }) => status > 500 || (status === 500 && !LOCAL_HOST.test(location.hostname));
+
+async function openPage(event, route) {
+  const network = fetch(event.request);
+  const isReplaced = network.then((response) => isFromOtherProject(response, route === "")).catch(() => false);
+  const hasLeft = isReplaced.then((isTrue) => isTrue && leave().then(() => true));
+  event.waitUntil(hasLeft);
+  const response = await inTime(network);
+  if (response && !isOutage(response)) return response;
+  if (await (response ? isReplaced : isSiteGone())) return network;
+  const copy = await (route === "" ? savedCopy(root) : atStartPage(event.request, route));
+  // A server that handles one request at a time, or stands at a breakpoint, can show only later whose it is.
+  if (copy) event.waitUntil(hasLeft.then((isTrue) => isTrue && reopen(event)));
+  return copy ?? network;
+}
+
+// With a fragment, the browser would keep the page that it has.
+async function reopen({ resultingClientId, request }) {
+  const client = await self.clients.get(resultingClientId);
+  await client?.navigate(request.url.split("#")[0]);
 }
 
 // Chromium attaches the code that it compiled during the first visit to the response in its HTTP cache.
@@ -56,10 +109,11 @@ self.addEventListener("fetch", (event) => {
   const { request } = event;
   const { origin, pathname, searchParams } = new URL(request.url);
   const [url, build] = [origin + pathname, searchParams.get("v")];
-  if (request.method !== "GET" || !url.startsWith(root)) return;
-  if (request.mode !== "navigate") event.respondWith(build ? savedFirst(request, url, build) : networkFirst(request, () => newestCopy(url)));
-  else if (url === root || url === `${root}index.html`) event.respondWith(networkFirst(request, () => savedCopy(root)));
-  else if (PAGE_END.test(url)) event.respondWith(networkFirst(request, () => atStartPage(request, url.slice(root.length).replace(PAGE_END, ""))));
+  // The page asks for files.json in this way to learn whether the site has been updated, which no copy can tell.
+  const needsNetwork = request.cache === "no-store" && url === `${root}files.json`;
+  if (request.method !== "GET" || !url.startsWith(root) || needsNetwork) return;
+  if (request.mode !== "navigate") event.respondWith(build ? savedFirst(request, url, build) : networkFirst(request, url));
+  else if (PAGE_END.test(url)) event.respondWith(openPage(event, url.replace(PAGE_END, "").slice(root.length)));
 });
 
 self.addEventListener("install", () => self.skipWaiting());

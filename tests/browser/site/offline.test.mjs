@@ -128,3 +128,59 @@ test("a page that a release has added opens without a network", async ({ page, s
     await expect(page.locator("[data-settled=true]")).toBeVisible();
   }
 }, WITH_COPY);
+
+const OWN_PAGE = '<!doctype html><link rel="icon" href="data:,"><title>Mine</title>';
+const pageWith = (status) => ({ status, type: "text/html", body: OWN_PAGE });
+const onlyAtRoot = (respond) => (path) => (path === "/" ? respond() : pageWith(404));
+
+// Saves the copy. The result lets something else respond in the site's place.
+async function replaceableSite(page, serveSite) {
+  const site = { respond: undefined };
+  site.url = (await serveSite({ change: (content, path) => site.respond?.(path) ?? content })).url;
+  await page.goto(site.url);
+  await waitUntilSaved(page);
+  await page.goto("about:blank");
+  return site;
+}
+
+const remains = (page) => page.evaluate(async () => [...(await navigator.serviceWorker.getRegistrations()), ...(await caches.keys())].length);
+
+const OTHER_PROJECTS = {
+  "has a page at every address": () => pageWith(200),
+  "has an error page": onlyAtRoot(() => pageWith(500)),
+  "is behind a proxy that fails": onlyAtRoot(() => pageWith(502)),
+};
+
+for (const [what, respond] of Object.entries(OTHER_PROJECTS)) {
+  test(`the copy leaves the port to another project that ${what}`, async ({ page, serveSite, allowProblem }) => {
+    allowProblem(/Failed to load resource/);
+    const site = await replaceableSite(page, serveSite);
+    site.respond = respond;
+    await page.goto(site.url);
+    assert.equal(await page.title(), "Mine");
+    await expect.poll(() => remains(page)).toBe(0);
+  }, WITH_COPY);
+}
+
+test("the copy gives way to another project that responds late", async ({ page, serveSite, allowProblem }) => {
+  allowProblem(/Failed to load resource/);
+  const site = await replaceableSite(page, serveSite);
+  let resume;
+  const response = new Promise((resolve) => (resume = () => resolve(pageWith(200))));
+  site.respond = () => response;
+  await page.goto(site.url, { waitUntil: "commit" });
+  await page.locator(".chapter").first().waitFor();
+  resume();
+  await expect(page).toHaveTitle("Mine");
+}, WITH_COPY);
+
+test("the copy stands in for a host that is down, but not for a local program's error", async ({ page, serveSite, allowProblem }) => {
+  allowProblem(/Failed to load resource/);
+  const site = await replaceableSite(page, serveSite);
+  site.respond = () => pageWith(500);
+  await page.goto(site.url);
+  assert.equal(await page.title(), "Mine");
+  site.respond = () => pageWith(503);
+  await page.reload();
+  await page.locator(".chapter").first().waitFor();
+}, WITH_COPY);

@@ -58,7 +58,7 @@ function respond(request, response, { status, type, body, etag, encoding, moreHe
 
 // Serves `root` under `base` ("/" or "/some/sub/path/"). `pages` maps further paths to HTML. `errorPage` names the
 // file to send with a 404. With `compresses`, the server sends the compressed copies. `change` gets each response
-// and its path, and returns the one to send. With the `host` "localhost", browsers take the server for another site.
+// and its path, and returns the one to send, or a promise of it. With the `host` "localhost", browsers take the server for another site.
 export async function serve(root, { base = "/", pages = new Map(), errorPage, compresses, change = (content) => content, host = "127.0.0.1" } = {}) {
   const site = { root: normalize(root).replace(/[/\\]$/, ""), base, pages, errorPage, compresses };
   const requests = [];
@@ -67,7 +67,7 @@ export async function serve(root, { base = "/", pages = new Map(), errorPage, co
     requests.push(path);
     responseFor(site, path)
       .catch((error) => ({ status: 400, type: MIME[".txt"], body: `${error.message}\n` }))
-      .then((content) => respond(request, response, change(content, path)));
+      .then(async (content) => respond(request, response, await change(content, path)));
   });
   await new Promise((resolve) => server.listen(0, "127.0.0.1", resolve));
   const origin = `http://${host}:${server.address().port}`;
