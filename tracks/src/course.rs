@@ -24,6 +24,17 @@ pub struct Course {
     pub demos: Vec<DemoCard>,
 }
 
+impl Course {
+    #[must_use]
+    pub fn task_ids(&self) -> Vec<String> {
+        let mut ids = Vec::new();
+        for track in &self.tracks {
+            ids.extend(track.tasks.iter().map(|task| format!("{}/{}", track.slug, task.slug)));
+        }
+        ids
+    }
+}
+
 /// A track without its tasks' texts.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TrackCard {
@@ -56,6 +67,8 @@ pub struct TaskCard {
     pub is_elective: bool,
     /// The task is from an author's own course, and not from Netsplit's.
     pub is_third_party: bool,
+    /// The version of each stage. A task is one stage. Packing fills them in.
+    pub versions: Vec<crate::TaskVersion>,
 }
 
 /// The categories of the curriculum.

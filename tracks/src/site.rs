@@ -66,7 +66,8 @@ impl CourseContent {
     /// Returns the file name and the content of each pack.
     #[must_use]
     pub fn into_packs(self) -> Vec<(String, Vec<u8>)> {
-        let Self { scan, mut demos } = self;
+        let Self { mut scan, mut demos } = self;
+        scan.tracks.iter_mut().for_each(Track::note_versions);
         let list = encode(&demos.iter().map(|demo| &demo.card).collect::<Vec<_>>());
         demos.iter_mut().for_each(|demo| demo.card.thumbnail = None);
         let course = Course {
