@@ -58,7 +58,9 @@ async function writeManifest(build) {
 }
 
 const id = buildId();
-rewrite("index.html", (html) => html.replaceAll("{build}", id));
+// A pass holds for one simulator. Unlike the build ID, this hash stays the same when an author publishes a course again.
+const simulator = createHash("sha256").update(readFileSync(join(staging, "netsplit-worker_bg.wasm"))).digest("hex").slice(0, 12);
+rewrite("index.html", (html) => html.replaceAll("{build}", id).replace("{simulator}", simulator));
 for (const name of ["netsplit-worker.js", "netsplit-live-worker.js", "netsplit-home-worker.js"]) {
   rewrite(name, (glue) => `self.netsplitBuild = "${id}";\n${glue}`);
 }

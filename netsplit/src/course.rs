@@ -53,15 +53,21 @@ impl CourseOption {
         Ok(is_course(Path::new(DEFAULT_ROOT))?.then(|| DEFAULT_ROOT.into()))
     }
 
+    /// Returns the IDs of the author's tasks and of the built-in ones.
+    pub fn task_ids(&self) -> Result<Vec<String>, String> {
+        let mut ids = [task_ids(&self.open()?.files), task_ids(&built_in::course())].concat();
+        ids.sort();
+        ids.dedup();
+        Ok(ids)
+    }
+
     /// Finds a task in the author's course or else in the built-in one. The track can be left out of a unique
     /// name. The error lists the problems of the task's files, or similar names.
     pub fn find_task(&self, name: &str) -> Result<Task, String> {
         let name = normalize(name);
         let sources = [self.open()?, built_in_course()];
         check_bug_rounds(&sources[0], &name)?;
-        let mut ids: Vec<String> = sources.iter().flat_map(|source| task_ids(&source.files)).collect();
-        ids.sort();
-        ids.dedup();
+        let ids = self.task_ids()?;
         let id = resolve("task", &name, &ids)?;
         let is_in = |source: &&CourseSource| task_ids(&source.files).iter().any(|other| other == id);
         let source = sources.iter().find(is_in).expect("each ID comes from one of the sources");

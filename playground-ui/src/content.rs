@@ -5,7 +5,8 @@
 //! page, and holds shared code once (`tracks::TrackPack`). The search index arrives when the learner types. It has
 //! the string literals of the scenarios, and the digests of the failure messages that known mistakes get.
 
-use crate::fetch;
+use crate::fetch::{self, Freshness};
+use crate::store;
 use serde::de::DeserializeOwned;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -48,6 +49,7 @@ impl CourseLoader {
             return Ok(course);
         }
         let course: Rc<Course> = Rc::new(fetch_pack(tracks::INDEX_NAME).await?);
+        store::moves::follow_course(&course);
         self.cache.borrow_mut().course = Some(Rc::clone(&course));
         Ok(course)
     }
@@ -73,7 +75,11 @@ impl CourseLoader {
         if !is_listed && !crate::view::is_player() {
             return Err(ContentError::NotFound);
         }
-        let pack: TrackPack = fetch_pack(&tracks::pack_name(slug)).await?;
+        let pack: TrackPack = match fetch_pack(&tracks::pack_name(slug)).await {
+            // A later build can lack the track. The page for unknown addresses then asks for a reload.
+            Err(_) if fetch::freshness().await == Freshness::Outdated => return Err(ContentError::NotFound),
+            result => result?,
+        };
         let track = Rc::new(pack.into_track().map_err(|error| ContentError::FetchFailed(error.to_string()))?);
         self.cache.borrow_mut().tracks.insert(slug.to_owned(), Rc::clone(&track));
         Ok(track)

@@ -10,7 +10,16 @@ use web_sys::{RequestCache, RequestInit, Response};
 
 /// Returns the build ID from index.html, or an empty string if the build didn't insert one.
 pub fn build_id() -> String {
-    let meta = || crate::view::document()?.query_selector("meta[name=netsplit-build]").ok().flatten();
+    stamped("meta[name=netsplit-build]")
+}
+
+/// Returns a hash of the simulator, which contains the interpreter and the checks.
+pub fn simulator_id() -> String {
+    stamped("meta[name=netsplit-simulator]")
+}
+
+fn stamped(selector: &str) -> String {
+    let meta = || crate::view::document()?.query_selector(selector).ok().flatten();
     let id = meta().and_then(|meta| meta.get_attribute("content")).unwrap_or_default();
     if id.starts_with('{') { String::new() } else { id }
 }
@@ -24,6 +33,30 @@ extern "C" {
     /// or a worker.
     #[wasm_bindgen(js_name = netsplitTakePreloaded, catch)]
     fn take_preloaded(name: &str) -> Result<JsValue, JsValue>;
+
+    /// `www/browser/freshness.js` has this function.
+    #[wasm_bindgen(js_name = netsplitIsOutdated, catch)]
+    async fn is_outdated() -> Result<JsValue, JsValue>;
+}
+
+/// Says whether the site still has the build of this page.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Freshness {
+    Current,
+    Outdated,
+    /// The site can't be reached.
+    Unknown,
+}
+
+pub async fn freshness() -> Freshness {
+    if prerender::IS_ACTIVE {
+        return Freshness::Current;
+    }
+    match is_outdated().await {
+        Ok(answer) if answer.is_truthy() => Freshness::Outdated,
+        Ok(_) => Freshness::Current,
+        Err(_) => Freshness::Unknown,
+    }
 }
 
 /// After a failure, the caller loads the file itself, and can then report the reason.

@@ -76,6 +76,18 @@ pub fn reload() {
     _ = window().map(|window| window.location().reload());
 }
 
+/// Opens another route with the same parameters. Back then skips the current address.
+pub fn redirect(route: &str) {
+    let fragment = fragment();
+    let query = fragment.find('?').map_or("", |start| &fragment[start..]);
+    if let Some(window) = window() {
+        window
+            .location()
+            .replace(&address_of(&format!("#/{route}{query}")))
+            .expect("the address is on this site");
+    }
+}
+
 /// Loads the site again at its home page, because an address can hold a program. An embed keeps its address.
 pub fn restart() {
     if !PageView::current().is_embed() {

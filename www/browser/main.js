@@ -4,6 +4,7 @@
 import "./embedded.js";
 import "./focus.js";
 import "./forms.js";
+import "./freshness.js";
 import "./guest.js";
 import "./handover.js";
 import "./links.js";

@@ -123,10 +123,11 @@ function scheduleSave() {
   }, QUIET_MS);
 }
 
+// A single file has no other files, and the player beside a blog has no course.
+export const isWholeSite = () => Boolean(document.getElementById("boot").src) && !("player" in document.documentElement.dataset);
+
 // Both APIs are missing on plain HTTP. In a sandboxed frame, reading them throws.
 function isSupported() {
-  // A single file has no other files to save, and the player beside a blog has no course.
-  if (!document.getElementById("boot").src || "player" in document.documentElement.dataset) return false;
   try {
     return Boolean(navigator.serviceWorker && globalThis.caches);
   } catch {
@@ -135,7 +136,7 @@ function isSupported() {
 }
 
 // The reader of an article hasn't asked for the whole course.
-if (isSupported() && !isEmbed()) {
+if (isWholeSite() && isSupported() && !isEmbed()) {
   globalThis.fetch = fetchAndRemember;
   globalThis.netsplitOffline = { lacks, remember };
   addEventListener("netsplit-started", scheduleSave);

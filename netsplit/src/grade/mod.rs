@@ -98,12 +98,13 @@ fn grade_class(
     roster: Option<&Roster>,
     outputs: &[GradeOutput<'_>],
 ) -> Result<Gradebook, String> {
-    let tasks: Vec<_> =
-        assignment.tasks.iter().map(|name| find_task(name, options)).collect::<Result<_, _>>()?;
+    let course = options.course.task_ids()?;
+    let names = present_names(assignment, &course);
+    let tasks: Vec<_> = names.iter().map(|name| find_task(name, options)).collect::<Result<_, _>>()?;
     let scenarios: Vec<_> =
         judging::in_parallel(&tasks, scenario_names).into_iter().collect::<Result<_, _>>()?;
     let upload = Upload { is_one_student: options.gradescope.is_some(), ..list_upload(&options.files)? };
-    let mut book = Gradebook::new(tasks, &upload, roster)?;
+    let mut book = Gradebook::new(tasks, &course, &upload, roster)?;
     if book.rows.is_empty() && options.gradescope.is_none() {
         return Err("There are no hand-ins in these files.".to_owned());
     }
@@ -122,6 +123,15 @@ fn read_assignment(options: &GradeOptions) -> Result<Assignment, String> {
     };
     let link = if text.contains('#') { text.clone() } else { files::read(Path::new(text))? };
     Assignment::decode(&link).map_err(|error| format!("--assignment: {error}"))
+}
+
+/// Returns the assignment's tasks, and tells the teacher about those whose track was renumbered.
+fn present_names(assignment: &Assignment, course: &[String]) -> Vec<String> {
+    let names = tracks::follow_renumbering(&assignment.tasks, course);
+    for (old, new) in assignment.tasks.iter().zip(&names).filter(|(old, new)| old != new) {
+        terminal::note(&format!("note: The course has no {old}, so {new} is graded in its place."));
+    }
+    names
 }
 
 fn find_task(name: &str, options: &GradeOptions) -> Result<GradedTask, String> {

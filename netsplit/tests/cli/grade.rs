@@ -196,6 +196,18 @@ fn a_project_of_several_files_is_graded_stage_by_stage() {
     assert_rows(&csv, &[("one,pass,fail,1", ""), ("two,pass,fail,1", "")]);
 }
 
+#[test]
+fn a_hand_in_and_its_assignment_follow_a_renumbered_track() {
+    let folder = UserFolder::empty("grade-renumbered");
+    for (student, track) in [("a", "77-messages"), ("b", "01-messages"), ("c", "01-renamed")] {
+        let work = String::from_utf8(saved(student, &echo_solution())).unwrap();
+        folder.write(&format!("class/{student}.json"), work.replace("01-messages", track));
+    }
+    let line = "grade class --task 77-messages/echo --csv out.csv";
+    folder.expect(line, 1, "so 01-messages/echo is graded in its place");
+    assert_rows(&folder.read("out.csv"), &[("a,pass", ""), ("b,pass", ""), ("c,missing", "has no program")]);
+}
+
 #[cfg(unix)]
 mod recipes {
     use super::*;

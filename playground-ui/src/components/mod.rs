@@ -21,6 +21,7 @@ mod standing;
 
 pub use cluster::{ClusterPick, ClusterStill};
 pub use controls::code::CodeBlock;
+pub use controls::copy::CopyButton;
 pub use controls::dialog::Dialog;
 pub use controls::download::{file_stem, save_bytes, save_or_alert};
 pub use controls::file_button::FileButton;
@@ -49,7 +50,7 @@ pub use failures::{
     ToolContext, find_notice, hunt_progress, story_reason,
 };
 pub use header::Header;
-pub use header::backup::BackupForm;
+pub use header::backup::{BackupForm, lost_task_links};
 pub use header::footer::Footer;
 pub use header::hunts::{HuntEntry, HuntNews};
 pub use lesson::Lesson;

@@ -71,7 +71,7 @@ pub fn use_restart_after_removal() {
 }
 
 #[hook]
-fn use_event_count(events: &'static [&'static str]) -> u32 {
+pub(super) fn use_event_count(events: &'static [&'static str]) -> u32 {
     let (count, render) = (use_mut_ref(|| 0), use_force_update());
     let current = *count.borrow();
     use_effect_with((), move |()| {

@@ -1,6 +1,7 @@
 //! The list of all demos, by topic. Its thumbnails are stored with the list, so it simulates nothing.
 
 use super::demo::{loading, session_heading};
+use super::outdated::UnlessOutdated;
 use crate::components::{DataDrawing, Footer, Header, Notice, NoticeLevel, load_failure, third_party_tag};
 use crate::hooks::{FetchState, use_demo_list, use_page};
 use crate::route::{Link, Route};
@@ -47,7 +48,9 @@ pub fn DemoList(props: &DemoListProps) -> Html {
             <main class="home is-wide" id="content">
                 <div class="page-head">{ session_heading(texts::TITLE) }<p class="lead">{ texts::LEAD }{ " " }
                     <Link to={Route::MakeDemo}>{ authoring::INVITATION }</Link></p></div>
-                if props.is_fallback { <Notice level={NoticeLevel::Warning} title={texts::MISSING} test_id="missing" /> }
+                if props.is_fallback {
+                    <UnlessOutdated><Notice level={NoticeLevel::Warning} title={texts::MISSING} test_id="missing" /></UnlessOutdated>
+                }
                 { props.search.clone() }{ list }{ props.children.clone() }
             </main>
             <Footer />

@@ -1,7 +1,7 @@
 //! The page of a track: its summary, tasks, demo, pictures, common mistakes, comparisons, interview questions
 //! and further reading.
 
-use super::NotFound;
+use super::NotInCourse;
 use super::course::cases::track_cases;
 use super::course::projects::track_projects;
 use super::course::tasks::{choose_list, link, link_row, start_row, task_row};
@@ -11,7 +11,7 @@ use crate::components::{Header, SourceList, achievement, load_failure};
 use crate::hooks::{FetchState, HEADING_ID, use_course_progress, use_page, use_track};
 use crate::route::{Link, Route};
 use crate::state::CourseProgress;
-use crate::strings::{home, not_found, task, track as texts};
+use crate::strings::{home, task, track as texts};
 use std::rc::Rc;
 use tracks::{Citation, InterviewQuestion, Track};
 use yew::prelude::*;
@@ -28,7 +28,7 @@ pub fn TrackPage(props: &TrackPageProps) -> Html {
     match track {
         FetchState::Loading => status_page(loading_note(task::LOADING)),
         FetchState::Failed(reason) => status_page(load_failure(texts::FAILED, &reason, &retry)),
-        FetchState::NotFound => html! { <NotFound message={not_found::track(&props.track)} /> },
+        FetchState::NotFound => html! { <NotInCourse id={props.track.clone()} /> },
         FetchState::Ready(track) => html! { <TrackContent {track} /> },
     }
 }

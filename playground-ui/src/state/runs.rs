@@ -82,6 +82,11 @@ impl RunConfig {
         self.node_programs == NodePrograms::Learner && self.reference.is_empty()
     }
 
+    /// Returns whether the options are those that grading has by default.
+    pub fn is_as_graded(&self) -> bool {
+        *self == Self::new(&self.program, worker_api::FIRST_SEED)
+    }
+
     fn mixes_programs_in(&self, report: &ScenarioReport) -> bool {
         let nodes = report.trace.processes.iter().filter(|process| process.kind == ProcessKind::Node);
         let programs: BTreeSet<_> = nodes.map(|node| self.node_programs.module_for(&node.name)).collect();

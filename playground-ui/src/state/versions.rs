@@ -50,11 +50,11 @@ impl ProgramVersions {
         (!self.has_survived(stage)).then_some(&entry.program)
     }
 
-    /// Takes those marks from a stage's standing that are known to belong to another program.
+    /// Takes those marks from a stage's standing that the current program hasn't earned.
     pub fn own_standing(&self, stage: usize, standing: Standing) -> Standing {
         match standing {
-            _ if self.other_that_passed(stage).is_some() => Standing::NotPassed,
-            Standing::Survived if self.other_that_survived(stage).is_some() => Standing::Passed,
+            _ if !self.has_passed(stage) => Standing::NotPassed,
+            Standing::Survived if !self.has_survived(stage) => Standing::Passed,
             _ => standing,
         }
     }

@@ -1,6 +1,6 @@
 //! Remembers the assignment that the learner opened last. Its tasks offer only the help that it allows.
 
-use super::local;
+use super::{local, moves};
 use links::Assignment;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -14,7 +14,7 @@ thread_local! {
 }
 
 pub fn current() -> Option<Rc<Assignment>> {
-    CURRENT.with_borrow(Clone::clone)
+    CURRENT.with_borrow(|current| current.as_deref().map(moves::with_new_ids))
 }
 
 pub fn follow(assignment: Option<Rc<Assignment>>) {

@@ -1,6 +1,6 @@
 //! A JSON file with all programs and progress. Importing it only adds to what the browser has.
 
-use super::{BestResults, DraftVersions, HuntRecord, Passes, TaskProgress, local};
+use super::{BestResults, DraftVersions, HuntRecord, Passes, TaskProgress, Verdicts, local, moves};
 use grading::{BACKUP_FORMAT as FORMAT, BACKUP_VERSION as VERSION};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -11,6 +11,7 @@ const VERSION_WITHOUT_BEST: u32 = 1;
 const VERSION_WITHOUT_HUNTS: u32 = 2;
 const VERSION_WITHOUT_BUGS: u32 = 3;
 const VERSION_WITHOUT_PASSES: u32 = 4;
+const VERSION_WITHOUT_VERDICTS: u32 = 5;
 
 #[derive(Serialize, Deserialize)]
 pub struct Backup {
@@ -35,7 +36,7 @@ struct BackupHeader {
 
 #[derive(PartialEq, Default, Serialize, Deserialize)]
 #[serde(default)]
-struct TaskBackup {
+pub(super) struct TaskBackup {
     program: DraftVersions,
     progress: TaskProgress,
     #[serde(skip_serializing_if = "BestResults::is_empty")]
@@ -44,6 +45,8 @@ struct TaskBackup {
     hunts: HuntRecord,
     #[serde(skip_serializing_if = "Passes::is_empty")]
     passes: Passes,
+    #[serde(skip_serializing_if = "Verdicts::is_empty")]
+    verdicts: Verdicts,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -79,19 +82,32 @@ fn as_in_editor(text: &str) -> String {
 }
 
 impl TaskBackup {
-    fn load(task: &str) -> Self {
+    pub(super) fn load(task: &str) -> Self {
         Self {
             program: DraftVersions::load(task),
             progress: TaskProgress::load(task).unwrap_or_default(),
             best: BestResults::load(task),
             hunts: HuntRecord::load(task),
             passes: Passes::load(task),
+            verdicts: Verdicts::load(task),
         }
+    }
+
+    pub(super) fn add_to(&self, task: &str) {
+        DraftVersions::update(task, |versions| {
+            self.program.iter().for_each(|text| versions.keep(&as_in_editor(text)));
+        });
+        self.progress.save(task);
+        self.best.save(task);
+        self.hunts.save(task);
+        Passes::update(task, |passes| passes.merge(&self.passes));
+        self.verdicts.save(task);
     }
 
     fn version(&self) -> u32 {
         match (self.best.is_empty(), self.hunts.is_empty()) {
-            _ if !self.passes.is_empty() || !self.hunts.efforts.is_empty() => VERSION,
+            _ if !self.verdicts.is_empty() => VERSION,
+            _ if !self.passes.is_empty() || !self.hunts.efforts.is_empty() => VERSION_WITHOUT_VERDICTS,
             (true, true) => VERSION_WITHOUT_BEST,
             (false, true) => VERSION_WITHOUT_HUNTS,
             (_, false) if self.hunts.bugs.is_empty() => VERSION_WITHOUT_BUGS,
@@ -146,15 +162,10 @@ impl Backup {
     pub fn import(&self) -> ImportSummary {
         let (mut changed, mut conflicts) = (BTreeSet::new(), Vec::new());
         let mut unused = Vec::new();
-        for (task, backup) in &self.tasks {
+        let ids = moves::present_ids(&Vec::from_iter(self.tasks.keys().cloned()));
+        for (task, backup) in ids.iter().zip(self.tasks.values()) {
             let before = TaskBackup::load(task);
-            DraftVersions::update(task, |versions| {
-                backup.program.iter().for_each(|text| versions.keep(&as_in_editor(text)));
-            });
-            backup.progress.save(task);
-            backup.best.save(task);
-            backup.hunts.save(task);
-            Passes::update(task, |passes| passes.merge(&backup.passes));
+            backup.add_to(task);
             let after = TaskBackup::load(task);
             let program = backup.program.current.as_deref().map(as_in_editor);
             if program != after.program.current {
@@ -167,6 +178,7 @@ impl Backup {
                 conflicts.push(task.clone());
             }
         }
+        moves::copy_work();
         ImportSummary { changed: changed.len(), conflicts, unused }
     }
 }

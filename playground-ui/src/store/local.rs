@@ -143,7 +143,7 @@ pub fn keep_in_memory<T: Serialize>(key: &str, record: &T) {
     UNSAVED.with_borrow_mut(|records| records.insert(key.to_owned(), record));
 }
 
-fn to_json(record: &impl Serialize) -> String {
+pub fn to_json(record: &impl Serialize) -> String {
     serde_json::to_string(record).expect("all keys of a record are strings")
 }
 

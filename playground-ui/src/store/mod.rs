@@ -4,7 +4,8 @@
 //! backup disagree, all versions are kept until the learner deletes one.
 //!
 //! The work is in local storage, or in memory if that is blocked or full. A program from another tab or from a backup
-//! becomes a second version ([`DraftVersions`]), and progress only grows. [`Passes`] has the programs that earned it.
+//! becomes a second version ([`DraftVersions`]), and progress only grows. [`Passes`] has the programs that earned it,
+//! and [`Verdicts`] says for which version of the task.
 
 pub mod assignment;
 mod backup;
@@ -15,11 +16,13 @@ mod earlier;
 mod hunts;
 mod local;
 pub mod module;
+pub mod moves;
 mod passes;
 mod path;
 mod record;
 pub mod tabs;
 mod unfinished_hunt;
+mod verdicts;
 mod versions;
 
 pub use backup::{Backup, BackupError, ImportSummary};
@@ -33,6 +36,7 @@ pub use passes::{PassedProgram, Passes, Survival};
 pub use path::{follow_path, followed_path, has_chosen_list};
 pub use record::{Draft, TaskProgress};
 pub use unfinished_hunt::UnfinishedHunt;
+pub use verdicts::{ProgramOutcome, Verdicts};
 pub use versions::DraftVersions;
 
 /// The key of the text that holds the ID of the last opened task.

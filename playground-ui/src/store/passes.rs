@@ -3,8 +3,9 @@
 //! Progress from before this record has no entry here, so its program is unknown.
 
 use super::module::is_module;
-use super::{DraftVersions, local};
+use super::{DraftVersions, ProgramOutcome, Verdicts, local};
 use serde::{Deserialize, Serialize};
+use tracks::TaskCard;
 
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct PassedProgram {
@@ -84,6 +85,15 @@ impl Passes {
 
     pub fn survival(&self, stage: usize) -> Option<Survival> {
         self.0.iter().find(|entry| entry.survived >= stage).map(|entry| entry.survival)
+    }
+
+    /// Lowers each result to the stage for which it still holds, which can be 0.
+    pub fn limit_to(&mut self, verdicts: &Verdicts, card: &TaskCard) {
+        for entry in &mut self.0 {
+            let highest_stage = |outcome| verdicts.highest_stage(card, &entry.program, outcome);
+            entry.passed = entry.passed.min(highest_stage(ProgramOutcome::Passed));
+            entry.survived = entry.survived.min(entry.passed).min(highest_stage(ProgramOutcome::Survived));
+        }
     }
 
     pub fn forget(&mut self, programs: &[String]) {

@@ -2,8 +2,11 @@
 
 pub const WATCH: &str = "Watch:";
 
-pub fn unknown(ids: &[&str]) -> String {
-    format!("This site doesn't have {}. Open the assignment on the site where it was made.", ids.join(", "))
+pub fn unknown(ids: &[String]) -> String {
+    format!(
+        "This site doesn't have {}. Open the assignment on the site where it was made, or ask its author for a new link.",
+        ids.join(", ")
+    )
 }
 
 pub mod teach {
@@ -90,11 +93,17 @@ pub mod assignment {
     pub const PASSED: &str = "This program has passed.";
     pub const SURVIVED: &str = "This program has passed, and survived the hunt.";
     pub const NOT_SURVIVED: &str =
-        "This program has passed, but no survived hunt is recorded for it. Run it, and let the hunt finish.";
+        "This program must still survive the hunt. Run it with seed 1, and let the hunt finish.";
     pub const OPEN_BUG: &str = "This program has passed, but the task has an open bug.";
     pub const CHANGED: &str =
         "Your program has changed since it passed. Run it again, or use the one that passed.";
     pub const UNKNOWN: &str = "You passed this task earlier, but it isn't known whether with this version. Run it again to be sure.";
+    pub const TASK_CHANGED: &str = "The task has changed since this program passed. Run it again.";
+    pub const OTHER_RELEASE: &str =
+        "Your pass is from another version of Netsplit, whose checks can differ. Run this program again.";
+    pub const OTHER_OPTIONS: &str = "Grading uses other options than your Run did. Run this program with seed 1, and without your solutions of earlier tasks.";
+    pub const OUTDATED: &str = "Reload the page to see whether your pass still holds.";
+    pub const FAILED: &str = "This program has failed a Run.";
     pub const NOT_PASSED: &str = "This program hasn't passed.";
     pub const NO_PROGRAM: &str = "You have no program yet.";
     pub const USE_PASSED: &str = "Use the program that passed";

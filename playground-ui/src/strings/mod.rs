@@ -142,13 +142,19 @@ pub mod not_found {
         "There is no page at this address. Check the link, or choose a task from the list.";
     pub const IN_PLAYER: &str = "This copy of Netsplit only plays the demo that it was published for.";
     pub const HOME: &str = "Show all tasks";
+    pub const OUTDATED_TITLE: &str = "This page is out of date";
+    pub const OUTDATED: &str = "Netsplit has been updated. Reload the page to get the new version.";
+    pub const UNCHECKED: &str =
+        "Couldn't check whether the site has been updated. Check your connection, and reload the page.";
+    pub const NAMESAKES: &str = "Tasks of the same name:";
+    pub const SAVED: &str = "Your program for this address is still saved. If the task was renamed, copy the program into its editor.";
 
     pub fn track(track: &str) -> String {
         format!("There is no track {track}. Check the address, or choose a task from the list.")
     }
 
-    pub fn task(track: &str, task: &str) -> String {
-        format!("There is no task {track}/{task}. Check the address, or choose a task from the list.")
+    pub fn task(id: &str) -> String {
+        format!("There is no task {id}. Check the address, or choose a task from the list.")
     }
 }
 

@@ -23,6 +23,7 @@ pub mod backup {
     pub const NOT_STORED: &str = "This browser couldn't store everything. Keep the file, and save your work to \
         a new file before you close the page.";
 
+    pub const LOST: &str = "You have programs for tasks that this site doesn't have:";
     pub const USE_FILE: &str = "Use the file's programs";
     pub const USES_FILE: &str =
         "These tasks open with the file's programs. The other versions are kept under each editor.";
@@ -69,6 +70,7 @@ pub mod versions {
     pub const REPLACED: &str = "Your earlier code is kept.";
     pub const BEHIND: &str = "A different version is saved for this program. Both are kept.";
     pub const CHANGED: &str = "The version that passed is kept.";
+    pub const NEEDS_RUN: &str = "Its earlier pass may no longer hold.";
     pub const CURRENT: &str = "Current version.";
     pub const OTHER: &str = "Kept version.";
 

@@ -55,7 +55,7 @@ pub struct AttemptFile {
 }
 
 /// Fails with a note if the files break a limit together, because half of them could pass for the whole work.
-pub fn read_attempt(files: Vec<StudentFile>) -> Result<Vec<AttemptFile>, String> {
+pub fn read_attempt(files: Vec<StudentFile>, course: &[&str]) -> Result<Vec<AttemptFile>, String> {
     let mut bytes_left = STUDENT_BYTES_MAX;
     let mut files = (0..ARCHIVE_DEPTH_MAX).try_fold(files, |files, _| unpack(files, &mut bytes_left))?;
     remove_virtual_environments(&mut files);
@@ -69,7 +69,10 @@ pub fn read_attempt(files: Vec<StudentFile>) -> Result<Vec<AttemptFile>, String>
     let mut contents = Vec::new();
     let mut bytes_read = 0;
     for place in files {
-        let content = read(&place.file, &mut bytes_read).unwrap_or_else(UploadedContent::Refused);
+        let mut content = read(&place.file, &mut bytes_read).unwrap_or_else(UploadedContent::Refused);
+        if let UploadedContent::Saved(work) = &mut content {
+            work.follow_renumbering(course);
+        }
         if bytes_read > bytes_left {
             return Err(format!(
                 "This hand-in unpacks to more than {} MB, which is the limit.",

@@ -78,10 +78,18 @@ pub struct Gradebook {
 }
 
 impl Gradebook {
+    /// `course` has the IDs of all tasks, so that hand-ins can follow a renumbered track.
+    ///
     /// Fails if the class as a whole can't be read. A fault in a hand-in only gives a note in its row.
-    pub fn new(tasks: Vec<GradedTask>, upload: &Upload, roster: Option<&Roster>) -> Result<Self, String> {
+    pub fn new(
+        tasks: Vec<GradedTask>,
+        course: &[String],
+        upload: &Upload,
+        roster: Option<&Roster>,
+    ) -> Result<Self, String> {
         let ids = Vec::from_iter(tasks.iter().map(|graded| graded.task.id.as_str()).collect::<BTreeSet<_>>());
-        let hand_ins = read_hand_ins(upload, &ids)?;
+        let course = Vec::from_iter(course.iter().map(String::as_str));
+        let hand_ins = read_hand_ins(upload, &ids, &course)?;
         let hand_ins: Vec<_> = match roster {
             Some(roster) => {
                 let joined = matching::join(roster, hand_ins);

@@ -36,10 +36,10 @@ pub struct HandIn {
 }
 
 /// `tasks` has the ID of each task or project once.
-pub fn read_hand_ins(upload: &Upload, tasks: &[&str]) -> Result<Vec<HandIn>, String> {
+pub fn read_hand_ins(upload: &Upload, tasks: &[&str], course: &[&str]) -> Result<Vec<HandIn>, String> {
     let (mut hand_ins, mut loose) = (Vec::new(), Vec::<HandIn>::new());
     for ((student, named_by), files) in sort_by_student(upload, tasks)? {
-        for hand_in in read_student(&student, &named_by, &files, tasks) {
+        for hand_in in read_student(&student, &named_by, &files, tasks, course) {
             match (&named_by, loose.last_mut()) {
                 (NamedBy::File { .. }, Some(last)) if last.agrees_with(&hand_in) => last.merge(hand_in),
                 (NamedBy::File { .. }, _) => loose.push(hand_in),
@@ -60,7 +60,7 @@ pub fn named_tasks(upload: &Upload, course: &[&str]) -> Result<Vec<String>, Stri
     let (mut votes, mut others) = (BTreeMap::<String, usize>::new(), BTreeMap::<String, usize>::new());
     for files in sort_by_student(upload, course)?.values() {
         // The student's row will name the limit.
-        let Ok(files) = read_attempt(split_latest(files).0) else { continue };
+        let Ok(files) = read_attempt(split_latest(files).0, course) else { continue };
         let programs = without_tests(&files, course);
         let helpers: Vec<_> = programs.iter().flat_map(|file| imports(file, &files)).collect();
         let (mut assigned, mut named) = (BTreeSet::new(), BTreeSet::new());
@@ -92,7 +92,13 @@ pub fn named_tasks(upload: &Upload, course: &[&str]) -> Result<Vec<String>, Stri
 }
 
 /// A folder with hand-ins of several names is a teacher's, unless it has one of them. Each name then gets a row.
-fn read_student(student: &Student, named_by: &NamedBy, files: &[StudentFile], tasks: &[&str]) -> Vec<HandIn> {
+fn read_student(
+    student: &Student,
+    named_by: &NamedBy,
+    files: &[StudentFile],
+    tasks: &[&str],
+    course: &[&str],
+) -> Vec<HandIn> {
     let mut hand_in =
         HandIn { is_from_moodle: student.is_from_moodle, ..HandIn::of(&student.name, &student.id) };
     let (latest, earlier) = split_latest(files);
@@ -103,7 +109,7 @@ fn read_student(student: &Student, named_by: &NamedBy, files: &[StudentFile], ta
             .notes
             .push(format!("Only the latest attempt counts. Skipped from earlier attempts: {}.", list(names)));
     }
-    let files = match read_attempt(latest) {
+    let files = match read_attempt(latest, course) {
         Ok(files) => files,
         Err(note) => {
             hand_in.notes.push(note);

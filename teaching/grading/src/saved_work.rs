@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 pub const BACKUP_FORMAT: &str = "netsplit-backup";
 /// Increase this if an older page would lose something when it reads the new format.
-pub const BACKUP_VERSION: u32 = 5;
+pub const BACKUP_VERSION: u32 = 6;
 pub const NAME_CHARS_MAX: usize = 100;
 
 #[derive(Default, Deserialize)]
@@ -43,6 +43,13 @@ impl SavedWork {
             Ok(work) => Ok(work),
             Err(error) => Err(format!("this file is damaged or incomplete at line {}", error.line())),
         }
+    }
+
+    /// Gives each task the ID that it has in the course today.
+    pub fn follow_renumbering(&mut self, course: &[&str]) {
+        self.assigned = tracks::follow_renumbering(&self.assigned, course);
+        let (ids, tasks): (Vec<_>, Vec<_>) = std::mem::take(&mut self.tasks).into_iter().unzip();
+        self.tasks = tracks::follow_renumbering(&ids, course).into_iter().zip(tasks).collect();
     }
 
     pub fn task_ids(&self) -> Vec<String> {

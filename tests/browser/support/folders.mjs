@@ -1,6 +1,6 @@
 // Temporary folders that are removed when the tests end.
 
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 
@@ -16,4 +16,10 @@ export function temporaryFolder(files = {}) {
     writeFileSync(join(folder, path), content);
   }
   return folder;
+}
+
+// Replaces the placeholders that `netsplit new` has written.
+export function fillIn(folder) {
+  const paths = readdirSync(folder, { recursive: true }).filter((name) => /\.(toml|md|py)$/.test(name)).map((name) => join(folder, name));
+  for (const path of paths) writeFileSync(path, readFileSync(path, "utf8").replaceAll("WRITE ME", "Zebra"));
 }

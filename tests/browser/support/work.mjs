@@ -1,6 +1,7 @@
 // Test helpers for several tabs, for the saved program and for backup files.
 
 import { readFile } from "node:fs/promises";
+import { expect } from "@playwright/test";
 import { fromMenu, openTask } from "./course.mjs";
 
 export const ECHO = "01-messages/echo";
@@ -47,3 +48,16 @@ export const loadBackup = (page, content, choice) =>
 
 // Waits until the home page shows this many solved tasks in the first track.
 export const waitForSolved = (page, count) => page.locator(`[data-track="01-messages"] [data-solved-count="${count}"]`).waitFor();
+
+// Makes an assignment of one task, opens it as a student, and returns its route.
+export async function openAssignment(page, open, task = ECHO) {
+  await open("#/assign");
+  await page.getByLabel("Title").fill("Lab 1");
+  await page.locator(`input[value="${task}"]`).check();
+  const address = await page.locator("[data-test=snippet]").innerText();
+  await page.goto(address);
+  await page.getByLabel("Your name").fill("student");
+  return new URL(address).hash;
+}
+
+export const expectPassed = (page, count) => expect(page.locator("main .progress-line")).toHaveAttribute("data-solved-count", String(count));

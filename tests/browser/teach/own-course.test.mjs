@@ -2,13 +2,13 @@
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { fileHash } from "../../../www/browser/file-hash.js";
 import { run, setProgram } from "../support/course.mjs";
 import { choose } from "../support/files.mjs";
-import { temporaryFolder } from "../support/folders.mjs";
+import { fillIn, temporaryFolder } from "../support/folders.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { dist, executable } from "../support/paths.mjs";
 import { netsplit } from "../support/program.mjs";
@@ -20,11 +20,6 @@ function newCourse() {
   const folder = temporaryFolder();
   for (const name of ["01-mine/double", "demos/push-sum"]) netsplit(folder, "new", name);
   return folder;
-}
-
-function fillIn(folder) {
-  const paths = readdirSync(folder, { recursive: true }).filter((name) => /\.(toml|md|py)$/.test(name)).map((name) => join(folder, name));
-  for (const path of paths) writeFileSync(path, readFileSync(path, "utf8").replaceAll("WRITE ME", "Zebra"));
 }
 
 test("serve shows an unfinished task beside ours, and a reload shows each change", async ({ page, allowOrigin }) => {

@@ -60,7 +60,7 @@ test("a wrong, damaged or newer file is explained and changes nothing", async ({
     ['{"format": "other", "version": 7}', /didn't save this file/],
     [backupOf({ [ECHO]: work("# a") }).slice(0, -20), /damaged or incomplete at line \d+/],
     [backupOf({ [ECHO]: work("# a"), "03-gossip/flood": work(7) }), /damaged/],
-    [backupOf(["another shape"], 6), /newer version/],
+    [backupOf(["another shape"], 7), /newer version/],
   ]) {
     assert.match(await loadBackup(page, content), message);
   }

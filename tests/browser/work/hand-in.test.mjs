@@ -2,22 +2,13 @@
 
 import { readFileSync } from "node:fs";
 import { assertAccessible } from "../support/accessibility.mjs";
-import { openTask, program, run, setProgram } from "../support/course.mjs";
+import { openTask, program, run, setProgram, showOptions } from "../support/course.mjs";
 import { download } from "../support/files.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { LAPTOP, part, says } from "../support/session.mjs";
-import { ECHO, loadBackup, press, saveBackup } from "../support/work.mjs";
+import { ECHO, expectPassed, loadBackup, openAssignment, press, saveBackup, waitForSolved } from "../support/work.mjs";
 
 const rightProgram = (owner) => `# ${owner}\n${program(ECHO, "solution")}`;
-const expectPassed = (page, count) => expect(page.locator("main .progress-line")).toHaveAttribute("data-solved-count", String(count));
-
-async function openAssignment(page, open) {
-  await open("#/assign");
-  await page.getByLabel("Title").fill("Lab 1");
-  await page.locator(`input[value="${ECHO}"]`).check();
-  await page.goto(await part(page, "snippet").innerText());
-  await page.getByLabel("Your name").fill("student");
-}
 
 async function solve(page, open, owner) {
   await openTask(page, open, ECHO);
@@ -59,17 +50,45 @@ test("on a computer that another student has used, the form asks for the version
   expect(await handedIn(page)).toBe(rightProgram("mine"));
 }, LAPTOP);
 
-// Commit 6dcf0a12 wrote this storage and this backup. Echo has passed, and was edited afterwards.
-const FORMAT_5 = JSON.parse(readFileSync(new URL("format-5.json", import.meta.url), "utf8"));
+test("a pass counts only with the options of grading, and only in its own simulator", async ({ page, open, serveSite }) => {
+  await openTask(page, open, ECHO);
+  await setProgram(page, rightProgram("mine"));
+  await showOptions(page);
+  await page.getByLabel("Seed").fill("7");
+  await run(page);
+  await openAssignment(page, open);
+  await says(page, "hand-in-task", "Run this program with seed 1");
+  await page.goto("about:blank");
+  await solve(page, open, "mine");
+  const file = JSON.stringify(await saveBackup(page));
+  const asLaterRelease = (content) =>
+    content.type.startsWith("text/html") ? { ...content, body: String(content.body).replace(/(?<="netsplit-simulator" content=")\w+/, "later") } : content;
+  for (const [change, remark] of [[undefined, "This program has passed"], [asLaterRelease, "another version of Netsplit"]]) {
+    const { url } = await serveSite({ change });
+    await openAssignment(page, (route) => page.goto(url + route));
+    await loadBackup(page, file);
+    await says(page, "hand-in-task", remark);
+  }
+}, LAPTOP);
 
-for (const source of ["storage", "backup"]) {
-  test.always(`the ${source} of format 5 opens whole, and its pass names no program`, async ({ page, open }) => {
-    await open("#/demos");
-    if (source === "backup") await loadBackup(page, JSON.stringify(FORMAT_5.backup));
-    else await page.evaluate((storage) => void Object.assign(localStorage, storage), FORMAT_5.storage);
-    await openAssignment(page, open);
-    await expectPassed(page, 1);
-    await says(page, "hand-in-task", "it isn't known whether with this version");
-    expect(await saveBackup(page)).toEqual(FORMAT_5.backup);
-  });
+const EARLIER_FORMATS = {
+  // Commit 6dcf0a12 wrote this storage and this backup. Echo has passed, and was edited afterwards.
+  5: "it isn't known whether with this version",
+};
+
+for (const [format, remark] of Object.entries(EARLIER_FORMATS)) {
+  const { storage, backup } = JSON.parse(readFileSync(new URL(`format-${format}.json`, import.meta.url), "utf8"));
+  for (const source of ["storage", "backup"]) {
+    test.always(`the ${source} of format ${format} opens whole, and only the course keeps its tick`, async ({ page, open }) => {
+      await open("#/demos");
+      if (source === "backup") await loadBackup(page, JSON.stringify(backup));
+      else await page.evaluate((storage) => void Object.assign(localStorage, storage), storage);
+      await openAssignment(page, open);
+      await says(page, "hand-in-task", remark);
+      await expectPassed(page, 0);
+      expect(await saveBackup(page)).toEqual(backup);
+      await open("#/course");
+      await waitForSolved(page, 1);
+    });
+  }
 }

@@ -50,10 +50,10 @@ pub fn VersionList(props: &VersionListProps) -> Html {
 
 fn program(versions: &ProgramVersions, title: &str, text: &str) -> Html {
     let has_stages = versions.task.split('/').next() == Some(tracks::PROJECTS);
-    let result = versions
-        .passes
-        .of(text)
-        .map(|entry| texts::result(has_stages.then_some(entry.passed), entry.survived >= entry.passed));
+    let result = versions.passes.of(text).map(|entry| match entry.passed {
+        0 => texts::NEEDS_RUN.to_owned(),
+        stage => texts::result(has_stages.then_some(stage), entry.survived >= stage),
+    });
     html! { <><p><strong>{ title }</strong>{ " " }{ result }</p><CodeBlock text={text.to_owned()} python=true /></> }
 }
 

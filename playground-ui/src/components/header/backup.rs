@@ -67,9 +67,16 @@ pub fn BackupForm() -> Html {
                 <FileButton label={texts::LOAD} accept=".json,application/json" {on_files} />
             </p>
             { for result.iter().map(|result| result_notice(result, &on_use)) }
+            { lost_task_links(&store::moves::lost_tasks()) }
             <Removal />
         </>
     }
+}
+
+/// The address of such a task shows the program.
+pub fn lost_task_links(tasks: &[String]) -> Html {
+    let item = |task: &String| html! { <li><a href={program_address(task)}>{ task }</a></li> };
+    html! { if !tasks.is_empty() { <p>{ texts::LOST }</p><ul data-test="lost-tasks">{ for tasks.iter().map(item) }</ul> } }
 }
 
 #[component]

@@ -1,13 +1,14 @@
 //! The form in which a teacher makes an assignment. The address follows the form, so a reload keeps it.
 
 use super::picker::TaskPicker;
-use super::{AssignmentFormProps, bad_link, unknown_tasks, use_addressed_assignment};
+use super::{AssignmentFormProps, bad_link, site_notice, use_addressed_assignment};
 use crate::components::form::{FormValues, checkbox, labelled};
 use crate::components::link_box;
-use crate::hooks::{use_course_progress, use_page};
+use crate::hooks::{use_course_progress, use_freshness, use_page};
 use crate::pages::frame::{page_frame, when_loaded};
 use crate::route::Route;
 use crate::state::CourseProgress;
+use crate::store::moves::with_new_ids;
 use crate::strings::classroom::{assign as texts, grade};
 use crate::strings::track;
 use links::Assignment;
@@ -22,7 +23,7 @@ pub fn AssignPage() -> Html {
     let content = match addressed.transpose().map(|start| start.unwrap_or_else(empty)) {
         Ok(start) => when_loaded(
             &progress,
-            |progress| html! { <AssignForm key={start.encode().unwrap_or_default()} {progress} start={&start} /> },
+            |progress| html! { <AssignForm key={start.encode().unwrap_or_default()} {progress} start={with_new_ids(&start)} /> },
         ),
         Err(error) => bad_link(error),
     };
@@ -32,6 +33,7 @@ pub fn AssignPage() -> Html {
 #[component]
 fn AssignForm(AssignmentFormProps { progress, start }: &AssignmentFormProps) -> Html {
     let (assignment, form) = (use_state(|| (**start).clone()), use_node_ref());
+    let freshness = use_freshness(());
     use_effect_with((*assignment).clone(), |assignment| _ = keep_in_address(assignment));
     let oninput = use_callback((assignment.clone(), form.clone()), |_: InputEvent, (assignment, form)| {
         let value = |name| FormValues::read(form)?.text(name);
@@ -54,7 +56,7 @@ fn AssignForm(AssignmentFormProps { progress, start }: &AssignmentFormProps) -> 
                 { checkbox(grade::HUNT, start.demands_hunt) }
             </form>
             <TaskPicker {progress} assignment={assignment.clone()} offers_demos=true />
-            { unknown_tasks(progress, &assignment.tasks) }
+            { site_notice(progress, &assignment, freshness) }
             <section class="card" data-test="assignment-link"><h2>{ texts::LINK }</h2>{ result(progress, &assignment) }</section>
         </>
     }

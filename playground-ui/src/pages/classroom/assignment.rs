@@ -1,14 +1,17 @@
 //! An assignment as its student sees it: the list with their progress, and the file to hand in.
 
 use super::hand_in::{HandInForm, HandInTask};
-use super::{bad_link, demo_links, unknown_tasks, use_addressed_assignment};
-use crate::hooks::{use_course_progress, use_page};
+use super::{bad_link, demo_links, site_notice, use_addressed_assignment};
+use crate::fetch::Freshness;
+use crate::hooks::{use_course_progress, use_freshness, use_page};
 use crate::pages::course::tasks::{link_row, progress_line, task_row};
-use crate::pages::frame::{page_frame, when_loaded};
+use crate::pages::frame::{loading_note, page_frame, when_loaded};
+use crate::pages::outdated::outdated_notice;
 use crate::route::Route;
 use crate::state::CourseProgress;
 use crate::store;
 use crate::strings::classroom::{assignment as texts, grade};
+use crate::strings::widgets;
 use links::{Assignment, LinkError};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -22,19 +25,27 @@ pub fn AssignmentPage() -> Html {
             store::assignment::follow(valid.clone());
         }
     });
+    let freshness = use_freshness(assignment.clone().ok());
     use_page(assignment.as_ref().map_or(texts::TITLE, |assignment| &assignment.title));
     match assignment {
         Ok(assignment) => page_frame(
             &assignment.title,
             texts::LEAD,
-            when_loaded(&progress, |progress| content(progress, &assignment)),
+            when_loaded(&progress, |progress| {
+                content(progress, &store::moves::with_new_ids(&assignment), freshness)
+            }),
         ),
         Err(error) => page_frame(texts::TITLE, "", bad_link(error)),
     }
 }
 
-fn content(progress: &CourseProgress, assignment: &Rc<Assignment>) -> Html {
-    let entries = HandInTask::load_all(progress, assignment);
+fn content(progress: &CourseProgress, assignment: &Rc<Assignment>, freshness: Option<Freshness>) -> Html {
+    let Some(freshness) = freshness else { return loading_note(widgets::LOADING) };
+    let entries = HandInTask::load_all(progress, assignment, freshness);
+    // With all its tasks, an outdated page can still save a whole hand-in.
+    if freshness == Freshness::Outdated && entries.len() < assignment.tasks.len() {
+        return outdated_notice();
+    }
     let tasks: Vec<_> = entries.iter().map(|entry| &entry.task).collect();
     let link =
         |(route, label): (Route, &str)| html! { <a href={route.with_assignment(assignment)}>{ label }</a> };
@@ -42,7 +53,7 @@ fn content(progress: &CourseProgress, assignment: &Rc<Assignment>) -> Html {
         <>
             if !assignment.note.is_empty() { <blockquote class="teacher-note" dir="auto">{ &assignment.note }</blockquote> }
             { demo_links(progress, &assignment.demos) }
-            { unknown_tasks(progress, &assignment.tasks) }
+            { site_notice(progress, assignment, Some(freshness)) }
             { progress_line(texts::PROGRESS, &tasks) }
             <ol class="tasks">{ for tasks.iter().map(|task| task_row(task, "")) }</ol>
             if assignment.demands_hunt { <p data-test="hunt-demand">{ texts::HUNT }</p> }
@@ -59,7 +70,7 @@ fn content(progress: &CourseProgress, assignment: &Rc<Assignment>) -> Html {
 /// The way back to the assignment, for the overview of the course.
 pub fn current_assignment(progress: &CourseProgress) -> Option<Html> {
     let assignment = store::assignment::current()?;
-    let entries = HandInTask::load_all(progress, &assignment);
+    let entries = HandInTask::load_all(progress, &assignment, Freshness::Unknown);
     let tasks: Vec<_> = entries.iter().map(|entry| &entry.task).collect();
     let line = progress_line(&assignment.title, &tasks);
     Some(html! {

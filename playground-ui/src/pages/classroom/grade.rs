@@ -5,13 +5,14 @@ use super::grade_table::{common_failures, details, table};
 use super::grader::{Grader, GradingRules};
 use super::import::import_card;
 use super::picker::TaskPicker;
-use super::{AssignmentFormProps, bad_link, unknown_tasks, use_addressed_assignment};
+use super::{AssignmentFormProps, bad_link, site_notice, use_addressed_assignment};
 use crate::components::form::{FormValues, checkbox, number_field};
 use crate::components::{Notice, NoticeLevel, file_stem, load_failure, save_or_alert};
-use crate::hooks::{use_course_progress, use_graded_tasks, use_page};
+use crate::hooks::{use_course_progress, use_freshness, use_graded_tasks, use_page};
 use crate::pages::frame::{page_frame, when_loaded};
 use crate::services::use_services;
 use crate::state::CourseProgress;
+use crate::store::moves::with_new_ids;
 use crate::strings::classroom::grade as texts;
 use crate::strings::session::problems;
 use crate::supervisor::JobOutcome;
@@ -28,7 +29,7 @@ pub fn GradePage() -> Html {
     let content = match addressed.transpose().map(Option::unwrap_or_default) {
         Ok(start) => when_loaded(
             &progress,
-            |progress| html! { <GradeForm key={start.encode().unwrap_or_default()} {progress} start={&start} /> },
+            |progress| html! { <GradeForm key={start.encode().unwrap_or_default()} {progress} start={with_new_ids(&start)} /> },
         ),
         Err(error) => bad_link(error),
     };
@@ -40,7 +41,7 @@ fn GradeForm(AssignmentFormProps { progress, start }: &AssignmentFormProps) -> H
     let (assignment, files) = (use_state(|| (**start).clone()), use_reducer(DroppedFiles::default));
     let rules =
         use_state_eq(|| GradingRules { seed: FIRST_SEED, seeds: SEEDS_PER_RUN, hunts: start.demands_hunt });
-    let form = use_node_ref();
+    let (form, freshness) = (use_node_ref(), use_freshness(files.upload.files.len()));
     let (tasks, drop_zone) = (use_graded_tasks(assignment.tasks.clone()), use_drop_zone(&files));
     let upload_error = use_named_tasks(&files, &assignment, progress);
     let onchange = use_callback((rules.setter(), form.clone()), |_: Event, (rules, form)| {
@@ -53,7 +54,7 @@ fn GradeForm(AssignmentFormProps { progress, start }: &AssignmentFormProps) -> H
         (true, _) => Html::default(),
         (_, true) => no_tasks(upload_error.as_deref()),
         _ => {
-            html! { <GradeResults {tasks} files={files.clone()} rules={*rules} title={start.title.clone()} /> }
+            html! { <GradeResults {tasks} course={&progress.course} files={files.clone()} rules={*rules} title={start.title.clone()} /> }
         }
     });
     html! {
@@ -62,7 +63,7 @@ fn GradeForm(AssignmentFormProps { progress, start }: &AssignmentFormProps) -> H
                 <summary><strong>{ texts::tasks(&start.title, assignment.tasks.len()) }</strong></summary>
                 <TaskPicker {progress} assignment={assignment.clone()} offers_demos=false />
             </details>
-            { unknown_tasks(progress, &assignment.tasks) }
+            { site_notice(progress, &assignment, freshness) }
             <form ref={form} class="field-row" {onchange}>
                 { number_field(texts::SEED, FIRST_SEED as i64, 0..=u32::MAX.into()) }
                 { number_field(texts::SEEDS, SEEDS_PER_RUN.into(), 1..=SEEDS_MAX.into()) }
@@ -111,6 +112,7 @@ fn use_named_tasks(
 #[derive(Properties, PartialEq)]
 struct GradeResultsProps {
     tasks: Rc<Vec<GradedTask>>,
+    course: Rc<tracks::Course>,
     files: UseReducerHandle<DroppedFiles>,
     rules: GradingRules,
     title: String,
@@ -123,8 +125,9 @@ fn GradeResults(props: &GradeResultsProps) -> Html {
     let column = use_state(|| None);
     let roster = props.files.roster.as_ref();
     let grader = use_memo((Rc::clone(&props.tasks), props.files.clone(), props.rules, *attempt), |_| {
+        let roster = roster.map(|(_, roster)| roster);
         let book =
-            Gradebook::new(props.tasks.to_vec(), &props.files.upload, roster.map(|(_, roster)| roster));
+            Gradebook::new(props.tasks.to_vec(), &props.course.task_ids(), &props.files.upload, roster);
         let redraw = Callback::from(move |()| update.force_update());
         book.map(|book| Grader::start(book, props.rules, &services.supervisor, redraw))
     });

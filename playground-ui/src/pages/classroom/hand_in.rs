@@ -1,10 +1,12 @@
-//! The form that saves a hand-in. It says for each task whether the very program in the file has passed.
+//! The form that saves a hand-in. It says for each task whether the very program in the file has passed the task
+//! as it is now.
 
 use crate::components::form::{FormValues, labelled};
 use crate::components::{Notice, NoticeLevel, VersionList, file_stem, save_bytes};
+use crate::fetch::Freshness;
 use crate::hooks::announce_choice;
 use crate::state::{CourseProgress, CourseTask, ProgramVersions, Standing};
-use crate::store::{self, Backup, Draft, DraftVersions};
+use crate::store::{self, Backup, Draft, DraftVersions, ProgramOutcome, Verdicts};
 use crate::strings::classroom::assignment as texts;
 use links::Assignment;
 use std::rc::Rc;
@@ -21,46 +23,84 @@ enum Remark {
 
 #[derive(PartialEq)]
 pub struct HandInTask {
-    /// The task, without the marks that other programs have earned.
+    /// The task, with only those marks that the current program has earned in its present version.
     pub task: CourseTask,
+    /// Their passes are limited in the same way.
     versions: Rc<ProgramVersions>,
+    /// The reason why an earlier pass doesn't count.
+    doubt: Option<&'static str>,
+}
+
+/// `versions` and `task` still have all their marks.
+fn doubt(task: &CourseTask, versions: &ProgramVersions, verdicts: &Verdicts) -> Option<&'static str> {
+    let (stage, program) = (task.stages.len(), &versions.current);
+    if verdicts.has(&task.card, stage, program, ProgramOutcome::Failed) {
+        Some(texts::FAILED)
+    } else if verdicts.has(&task.card, stage, program, ProgramOutcome::PassedWithOptions) {
+        Some(texts::OTHER_OPTIONS)
+    } else if !versions.has_passed(stage) {
+        (task.progress.is_solved() && versions.other_that_passed(stage).is_none()).then_some(texts::UNKNOWN)
+    } else if verdicts.has_outdated(&task.card, stage, program) {
+        Some(texts::TASK_CHANGED)
+    } else {
+        Some(texts::OTHER_RELEASE)
+    }
 }
 
 impl HandInTask {
-    pub fn load_all(progress: &CourseProgress, assignment: &Assignment) -> Rc<Vec<Self>> {
-        Rc::new(progress.find_all(&assignment.tasks).into_iter().map(Self::load).collect())
+    pub fn load_all(
+        progress: &CourseProgress,
+        assignment: &Assignment,
+        freshness: Freshness,
+    ) -> Rc<Vec<Self>> {
+        let tasks = progress.find_all(&assignment.tasks);
+        Rc::new(tasks.into_iter().map(|task| Self::load(task, freshness)).collect())
     }
 
-    fn load(mut task: CourseTask) -> Self {
+    fn load(mut task: CourseTask, freshness: Freshness) -> Self {
         let id = tracks::split_stage(&task.id).0;
-        let versions = Rc::new(ProgramVersions::load(id, &Draft::load(id).unwrap_or_default().text));
+        let mut versions = ProgramVersions::load(id, &Draft::load(id).unwrap_or_default().text);
+        let mut verdicts = Verdicts::load(id).of_this_simulator();
+        let mut doubt = doubt(&task, &versions, &verdicts);
+        // An outdated page doesn't know the present version of any task.
+        if freshness == Freshness::Outdated {
+            verdicts = Verdicts::default();
+            doubt = task.progress.is_solved().then_some(texts::OUTDATED);
+        }
+        versions.passes.limit_to(&verdicts, &task.card);
         for (stage, standing) in (1..).zip(&mut task.stages) {
             *standing = versions.own_standing(stage, *standing);
         }
         if task.stages.last() == Some(&Standing::NotPassed) {
             task.progress.seeds = 0;
         }
-        Self { task, versions }
+        Self { task, versions: Rc::new(versions), doubt }
     }
 
     const fn stage(&self) -> usize {
         self.task.stages.len()
     }
 
+    fn has_hunt(&self) -> bool {
+        let card = &self.task.card;
+        let mut hunts = card.project.iter().flat_map(|project| &project.hunts);
+        if card.project.is_some() { hunts.any(|(_, stage)| *stage <= self.stage()) } else { card.has_hunt }
+    }
+
     fn remark(&self, demands_hunt: bool) -> Remark {
-        let Self { task, versions } = self;
+        let Self { task, versions, doubt } = self;
         if versions.has_passed(self.stage()) {
+            let has_survived = versions.has_survived(self.stage());
             match task.standing() {
+                _ if demands_hunt && self.has_hunt() && !has_survived => Remark::Warning(texts::NOT_SURVIVED),
                 Standing::OpenBug => Remark::Warning(texts::OPEN_BUG),
-                _ if versions.has_survived(self.stage()) => Remark::Plain(texts::SURVIVED),
-                Standing::Survived if demands_hunt => Remark::Warning(texts::NOT_SURVIVED),
-                _ if demands_hunt && self.offer(true).is_some() => Remark::Warning(texts::NOT_SURVIVED),
+                _ if has_survived => Remark::Plain(texts::SURVIVED),
                 _ => Remark::Plain(texts::PASSED),
             }
+        } else if let Some(doubt) = doubt {
+            Remark::Warning(doubt)
         } else if versions.other_that_passed(self.stage()).is_some() {
             Remark::Warning(texts::CHANGED)
-        } else if task.progress.is_solved() {
-            Remark::Warning(texts::UNKNOWN)
         } else if versions.current.is_empty() {
             Remark::Plain(texts::NO_PROGRAM)
         } else {
@@ -77,7 +117,7 @@ impl HandInTask {
     }
 
     fn row(&self, demands_hunt: bool) -> Html {
-        let Self { task, versions } = self;
+        let Self { task, versions, .. } = self;
         let (sentence, is_warning) = match self.remark(demands_hunt) {
             Remark::Plain(sentence) => (sentence, false),
             Remark::Warning(sentence) => (sentence, true),

@@ -21,9 +21,12 @@ pub use grade::GradePage;
 pub use teach::TeachPage;
 
 use super::course::tasks::{link, link_row};
-use crate::components::{Notice, NoticeLevel};
+use super::outdated::{outdated_notice, unless_outdated};
+use crate::components::{Notice, NoticeLevel, lost_task_links};
+use crate::fetch::Freshness;
 use crate::route::{Route, use_fragment};
 use crate::state::CourseProgress;
+use crate::store;
 use crate::strings::classroom as texts;
 use crate::view::parameter;
 use links::{Assignment, LinkError};
@@ -48,10 +51,24 @@ fn bad_link(error: LinkError) -> Html {
     html! { <Notice level={NoticeLevel::Error} title={error.to_string()} test_id="bad-link" /> }
 }
 
-fn unknown_tasks(progress: &CourseProgress, ids: &[String]) -> Html {
-    let unknown: Vec<&str> =
-        ids.iter().map(String::as_str).filter(|id| progress.find(id).is_none()).collect();
-    html! { if !unknown.is_empty() { <Notice level={NoticeLevel::Warning} title={texts::unknown(&unknown)} test_id="unknown-tasks" /> } }
+/// Says that the site has been updated, or else which of the assignment's tasks and demos it doesn't have.
+fn site_notice(progress: &CourseProgress, assignment: &Assignment, freshness: Option<Freshness>) -> Html {
+    if freshness == Some(Freshness::Outdated) {
+        return outdated_notice();
+    }
+    let tasks = assignment.tasks.iter().filter(|id| progress.find(id).is_none());
+    let is_demo = |slug: &&String| progress.course.demos.iter().any(|demo| demo.slug == **slug);
+    let demos = assignment.demos.iter().filter(|slug| !is_demo(slug));
+    let unknown: Vec<String> = tasks.cloned().chain(demos.map(|slug| format!("demos/{slug}"))).collect();
+    if unknown.is_empty() {
+        return Html::default();
+    }
+    let mut lost = store::moves::lost_tasks();
+    lost.retain(|task| unknown.contains(task));
+    let notice = html! {
+        <Notice level={NoticeLevel::Warning} title={texts::unknown(&unknown)} test_id="unknown-tasks">{ lost_task_links(&lost) }</Notice>
+    };
+    unless_outdated(freshness, notice)
 }
 
 fn demo_links(progress: &CourseProgress, slugs: &[String]) -> Option<Html> {

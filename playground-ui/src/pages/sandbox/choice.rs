@@ -10,6 +10,7 @@ use crate::components::{
 };
 use crate::hooks::{FetchState, ProgramSlot, use_demo_list, use_page, use_storage_revision};
 use crate::pages::demo::{loading, session_heading};
+use crate::pages::outdated::UnlessOutdated;
 use crate::strings::session::{choice as texts, demos, problems, sandbox};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -35,7 +36,9 @@ pub fn SandboxChoice(props: &SandboxChoiceProps) -> Html {
             <main class="home is-wide" id="content">
                 <div class="page-head">{ session_heading(sandbox::TITLE) }<p class="lead">{ texts::LEAD }{ " " }
                     <a href="#/make">{ crate::strings::authoring::INVITATION }</a></p></div>
-                if props.is_fallback { <Notice level={NoticeLevel::Warning} title={demos::MISSING} test_id="missing" /> }
+                if props.is_fallback {
+                    <UnlessOutdated><Notice level={NoticeLevel::Warning} title={demos::MISSING} test_id="missing" /></UnlessOutdated>
+                }
                 <ul class="sandbox-choices" data-test="sandbox-choice">
                     { card(sandbox::OWN_CODE, texts::OWN_TEXT, own) }
                     { card(texts::DEMO_TITLE, texts::DEMO_TEXT, html! { <DemoChoice /> }) }

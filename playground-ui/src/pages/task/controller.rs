@@ -6,6 +6,7 @@ use super::layout::initial_workbench;
 use super::page_hunt::use_page_hunt;
 use super::parallel_run::ParallelRun;
 use super::run_source::use_run_source;
+use super::saved_verdict::use_saved_verdict;
 use super::stages::{addressed_stage, load_progress, use_saved_progress};
 use super::visits::{use_bug_replay, use_visits};
 use crate::hooks::{ProgramSlot, use_carried_program, use_storage_revision};
@@ -109,6 +110,7 @@ pub fn use_task_controller(task: &Rc<Task>) -> TaskController {
     let (stages, best) = (use_saved_progress(task, &state), use_saved_visit(task, &state));
     let source = use_run_source(task, &state);
     use_failure_jobs(task, &state);
+    use_saved_verdict(task, &state);
     use_page_hunt(task, &state);
     use_task_debugger(task, &state);
     use_traced_file(task, &state);

@@ -4,7 +4,7 @@ use super::failure_jobs::worker_count;
 use crate::hooks::{ExtraWorker, announce_change};
 use crate::services::use_services;
 use crate::state::{HuntAction, HuntState, RunConfig, TaskState, with_whole_reports};
-use crate::store::{HuntRecord, PassedProgram, Passes, Survival, UnfinishedHunt};
+use crate::store::{HuntRecord, PassedProgram, Passes, ProgramOutcome, Survival, UnfinishedHunt, Verdicts};
 use crate::supervisor::{JobOutcome, JobUpdate, Supervisor};
 use gloo::timers::callback::Interval;
 use std::cell::RefCell;
@@ -24,6 +24,7 @@ pub struct HuntJob {
     pub task: Rc<Task>,
     pub stage: Option<usize>,
     program: TaskProgram,
+    is_as_graded: bool,
     workers: usize,
     stored: UnfinishedHunt,
 }
@@ -63,6 +64,7 @@ impl HuntJob {
             task: Rc::clone(task),
             stage: stored.stage,
             program: config.programs(task).own,
+            is_as_graded: config.is_as_graded(),
             // The hunt runs in the background, so one core stays free.
             workers: (worker_count(config) - 1).max(1),
             stored,
@@ -88,6 +90,9 @@ impl HuntJob {
             let survival = Survival { runs: whole.judged_runs(), crashes: whole.crashes, cuts: whole.cuts };
             let program = self.stored.program.clone();
             Passes::record(id, PassedProgram { program, passed: stage, survived: stage, survival });
+            if self.is_as_graded {
+                Verdicts::record(&self.task, stage, &self.stored.program, ProgramOutcome::Survived);
+            }
             self.stored.record_at_start.with_survival(&self.task.card, stage).save(id);
             announce_change();
         }

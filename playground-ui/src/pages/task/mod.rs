@@ -22,6 +22,7 @@ mod parallel_run;
 mod resumed_hunts;
 mod run_pane;
 mod run_source;
+mod saved_verdict;
 mod stages;
 mod visits;
 
@@ -29,13 +30,13 @@ pub use folder::FolderForm;
 
 pub use background_hunts::BackgroundHunts;
 
-use super::NotFound;
+use super::NotInCourse;
 use super::frame::{loading_note, status_page};
 use crate::components::load_failure;
 use crate::editor::load_bundle;
 use crate::hooks::{FetchState, use_track};
 use crate::services::use_services;
-use crate::strings::{not_found, task as texts};
+use crate::strings::task as texts;
 use layout::TaskLayout;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -45,6 +46,12 @@ use yew::prelude::*;
 pub struct TaskPageProps {
     pub track: String,
     pub task: String,
+}
+
+impl TaskPageProps {
+    pub fn id(&self) -> String {
+        format!("{}/{}", self.track, self.task)
+    }
 }
 
 #[component]
@@ -60,7 +67,7 @@ pub fn TaskPage(props: &TaskPageProps) -> Html {
     match track {
         FetchState::Loading => status_page(loading_note(texts::LOADING)),
         FetchState::Failed(reason) => status_page(load_failure(texts::FAILED, &reason, &retry)),
-        FetchState::NotFound => html! { <NotFound message={not_found::task(&props.track, &props.task)} /> },
+        FetchState::NotFound => html! { <NotInCourse id={props.id()} /> },
         FetchState::Ready(track) => match track.tasks.iter().position(|task| task.card.slug == props.task) {
             Some(index) => {
                 let task = Rc::new(track.tasks[index].clone());
@@ -69,7 +76,7 @@ pub fn TaskPage(props: &TaskPageProps) -> Html {
                     track.tasks.iter().find(|other| Some(&other.card.slug) == base).cloned().map(Rc::new);
                 html! { <TaskLayout track={track.card.clone()} {task} {base} /> }
             }
-            None => html! { <NotFound message={not_found::task(&props.track, &props.task)} /> },
+            None => html! { <NotInCourse id={props.id()} /> },
         },
     }
 }

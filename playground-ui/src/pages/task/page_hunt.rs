@@ -4,7 +4,7 @@ use super::background_hunts::{BackgroundAction, use_background_hunts};
 use super::hunt_jobs::{HuntJob, save_find, use_hunt};
 use crate::hooks::announce_change;
 use crate::state::{HuntPhase, RunConfig, RunStatus, TaskAction, TaskState};
-use crate::store::{HuntRecord, PassedProgram, Passes};
+use crate::store::HuntRecord;
 use std::rc::Rc;
 use tracks::Task;
 use yew::prelude::*;
@@ -20,7 +20,6 @@ pub fn use_page_hunt(task: &Rc<Task>, state: &UseReducerHandle<TaskState>) {
     use_effect_with(job.as_deref().map(HuntJob::rechecks), move |rechecks| {
         rechecks.iter().cloned().for_each(|action| on_action.emit(action));
     });
-    use_saved_pass(task, state);
     use_handover((*job).clone(), state);
     use_invariant_bugs(task, state);
     // An earlier find that fails again opens its bug again.
@@ -32,24 +31,6 @@ pub fn use_page_hunt(task: &Rc<Task>, state: &UseReducerHandle<TaskState>) {
             save_find(&task, &config.program, (report.scenario.clone(), report.seed));
         }
     });
-}
-
-/// Keeps the program of a Run that has passed. The editor may have another one by now.
-#[hook]
-fn use_saved_pass(task: &Task, state: &TaskState) {
-    let has_passed = matches!(state.runs.status, RunStatus::Finished { passed: true, .. });
-    let config = state.runs.config.as_ref().filter(|config| has_passed && config.is_unassisted());
-    let pass = config.map(|config| (Rc::clone(&config.program), state.stage.unwrap_or(1)));
-    // Like the progress, this is saved while rendering, so that no reload can come between the two.
-    use_memo(pass.clone(), |pass| {
-        if let Some((program, stage)) = pass {
-            Passes::record(
-                &task.id,
-                PassedProgram { program: program.to_string(), passed: *stage, ..PassedProgram::default() },
-            );
-        }
-    });
-    use_effect_with(pass, |pass| pass.iter().for_each(|_| announce_change()));
 }
 
 #[hook]

@@ -5,6 +5,7 @@ use super::sessions::{RunSessions, use_opened_runs, use_run_sessions};
 use crate::components::load_failure;
 use crate::hooks::FetchState;
 use crate::pages::demo::{DemoProps, demo_heading, demo_view, loading, use_session_options};
+use crate::pages::outdated::UnlessOutdated;
 use crate::strings::live_run as texts;
 use crate::view::PageView;
 use std::rc::Rc;
@@ -30,6 +31,10 @@ pub fn DirectedRun(props: &DemoProps) -> Html {
 
 /// Says why the runs couldn't be opened.
 pub fn run_failure(runs: &FetchState<OpenedRuns>, retry: &Callback<()>) -> Html {
-    let reason = if let FetchState::Failed(reason) = runs { reason } else { texts::NO_TASK };
-    load_failure(texts::FAILED, reason, retry)
+    match runs {
+        FetchState::Failed(reason) => load_failure(texts::FAILED, reason, retry),
+        _ => {
+            html! { <UnlessOutdated>{ load_failure(texts::FAILED, texts::NO_TASK, retry) }</UnlessOutdated> }
+        }
+    }
 }

@@ -15,13 +15,13 @@ pub use sessions::{RunSessions, use_opened_runs, use_run_sessions};
 
 use super::demo::{StepInAddress, loading, session_page, use_session_options};
 use super::task::{TaskPage, TaskPageProps};
-use super::{AppPart, Lazy, NotFound};
+use super::{AppPart, Lazy, NotInCourse};
 use crate::components::{GuidePanel, RunPoster, SessionView, load_failure, third_party_tag};
 use crate::hooks::{FetchState, HEADING_ID, use_page, use_track, use_view};
 use crate::route::use_fragment;
 use crate::services::use_services;
 use crate::session::SessionOptions;
-use crate::strings::{live_run as texts, not_found, task};
+use crate::strings::{live_run as texts, task};
 use crate::view::{PageView, parameter};
 use opening::OpenedRuns;
 use std::rc::Rc;
@@ -47,7 +47,7 @@ fn TaskRunPage(props: &TaskPageProps) -> Html {
         (Some(task), _) => run_or_poster(task, &fragment),
         (_, FetchState::Loading) => loading(),
         (_, FetchState::Failed(reason)) => load_failure(task::FAILED, &reason, &retry),
-        _ => return html! { <NotFound message={not_found::task(&props.track, &props.task)} /> },
+        _ => return html! { <NotInCourse id={props.id()} /> },
     })
 }
 

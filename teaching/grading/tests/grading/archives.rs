@@ -66,7 +66,7 @@ fn a_damaged_class_is_an_error() {
             named(&[file, ("monday.zip", &zip(&CLASS))]),
             named(&[file, ("monday.tgz", &damaged)]),
         ] {
-            let error = Gradebook::new(Vec::new(), &upload, None).unwrap_err();
+            let error = Gradebook::new(Vec::new(), &[], &upload, None).unwrap_err();
             assert!(error.contains("class.tgz: this archive is damaged"), "{error}");
         }
     }

@@ -31,7 +31,7 @@ fn book(upload: &Upload, ids: &[&str], roster: Option<&Roster>) -> Gradebook {
     let graded = |id: &&str| {
         GradedTask::new(&tracks::Task { id: (*id).to_owned(), ..Default::default() }, None).unwrap()
     };
-    Gradebook::new(ids.iter().map(graded).collect(), upload, roster).unwrap()
+    Gradebook::new(ids.iter().map(graded).collect(), &[], upload, roster).unwrap()
 }
 
 fn hand_ins(upload: &Upload) -> Vec<HandIn> {
