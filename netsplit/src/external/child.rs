@@ -45,6 +45,17 @@ impl ChildCommand {
         Ok(Self { program: found, arguments: arguments.to_vec(), scratch: None })
     }
 
+    /// Fails with the program's own message unless it can print its help. Its nodes would otherwise look like a wrong program.
+    pub(super) fn expect_help(self) -> Result<Self, String> {
+        let name = self.program.display();
+        let output = Command::new(&self.program).args(&self.arguments).arg("--help").output();
+        let output = output.map_err(|error| format!("{name} can't be started: {error}."))?;
+        if !output.status.success() {
+            return Err(format!("{name} failed: {}", String::from_utf8_lossy(&output.stderr).trim()));
+        }
+        Ok(self)
+    }
+
     pub(super) fn with_disks_in(self, scratch: TempDir) -> Self {
         Self { scratch: Some(Arc::new(scratch)), ..self }
     }

@@ -45,6 +45,7 @@ fn with_package(program: &LocalProgram) -> Result<ChildCommand, String> {
     let python = std::env::var("PYTHON").unwrap_or_else(|_| PYTHON.to_owned());
     let command = ChildCommand::find(Path::new(&python), &[package, "stdio".to_owned(), main], "");
     let command = command
+        .and_then(ChildCommand::expect_help)
         .map_err(|problem| format!("{problem} Install Python 3.11 or later, or name it in PYTHON."))?;
     terminal::note(REAL_DISKS);
     Ok(command.with_disks_in(scratch))
