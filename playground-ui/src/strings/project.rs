@@ -131,6 +131,12 @@ pub mod folder {
     pub const EMPTY: &str = "Your program is still empty, so its nodes will refuse every request.";
     pub const SAVE: &str = "Save as zip";
 
+    pub fn rename(path: &str) -> String {
+        format!(
+            "Rename `{path}` first. Python has a module of that name, and can fail to start in a folder with such a file."
+        )
+    }
+
     pub fn saved(name: &str) -> String {
         format!("Saved `{name}.zip`. Unpack it, and run `python3 -m sim cluster` in its folder.")
     }

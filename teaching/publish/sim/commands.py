@@ -1,9 +1,13 @@
 """The commands of `python3 -m sim`."""
 import argparse
 from pathlib import Path
+from typing import NoReturn
 
-from . import client, cluster, files, messages, program, services, settings, stdio, tcp
-from .process import Refusal, end, log, loop, spawn
+from . import client, cluster, console, files, messages, program, services, settings, stdio, tcp
+from .aliases import Pending
+from .event_loop import loop
+from .process import Refusal, end, log
+from .sources import Program
 
 DATA = Path("data")
 INTERRUPTED = 130
@@ -31,37 +35,65 @@ def parse_arguments() -> argparse.Namespace:
     return options
 
 
+def log_notes(source: Program) -> None:
+    for note in source.notes():
+        log(note)
+
+
+def run_cluster(setup: settings.Settings) -> NoReturn:
+    log_notes(Program(setup.files))
+    cluster.run(setup)
+    raise Refusal("No node of this command is running any more.")
+
+
 def run_node(name: str, is_child: bool) -> None:
     setup = settings.read()
+    if not is_child:
+        client.expect_no_other_cluster(setup)
     # The port comes first, because it keeps a second process of this node away from the files.
     network = tcp.Network(name, setup)
     files.mount(DATA / name)
+    source = Program(setup.files) if name in setup.nodes else None
     if is_child:
         cluster.follow_parent()
+        console.remove_keyboard(name)
     else:
+        if source:
+            log_notes(source)
         log(f"{name} listens on port {setup.address_of(name)[1]}. Ctrl+C ends it.")
     messages.join(name, setup.nodes, network.send)
-    spawn(network.serve)
-    if name in setup.nodes:
-        program.load(setup.files)
-    else:
-        services.load(name)
-    loop.run_forever()
+    if source:
+        run_program(source, network.serve(), setup.sends_topology)
+    services.load(name)
+    loop.run_until_complete(network.serve())
 
 
-def run_for_maelstrom(paths: list[str], data: Path) -> None:
+def run_for_maelstrom(paths: list[str], data: Path) -> NoReturn:
+    source = Program(paths)
+    log_notes(source)
     init = stdio.read_init()
-    files.mount(data / messages.node.id)
-    spawn(stdio.serve, init)
-    program.load(paths)
-    loop.run_forever()
+    files.mount(data.absolute() / messages.node.id)
+    console.remove_keyboard(messages.node.id)
+    run_program(source, stdio.serve(init), sends_topology=False)
+
+
+def run_program(source: Program, serving: Pending[None], sends_topology: bool) -> NoReturn:
+    async def serve() -> None:
+        # Such a program asks for its messages only after the loop has started.
+        if source.is_for_maelstrom:
+            await messages.has_handler.wait()
+        if sends_topology:
+            messages.suggest_topology()
+        await serving
+
+    loop.create_hidden_task(serve())
+    program.run(source)
 
 
 def run(options: argparse.Namespace) -> int:
     match options.command:
         case "cluster":
-            cluster.run(settings.read())
-            raise Refusal("No node of this command is running any more.")
+            run_cluster(settings.read())
         case "node":
             run_node(options.name, options.child)
         case "send":
@@ -75,9 +107,15 @@ def run(options: argparse.Namespace) -> int:
 
 def main() -> int:
     try:
-        return run(parse_arguments())
+        options = parse_arguments()
+        # Another process of Netsplit reads such a node's output.
+        is_piped = options.command == "stdio" or (options.command == "node" and options.child)
+        console.unbuffer_output("utf-8" if is_piped else None)
+        return run(options)
     except Refusal as refusal:
         log(refusal)
         end(2)
+    except cluster.Interruption as interruption:
+        end(interruption.exit_code)
     except KeyboardInterrupt:
         end(INTERRUPTED)

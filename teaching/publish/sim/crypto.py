@@ -48,6 +48,10 @@ def pbkdf2(password: Data, salt: Data, cost_ms: float) -> Pending[bytes]:
     raise unavailable("crypto.pbkdf2")
 
 
+# This is the name of version 0.1.
+slow_hash = pbkdf2
+
+
 def seal(key: bytes, nonce: bytes, plaintext: Data, associated: Data = b"") -> bytes:
     raise unavailable("crypto.seal")
 

@@ -1,17 +1,13 @@
 """The node's files. Their names are durable at once, and their content after `await disk.sync(name)`."""
-import asyncio
 import builtins
 import os
-from concurrent.futures import ThreadPoolExecutor
-from urllib.parse import unquote
 
+from . import syncs
 from .aliases import Data, Pending
 from .encoding import as_bytes
-from .files import overwrite, path_of, root, sync_and_close, sync_folder
-from .process import loop, result_of
-
-# As in the simulator, syncs end in the order in which they began.
-_syncs = ThreadPoolExecutor(max_workers=1)
+from .files import overwrite, path_of, path_to_create, remove_label, root, sync_folder
+from .names import name_of
+from .process import result_of
 
 
 def _position(number: int) -> int:
@@ -28,7 +24,7 @@ def append(name: str, data: Data) -> None:
 def write(name: str, data: Data, at: int | None = None) -> None:
     """Replaces a file's content, or overwrites it from byte `at` on. Creates the file if needed."""
     content = as_bytes(data)
-    overwrite(path_of(name), content, _position(at or 0))
+    overwrite(path_to_create(name), content, _position(at or 0))
     if at is None:
         truncate(name, len(content))
 
@@ -66,21 +62,27 @@ def truncate(name: str, length: int = 0) -> None:
 
 def rename(name: str, to: str) -> None:
     """Replaces the file that had the new name. The content is durable only if it was synced."""
-    path_of(name).replace(path_of(to))
+    old, new = path_of(name), path_to_create(to)
+    old.replace(new)
+    syncs.follow(old, new)
     sync_folder(root())
+    remove_label(old)
 
 
 def delete(name: str) -> None:
-    path_of(name).unlink()
+    path = path_of(name)
+    path.unlink()
+    syncs.follow(path, None)
     sync_folder(root())
+    remove_label(path)
 
 
 def list() -> builtins.list[str]:
     """Returns the names of all files, sorted."""
-    return sorted(unquote(path.name) for path in root().iterdir())
+    return sorted(name for name in map(name_of, root().iterdir()) if name is not None)
 
 
 def sync(name: str) -> Pending[None]:
     """Waits until the file's present content would survive a power cut. Other handlers run meanwhile."""
-    descriptor = os.open(path_of(name), os.O_RDWR)
-    return result_of(asyncio.shield(loop.run_in_executor(_syncs, sync_and_close, descriptor)))
+    size(name)  # A missing file raises its error at once.
+    return result_of(syncs.start(path_of(name)))

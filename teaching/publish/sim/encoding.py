@@ -1,10 +1,25 @@
 """Turns messages into lines of JSON and back, and numbers into bytes."""
 import json
 import zlib
+from collections import deque
+from enum import IntEnum
 
 from .aliases import Data, Message
 
 LINE_BYTES_MAX = 16_000_000
+
+
+class ErrorCode(IntEnum):
+    """The codes of Maelstrom's protocol."""
+
+    TIMEOUT, NODE_NOT_FOUND = 0, 1
+    NOT_SUPPORTED, TEMPORARILY_UNAVAILABLE, MALFORMED_REQUEST, CRASH, ABORT = range(10, 15)
+    KEY_DOES_NOT_EXIST, KEY_ALREADY_EXISTS, PRECONDITION_FAILED = range(20, 23)
+    TXN_CONFLICT = 30
+
+    def is_definite(self) -> bool:
+        """Returns whether the request has surely had no effect."""
+        return self not in (ErrorCode.TIMEOUT, ErrorCode.CRASH)
 
 
 def check_value(value: object) -> None:
@@ -14,16 +29,22 @@ def check_value(value: object) -> None:
             if not isinstance(key, str):
                 raise TypeError(f"the keys in a message must be text, but one is {key!r}")
             check_value(item)
-    elif isinstance(value, (list, tuple)):
+    elif isinstance(value, (list, tuple, deque)):
         for item in value:
             check_value(item)
     elif isinstance(value, int) and not -2**63 <= value < 2**63:
         raise TypeError(f"an integer in a message must fit into 64 bits with a sign, but one is {value}")
 
 
+def deque_as_list(value: object) -> list[object]:
+    if not isinstance(value, deque):
+        raise TypeError(f"a message can't hold a value of the type {type(value).__name__}")
+    return list(value)
+
+
 def encode_line(message: Message) -> bytes:
     check_value(message)
-    line = json.dumps(message, allow_nan=False, separators=(",", ":")).encode() + b"\n"
+    line = json.dumps(message, allow_nan=False, separators=(",", ":"), default=deque_as_list).encode() + b"\n"
     if len(line) > LINE_BYTES_MAX:
         raise ValueError(f"a message may have {LINE_BYTES_MAX:,} bytes, but this one has {len(line):,}")
     return line

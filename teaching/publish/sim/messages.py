@@ -1,21 +1,26 @@
 """The node and its handlers, and the calls that send messages. A transport carries the lines."""
 import asyncio
 import itertools
+import json
 import os
 from typing import Any, Callable, NoReturn
 
 from .aliases import Body, Handler, Message, Pending
-from .encoding import decode_line, encode_line
-from .process import end, expect_function, log, loop, seconds, spawn
+from .encoding import ErrorCode, decode_line, encode_line
+from .event_loop import loop
+from .process import end, expect_function, log, seconds, spawn
 from .simulated import unavailable
 
 STATUS_REQUEST = "sim_status"
-NOT_SUPPORTED = 10
+# This client sends the requests that a node gets when it starts. The responses go nowhere.
+STARTER = "c-start"
 
-# A transport takes the name of the receiver, and one line.
-transport: Callable[[str, bytes], None] | None = None
+# A transport takes a message, and the same as one line.
+Transport = Callable[[Message, bytes], None]
+transport: Transport | None = None
 handlers: dict[str, Callable[..., Any]] = {}
 hooks: dict[str, Callable[..., Any]] = {}
+has_handler = asyncio.Event()
 open_calls: dict[int, asyncio.Future[Body | None]] = {}
 # A response from before a crash must match no request of the new process.
 message_ids = itertools.count(int.from_bytes(os.urandom(6)))
@@ -24,6 +29,7 @@ message_ids = itertools.count(int.from_bytes(os.urandom(6)))
 def register(table: dict[str, Callable[..., Any]], key: str, handler: Handler) -> Handler:
     expect_function(handler)
     table[key] = handler
+    loop.call_in_own_thread(has_handler.set)
     return handler
 
 
@@ -74,7 +80,7 @@ class Node:
 node = Node()
 
 
-def join(name: str, names: list[str], send_line: Callable[[str, bytes], None] | None) -> None:
+def join(name: str, names: list[str], send_line: Transport | None) -> None:
     global transport
     transport = send_line
     node.id, node.ids = name, list(names)
@@ -92,15 +98,25 @@ def expect_body(body: Body) -> Body:
     return body
 
 
+def error_body(code: ErrorCode, text: str) -> Body:
+    return {"type": "error", "code": code, "text": text}
+
+
+def transmit(message: Message, line: bytes) -> None:
+    if message["src"] != node.id:
+        raise NotImplementedError("a node can forge the src of a message only in Netsplit's simulator")
+    if transport is None:
+        raise RuntimeError("this process has no network. Start the program with: python3 -m sim cluster")
+    if message["dest"] != STARTER:
+        transport(message, line)
+
+
 def send(dest: str, body: Body, src: str | None = None) -> None:
     """Sends a message without waiting. It is lost if the receiver is down."""
     if not isinstance(dest, str):
         raise TypeError(f'expected the name of the receiver, such as "n2", but got {dest!r}')
-    if src not in (None, node.id):
-        raise unavailable("send with a forged src")
-    if transport is None:
-        raise RuntimeError("this process has no network. Start the program with: python3 -m sim cluster")
-    transport(dest, encode_line({"src": node.id, "dest": dest, "body": expect_body(body)}))
+    message = {"src": node.id if src is None else src, "dest": dest, "body": expect_body(body)}
+    transmit(message, encode_line(message))
 
 
 def reply(msg: Message, body: Body) -> None:
@@ -132,9 +148,9 @@ def emit(text: str) -> None:
     """Sends one line of JSON with src, dest and body. An invalid line only appears in the log."""
     try:
         message = decode_line(text.encode())
-    except ValueError as error:
-        return log(f"emit: {error}")
-    send(message["dest"], message["body"], message["src"])
+        transmit(message, json.dumps(message).encode() + b"\n")
+    except (ValueError, NotImplementedError) as error:
+        log(f"A line wasn't sent: {error}.")
 
 
 def settle(msg_id: object, response: Body | None) -> bool:
@@ -159,8 +175,17 @@ def receive(message: Message, line: bytes) -> None:
         spawn(hooks["reply"], message)
     elif kind in handlers:
         spawn(handlers[kind], message)
+    elif "unhandled" in hooks:
+        spawn(hooks["unhandled"], message)
     elif "msg_id" in body and not is_response:
-        spawn(reply, message, {"type": "error", "code": NOT_SUPPORTED, "text": f"no handler for the type {kind}"})
+        spawn(reply, message, error_body(ErrorCode.NOT_SUPPORTED, f"no handler for the type {kind}"))
+
+
+def suggest_topology() -> None:
+    """As in `node.neighbours`, every other node is a neighbour."""
+    topology = {name: [other for other in node.ids if other != name] for name in node.ids}
+    message = {"src": STARTER, "dest": node.id, "body": {"type": "topology", "topology": topology, "msg_id": 2}}
+    receive(message, encode_line(message))
 
 
 def report_status(request: Message) -> None:

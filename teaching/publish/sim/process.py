@@ -1,18 +1,18 @@
-"""The event loop of this process, with its timers, its mailboxes and its log."""
+"""The handlers of this process, with its timers, its mailboxes and its log."""
 import asyncio
+import functools
 import inspect
 import os
 import sys
 import time
 import traceback
-from typing import Any, Callable, NoReturn
+from typing import Any, Callable, NoReturn, cast
 
-from .aliases import Pending, Result
+from .aliases import Handler, Pending, Result
+from .event_loop import is_in_handler, loop
 
 DAY_MS = 86_400_000
 
-# The top level of a program starts timers before the loop runs.
-loop = asyncio.new_event_loop()
 started_at = loop.time()
 # The loop itself keeps only weak references to its tasks.
 handler_calls: set[asyncio.Task[None]] = set()
@@ -25,6 +25,7 @@ class Refusal(Exception):
 def spawn(handler: Callable[..., Any], *arguments: Any) -> None:
     """Calls a handler in a task of its own. If it raises, the node goes on."""
     async def call() -> None:
+        is_in_handler.set(True)
         try:
             result = handler(*arguments)
             if inspect.iscoroutine(result):
@@ -37,10 +38,14 @@ def spawn(handler: Callable[..., Any], *arguments: Any) -> None:
     task.add_done_callback(handler_calls.discard)
 
 
-def print_error(error: Exception) -> None:
-    """Prints a traceback without the lines of this package."""
+def program_frames(stack: traceback.StackSummary) -> list[traceback.FrameSummary]:
+    """Leaves out the lines of this package."""
+    return [frame for frame in stack if os.path.dirname(frame.filename) != os.path.dirname(__file__)]
+
+
+def print_error(error: BaseException) -> None:
     report = traceback.TracebackException.from_exception(error)
-    report.stack[:] = [frame for frame in report.stack if os.path.dirname(frame.filename) != os.path.dirname(__file__)]
+    report.stack[:] = program_frames(report.stack)
     log("".join(report.format()).rstrip())
 
 
@@ -76,12 +81,23 @@ def work(ms: float) -> Pending[None]:
     return sleep(ms)
 
 
+def takes_old_keyword(timer: Handler) -> Handler:
+    """Version 0.1 said `step=` for `handler=`."""
+    @functools.wraps(timer)
+    def call(*arguments: Any, **options: Any) -> None:
+        timer(*arguments, **{"handler" if name == "step" else name: value for name, value in options.items()})
+
+    return cast(Handler, call)
+
+
+@takes_old_keyword
 def after(ms: float, handler: Callable[[], object]) -> None:
     """Calls a function once, after `ms` milliseconds."""
     expect_function(handler)
     loop.call_later(seconds(ms), spawn, handler)
 
 
+@takes_old_keyword
 def every(ms: float, handler: Callable[[], object]) -> None:
     """Calls a function every `ms` milliseconds, for the first time after `ms`."""
     def tick() -> None:
@@ -118,7 +134,7 @@ class Mailbox:
 
     def put(self, value: object) -> None:
         """Adds a value at the end, and never waits."""
-        self._values.put_nowait(value)
+        loop.call_in_own_thread(self._values.put_nowait, value)
 
     async def take(self, timeout: float | None = None) -> Any:
         """Waits for the oldest value. Raises `TimeoutError` if none arrives within `timeout` ms."""

@@ -6,12 +6,13 @@ from typing import Any
 
 from . import disk
 from .aliases import Body, Message
-from .messages import node, reply
+from .encoding import ErrorCode
+from .messages import error_body, node, reply
 from .process import Refusal, sleep
 
 JOURNAL = "journal"
-KEY_DOES_NOT_EXIST, PRECONDITION_FAILED = 20, 22
 MAP_MS, REDUCE_MS = 250, 100
+FIELDS = {"read": ["key"], "write": ["key", "value"], "cas": ["key", "from", "to"], "ts": [], "map": ["split"], "reduce": ["values"]}
 
 values: dict[str, Any] = {}
 store_lock = asyncio.Lock()
@@ -30,18 +31,23 @@ async def save(key: str, value: object) -> None:
     values[key] = value
 
 
+def canonical(value: object) -> str:
+    """Unlike `==` on the values, these texts tell `true` from 1 and 1.0."""
+    return json.dumps(value, sort_keys=True)
+
+
 async def execute(request: Body) -> Body:
-    kind, key = request["type"], json.dumps(request.get("key"), sort_keys=True)
+    kind, key = request["type"], canonical(request.get("key"))
     if kind == "ts":
         await save(key, values.get(key, 0) + 1)
         return {"type": "ts_ok", "ts": values[key]}
     may_create = kind == "write" or (kind == "cas" and request.get("create_if_not_exists"))
     if key not in values and not may_create:
-        return {"type": "error", "code": KEY_DOES_NOT_EXIST, "text": "key does not exist"}
+        return error_body(ErrorCode.KEY_DOES_NOT_EXIST, "key does not exist")
     if kind == "read":
         return {"type": "read_ok", "value": values[key]}
-    if kind == "cas" and key in values and values[key] != request.get("from"):
-        return {"type": "error", "code": PRECONDITION_FAILED, "text": "precondition failed"}
+    if kind == "cas" and key in values and canonical(values[key]) != canonical(request["from"]):
+        return error_body(ErrorCode.PRECONDITION_FAILED, "precondition failed")
     await save(key, request["value" if kind == "write" else "to"])
     return {"type": f"{kind}_ok"}
 
@@ -70,10 +76,18 @@ SERVICES = {
 }
 
 
+async def serve(msg: Message) -> None:
+    handler, _ = SERVICES[node.id]
+    kind = msg["body"]["type"]
+    if missing := [field for field in FIELDS[kind] if field not in msg["body"]]:
+        return reply(msg, error_body(ErrorCode.MALFORMED_REQUEST, f'a {kind} needs a "{missing[0]}"'))
+    await handler(msg)
+
+
 def load(name: str) -> None:
     if name not in SERVICES:
         raise Refusal(f"There is no service {name}. The services are {', '.join(SERVICES)}.")
     recover()
-    handler, kinds = SERVICES[name]
+    _, kinds = SERVICES[name]
     for kind in kinds:
-        node.on(kind)(handler)
+        node.on(kind)(serve)

@@ -15,6 +15,10 @@ class Settings:
     nodes: list[str]
     # These are the addresses of the nodes and of the services.
     addresses: dict[str, Address]
+    # Folders with the same name form one cluster.
+    name: str | None
+    # Each node gets Maelstrom's request `topology` when it starts.
+    sends_topology: bool
 
     def address_of(self, name: str) -> Address:
         if name not in self.addresses:
@@ -38,10 +42,12 @@ def read() -> Settings:
         raise Refusal(f"{FILE} isn't UTF-8. Save it with that encoding.") from None
     except tomllib.TOMLDecodeError as error:
         raise Refusal(f"{FILE}: {error}.") from None
-    match {"services": {}, **table}:
-        case {"files": list(files), "nodes": dict(nodes), "services": dict(services), **unknown} if files and nodes:
+    match {"services": {}, "name": None, "topology": False, **table}:
+        case {"files": list(files), "nodes": dict(nodes), "services": dict(services), "name": name, "topology": topology, **unknown} if files and nodes:
             if unknown:
-                raise Refusal(f"{FILE} has the unknown key {min(unknown)}. Its keys are files, nodes and services.")
-            addresses = {name: parse_address(name, written) for name, written in (nodes | services).items()}
-            return Settings([str(file) for file in files], list(nodes), addresses)
+                raise Refusal(f"{FILE} has the unknown key {min(unknown)}. Its keys are name, files, topology, nodes and services.")
+            if not isinstance(name, str | None) or not isinstance(topology, bool):
+                raise Refusal(f"{FILE}: name must be a text in quotes, and topology must be true or false.")
+            addresses = {process: parse_address(process, written) for process, written in (nodes | services).items()}
+            return Settings([str(file) for file in files], list(nodes), addresses, name, topology)
     raise Refusal(f'{FILE} needs files = ["program.py"], and a table [nodes] with lines such as n1 = 7101.')

@@ -3,8 +3,16 @@ from typing import Any, Protocol
 
 from .aliases import Data, Handler, Pending
 
+# A program that uses one of these gets a note when it starts.
+UNAVAILABLE = {
+    "connect", "interval", "sign", "verify", "invariant", "raft_invariants", "node.accept", "node.intercept", "node.overhear",
+    "crypto.pbkdf2", "crypto.slow_hash", "crypto.seal", "crypto.open", "crypto.x25519_public", "crypto.x25519_shared",
+    "crypto.ed25519_public", "crypto.ed25519_sign", "crypto.ed25519_verify",
+}
+
 
 def unavailable(name: str) -> NotImplementedError:
+    assert name in UNAVAILABLE
     return NotImplementedError(f"{name} exists only in Netsplit's simulator, and this node runs on CPython")
 
 

@@ -5,14 +5,15 @@ import threading
 from . import messages
 from .aliases import Message
 from .encoding import LINE_BYTES_MAX, decode_line
-from .process import Refusal, end, log, loop
+from .event_loop import loop
+from .process import Refusal, end, log
 
 # Python would hang at its exit if a thread were still reading `sys.stdin` itself.
 lines = open(0, "rb", closefd=False)
 output = sys.stdout.buffer
 
 
-def send_line(dest: str, line: bytes) -> None:
+def send_line(message: Message, line: bytes) -> None:
     """Only the other end can check the name, because nodes may join later."""
     output.write(line)
     output.flush()
@@ -37,7 +38,7 @@ def read_init() -> Message:
     raise Refusal("The first message must be Maelstrom's init, with node_id and node_ids.")
 
 
-def serve(init: Message) -> None:
+async def serve(init: Message) -> None:
     def read_all() -> None:
         while received := read_message():
             loop.call_soon_threadsafe(messages.receive, *received)

@@ -8,8 +8,24 @@ pub const PROGRAM_FILE: &str = "program.py";
 /// This folder holds the package.
 pub const PACKAGE: &str = "sim";
 
+/// A program for the workload `broadcast` may wait for this request, which a scenario sends first.
+const TOPOLOGY: &str = "# Each node starts with the request `topology`, which makes all other nodes its neighbours.\ntopology = true\n\n";
+
 /// macOS uses port 7000 itself.
 const FIRST_PORT: usize = 7101;
+
+/// `python3 -m` imports these before the package can run, and takes a file of the current folder in their place.
+const STARTUP_MODULES: [&str; 9] = [
+    "collections",
+    "contextlib",
+    "functools",
+    "importlib",
+    "keyword",
+    "operator",
+    "reprlib",
+    "types",
+    "warnings",
+];
 
 /// The path and the text of a file.
 pub type TextFile = (String, String);
@@ -20,8 +36,8 @@ macro_rules! modules {
 
 /// The name and the source of each module of the package.
 pub const SIM_MODULES: &[(&str, &str)] = modules!(
-    __init__ __main__ aliases client cluster commands crypto disk encoding files messages process program services
-    settings simulated stdio tcp
+    __init__ __main__ adaptations aliases client cluster commands console crypto disk encoding event_loop files identity
+    maelstrom messages names process program services settings simulated sources stdio streams syncs tcp
 );
 
 /// Returns the whole folder, or `None` if the task builds no system. `link` opens the program in the page.
@@ -50,6 +66,16 @@ pub fn runnable(program: &str) -> Vec<TextFile> {
     files.map(|(path, text)| (path, text.to_owned())).collect()
 }
 
+/// Returns the path of a file whose name can keep Python from starting in the folder.
+#[must_use]
+pub fn file_to_rename(program: &str) -> Option<String> {
+    let hides_module = |path: &String| {
+        let module = path.strip_suffix("/__init__.py").or_else(|| path.strip_suffix(".py"));
+        module.is_some_and(|module| STARTUP_MODULES.contains(&module))
+    };
+    runnable(program).into_iter().map(|(path, _)| path).find(hides_module)
+}
+
 /// Returns the given code, and a stub that makes its names known to Pyright and Pylance in every file.
 #[must_use]
 pub fn given_files(given: &[GivenFile]) -> Vec<TextFile> {
@@ -76,8 +102,9 @@ fn settings(given: &[GivenFile], cluster: &ProjectSession) -> String {
     let lines: Vec<String> =
         names.zip(FIRST_PORT..).map(|(name, port)| format!("{name} = {port}\n")).collect();
     let (nodes, services) = lines.split_at(cluster.nodes as usize);
+    let topology = if cluster.workload.as_deref() == Some("broadcast") { TOPOLOGY } else { "" };
     format!(
-        "# These files run in this order, and share their names.\nfiles = [\n{files}]\n\n\
+        "# These files run in this order, and share their names.\nfiles = [\n{files}]\n\n{topology}\
          # A port alone means 127.0.0.1. On a network that you trust, you can write \"192.0.2.7:{FIRST_PORT}\".\n\
          [nodes]\n{}\n[services]\n{}",
         nodes.concat(),

@@ -1,31 +1,17 @@
 // Tests the package `sim` for CPython in a folder of `netsplit init`. These tests share their helpers with the page's, but open no page.
 
 import { spawnSync } from "node:child_process";
-import { existsSync, readFileSync } from "node:fs";
+import { chmodSync, existsSync } from "node:fs";
 import { createRequire } from "node:module";
+import { join } from "node:path";
 import { temporaryFolder } from "../support/folders.mjs";
 import { expect, test } from "../support/harness.mjs";
+import { executable } from "../support/paths.mjs";
 import { netsplit } from "../support/program.mjs";
 import { idProgram } from "../support/projects.mjs";
-import { listenOn, withRealFolder } from "../support/real-cluster.mjs";
+import { dataFile, initialised, listenOn, refusal, withProbe } from "../support/real-cluster.mjs";
 
 const PYTHON = { needs: "python" };
-const dataFile = (name) => readFileSync(new URL(`../../data/sim/${name}`, import.meta.url), "utf8");
-
-function initialised(task, files) {
-  const path = temporaryFolder(files);
-  expect(netsplit(path, "init", task, ".").status).toBe(0);
-  return path;
-}
-
-/** Runs a test in the folder of a project, with tests/data/sim/probe.py as its program. */
-const withProbe = (use, project = "unique-ids") =>
-  withRealFolder(initialised(`projects/${project}`), (folder) => {
-    folder.write("program.py", dataFile("probe.py"));
-    return use(folder);
-  });
-
-const refusal = (text) => ({ code: 2, output: expect.stringContaining(text) });
 
 test.always("the simulator and CPython keep the same promises of the manual", () => withProbe(async (folder) => {
   const contract = dataFile("contract.py");
@@ -81,9 +67,11 @@ test("a dead or paused peer blocks nobody, and any node can respond to a client"
   expect(await folder.request("n1", { type: "flood" })).toMatchObject({ type: "flood_ok" });
 }), PYTHON);
 
-test("no node outlives its cluster, after Ctrl+C or kill -9", () => withProbe(async (folder) => {
-  for (const signal of ["SIGINT", "SIGKILL"]) {
+test("no node outlives its cluster, not even a paused one", () => withProbe(async (folder) => {
+  for (const signal of ["SIGINT", "SIGHUP", "SIGTERM", "SIGKILL"]) {
     const cluster = await folder.startCluster();
+    process.kill(cluster.ids.n1, "SIGSTOP");
+    await folder.request("n2", { type: "files" });
     cluster.child.kill(signal);
     await expect.poll(() => folder.run("python3 -m sim status")).toMatchObject({ output: "n1 is down\nn2 is down\nn3 is down\n" });
     expect(cluster.output).not.toContain("Traceback");
@@ -102,6 +90,27 @@ test("a service keeps its values through a restart with a torn record", () => wi
   expect(await folder.request("lin-kv", cas)).toMatchObject({ code: 22 });
   expect(await folder.request("lin-kv", { type: "read", key: "k" })).toMatchObject({ value: 2 });
 }, "kafka-log"), PYTHON);
+
+test("a service tells true from 1, and names a missing field", () => withProbe(async (folder) => {
+  await folder.startCluster();
+  await folder.request("lin-kv", { type: "write", key: "k", value: { a: 1, b: 2 } });
+  const cas = (from) => folder.request("lin-kv", { type: "cas", key: "k", from, to: 2 });
+  expect(await cas({ a: true, b: 2 })).toMatchObject({ code: 22 });
+  expect(await cas({ b: 2, a: 1 })).toMatchObject({ type: "cas_ok" });
+  expect(await folder.request("lin-kv", { type: "write", key: "k" })).toMatchObject({ code: 12, text: 'a write needs a "value"' });
+}, "kafka-log"), PYTHON);
+
+test("a Python that is too old gives no verdict in real time", () => {
+  // This interpreter differs from the real one only in the version that it reports.
+  const script = "import runpy, sys; sys.hexversion = 0x030900F0; del sys.argv[0]; runpy.run_path(sys.argv[0])";
+  const cwd = temporaryFolder({ "node.py": idProgram("1"), "old": `#!/bin/sh\nexec "$REAL_PYTHON" -c '${script}' "$@"\n` });
+  chmodSync(join(cwd, "old"), 0o755);
+  const env = { ...process.env, REAL_PYTHON: process.env.PYTHON ?? "python3", PYTHON: "./old" };
+  for (const line of ["run projects/unique-ids node.py --real-time", "test -w unique-ids --bin node.py --real-time"]) {
+    const result = spawnSync(executable("NETSPLIT_BIN"), line.split(" "), { cwd, env, encoding: "utf8" });
+    expect(result).toMatchObject({ status: 2, stderr: expect.stringContaining("sim needs Python 3.11 or later") });
+  }
+}, PYTHON);
 
 test("a program that needs CPython gets the command that judges it there", () => {
   const withId = (id) => `import argparse\n${idProgram(id)}`;

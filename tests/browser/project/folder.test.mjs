@@ -128,6 +128,11 @@ test("the path's folder runs the learner's earlier functions with the given code
   });
 }, OPTIONS);
 
+test("the dialog names a file that would keep Python from starting", async ({ page, open }) => {
+  await save({ page, open }, STORE, "import types\n# file: types.py\nKey = str\n");
+  await says(page, "folder", "Rename types.py first");
+}, OPTIONS);
+
 test("init writes the same folder, and an ordinary task offers none", async ({ page, open }) => {
   const [saved, written] = [await save({ page, open }, STORE), temporaryFolder()];
   await says(page, "folder", "still empty");

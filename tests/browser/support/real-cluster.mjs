@@ -6,6 +6,8 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { connect, createServer } from "node:net";
 import { join } from "node:path";
 import { expect } from "@playwright/test";
+import { temporaryFolder } from "./folders.mjs";
+import { netsplit } from "./program.mjs";
 
 const HOST = "127.0.0.1";
 // These lie below the ports that the system gives to outgoing connections, so a killed node gets its port back.
@@ -73,6 +75,13 @@ class RealFolder {
     });
   }
 
+  /** Sends the text and closes the sending side, as `nc -N` does. Returns the bodies that arrive until the node closes the connection. */
+  async pipe(name, text) {
+    const socket = connect({ port: this.ports[name], host: HOST, allowHalfOpen: true }).end(text);
+    const output = Buffer.concat(await socket.toArray()).toString();
+    return output.split("\n").filter(Boolean).map((line) => JSON.parse(line).body);
+  }
+
   requests = 0;
 
   request(dest, body, timeout) {
@@ -94,3 +103,21 @@ export async function withRealFolder(path, use) {
     await Promise.all(folder.children.map(({ ended }) => ended));
   }
 }
+
+export const dataFile = (name) => readFileSync(new URL(`../../data/sim/${name}`, import.meta.url), "utf8");
+
+export const refusal = (text) => ({ code: 2, output: expect.stringContaining(text) });
+
+/** Returns a folder of `netsplit init`, which also has these files. */
+export function initialised(task, files) {
+  const path = temporaryFolder(files);
+  expect(netsplit(path, "init", task, ".").status).toBe(0);
+  return path;
+}
+
+/** Runs a test in the folder of a project, with tests/data/sim/probe.py as its program. */
+export const withProbe = (use, project = "unique-ids", files = {}) =>
+  withRealFolder(initialised(`projects/${project}`, files), (folder) => {
+    folder.write("program.py", dataFile("probe.py"));
+    return use(folder);
+  });

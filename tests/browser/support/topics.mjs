@@ -17,6 +17,8 @@ export const SOURCES = {
   "project/hunt": "failures/hunt state/hunt hunt_jobs page_hunt judge/src/hunt/",
   "project/invariants": "failures/invariant /invariant_ editor/invariants session/invariant python/src/inspect/invariants/",
   "project/modules": "editor/module hooks/module store/module supervisor/modules module-files worker/modules styles/task/module strings/external",
+  "project/real-nodes": "publish/sim/",
+  "project/real-programs": "publish/sim/ publish/src/folder.rs",
   "project/stages": "/stages.rs course/projects editor/empty figure_table strings/project styles/pages/project",
   "session/access": "styles/live/session styles/live/guide styles/run/stage",
   "session/actions": "components/session/ session/commands cluster/gestures styles/live/menu sim-wasm/live/src/",

@@ -1,5 +1,7 @@
 """The promises of docs/node.md, as one program for two nodes. It runs in the simulator and on CPython, and n1 logs the results."""
 import asyncio
+import threading
+from collections import deque
 from typing import Any
 
 import sim
@@ -7,6 +9,7 @@ from sim import after, crypto, disk, every, log, mailbox, node, now, reply, rpc,
 
 LONG = 100_000
 cases, starts, inbox = [], [], mailbox()
+tasks_of_main, tasks_of_start = [], []
 
 
 def case(function):
@@ -61,6 +64,7 @@ async def first_start():
 @node.start
 def second_start():
     starts.append(2)
+    tasks_of_start.append(asyncio.create_task(asyncio.sleep(LONG)))
 
 
 @case
@@ -77,6 +81,12 @@ async def a_message_is_a_copy_with_both_names():
     same(await inbox.take(), {"src": "n1", "dest": "n1", "body": expected})
     sim.emit('{"src": "n1", "dest": "n1", "body": {"type": "note"}}')
     same((await inbox.take())["body"], {"type": "note"})
+
+
+@case
+async def a_deque_arrives_as_a_list():
+    send("n1", {"type": "note", "items": deque([1, deque([2])])})
+    same((await inbox.take())["body"]["items"], [1, [2]])
 
 
 @case
@@ -120,6 +130,18 @@ async def a_node_goes_on_after_an_exception():
 
 
 @case
+async def a_timer_of_threading_wakes_the_node():
+    """This comes before `every` is used, whose timer would wake the node anyway."""
+    event = asyncio.Event()
+    calls = [lambda: send("n1", {"type": "note"}), lambda: after(1, lambda: inbox.put(1)), lambda: inbox.put(1)]
+    for call in calls:
+        threading.Timer(0.01, call).start()
+        await inbox.take()
+    threading.Timer(0.01, event.set).start()
+    await event.wait()
+
+
+@case
 async def timers_are_never_early():
     box, start = mailbox(), now()
     after(10, lambda: box.put("once"))
@@ -132,6 +154,11 @@ async def timers_are_never_early():
     await raises(ValueError, sleep, "1")
     await raises(ValueError, every, 0, now)
     await raises(TypeError, after, 1, None)
+
+
+@case
+async def the_end_of_asyncio_run_cancels_only_its_own_tasks():
+    same((early_task.cancelled(), [task.cancelled() for task in tasks_of_main], [task.done() for task in tasks_of_start]), (True, [True], [False]))
 
 
 @case
@@ -183,6 +210,23 @@ async def files_are_renamed_and_deleted_even_during_a_sync():
 
 
 @case
+async def any_text_is_the_name_of_a_file():
+    names = sorted(["Tea", "tea", "%54ea", ".DS_Store", "desktop.ini", "draft~", "键" * 29, "x" * 1000])
+    for name in names:
+        disk.write(name, name)
+    disk.rename("a", "y" * 1000)
+    disk.delete("y" * 1000)
+    same((disk.list(), [disk.read(name) for name in names]), (names, names))
+
+
+@case
+async def the_names_of_version_0_1_work():
+    old: Any = sim
+    old.after(1, step=lambda: inbox.put("old"))
+    same((await inbox.take(), await old.unfold(await old.fold("tea"))), ("old", b"tea"))
+
+
+@case
 async def bytes_come_back():
     same((sim.pack(258, 3), sim.unpack(b"\xff" * 8), crypto.unhex("0aFF")), (b"\0\1\2", 2**64 - 1, b"\n\xff"))
     packed = await sim.compress("tea" * 9)
@@ -219,5 +263,12 @@ async def run_cases():
     log("FINISHED")
 
 
+async def leave_a_task():
+    tasks_of_main.append(asyncio.create_task(asyncio.sleep(LONG)))
+    await sleep(1)
+
+
+early_task = asyncio.create_task(asyncio.sleep(LONG))
+asyncio.run(leave_a_task())
 if node.id == "n1":
     asyncio.run(run_cases())

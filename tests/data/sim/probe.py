@@ -1,4 +1,4 @@
-"""A node that fills its disk or floods its peers on request."""
+"""A node that fills its disk, floods its peers, prints or lists its files on request."""
 from sim import disk, node, reply, send, sleep
 
 MEGABYTE = "x" * 1_000_000
@@ -22,6 +22,31 @@ async def flood(msg):
         send(peer, {"type": "ballast", "text": MEGABYTE})
         await sleep(1)
     reply(msg, {"type": "flood_ok"})
+
+
+@node.on("save")
+async def save(msg):
+    name = msg["body"].get("name", str(msg["body"].get("msg_id")))
+    disk.append(name, "x")
+    await disk.sync(name)
+    reply(msg, {"type": "save_ok"})
+
+
+@node.on("files")
+def files(msg):
+    reply(msg, {"type": "files_ok", "files": {name: disk.read(name) for name in disk.list()}})
+
+
+@node.on("print")
+def print_text(msg):
+    print(msg["body"]["text"], "\ud800")
+    reply(msg, {"type": "print_ok", "text": msg["body"]["text"]})
+
+
+@node.on("debug")
+def debug(msg):
+    breakpoint()
+    reply(msg, {"type": "debug_ok"})
 
 
 @node.on("forward")

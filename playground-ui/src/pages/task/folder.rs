@@ -56,6 +56,9 @@ pub fn FolderForm(props: &FolderProps) -> Html {
         <div class="folder-form" data-test="folder">
             <p>{ texts::CONTENT }</p>
             if props.program.trim().is_empty() { <p>{ texts::EMPTY }</p> }
+            if let Some(path) = publish::folder::file_to_rename(&props.program) {
+                <p>{ render_code_spans(&texts::rename(&path)) }</p>
+            }
             <button type="button" class="button is-primary" {onclick}>{ texts::SAVE }</button>
             <p role="status">{ render_code_spans(&status) }</p>
         </div>
