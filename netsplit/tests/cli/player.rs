@@ -97,19 +97,35 @@ fn a_player_keeps_the_tasks_that_the_new_site_lacks() {
     assert_eq!(mistakes[1].1[0], canary().tasks[0].mistakes[0].program);
 }
 
+/// Version 1.0 wrote this folder for a module, a program in Python and a run. The test needs only the names of its large files.
+fn write_player_of_release_1_0(folder: &UserFolder) {
+    let player =
+        FileTree::Folder(concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/data/release_1_0/player").into());
+    for path in player.paths().unwrap() {
+        folder.write(&format!("blog/{path}"), player.read(&path).unwrap());
+    }
+    for path in crate::checkout_file("tests/data/release_1_0/player-other-files.txt").lines() {
+        folder.write(&format!("blog/{path}"), "1.0");
+    }
+}
+
 #[test]
-fn a_track_in_an_unknown_format_needs_its_course() {
-    let folder = with_posts("player-format");
-    folder.run("site blog --demo run.toml --from first", 0);
-    folder.write(CANARY_PACK, [0]);
+fn a_player_of_release_1_0_is_renewed_with_its_course_or_not_at_all() {
+    let folder = with_posts("player-1-0");
+    write_player_of_release_1_0(&folder);
+    let (mut expected, programs) =
+        (paths(&folder, "blog"), || PROGRAMS.map(|path| folder.read(&format!("blog/{path}"))));
     folder.expect(
         "site blog --demo module.toml --from empty",
         2,
         "Name the folder of its course with --root",
     );
-    assert_eq!(folder.read("blog/netsplit-player.js"), "first");
+    assert_eq!(programs(), ["1.0"; 4]);
     folder.run("site blog --demo module.toml --from first", 0);
+    assert_eq!(programs(), ["first"; 4]);
     assert_eq!(canary_in_blog(&folder).tasks[0].solution, canary().tasks[0].solution);
+    expected.insert(pack_path(tracks::INDEX_NAME));
+    assert_eq!(paths(&folder, "blog"), expected);
 }
 
 #[test]
