@@ -74,6 +74,8 @@ test("a pass counts only with the options of grading, and only in its own simula
 const EARLIER_FORMATS = {
   // Commit 6dcf0a12 wrote this storage and this backup. Echo has passed, and was edited afterwards.
   5: "it isn't known whether with this version",
+  // Commit 620b974a wrote these. Echo has passed and survived its hunt, and has another version. A project has passed a stage.
+  6: "Your pass is from another version of Netsplit",
 };
 
 for (const [format, remark] of Object.entries(EARLIER_FORMATS)) {
