@@ -11,7 +11,7 @@ let isOutdated = false;
 /** @returns {Promise<boolean>} It is rejected if the site doesn't tell its build. */
 globalThis.netsplitIsOutdated = async () => {
   if (isOutdated || !isWholeSite()) return isOutdated;
-  // The parameter gets past the caches of proxies.
+  // The parameter gets past the caches of proxies, and makes `netsplit serve` read its course again.
   const url = `${netsplitAddress.root}files.json?at=${Date.now()}`;
   const response = await fetch(url, { cache: "no-store", signal: AbortSignal.timeout(WAIT_MS_MAX) });
   const manifest = await response.json();

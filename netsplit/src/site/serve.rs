@@ -93,11 +93,14 @@ impl ServedSite {
         Ok(response)
     }
 
-    /// The author's course is read again only when a page starts, so that all files of one visit fit together.
+    /// The author's course is read again only when a page starts or asks whether it is outdated. So all files of one visit
+    /// fit together.
     fn files_for(&mut self, uri: &Uri) -> Result<&SiteFiles, String> {
         let page = file_path(uri.path()).filter(|path| path.ends_with(".html"));
         let is_from_app = uri.query().is_some_and(|query| query.starts_with("v="));
-        if page.is_some() && !is_from_app && course_hash(&self.option)? != self.course_hash {
+        let is_from_freshness_check = uri.query().is_some_and(|query| query.starts_with("at="));
+        let may_renew = (page.is_some() && !is_from_app) || is_from_freshness_check;
+        if may_renew && course_hash(&self.option)? != self.course_hash {
             *self = Self::open(self.option.clone())?;
         }
         // The pages of an author's course are rendered one by one, so that a change shows at once.

@@ -40,6 +40,9 @@ test("serve shows an unfinished task beside ours, and a reload shows each change
     await setProgram(page, readFileSync(join(cwd, TASK, "solution.py"), "utf8"));
     await run(page);
     await expect(part(page, "solved")).toBeVisible();
+    netsplit(cwd, "new", "01-mine/fresh");
+    await page.goto(`${url}#/01-mine/fresh`);
+    await says(page, "outdated", "Netsplit has been updated");
     await page.close();
   } finally {
     server.kill();
