@@ -23,6 +23,8 @@ export function element(tag, attributes, ...children) {
 function styledCopy(original, inherited) {
   if (original instanceof Text) return original.data;
   const style = getComputedStyle(original);
+  // The page hides a sentence that would answer the open question.
+  if (style.visibility === "hidden") return "";
   const own = [...original.attributes].filter(({ name }) => !/^(class|data-|aria-)/.test(name));
   const attributes = Object.fromEntries(own.map(({ name, value }) => [name, value]));
   for (const name of PROPERTIES) if (style[name] !== inherited[name]) attributes[name] = style[name];

@@ -47,7 +47,9 @@ export function breakIntoLines(runs, layout) {
     for (const [index, run] of runs.entries()) {
       let part;
       for (const { letter, place } of lettersOf(box.children[index].firstChild)) {
-        const row = place ? Math.floor((place.top + place.height / 2 - top) / layout.lineHeight) : 0;
+        // The space at which a line breaks stays on that line, or it would indent the next one.
+        const isDrawn = place && letter !== " ";
+        const row = isDrawn ? Math.floor((place.top + place.height / 2 - top) / layout.lineHeight) : 0;
         if (row >= lines.length) {
           lines.push({ runs: [], width: 0 });
           part = undefined;
@@ -55,7 +57,7 @@ export function breakIntoLines(runs, layout) {
         const line = lines.at(-1);
         if (!part) line.runs.push((part = { ...run, text: "" }));
         part.text += letter;
-        line.width = Math.max(line.width, (place?.right ?? left) - left);
+        if (isDrawn) line.width = Math.max(line.width, place.right - left);
       }
     }
     return lines;

@@ -54,6 +54,7 @@ async function captionOf(page, svg) {
   const caption = lines.filter((line) => line.isCaption);
   expect(caption.filter((line) => line.right > right || line.bottom > bottom)).toEqual([]);
   expect(caption.filter((line) => !line.keepsSpaces), "librsvg would join these words").toEqual([]);
+  expect(caption.filter((line) => line.text.startsWith(" ")), "a space would indent these lines").toEqual([]);
   return caption.map((line) => line.text).join("").trim();
 }
 
@@ -90,6 +91,15 @@ test("a caption is whole in every language, and with a long name", async ({ page
   await playStep(page);
   await button(page, "Embed").click();
   expect(await captionOf(page, await save(page, "Save as SVG"))).toBe(caption);
+}, LAPTOP);
+
+test("a saved picture doesn't give away the answer to the open question", async ({ page, open }) => {
+  await openSession({ page, open }, "#/demo/raft-election?step=3");
+  const hidden = page.locator("[data-asking] .d-caption text").first();
+  await expect(hidden).toHaveCSS("visibility", "hidden");
+  await button(page, "Embed").click();
+  const { lines } = await layOut(page, await save(page, "Save as SVG"));
+  expect(lines.map(({ text }) => text)).not.toContain(await hidden.textContent());
 }, LAPTOP);
 
 test("a title that is too long for its side of a pair ends there", async ({ page, open }) => {
