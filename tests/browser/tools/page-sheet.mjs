@@ -13,17 +13,29 @@ import { waitUntilStable } from "./stable.mjs";
 
 const DEVICES = [SMALL_LAPTOP, { ...PHONE, viewport: { width: 390, height: 664 } }];
 const HEIGHT_MAX = 1_400;
+const WAIT_MS_MAX = 90_000;
 const COLUMNS = 5;
 const SHEET_WIDTH = 4_000;
 
-async function shoot({ name, address, prepare }, device) {
-  const page = await browser.newPage({ ...device, reducedMotion: "reduce", serviceWorkers: "block" });
-  page.on("pageerror", (error) => console.log(`     ${name}: ${error.message}`));
+async function open(page, { address, prepare }) {
   await page.goto(site.url + address);
   await prepare?.(page);
   await waitUntilStable(page);
+}
+
+function report(kind, error) {
+  console.error(`${kind.name}: ${error.message}`);
+  process.exitCode = 1;
+}
+
+async function shoot(kind, device) {
+  const page = await browser.newPage({ ...device, reducedMotion: "reduce", serviceWorkers: "block" });
+  page.setDefaultTimeout(WAIT_MS_MAX);
+  page.on("pageerror", (error) => report(kind, error));
+  // A page that doesn't get ready belongs on the sheet too.
+  await open(page, kind).catch((error) => report(kind, error));
   const { width } = device.viewport;
-  await page.screenshot({ path: join(folder, `${name}-${width}.png`), fullPage: true });
+  await page.screenshot({ path: join(folder, `${kind.name}-${width}.png`), fullPage: true });
   const buffer = await page.screenshot({ fullPage: true, clip: { x: 0, y: 0, width, height: HEIGHT_MAX } });
   await page.close();
   return { buffer, width };
