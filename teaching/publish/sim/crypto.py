@@ -5,6 +5,7 @@ import hmac
 import os
 
 from .aliases import Data, Pending
+from .arguments import lenient
 from .encoding import as_bytes
 from .simulated import unavailable
 
@@ -17,6 +18,7 @@ def hmac_sha256(key: Data, data: Data) -> bytes:
     return hmac.digest(as_bytes(key), as_bytes(data), "sha256")
 
 
+@lenient
 def hkdf(secret: Data, salt: Data = b"", info: Data = b"", length: int = 32) -> bytes:
     """Derives a key from a secret that is hard to guess (RFC 5869)."""
     if not 1 <= length <= 8160:

@@ -4,6 +4,7 @@ import os
 
 from . import syncs
 from .aliases import Data, Pending
+from .arguments import lenient
 from .encoding import as_bytes
 from .files import overwrite, path_of, path_to_create, remove_label, root, sync_folder
 from .names import name_of
@@ -29,11 +30,13 @@ def write(name: str, data: Data, at: int | None = None) -> None:
         truncate(name, len(content))
 
 
+@lenient
 def read(name: str, at: int = 0, length: int | None = None) -> str:
     """Returns `length` bytes from byte `at` on as text, or fewer at the end of the file."""
     return read_bytes(name, at, length).decode(errors="replace")
 
 
+@lenient
 def read_bytes(name: str, at: int = 0, length: int | None = None) -> bytes:
     with path_of(name).open("rb") as file:
         file.seek(_position(at))
@@ -54,6 +57,7 @@ def size(name: str) -> int:
     return path_of(name).stat().st_size
 
 
+@lenient
 def truncate(name: str, length: int = 0) -> None:
     """Cuts a file off after `length` bytes. A shorter file stays as it is."""
     if _position(length) < size(name):

@@ -1,10 +1,11 @@
 """Turns messages into lines of JSON and back, and numbers into bytes."""
 import json
 import zlib
-from collections import deque
+from collections import UserList, deque
 from enum import IntEnum
 
 from .aliases import Data, Message
+from .arguments import lenient
 
 LINE_BYTES_MAX = 16_000_000
 
@@ -29,22 +30,22 @@ def check_value(value: object) -> None:
             if not isinstance(key, str):
                 raise TypeError(f"the keys in a message must be text, but one is {key!r}")
             check_value(item)
-    elif isinstance(value, (list, tuple, deque)):
+    elif isinstance(value, (list, tuple, deque, UserList)):
         for item in value:
             check_value(item)
     elif isinstance(value, int) and not -2**63 <= value < 2**63:
         raise TypeError(f"an integer in a message must fit into 64 bits with a sign, but one is {value}")
 
 
-def deque_as_list(value: object) -> list[object]:
-    if not isinstance(value, deque):
+def as_list(value: object) -> list[object]:
+    if not isinstance(value, (deque, UserList)):
         raise TypeError(f"a message can't hold a value of the type {type(value).__name__}")
     return list(value)
 
 
 def encode_line(message: Message) -> bytes:
     check_value(message)
-    line = json.dumps(message, allow_nan=False, separators=(",", ":"), default=deque_as_list).encode() + b"\n"
+    line = json.dumps(message, allow_nan=False, separators=(",", ":"), default=as_list).encode() + b"\n"
     if len(line) > LINE_BYTES_MAX:
         raise ValueError(f"a message may have {LINE_BYTES_MAX:,} bytes, but this one has {len(line):,}")
     return line
@@ -88,6 +89,7 @@ async def compress(data: Data) -> bytes:
     return zlib.compress(as_bytes(data))
 
 
+@lenient
 async def decompress(data: Data, limit: int = 16777216) -> bytes:
     """Raises `ValueError` if the data is damaged, or if the output has more than `limit` bytes."""
     stream = zlib.decompressobj()

@@ -6,6 +6,7 @@ import os
 from typing import Any, Callable, NoReturn
 
 from .aliases import Body, Handler, Message, Pending
+from .arguments import lenient
 from .encoding import ErrorCode, decode_line, encode_line
 from .event_loop import loop
 from .process import end, expect_function, log, seconds, spawn
@@ -127,6 +128,7 @@ def reply(msg: Message, body: Body) -> None:
     send(msg["src"], {**expect_body(body), **reference})
 
 
+@lenient
 def rpc(dest: str, body: Body, timeout: float = 1000) -> Pending[Body]:
     """Returns the body of the response, even if that is an error. Raises `TimeoutError` after `timeout` ms."""
     msg_id, delay = next(message_ids), seconds(timeout)

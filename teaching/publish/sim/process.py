@@ -1,14 +1,14 @@
 """The handlers of this process, with its timers, its mailboxes and its log."""
 import asyncio
-import functools
 import inspect
 import os
 import sys
 import time
 import traceback
-from typing import Any, Callable, NoReturn, cast
+from typing import Any, Callable, NoReturn
 
-from .aliases import Handler, Pending, Result
+from .aliases import Pending, Result
+from .arguments import lenient
 from .event_loop import is_in_handler, loop
 
 DAY_MS = 86_400_000
@@ -81,23 +81,14 @@ def work(ms: float) -> Pending[None]:
     return sleep(ms)
 
 
-def takes_old_keyword(timer: Handler) -> Handler:
-    """Version 0.1 said `step=` for `handler=`."""
-    @functools.wraps(timer)
-    def call(*arguments: Any, **options: Any) -> None:
-        timer(*arguments, **{"handler" if name == "step" else name: value for name, value in options.items()})
-
-    return cast(Handler, call)
-
-
-@takes_old_keyword
+@lenient
 def after(ms: float, handler: Callable[[], object]) -> None:
     """Calls a function once, after `ms` milliseconds."""
     expect_function(handler)
     loop.call_later(seconds(ms), spawn, handler)
 
 
-@takes_old_keyword
+@lenient
 def every(ms: float, handler: Callable[[], object]) -> None:
     """Calls a function every `ms` milliseconds, for the first time after `ms`."""
     def tick() -> None:
@@ -118,8 +109,8 @@ def clock() -> int:
     return time.time_ns() // 1_000_000
 
 
-def log(*values: object) -> None:
-    """Prints a line to the node's log."""
+def log(*values: object, **options: object) -> None:
+    """Prints a line to the node's log. It ignores the options of `print`."""
     print(*values, file=sys.stderr, flush=True)
 
 

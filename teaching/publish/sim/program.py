@@ -1,7 +1,5 @@
 """Runs a program as the simulator does: its files share their names, hide standard modules, and keep annotations as text."""
 import __future__
-import ast
-import inspect
 import sys
 import threading
 import traceback
@@ -20,12 +18,12 @@ SIMULATED_VERSION = (3, 14)
 LOAD_SECONDS = 3
 
 
-def compile_file(path: str, flags: int = 0) -> CodeType:
+def compile_file(path: str) -> CodeType:
     """Before Python 3.14, an annotation couldn't name a class that is defined later."""
     source = Path(path).read_bytes()
     if b"\0" in source:
         raise Refusal(f"{path} isn't UTF-8. Save it with that encoding.")
-    return compile(source, path, "exec", flags=__future__.annotations.compiler_flag | flags)
+    return compile(source, path, "exec", flags=__future__.annotations.compiler_flag)
 
 
 class OwnFileLoader(SourceFileLoader):
@@ -74,9 +72,7 @@ def load(program: Program) -> None:
         if not source.path.is_file():
             raise Refusal(f"The program's file {source.path} is missing.")
         module.__file__ = str(source.path)
-        result = eval(compile_file(module.__file__, ast.PyCF_ALLOW_TOP_LEVEL_AWAIT), vars(module))
-        if inspect.iscoroutine(result):
-            loop.run_until_complete(result)
+        exec(compile_file(module.__file__), vars(module))
 
 
 def run(program: Program) -> NoReturn:

@@ -36,8 +36,8 @@ macro_rules! modules {
 
 /// The name and the source of each module of the package.
 pub const SIM_MODULES: &[(&str, &str)] = modules!(
-    __init__ __main__ adaptations aliases client cluster commands console crypto disk encoding event_loop files identity
-    maelstrom messages names process program services settings simulated sources stdio streams syncs tcp
+    __init__ __main__ adaptations aliases arguments client cluster commands console crypto disk encoding event_loop files
+    identity maelstrom messages names process program services settings simulated sources stdio streams syncs tcp
 );
 
 /// Returns the whole folder, or `None` if the task builds no system. `link` opens the program in the page.

@@ -106,7 +106,7 @@ test("a Python that is too old gives no verdict in real time", () => {
   const cwd = temporaryFolder({ "node.py": idProgram("1"), "old": `#!/bin/sh\nexec "$REAL_PYTHON" -c '${script}' "$@"\n` });
   chmodSync(join(cwd, "old"), 0o755);
   const env = { ...process.env, REAL_PYTHON: process.env.PYTHON ?? "python3", PYTHON: "./old" };
-  for (const line of ["run projects/unique-ids node.py --real-time", "test -w unique-ids --bin node.py --real-time"]) {
+  for (const line of ["run projects/unique-ids node.py --real-time --stage 1", "test -w unique-ids --bin node.py --real-time --time-limit 1"]) {
     const result = spawnSync(executable("NETSPLIT_BIN"), line.split(" "), { cwd, env, encoding: "utf8" });
     expect(result).toMatchObject({ status: 2, stderr: expect.stringContaining("sim needs Python 3.11 or later") });
   }

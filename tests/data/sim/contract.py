@@ -1,7 +1,7 @@
 """The promises of docs/node.md, as one program for two nodes. It runs in the simulator and on CPython, and n1 logs the results."""
 import asyncio
 import threading
-from collections import deque
+from collections import UserList, deque
 from typing import Any
 
 import sim
@@ -19,6 +19,11 @@ def case(function):
 
 def same(actual, expected):
     assert actual == expected, f"{actual!r} is not {expected!r}"
+
+
+def untyped(function) -> Any:
+    """An editor rejects some arguments that work."""
+    return function
 
 
 async def raises(kind: Any, call: Any, *arguments):
@@ -84,8 +89,8 @@ async def a_message_is_a_copy_with_both_names():
 
 
 @case
-async def a_deque_arrives_as_a_list():
-    send("n1", {"type": "note", "items": deque([1, deque([2])])})
+async def other_sequences_arrive_as_lists():
+    send("n1", {"type": "note", "items": deque([1, UserList([2])])})
     same((await inbox.take())["body"]["items"], [1, [2]])
 
 
@@ -211,7 +216,7 @@ async def files_are_renamed_and_deleted_even_during_a_sync():
 
 @case
 async def any_text_is_the_name_of_a_file():
-    names = sorted(["Tea", "tea", "%54ea", ".DS_Store", "desktop.ini", "draft~", "键" * 29, "x" * 1000])
+    names = sorted(["", "Tea", "tea", "%54ea", ".DS_Store", "desktop.ini", "draft~", "键" * 29, "x" * 1000])
     for name in names:
         disk.write(name, name)
     disk.rename("a", "y" * 1000)
@@ -220,10 +225,17 @@ async def any_text_is_the_name_of_a_file():
 
 
 @case
+async def none_stands_for_a_default_and_log_takes_the_options_of_print():
+    log("a", "line", sep="-", flush=True)
+    same((await untyped(rpc)("n1", {"type": "echo"}, None))["type"], "echo_ok")
+    same(untyped(disk.read)("tea", None, length=None), "tea")
+    same(untyped(crypto.hkdf)("secret", None, info=None), crypto.hkdf("secret"))
+
+
+@case
 async def the_names_of_version_0_1_work():
-    old: Any = sim
-    old.after(1, step=lambda: inbox.put("old"))
-    same((await inbox.take(), await old.unfold(await old.fold("tea"))), ("old", b"tea"))
+    untyped(after)(1, step=lambda: inbox.put("old"))
+    same((await inbox.take(), await sim.unfold(await sim.fold("tea"))), ("old", b"tea"))
 
 
 @case
