@@ -1,6 +1,7 @@
 // One tab of any browser, as the journeys see it. Every method first waits for its element. In a selector, `>>>` enters
 // a shadow root. The functions that methods receive run in the page, so they can use only their arguments.
 
+import { SHORT_HUNT_EVENTS, shortenHunts } from "../browser/support/hunts.mjs";
 import { until } from "./wait.mjs";
 
 // ---- These functions run in the page. ----
@@ -48,21 +49,26 @@ export class Tab {
     this.#driver = driver;
   }
 
+  async #prepareDocument() {
+    await this.evaluate(collectErrors);
+    await this.evaluate(shortenHunts, SHORT_HUNT_EVENTS);
+  }
+
   async open(url) {
     await this.#driver.open(url);
-    await this.evaluate(collectErrors);
+    await this.#prepareDocument();
   }
 
   async reload() {
     await this.#driver.reload();
-    await this.evaluate(collectErrors);
+    await this.#prepareDocument();
   }
 
   // All later calls act on the document in this frame.
   async enterFrame(selector) {
     this.#frameCorner = await this.read(selector, (frame) => frame.getBoundingClientRect().toJSON());
     await this.#driver.enterFrame(elementAt(selector));
-    await this.evaluate(collectErrors);
+    await this.#prepareDocument();
   }
 
   evaluate(fn, ...args) {
