@@ -203,6 +203,7 @@ mod tests {
     use super::*;
 
     #[test]
+    #[ignore = "slow: ./dev test --all runs it"]
     fn every_edit_applies_and_changes_its_program() {
         for set in SETS {
             let programs = read_set(Path::new(".."), set).unwrap();

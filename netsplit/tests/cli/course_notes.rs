@@ -4,6 +4,7 @@ use crate::COURSE;
 use python::NodeProgram;
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn no_program_of_the_course_gets_a_note_on_a_difference() {
     let mut notes = Vec::new();
     let mut program_count = 0;

@@ -39,24 +39,26 @@ fn wrong_programs() -> Vec<(&'static Task, String, String)> {
     programs
 }
 
-fn assert_right_programs_pass(test: &str, flags: &str, expected: &str) {
+fn assert_pass(programs: &[(&Task, String, String)], test: &str, flags: &str, expected: &str) {
     let folder = UserFolder::empty(test);
-    for (task, path, text) in files_in("tests/data/right_programs") {
-        folder.write(&path, text);
+    for (task, path, text) in programs {
+        folder.write(path, text);
         folder.expect(&format!("run {} {path} {flags}", task.id), 0, expected);
     }
 }
 
 #[test]
 fn right_programs_pass_a_run() {
-    assert_right_programs_pass("right-run", "--seed 1", " 0 failed");
+    let programs = testing::share_of(files_in("tests/data/right_programs"));
+    assert_pass(&programs, "right-run", "--seed 1", " 0 failed");
 }
 
 #[test]
 #[ignore = "slow: ./dev test --all runs it"]
 fn right_programs_pass_more_seeds_and_the_hunt() {
-    assert_right_programs_pass("right-seeds", "--seeds 12", " 0 checks failed");
-    assert_right_programs_pass("right-hunt", "--hunt", "Survived ");
+    let programs = files_in("tests/data/right_programs");
+    assert_pass(&programs, "right-seeds", "--seeds 12", " 0 checks failed");
+    assert_pass(&programs, "right-hunt", "--hunt", "Survived ");
 }
 
 #[test]
@@ -77,6 +79,7 @@ fn the_hunt_finds_the_bugs_that_pass_a_run() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn overlapping_requests_do_not_hide_a_refused_value() {
     let id = "01-messages/idempotency";
     let task = netsplit::course::tasks(&COURSE).find(|task| task.id == id).unwrap();
@@ -88,6 +91,7 @@ fn overlapping_requests_do_not_hide_a_refused_value() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn a_job_is_done_exactly_when_all_its_keys_have_results() {
     let right = checkout_file("tests/data/right_programs/projects/mapreduce/task_per_key.py");
     let folder = UserFolder::empty("finished-jobs");
@@ -118,9 +122,16 @@ fn solutions_and_modules_pass_their_probes() {
 #[test]
 fn a_fixed_set_of_tasks_is_proved_with_its_starters_and_mistakes() {
     let folder = UserFolder::empty("fixed-tasks");
-    for task in
-        ["01-messages/call", "06-elections/persistent-vote", "incidents/twin-pods", "projects/unique-ids"]
-    {
+    for task in ["01-messages/call", "incidents/twin-pods"] {
+        folder.expect(&format!("verify {task}"), 0, " 0 failed");
+    }
+}
+
+#[test]
+#[ignore = "slow: ./dev test --all runs it"]
+fn a_task_with_a_search_and_a_project_are_proved() {
+    let folder = UserFolder::empty("longer-tasks");
+    for task in ["06-elections/persistent-vote", "projects/unique-ids"] {
         folder.expect(&format!("verify {task}"), 0, " 0 failed");
     }
 }

@@ -29,6 +29,7 @@ fn assert_rows(csv: &str, expected: &[(&str, &str)]) {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn a_bad_hand_in_costs_only_its_own_row() {
     let (folder, right) = (UserFolder::empty("grade-bad"), saved("", &echo_solution()));
     let filler = vec![b'#'; 11_000_000];
@@ -177,6 +178,7 @@ fn names_stay_text_in_a_spreadsheet() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn a_project_of_several_files_is_graded_stage_by_stage() {
     let folder = UserFolder::empty("grade-project");
     let main = "from sim import node, reply\nfrom parts.ids import fresh\n@node.on('generate')\ndef generate(msg):\n    \

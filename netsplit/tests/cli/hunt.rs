@@ -62,6 +62,7 @@ fn a_hunt_finds_what_a_run_misses_and_names_the_run() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn a_run_repeats_a_find_until_the_program_is_right() {
     let (folder, run) = (with_programs("hunt-kept"), format!("{RUN} wrong.py"));
     folder.run(&format!("{run} --hunt"), 1);
@@ -74,6 +75,7 @@ fn a_run_repeats_a_find_until_the_program_is_right() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn only_further_runs_of_the_finds_kind_close_its_bug() {
     let folder = UserFolder::empty("hunt-recheck");
     let run = "run echo mine.py --hunt";
@@ -87,6 +89,7 @@ fn only_further_runs_of_the_finds_kind_close_its_bug() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn a_slower_timer_does_not_hide_a_lost_add() {
     let folder = UserFolder::empty("hunt-timer");
     for period in ["500", "1700"] {
@@ -100,6 +103,7 @@ fn a_slower_timer_does_not_hide_a_lost_add() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn a_right_program_survives_and_shards_divide_the_budget() {
     let folder = with_programs("hunt-shards");
     folder.expect(&format!("{RUN} right.py --hunt --budget 5k"), 0, "Survived ");
@@ -111,6 +115,7 @@ fn a_right_program_survives_and_shards_divide_the_budget() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn grading_fails_only_the_program_in_which_the_hunt_has_a_find() {
     let folder = with_programs("hunt-grade");
     let grade = "grade right.py wrong.py --task projects/unique-ids:2";
@@ -137,6 +142,7 @@ def flood(msg):
 "#;
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn a_hunt_that_cannot_tell_counts_nothing_against_the_program() {
     let folder = UserFolder::empty("hunt-unjudged");
     folder.write("floods.py", FLOODS);

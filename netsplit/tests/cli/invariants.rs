@@ -24,6 +24,7 @@ fn with_invariants(test: &str, invariants: &str) -> UserFolder {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn a_broken_invariant_is_shown_but_fails_only_a_hunt() {
     let folder = with_invariants("invariant-broken", BELOW_TWO);
     folder.expect(RUN, 0, "count  1 → 2");

@@ -139,6 +139,7 @@ const MISBEHAVIOURS: &[(&str, &str)] = &[
 ];
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn a_module_that_misbehaves_fails_with_its_cause() {
     let folder = UserFolder::empty("misbehaving");
     for (body, cause) in MISBEHAVIOURS {

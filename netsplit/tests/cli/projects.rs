@@ -48,6 +48,7 @@ fn replace(folder: &UserFolder, file: &str, old: &str, new: &str) {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn a_program_grows_through_the_stages() {
     let folder = UserFolder::empty("stages");
     folder.expect("init projects/broadcast", 0, "--stage 1 --watch");

@@ -151,6 +151,7 @@ fn the_advice_for_a_script_fits_the_command() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn a_missing_feature_gives_the_command_for_cpython() {
     let folder = UserFolder::empty("cpython-advice");
     for program in ["import argparse", "async def f():\n    yield", "print(input())", CAUGHT_WAIT] {

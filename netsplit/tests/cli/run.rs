@@ -67,6 +67,7 @@ fn an_exception_comes_first_and_hides_the_checks_that_it_fails() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn a_syntax_error_fails_the_program_in_every_mode() {
     let folder = UserFolder::empty("syntax");
     folder.write("mine.py", "def save_vote(:\n");
@@ -88,6 +89,7 @@ fn an_exception_after_a_fault_is_shown_with_that_fault_and_the_checks() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn stories_seeds_and_searches_find_the_failure_of_a_starter() {
     let folder = UserFolder::empty("failures");
     folder.write("mine.py", checkout_file("tracks/06-elections/persistent-vote/starter.py"));
@@ -145,6 +147,7 @@ fn watch_runs_again_after_a_save_and_survives_a_missing_file() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn the_manual_pages_of_an_archive_are_no_course() {
     let folder = UserFolder::empty("archive-tracks");
     folder.write("tracks/README.md", "# Tasks");
@@ -180,6 +183,7 @@ fn many_seeds_keep_to_the_scenario_and_name_it() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn a_failed_scenario_with_a_flood_ends_the_run() {
     let folder = UserFolder::empty("flood");
     let flood = "from sim import after, node, send\n\

@@ -151,6 +151,7 @@ fn a_new_copy_removes_the_page_for_embeds_of_an_earlier_release() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn a_demo_or_track_that_is_missing_because_of_an_error_is_explained() {
     let folder = with_site("unreadable-course");
     folder.write("tracks/demos/mine.toml", "title = ");
@@ -169,6 +170,7 @@ fn a_zip_file_holds_the_site() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn a_single_file_opens_a_live_run_only_if_the_task_has_it() {
     let folder = with_site("single-run");
     let single =
@@ -203,6 +205,7 @@ fn a_single_file_opens_a_live_run_only_if_the_task_has_it() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn a_single_file_and_a_syllabus_can_name_a_hunt() {
     let folder = with_site("single-hunt");
     for (id, parameters, exists) in [

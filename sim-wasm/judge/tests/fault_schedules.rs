@@ -135,6 +135,7 @@ fn an_error_in_a_schedule_is_reported_to_the_learner_with_its_line() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn an_infinite_loop_a_missing_function_and_a_forbidden_import_are_reported() {
     let endless = run_schedule("async def fault_schedule():\n    while True:\n        pass\n");
     let diagnostic = &endless.diagnostics[0];

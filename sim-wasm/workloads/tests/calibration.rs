@@ -148,6 +148,7 @@ fn broadcast_share_range(nodes: usize) -> (f64, f64) {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn messages_per_operation_match_the_published_values() {
     for nodes in [5, 25] {
         let (low, high) = broadcast_share_range(nodes);

@@ -14,7 +14,7 @@ async function leave(context, frame, options) {
   return tab;
 }
 
-test.always("a project changes stages in its frame, and takes the program along to the site", async ({ page, context, site, openArticle }) => {
+test("a project changes stages in its frame, and takes the program along to the site", async ({ page, context, site, openArticle }) => {
   await openArticle(element(site, `task=${PROJECT} theme=dark`));
   const frame = await frameOf(page.locator("iframe:not([inert])"));
   await setProgram(frame, MINE);

@@ -13,7 +13,7 @@ import { dataFile, initialised, listenOn, refusal, withProbe } from "../support/
 
 const PYTHON = { needs: "python" };
 
-test.always("the simulator and CPython keep the same promises of the manual", () => withProbe(async (folder) => {
+test("the simulator and CPython keep the same promises of the manual", () => withProbe(async (folder) => {
   const contract = dataFile("contract.py");
   const expected = [...contract.matchAll(/@case\nasync def (\w+)/g)].map(([, name]) => `HOLDS ${name}`);
   const results = (log) => log.match(/HOLDS \w+|BROKEN .*/g);

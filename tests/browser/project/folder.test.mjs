@@ -83,7 +83,7 @@ async function judgeKills(folder) {
   return netsplit(folder.path, "check", "cas-register", "history.json");
 }
 
-test.always("the store's folder follows its README, and its link opens the program", async ({ page, open }) => {
+test("the store's folder follows its README, and its link opens the program", async ({ page, open }) => {
   await withRealFolder(await save({ page, open }, STORE, projectSolution("raft-store")), async (folder) => {
     await assertAccessible(page);
     expect(commandOf(folder, "cluster")).toBe("python3 -m sim cluster");

@@ -19,7 +19,7 @@ async function runProgram(page, program) {
   await run(page);
 }
 
-test.always("a hunt starts by itself, and its find is shrunk, kept in a backup and repeated", async ({ page, open }) => {
+test("a hunt starts by itself, and its find is shrunk, kept in a backup and repeated", async ({ page, open }) => {
   await openTask(page, open, STAGE);
   await runProgram(page, WRAPPING);
   await says(page, "hunt-find", "of the hunt fails");

@@ -30,7 +30,7 @@ async function runWith(page, condition) {
   await run(page);
 }
 
-test.always("a broken invariant opens at its step, and is an open bug of a stage that passes", async ({ page, open }) => {
+test("a broken invariant opens at its step, and is an open bug of a stage that passes", async ({ page, open }) => {
   await openTask(page, open, "projects/unique-ids?stage=1");
   await runWith(page, "node.count < 2");
   await says(page, "run-progress", "An invariant broke");

@@ -15,7 +15,7 @@ const stored = (page) => page.evaluate(() => ({ ...localStorage }));
 const crashed = (page, name) => node(page, name, "[data-status=crashed]");
 const choose = (page, name) => page.getByRole("menuitem", { name }).click();
 
-test.always("a learner takes over a failed run, which then has no verdict and changes no progress", async ({ page, open }) => {
+test("a learner takes over a failed run, which then has no verdict and changes no progress", async ({ page, open }) => {
   await openTask(page, open, FLOOD);
   await run(page);
   await says(page, "caption", "The failed check points to this moment");
@@ -36,7 +36,7 @@ test.always("a learner takes over a failed run, which then has no verdict and ch
   expect(await stored(page)).toEqual(before);
 }, DESK);
 
-test.always("the solution runs without showing its code, and a link repeats the viewer's actions", async ({ page, open }) => {
+test("the solution runs without showing its code, and a link repeats the viewer's actions", async ({ page, open }) => {
   await openSession({ page, open }, `#/${FLOOD}?program=solution`);
   await expect(page.getByRole("button", { name: /Debug|Edit/ })).toHaveCount(0);
   await assertAccessible(page);
@@ -85,7 +85,7 @@ test("a shrunk failure opens on its own page with the learner's actions", async 
   await expect(page.getByLabel("Program").locator(":checked")).toHaveText("Your code");
 }, DESK);
 
-test.always("two programs share the clock and the actions, and stop where their pictures differ", async ({ page, open }) => {
+test("two programs share the clock and the actions, and stop where their pictures differ", async ({ page, open }) => {
   await openSession({ page, open }, FENCING);
   await expect(page.locator(".side-title b")).toHaveText(["Solution", "Mistake “token not compared”"]);
   await playStep(page);

@@ -32,7 +32,7 @@ async function expectNotice(page, route) {
   return notice;
 }
 
-test.always("a panic names its place, offers the code, and ends all claims to save", async ({ page, open, expectProblem }) => {
+test("a panic names its place, offers the code, and ends all claims to save", async ({ page, open, expectProblem }) => {
   expectProblem(AFTER_CRASH);
   await openTask(page, open, ECHO);
   await setProgram(page, "# my work");
@@ -102,7 +102,7 @@ for (const [mode, query, prepare] of [
   }, LAPTOP);
 }
 
-test.always("the viewer can leave two programs while both are simulating", async ({ page, open }) => {
+test("the viewer can leave two programs while both are simulating", async ({ page, open }) => {
   const workers = await workerDelays(page);
   await openSession({ page, open }, `#/${ECHO}?program=solution&beside=starter`);
   await workers.holdAll();

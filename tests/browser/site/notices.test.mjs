@@ -10,7 +10,7 @@ import { netsplit } from "../support/program.mjs";
 
 const EXPECTED = [/^monty \d/m, /^ed25519-dalek \d/m, /^wasmtime \d/m, /^@codemirror\/view \d/m, /Copyright .* Marijn Haverbeke/, /SIL OPEN FONT LICENSE/, /Grant of Patent License/];
 
-test.always("the site, a single file and a demo's folder carry the notices of what they contain", () => {
+test("the site, a single file and a demo's folder carry the notices of what they contain", () => {
   const folder = temporaryFolder();
   for (const line of ["single gossip --out one.html", "new demos/mine", "site player --demo tracks/demos/mine.toml"]) {
     expect(netsplit(folder, ...line.split(" ")), line).toMatchObject({ status: 0 });

@@ -56,8 +56,7 @@ async function damageEachFile({ page, serveSite }, { address, running }, damage)
 
 for (const [name, start] of Object.entries(STARTS)) {
   for (const [kind, damage] of Object.entries(DAMAGES)) {
-    const register = name === "an embed" && kind === "cut in half" ? test.always : test;
-    register(`${name} runs or explains if any file of its start is ${kind}`, async ({ page, serveSite, allowProblem }) => {
+    test(`${name} runs or explains if any file of its start is ${kind}`, async ({ page, serveSite, allowProblem }) => {
       allowProblem(/^console: (Failed to load|Refused to)|^uncaught: (SyntaxError|ReferenceError: netsplitAddress|$)/);
       await damageEachFile({ page, serveSite }, start, damage);
     }, { stills: true });

@@ -80,7 +80,7 @@ test.always("the README's commands and embed work, and its program is that of th
   await expect(node(await demoFrame(page), "n5")).toBeVisible();
 });
 
-test.always("the first program fails as its tutorial says, and the fix passes only with its sync", async ({ page, open }) => {
+test("the first program fails as its tutorial says, and the fix passes only with its sync", async ({ page, open }) => {
   const text = read(root, "docs/first-fix.md");
   const [[wrong, fixed], [failure, cause]] = [blocks(text, "python"), blocks(text, "text")];
   const unsynced = fixed.replace(/.*disk\.sync.*/, "");
@@ -95,7 +95,7 @@ test.always("the first program fails as its tutorial says, and the fix passes on
   await expect(page.locator(".cm-traced-current")).toContainText("reply(");
 }, LAPTOP);
 
-test.always("the first post plays both of its steps", async ({ page, allowOrigin }) => {
+test("the first post plays both of its steps", async ({ page, allowOrigin }) => {
   const [text, folder] = [read(root, "docs/first-post.md"), temporaryFolder({ "post/favicon.ico": "" })];
   saveFiles(folder, text);
   await runCommands(folder, commandsIn(text), async (url) => {
@@ -110,7 +110,7 @@ test.always("the first post plays both of its steps", async ({ page, allowOrigin
   });
 }, { ...MOVING, needs: "python" });
 
-test.always("the first lecture plays from its file, with a crash that isn't in the script", async ({ page, allowOrigin }) => {
+test("the first lecture plays from its file, with a crash that isn't in the script", async ({ page, allowOrigin }) => {
   const folder = temporaryFolder();
   const press = (key) => settled(page).then(() => type(page, key));
   await runCommands(folder, commandsIn(read(root, "docs/first-lecture.md")));
@@ -135,7 +135,7 @@ test.always("the first lecture plays from its file, with a crash that isn't in t
   await expect(leader(page)).toHaveCount(1);
 }, { ...LAPTOP, ...MOVING });
 
-test.always("the first task is verified, and solved in the page", async ({ page, allowOrigin }) => {
+test("the first task is verified, and solved in the page", async ({ page, allowOrigin }) => {
   const [text, folder] = [read(root, "docs/first-task.md"), temporaryFolder()];
   const [[create, ...commands], task] = [commandsIn(text), join(folder, "tracks", addressIn(text))];
   await runCommands(folder, [create]);

@@ -58,7 +58,7 @@ export const SOURCES = {
   "site/theory": "pages/linearizable/ strings/linearizable styles/pages/history",
   "site/tracks": "pages/track styles/pages/track",
   "site/translation": "browser/translation",
-  "site/tutorials": "netsplit/src/new netsplit/src/init/",
+  "site/tutorials": "netsplit/src/new netsplit/src/init/ docs/first-",
   "site/zoom": "styles/base/base",
   "task/attention": "/attention browser/focus header/hunts",
   "task/cases": "lesson/case course/cases",
@@ -99,13 +99,14 @@ export const SOURCES = {
 // The other files of the page and of the tests are shared by many topics. This one opens every page.
 const SHARED_TOPIC = "site/smoke";
 const SHARED_FILE = /^(playground-ui|www|tests\/browser)\//;
+const OTHER_SOURCE = /\/src\/|^teaching\/publish\/sim\/|^docs\/first-/;
 const TEST_FILE = /^tests\/browser\/(.*)\.test\.mjs$/;
 
 export function topicsOf(path) {
   const testFile = path.match(TEST_FILE);
   if (testFile) return [testFile[1]];
   const listsPath = (topic) => SOURCES[topic].split(" ").some((part) => path.includes(part));
-  const isSource = SHARED_FILE.test(path) || path.includes("/src/");
+  const isSource = SHARED_FILE.test(path) || OTHER_SOURCE.test(path);
   const topics = isSource ? Object.keys(SOURCES).filter(listsPath) : [];
   return topics.length === 0 && SHARED_FILE.test(path) ? [SHARED_TOPIC] : topics;
 }

@@ -85,7 +85,7 @@ test("on a phone, an exception opens at its line with the local variables", asyn
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), PHONE.viewport.width);
 }, PHONE);
 
-test.always("Why? leads from a failure to the guilty line, through a message, and back by keyboard", async ({ page, open }) => {
+test("Why? leads from a failure to the guilty line, through a message, and back by keyboard", async ({ page, open }) => {
   await runProgram(page, open, WRONG);
   await openDebugger(page);
   await button(page, "Start at the failure").click();

@@ -30,7 +30,7 @@ async function repeatWith(page, text, verdict) {
   await expect(part(page, "replay-verdict")).toBeInViewport();
 }
 
-test.always("a failure becomes a story, and the same faults judge each edit", async ({ page, open }) => {
+test("a failure becomes a story, and the same faults judge each edit", async ({ page, open }) => {
   const wrong = mistake(VOTE, "responds-before-sync");
   await runProgram(page, open, VOTE, wrong);
   await explainFirstFailure(page);

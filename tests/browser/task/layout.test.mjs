@@ -30,7 +30,7 @@ function expectColumns(page, ...names) {
   return expect.poll(shown).toEqual(names);
 }
 
-test.always("a laptop shows the two columns that each moment needs", async ({ page, open }) => {
+test("a laptop shows the two columns that each moment needs", async ({ page, open }) => {
   await openTask(page, open, tasks[0]);
   await expectColumns(page, "lesson", "code");
   const lesson = await page.locator(".lesson-column").boundingBox();

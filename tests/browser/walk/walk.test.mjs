@@ -34,7 +34,7 @@ async function walk(walker, testInfo, command, takeSteps) {
   }
 }
 
-test.always("a fixed walk replaces a program in each way, and loses none", async ({ page, site, problems }, testInfo) => {
+test("a fixed walk replaces a program in each way, and loses none", async ({ page, site, problems }, testInfo) => {
   const walker = new Walker({ page, site, problems }, { place: "task", seed: 1, isSteady: true });
   await walk(walker, testInfo, './dev browser "a fixed walk"', async () => {
     for (const move of TOUR) await move(walker);

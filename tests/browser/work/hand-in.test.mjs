@@ -21,7 +21,7 @@ async function handedIn(page) {
   return JSON.parse(readFileSync(file, "utf8")).tasks[ECHO].program.current;
 }
 
-test.always("after an edit, the assignment has no tick until the student takes the program that passed", async ({ page, open }) => {
+test("after an edit, the assignment has no tick until the student takes the program that passed", async ({ page, open }) => {
   await solve(page, open, "mine");
   await part(page, "editor").locator(".cm-content").pressSequentially("broken ");
   await expect(page.locator(".printed-program")).toHaveAttribute("data-text", /^broken /);

@@ -54,6 +54,7 @@ pub fn shrunk(programs: &ProgramPair) -> ShrinkProgress {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn planted_bugs_shrink_close_to_their_minimum() {
     let mut ratios = Vec::new();
     for (right, wrong, minimum) in BUGS {

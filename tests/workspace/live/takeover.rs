@@ -101,7 +101,7 @@ fn without_picture(run: &LiveRun) -> RunStart {
 fn a_run_of_every_task_survives_random_actions() {
     let course = netsplit::course::built_in_course().scan();
     let tasks: Vec<_> = netsplit::course::tasks(&course).collect();
-    let seeded: Vec<_> = (0..).zip(&tasks).collect();
+    let seeded = testing::share_of((0..).zip(&tasks).collect());
     let results = netsplit::judging::in_parallel(&seeded, |(seed, task)| {
         take_over(task, &mut Xoshiro256PlusPlus::seed_from_u64(*seed))
     });

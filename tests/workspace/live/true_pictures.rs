@@ -155,6 +155,7 @@ fn check(sample: &str) {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn pictures_stay_true_after_cuts_and_crashes() {
     check(QUICK_TASKS);
 }
@@ -166,6 +167,7 @@ fn the_picture_of_every_task_stays_true_after_cuts_and_crashes() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn a_figure_folds_nothing_that_its_caption_names() {
     // These are the sizes of the picture in an embed, in a blog's column and on a phone.
     const SIZES: [(f64, f64); 2] = [(476.0, 330.0), (358.0, 262.0)];
@@ -186,6 +188,7 @@ fn a_figure_folds_nothing_that_its_caption_names() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn a_chain_is_repaired_after_a_viewer_has_crashed_a_node() {
     let course = course();
     let task =

@@ -85,6 +85,7 @@ fn is_found(task: &Task, program: &str, hunt: &str) -> bool {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn no_shape_of_a_response_crashes_a_scenario_or_a_hunt_of_a_project() {
     let seed_count: u64 = testing::cases(20);
     in_parallel(&projects(), |task| {
@@ -102,6 +103,7 @@ fn no_shape_of_a_response_crashes_a_scenario_or_a_hunt_of_a_project() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn a_read_that_gets_write_ok_fails_only_the_check_of_responses() {
     let module = "from sim import node, reply as send_reply\ndef reply(msg, body):\n    \
         is_mixed_up = msg['src'] not in node.ids and body['type'] == 'read_ok'\n    \
@@ -112,6 +114,7 @@ fn a_read_that_gets_write_ok_fails_only_the_check_of_responses() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn an_outdated_request_may_get_any_response() {
     let module = "from sim import reply as send_reply\nseen = []\ndef reply(msg, body):\n    \
         seen.append(msg['body'].get('value'))\n    \
@@ -123,6 +126,7 @@ fn an_outdated_request_may_get_any_response() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn the_adversary_finds_a_store_that_refuses_some_requests_for_good() {
     in_parallel(&PARTIAL_REFUSALS, |(id, hunt, condition)| {
         let task = task(id);

@@ -180,6 +180,7 @@ fn check(drawing: &Drawing, height_max: f64, case: &str) {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn labels_never_overlap_or_leave_the_picture() {
     for (kind, seed) in KINDS.into_iter().flat_map(|kind| (0..SEEDS).map(move |seed| (kind, seed))) {
         let mut random = RandomData {

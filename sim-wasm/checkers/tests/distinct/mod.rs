@@ -98,6 +98,7 @@ fn fast_path_agrees_with_brute_force_and_reports_every_reason() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn fast_path_agrees_with_brute_force_on_open_removals() {
     for (kind, seed) in KINDS.into_iter().zip(11..) {
         let stats = compare(kind, 100, seed);

@@ -172,6 +172,7 @@ fn expected_names(component: &Component, all_cycles: &[(BTreeSet<u32>, String)])
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn all_kinds_of_cycles_are_found_and_no_others() {
     let mut found: BTreeMap<String, u64> = BTreeMap::new();
     let mut acyclic = 0;

@@ -76,6 +76,7 @@ assert all(await asyncio.gather(*tasks))
 
 /// A node may have 5,000 tasks and 10,000 timers, so one that leaked in each round would end the loop.
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn finished_tasks_and_cancelled_timers_do_not_add_up() {
     let body = r"
 for _ in range(10_100):

@@ -59,6 +59,7 @@ fn assert_survives_faults(module: &str, program: &str) {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn raft_is_safe_and_linearizable_under_faults_and_recovers() {
     assert_survives_faults("raft", RAFT);
 }

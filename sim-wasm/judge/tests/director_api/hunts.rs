@@ -84,6 +84,7 @@ for expected in ([1, 1], [1, 2], [2, 2], [2, 2]):
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn the_adversary_keeps_its_contract() {
     let mut spec = crate::common::spec(include_str!("hunts.py"));
     spec.library = vec![

@@ -242,6 +242,7 @@ fn run(spec: TaskSpec, label: &str) -> ScenarioReport {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn every_invalid_call_is_reported_with_its_line_and_the_expected_form() {
     assert!(INVALID_CALLS.len() >= 50);
     let mut failures = Vec::new();

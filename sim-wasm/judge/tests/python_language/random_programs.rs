@@ -67,6 +67,7 @@ fn random_programs_print_what_cpython_prints() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn comments_and_unused_code_never_change_what_a_program_prints() {
     let mut rng = SmallRng::seed_from_u64(1);
     assert_programs_agree(|program| with_noise(program, &mut rng));

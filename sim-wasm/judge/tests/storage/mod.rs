@@ -18,6 +18,7 @@ fn the_lsm_store_behaves_like_a_sorted_map_through_crashes() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn the_btree_store_stays_balanced_and_behaves_like_a_sorted_map_through_crashes() {
     assert_passes("store", "btree-store");
 }

@@ -81,7 +81,7 @@ fn class(rng: &mut impl Rng, layout: &str, has_two_tasks: bool) -> (ClassFiles, 
 
 #[test]
 fn a_shuffled_download_with_resubmissions_and_clutter_gives_the_clean_class() {
-    for (seed, layout) in (0..330).zip(LAYOUTS.iter().cycle()) {
+    for (seed, layout) in (0..testing::cases(330)).zip(LAYOUTS.iter().cycle()) {
         let rng = &mut Xoshiro256PlusPlus::seed_from_u64(seed);
         let tasks = &[ECHO, CALL][..rng.gen_range(1..=2)];
         let (clean, mut download) = class(rng, layout, tasks.len() == 2);

@@ -24,6 +24,12 @@ pub fn cases<N: From<u8> + Div<Output = N> + FromStr<Err: Debug>>(full: N) -> N 
     }
 }
 
+/// Returns as many of the items as [`cases`] allows, but at least one. They are evenly spread, and the same in every run.
+pub fn share_of<T>(items: Vec<T>) -> Vec<T> {
+    let step = items.len() / cases(items.len()).max(1);
+    items.into_iter().step_by(step.max(1)).collect()
+}
+
 /// Says that the current test is skipped. Rust's runner has no such result, and it would hide what `eprintln` prints.
 pub fn report_skip(needed: &str) {
     let line =
