@@ -94,7 +94,7 @@ test("a caption is whole in every language, and with a long name", async ({ page
 }, LAPTOP);
 
 test("a saved picture doesn't give away the answer to the open question", async ({ page, open }) => {
-  await openSession({ page, open }, "#/demo/raft-election?step=3");
+  await openSession({ page, open }, "#/demo/raft-election?step=2");
   const hidden = page.locator("[data-asking] .d-caption text").first();
   await expect(hidden).toHaveCSS("visibility", "hidden");
   await button(page, "Embed").click();

@@ -12,7 +12,7 @@ const image = (shot, share = 1) => `<img style="flex-grow: ${share}" src="data:i
 async function save(page, figures, columns, path) {
   await page.goto("about:blank");
   const cells = figures.map((figure) => `<figure>${figure}</figure>`).join("");
-  await page.setContent(`<!doctype html><style>${STYLE}</style><body style="grid-template-columns: repeat(${columns}, 1fr)">${cells}`);
+  await page.setContent(`<!doctype html><style>${STYLE}</style><body style="grid-template-columns: repeat(${columns}, minmax(0, 1fr))">${cells}`);
   await page.locator("body").screenshot({ path });
   console.log(path);
 }

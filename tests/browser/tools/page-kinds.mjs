@@ -9,7 +9,7 @@ import { choose } from "../support/files.mjs";
 import { temporaryFolder } from "../support/folders.mjs";
 import { root } from "../support/paths.mjs";
 import { netsplit } from "../support/program.mjs";
-import { RAFT, part } from "../support/session.mjs";
+import { RAFT, SANDBOX, part, settled } from "../support/session.mjs";
 
 const ECHO = "01-messages/echo";
 const FENCING = "#/06-elections/fencing-token?program=solution";
@@ -45,6 +45,12 @@ async function openFinishedRun(page) {
   await part(page, "stage").waitFor();
 }
 
+// If the page found the site's list of files, it would hand over to the app.
+async function openErrorPage(page) {
+  await page.route("**/files.json", (route) => route.abort());
+  await page.goto(new URL("/404.html", page.url()).href);
+}
+
 /**
  * `shows` is a variant of one of the app's enums, or a static file. `prepare` goes on from the `address`.
  * @type {{ name: string, shows: string, address: string, prepare?: (page: object) => Promise<unknown> }[]}
@@ -68,11 +74,12 @@ export const PAGE_KINDS = [
   ...posts.map((path) => ({ name: path.replace("s/", "-").replace(".html", ""), shows: path, address: path })),
   { name: "demo-editor", shows: "Route::MakeDemo", address: "#/make" },
   { name: "sandbox", shows: "Route::Sandbox", address: "#/sandbox" },
+  { name: "sandbox-with-cluster", shows: "Route::Sandbox", address: SANDBOX, prepare: settled },
   { name: "task", shows: "Route::Task", address: `#/${ECHO}` },
   { name: "task-after-run", shows: "Route::Task", address: "#/03-gossip/flood", prepare: run },
   { name: "project", shows: "Route::Task", address: "#/projects/broadcast" },
-  { name: "run", shows: "Route::Task", address: FENCING },
-  { name: "pair", shows: "Route::Task", address: `${FENCING}&beside=mistake-token-not-compared` },
+  { name: "run", shows: "Route::Task", address: FENCING, prepare: settled },
+  { name: "pair", shows: "Route::Task", address: `${FENCING}&beside=mistake-token-not-compared`, prepare: settled },
   { name: "finished-run", shows: "Route::FinishedRun", address: "#/run", prepare: openFinishedRun },
   { name: "demo", shows: "Route::Demo", address: `${RAFT}?step=2` },
   { name: "shared-demo", shows: "Route::SharedDemo", address: `#/demo?file=1${OWN_DEMO}` },
@@ -83,7 +90,7 @@ export const PAGE_KINDS = [
   { name: "embed-figure", shows: "EmbedControls::Figure", address: `${RAFT}?view=embed&controls=play` },
   { name: "embed-task", shows: "PageView::Embed", address: `#/${ECHO}?view=embed` },
   { name: "not-found", shows: "Route::NotFound", address: "#/no/such/page" },
-  { name: "not-found-on-host", shows: "404.html", address: "404.html" },
+  { name: "not-found-on-host", shows: "404.html", address: "#/manual", prepare: openErrorPage },
 ];
 
 function variantsOf(name, file) {

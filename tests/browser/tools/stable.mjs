@@ -10,13 +10,14 @@ const UNFINISHED = "#still, .boot, [data-test=poster], [data-settled=false]";
 async function waitForFirstFigure(page) {
   await page.locator("netsplit-demo").first().scrollIntoViewIfNeeded();
   await demoFrame(page);
-  await page.evaluate(() => scrollTo(0, 0));
 }
 
 export async function waitUntilStable(page) {
   const isPost = (await page.locator("netsplit-demo").count()) > 0;
   await (isPost ? waitForFirstFigure(page) : page.waitForLoadState("networkidle"));
-  await page.locator(UNFINISHED).first().waitFor({ state: "detached" });
+  await page.locator(UNFINISHED).or(page.getByRole("status").filter({ hasText: /^Loading/ })).first().waitFor({ state: "detached" });
+  // In the screenshot of a scrolled page, the header would stand in the middle.
+  await page.evaluate(() => scrollTo(0, 0));
   await page.evaluate(() => document.fonts.ready);
   await page.waitForTimeout(SETTLE_MS);
 }
