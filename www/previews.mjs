@@ -15,15 +15,13 @@ const [site] = process.argv.slice(2);
 const folder = join(site, "previews");
 const source = (path) => readFileSync(new URL(path, import.meta.url));
 const font = { fontBuffers: [source("fonts/ibm-plex-sans-latin-wght-normal.woff2")] };
-const tokens = String(source("styles/base/tokens.css"));
 
-/** Fits a picture into the frame of a preview. The renderer has no CSS variables, so this fills in the light theme. */
+/** Fits a picture into the frame of a preview. The picture's styles give the paper its colour. */
 function framed(svg) {
   const place = `x="${MARGIN}" y="${MARGIN}" width="${WIDTH - 2 * MARGIN}" height="${HEIGHT - 2 * MARGIN}"`;
   const inner = svg.replace(/<svg([^>]*)>/, (_, attributes) => `<svg ${place}${attributes.replace(/ (width|height)="[^"]*"/g, "")}>`);
-  const whole = `<svg xmlns="http://www.w3.org/2000/svg" width="${WIDTH}" height="${HEIGHT}">
-    <rect width="100%" height="100%" fill="var(--surface)"/>${inner}</svg>`;
-  return whole.replaceAll("currentcolor", "currentColor").replace(/var\((--[\w-]+)\)/g, (text, name) => tokens.match(`${name}: ([^;]*)`)?.[1] ?? text);
+  return `<svg xmlns="http://www.w3.org/2000/svg" width="${WIDTH}" height="${HEIGHT}">
+    <rect class="d-paper" width="100%" height="100%" fill="white"/>${inner}</svg>`;
 }
 
 function toPng(svg) {
