@@ -146,7 +146,7 @@ fn reading_ms(text: &str) -> u32 {
         // A Chinese character is often a whole word.
         '\u{3400}'..='\u{9fff}' | '\u{f900}'..='\u{faff}' | '\u{20000}'..='\u{3ffff}' => 130,
         // A Japanese or Korean letter is a syllable.
-        '\u{3040}'..='\u{30ff}' | '\u{ac00}'..='\u{d7af}' => 75,
+        '\u{3040}'..='\u{30ff}' | '\u{ac00}'..='\u{d7af}' => 90,
         _ => 44,
     };
     text.chars().map(letter_ms).sum()
