@@ -54,7 +54,7 @@ test("a pass counts only with the options of grading, and only in its own simula
   await openTask(page, open, ECHO);
   await setProgram(page, rightProgram("mine"));
   await showOptions(page);
-  await page.getByLabel("Seed").fill("7");
+  await part(page, "seed-input").fill("7");
   await run(page);
   await openAssignment(page, open);
   await says(page, "hand-in-task", "Run this program with seed 1");
