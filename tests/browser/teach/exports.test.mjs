@@ -15,7 +15,13 @@ import { CLIPBOARD, LAPTOP, button, copyLink, openSession, part, phase, playStep
 
 const WITH_ZIP = { ...LAPTOP, needs: "python" };
 const ECHO = "01-messages/echo";
-const ECHO_NODE = `[program]\ncode = '''\nfrom sim import node, reply\n${program(ECHO, "solution")}'''`;
+const ECHO_NODE = `[program]\ncode = '''
+from sim import node, reply
+
+@node.on("echo")
+def echo(msg: dict) -> None:
+    reply(msg, {"type": "echo_ok", "echo": msg["body"]["echo"]})
+'''`;
 
 const demoFile = (start) => `steps = [{ text = "Go.", for_ms = 50, result = "Done." }]\ntitle = "Mine"\n${start}\n`;
 const runFile = (address) => demoFile(`run = "${address}"`);
