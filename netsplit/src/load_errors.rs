@@ -5,6 +5,7 @@
 use crate::judging::{self, guarded, on_judge_thread, with_progress};
 use crate::playthrough::{Playthrough, with_starter};
 use python::{LibraryNodes, NodeProgram, PictureFunction, PictureProgram, PythonScript, Scenarios};
+use std::cmp::Reverse;
 use std::rc::Rc;
 use trace::{Diagnostic, Origin, Severity, TracebackFrame};
 use tracks::demo::{DEMOS_FOLDER, Demo};
@@ -127,30 +128,43 @@ fn check_top_level(diagnostics: &[Diagnostic]) -> Result<(), Box<Diagnostic>> {
     diagnostics.iter().find(is_at_top_level).map_or(Ok(()), |error| Err(Box::new(error.clone())))
 }
 
+/// A line that has the text of the faulty one. The least one is the likeliest.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct CandidateLine<'a> {
+    is_in_other_file: bool,
+    shared_folder_count: Reverse<usize>,
+    distance_lines: u32,
+    path: &'a str,
+    number: u32,
+}
+
 /// A program is joined from several files, and functions are cut out of them. So this looks for the faulty line's text in the
 /// files, beginning with the nearest ones.
 fn locate(source: &CourseSource, paths: &[String], error: &LoadError) -> String {
     let Some(TracebackFrame { file, line, code, .. }) = error.diagnostic.frames.last() else {
         return error.path.clone();
     };
-    let mut places = Vec::new();
+    let mut candidates = Vec::new();
     for path in paths.iter().filter(|path| path.ends_with(".py") || **path == error.path) {
         let is_named =
             file.as_ref().map_or(path.starts_with(&error.path), |name| path.ends_with(&format!("/{name}")));
-        let shared_parts = path.split('/').zip(error.path.split('/')).take_while(|(a, b)| a == b).count();
+        let shared = path.split('/').zip(error.path.split('/')).take_while(|(a, b)| a == b).count();
+        // The course was read without errors, so a file that isn't text is no part of a program.
         let text = source.files.read(path).ok().and_then(|bytes| tracks::read_text_file(&bytes).ok());
         for (number, text) in (1..).zip(text.iter().flat_map(|text| text.lines())) {
             if text.trim() == code && (is_named || !code.is_empty()) {
-                places.push((
-                    (!is_named, std::cmp::Reverse(shared_parts), line.abs_diff(number)),
+                candidates.push(CandidateLine {
+                    is_in_other_file: !is_named,
+                    shared_folder_count: Reverse(shared),
+                    distance_lines: line.abs_diff(number),
                     path,
                     number,
-                ));
+                });
             }
         }
     }
-    match (places.into_iter().min(), file) {
-        (Some((_, path, number)), _) => format!("{path}:{number}"),
+    match (candidates.into_iter().min(), file) {
+        (Some(CandidateLine { path, number, .. }), _) => format!("{path}:{number}"),
         (None, Some(name)) => format!("{}, given file {name}", error.path),
         (None, None) => format!("{}:{line}", error.path),
     }
