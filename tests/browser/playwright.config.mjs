@@ -18,7 +18,8 @@ export default {
   // The tests are plain JavaScript, which Babel needn't translate.
   build: { external: ["**"] },
   use: {
-    launchOptions: OPTIONS,
+    // Each test starts with an empty cache, and calls few of a module's functions. Chromium then validates only those.
+    launchOptions: { ...OPTIONS, args: [...OPTIONS.args, "--js-flags=--wasm-lazy-validation"] },
     actionTimeout: WAIT_MS_MAX,
     navigationTimeout: WAIT_MS_MAX,
     // Painting animations without a GPU is expensive. Tests that watch one use MOVING.

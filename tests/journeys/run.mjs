@@ -19,7 +19,7 @@ import { unlessStuck } from "./wait.mjs";
 const BROWSERS = { chromium, firefox, webkit };
 const JOURNEYS = { ...site, ...embeds, ...differences };
 // The quick tier takes these journeys, and leaves Chromium to the other browser tests.
-const QUICK_LINE = /^(firefox|webkit): (a task goes from red to green|a demo elects a new leader)$/;
+const QUICK_LINE = /^(firefox: a task goes from red to green|(firefox|webkit): a demo elects a new leader)$/;
 const VIEWPORT = { width: 1280, height: 900 };
 const LABELS = { passed: "ok  ", failed: "FAIL", skipped: "skip" };
 

@@ -246,6 +246,7 @@ mod recipes {
     }
 
     #[test]
+    #[ignore = "slow: ./dev test --all runs it"]
     fn the_workflow_for_github_grades_everyone_once() {
         let folder = UserFolder::empty("github");
         install(&folder, ".");

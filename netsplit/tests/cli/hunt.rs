@@ -51,6 +51,7 @@ fn with_programs(test: &str) -> UserFolder {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn a_hunt_finds_what_a_run_misses_and_names_the_run() {
     let folder = with_programs("hunt-find");
     folder.run(&format!("{RUN} wrong.py"), 0);
@@ -153,6 +154,7 @@ fn a_hunt_that_cannot_tell_counts_nothing_against_the_program() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn a_right_program_survives_although_it_cannot_be_compared_with_the_solution() {
     let (folder, id) = (UserFolder::empty("hunt-own-design"), "11-proxies/reverse-proxy");
     folder.write("own.py", checkout_file(&format!("tests/data/right_programs/{id}/hashes_client.py")));
@@ -160,6 +162,7 @@ fn a_right_program_survives_although_it_cannot_be_compared_with_the_solution() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn a_test_hunts_with_partitions_unless_it_names_other_faults() {
     let folder = UserFolder::empty("hunt-test");
     folder.write("flood.py", checkout_file("tests/data/guests/flood.py"));

@@ -39,6 +39,7 @@ fn given_code_does_not_reveal_the_functions_of_the_task() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn the_readme_of_a_folder_sends_requests_to_a_node_that_takes_them() {
     let folder = UserFolder::empty("init-target");
     for (project, command) in
@@ -58,6 +59,7 @@ fn a_repository_keeps_its_own_readme() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn grading_leaves_out_the_package_but_not_a_student_of_its_name() {
     let folder = UserFolder::empty("init-grade");
     for student in ["a", "sim"] {

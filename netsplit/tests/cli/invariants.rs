@@ -34,6 +34,7 @@ fn a_broken_invariant_is_shown_but_fails_only_a_hunt() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn a_syntax_error_is_a_note_with_its_line_and_leaves_other_stories_whole() {
     let folder = with_invariants("invariant-syntax", &BELOW_TWO.replace("(node):", "(node)"));
     folder.expect(RUN, 0, "invariants.py:3");
@@ -42,6 +43,7 @@ fn a_syntax_error_is_a_note_with_its_line_and_leaves_other_stories_whole() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn a_grade_ignores_invariants_in_a_file_and_in_a_program() {
     let folder = UserFolder::empty("invariant-grade");
     folder.write("class/first/my_long_named_generator.py", PROGRAM);
@@ -55,6 +57,7 @@ fn a_grade_ignores_invariants_in_a_file_and_in_a_program() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn invariants_that_hold_are_listed_and_take_no_memory_from_the_nodes() {
     // Together, the two texts exceed the 256 MB of a run.
     let invariants = BELOW_TWO.replace("< 2", ">= 0") + "kept = 'y' * 110_000_000";

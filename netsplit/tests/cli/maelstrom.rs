@@ -122,6 +122,7 @@ fn the_figures_are_those_of_maelstrom_and_every_fault_happens() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn all_faults_together_work_in_clusters_of_any_size() {
     let folder = UserFolder::empty("all-faults");
     folder.write("node.py", SINGLE_NODE);
@@ -164,6 +165,7 @@ pub fn expect_in_real_time(folder: &UserFolder, line: &str, code: i32, part: &st
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn the_start_in_javascript_runs_in_real_time() {
     let folder = UserFolder::empty("javascript");
     let instructions = folder.run("init projects/unique-ids . --language javascript", 0);

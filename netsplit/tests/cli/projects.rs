@@ -72,6 +72,7 @@ fn a_program_grows_through_the_stages() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn a_project_that_builds_on_another_comes_with_our_files() {
     let folder = UserFolder::empty("starts-from");
     folder.expect("init projects/lock-service", 0, "Wrote the project");
@@ -91,7 +92,8 @@ fn verify_names_what_is_wrong_with_the_files_of_a_project() {
     folder.write(&format!("{PROJECT}/solution/unused.py"), "x = 1\n");
     replace(&folder, "brief.md", "\n## Stage 1", "\nSee [this](#/01-messages/nothing).\n\n## Stage 1");
     let text = folder.run("verify --solutions --seeds 1", 1);
-    for part in ["edit 1 occurs 0 times", "the solution doesn't import it", "refers to 01-messages/nothing"] {
+    let dead_link = "the link to #/01-messages/nothing is dead";
+    for part in ["edit 1 occurs 0 times", "the solution doesn't import it", dead_link] {
         assert!(text.contains(part), "{part:?} is missing from:\n{text}");
     }
     replace(&folder, "scenarios.py", "# Stage 2", "# Stage 9");
@@ -161,6 +163,7 @@ def read(msg):
 "#;
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn a_write_must_not_take_effect_if_it_is_refused_after_its_timeout() {
     let task = netsplit::course::CourseOption { root: None }.find_task("projects/primary-backup").unwrap();
     let spec = worker_api::TaskSpec { scenarios: WRITE_THEN_READ.to_owned(), ..task.spec() };

@@ -13,7 +13,7 @@ const pathsIn = (folder) => readdirSync(root + folder, { recursive: true }).map(
 test.always("topics.mjs has a row for each topic, and names only sources that exist", () => {
   const testFiles = pathsIn("tests/browser").filter((path) => path.endsWith(".test.mjs") && !path.includes("/support/"));
   expect(Object.keys(SOURCES).sort()).toEqual(testFiles.flatMap(topicsOf).sort());
-  const sources = ["teaching", "netsplit", "playground-ui", "sim-wasm", "tests/browser", "tracks/src", "www"].flatMap(pathsIn);
+  const sources = ["docs", "teaching", "netsplit", "playground-ui", "sim-wasm", "tests/browser", "tracks/src", "www"].flatMap(pathsIn);
   const parts = Object.values(SOURCES).flatMap((row) => row.split(" "));
   expect(parts.filter((part) => !sources.some((path) => path.includes(part)))).toEqual([]);
   expect(["www/new.js", "docs/debugger.md"].map(topicsOf)).toEqual([["site/smoke"], []]);

@@ -25,7 +25,7 @@ async function find(page, condition, result) {
   await says(page, "debugger-result", result);
 }
 
-test.always("a line lists its runs, and the debugger steps from one to the line that sent the message", async ({ page, open }) => {
+test("a line lists its runs, and the debugger steps from one to the line that sent the message", async ({ page, open }) => {
   await runProgram(page, open, WRONG);
   const results = await part(page, "results").innerText();
   await part(page, "editor").locator(".cm-content").press("Control+End");

@@ -62,7 +62,7 @@ test("a story opens at its marked step, and the arrow keys lead the debugger thr
   await expect(page.locator(".cm-traced-current")).toContainText("disk.sync");
 }, SMALL_LAPTOP);
 
-test.always("a failure has one button, and Why? then opens in the learner's code", async ({ page, open }) => {
+test("a failure has one button, and Why? then opens in the learner's code", async ({ page, open }) => {
   await openTask(page, open, "06-elections/request-vote");
   await run(page);
   await expect(page.locator(".check-reason button:visible, .debug-button:visible")).toHaveText(["Explain"]);

@@ -46,7 +46,7 @@ test("an event of the table shows its body and the node's variables just after i
   await expect(variables).toHaveText(/greetings/, { useInnerText: true });
 });
 
-test.always("a draft survives a reload, and reset restores the starter", async ({ page, open }) => {
+test("a draft survives a reload, and reset restores the starter", async ({ page, open }) => {
   await openTask(page, open, task);
   await setProgram(page, "from sim import node\n# my own words\n");
   await page.reload();

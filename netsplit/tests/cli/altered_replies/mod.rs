@@ -135,6 +135,7 @@ fn the_adversary_finds_a_store_that_refuses_some_requests_for_good() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn the_replaced_reply_alone_fails_nothing() {
     let cases = [("08-store/read-index", "hunt_faults"), ("projects/sharded-store", "hunt_restarts")];
     in_parallel(&cases, |(id, hunt)| {
@@ -144,6 +145,7 @@ fn the_replaced_reply_alone_fails_nothing() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn the_adversary_finds_a_leader_that_can_do_nothing() {
     let cases = [
         ("06-elections/leader-lease", "def holds_lease(): return False"),

@@ -228,6 +228,7 @@ fn corrupt(record: &mut Value, rng: &mut SmallRng) {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn mutated_runs_give_a_deterministic_verdict_or_an_error() {
     let mut rng = SmallRng::seed_from_u64(41);
     let mut counts = [0; 4];

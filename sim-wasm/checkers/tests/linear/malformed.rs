@@ -214,6 +214,7 @@ fn corrupt(history: &History, rng: &mut SmallRng) -> History {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn mutated_histories_never_cause_a_panic() {
     let golden_histories = golden_texts(&both_checks().map(|check| check.name));
     let mut rng = SmallRng::seed_from_u64(1);

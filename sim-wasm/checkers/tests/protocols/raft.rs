@@ -317,6 +317,7 @@ fn commit_never_goes_back_matches_the_reference_model() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn raft_reports_the_same_anomalies_as_the_reference_models() {
     let reference = |records: &[Record]| {
         let mut expected: Vec<&str> = REFERENCES

@@ -136,6 +136,7 @@ fn large_history() -> String {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn a_large_history_is_judged_within_the_default_budget() {
     let text = large_history();
     for name in NAMES {

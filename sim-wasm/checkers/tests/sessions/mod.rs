@@ -154,6 +154,7 @@ fn writes_follow_reads_matches_the_reference_model() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn stronger_models_imply_weaker_ones() {
     let guarantees = ["read_your_writes", "monotonic_reads", "monotonic_writes", "writes_follow_reads"];
     let implied: [(&str, &[&str]); 4] = [

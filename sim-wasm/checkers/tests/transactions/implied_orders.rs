@@ -160,6 +160,7 @@ fn is_valid(
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn rw_register_rules_out_only_invalid_models_and_names_its_blind_spot_if_it_misses_one() {
     let (mut invalid, mut missed) = (0, 0);
     for seed in 0..cases(HISTORIES) {

@@ -143,6 +143,7 @@ fn list_append_agrees_with_brute_force() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn rw_register_agrees_with_brute_force_if_versions_are_declared() {
     let mut counts = SerializabilityCounts::default();
     for seed in 0..cases(HISTORIES) {
