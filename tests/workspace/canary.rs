@@ -97,6 +97,7 @@ fn a_scenario_that_crashes_with_one_mistake_is_rejected() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn a_scenario_that_waits_forever_aborts_verification() {
     let course = CanaryCourse::valid("forever");
     let endless_requests = "c = client()\n    while not (await c.call(\"n1\", {\"type\": \"double\", \"value\": 1})).ok:\n        pass";

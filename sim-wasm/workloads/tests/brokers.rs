@@ -48,6 +48,7 @@ fn kafka_clients_commit_after_polls_and_finally_poll_every_message() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn each_kafka_client_is_replaced_every_thirty_seconds_or_so() {
     let replaced: u32 = (0..10)
         .map(|seed| {

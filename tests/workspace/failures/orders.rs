@@ -82,6 +82,7 @@ fn paxos_has_all_three_kinds_of_properties_with_and_without_reductions() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn a_proposer_that_ignores_accepted_values_breaks_agreement_until_it_is_fixed() {
     let programs = planted(SEARCHES, PAXOS, "max(earlier)[1] if earlier else value", "value");
     let (failing, moves) = counterexample(&programs, "paxos");

@@ -25,6 +25,7 @@ fn a_module_that_reports_only_changes_keeps_its_picture_up_to_date() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn a_sentence_replaces_a_picture_that_has_changed_too_often_and_the_run_goes_on() {
     // The picture counts the copies of a rumor, so each one changes it.
     // Every node hears 12 rounds from 49 peers, and only n1 gets further copies from the client.

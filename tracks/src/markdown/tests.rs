@@ -45,9 +45,9 @@ fn the_page_shows_these_texts_as_they_are_meant() {
         ("a<br>b<br />c <!-- a note -->", "p[abr[]bbr[]c]"),
         ("<div>\nOne `x`\n&amp; **two**\n</div>\n<div>3</div>", "p[One code[x] & strong[two]]p[3]"),
         ("<div>\n\n- a\n\n</div>", "ul[li[a]]"),
-        ("<details open><summary>Why?</summary>\n\nSo.\n\n</details>", "open[summary[Why?] p[So.]]"),
+        ("<details open><summary>Why?</summary>\n\nSo.\n\n</details>", "open[summary[Why?]p[So.]]"),
         ("<details>\n<summary>\nA <b>b</b>\n</summary>c</details>", "details[summary[A b[b]]c]"),
-        ("<details><summary>A</summary>\n\nb</details>\n\nc", "details[summary[A] p[b]]p[c]"),
+        ("<details><summary>A</summary>\n\nb</details>\n\nc", "details[summary[A]p[b]]p[c]"),
         ("<!--\nhidden\n\n-->\n\n[//]: # (hidden)\n\nshown", "p[shown]"),
         (
             "[a](#/demos) [b][1] <c@d.org>\n\n[1]: https://e.org",

@@ -101,8 +101,8 @@ fn a_title_without_spaces_fills_its_first_line_and_stays_whole() {
     {
         let title = format!("n1 {}", words.repeat(3));
         let drawing = draw(&format!(r#"{{"kind": "cells", "title": "{title}", "rows": []}}"#));
-        let lines: Vec<_> = drawing.groups.iter().flat_map(texts).take(2).collect();
-        assert_eq!(lines.concat(), title);
+        let lines: Vec<_> = drawing.groups.iter().flat_map(texts).collect();
+        assert_eq!(lines.concat(), format!("empty{title}"));
     }
 }
 

@@ -13,6 +13,7 @@ fn assert_passes(scenario: &str, module: &str) {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn the_lsm_store_behaves_like_a_sorted_map_through_crashes() {
     assert_passes("store", "lsm-store");
 }

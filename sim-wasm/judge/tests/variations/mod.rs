@@ -62,6 +62,7 @@ fn a_find_says_what_the_program_did_and_what_was_expected() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn a_program_may_differ_where_the_rules_fix_nothing() {
     for edit in [
         ("20", "22"),
