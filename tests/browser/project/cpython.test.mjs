@@ -69,7 +69,8 @@ test("a dead or paused peer blocks nobody, and any node can respond to a client"
 
 test("no node outlives its cluster, not even a paused one", () => withProbe(async (folder) => {
   for (const signal of ["SIGINT", "SIGHUP", "SIGTERM", "SIGKILL"]) {
-    const cluster = await folder.startCluster();
+    // As in a terminal, the process that adopts orphans must be in another session. Only then does the system end a paused one.
+    const cluster = await folder.startCluster("", { detached: true });
     process.kill(cluster.ids.n1, "SIGSTOP");
     await folder.request("n2", { type: "files" });
     cluster.child.kill(signal);

@@ -41,9 +41,9 @@ class RealFolder {
   read = (name) => readFileSync(join(this.path, name), "utf8");
   write = (name, text) => writeFileSync(join(this.path, name), text);
 
-  /** Starts a line of the README. `before` can set a limit of the shell. */
-  start(line, before = "") {
-    const child = spawn("sh", ["-c", before + line.replace(/^python3/, 'exec "${PYTHON:-python3}"')], { cwd: this.path });
+  /** Starts a line of the README. `before` can set a limit of the shell, and `options` are those of `spawn`. */
+  start(line, before = "", options = {}) {
+    const child = spawn("sh", ["-c", before + line.replace(/^python3/, 'exec "${PYTHON:-python3}"')], { cwd: this.path, ...options });
     const job = { child, output: "", ended: once(child, "close") };
     for (const stream of [child.stdout, child.stderr]) stream.on("data", (text) => (job.output += text));
     job.prints = (text) => expect.poll(() => job.output).toContain(text);
@@ -57,8 +57,8 @@ class RealFolder {
     return { code, output: job.output };
   }
 
-  async startCluster(before) {
-    const job = this.start("python3 -m sim cluster", before);
+  async startCluster(before, options) {
+    const job = this.start("python3 -m sim cluster", before, options);
     await job.prints("The cluster is running");
     job.ids = Object.fromEntries([...job.output.matchAll(/^(\S+) is process (\d+)/gm)].map(([, name, id]) => [name, Number(id)]));
     return job;
