@@ -85,7 +85,8 @@ test("an assignment demands the hunt, and a stored mark doesn't change the grade
   });
   await page.goto(address);
   await says(page, "hunt-demand", "must also survive");
-  await expect(page.locator(".task [data-standing=survived]")).toHaveCount(1);
+  await says(page, "hand-in-task", "Run it again");
+  await expect(page.locator(".task [data-standing=survived]")).toHaveCount(0);
   await page.getByLabel("Your name").fill("student");
   const handIn = await download(page, "Save the hand-in");
   expect(netsplit(".", "grade", handIn, "--assignment", address, "--csv", "-").stdout).toContain("student,fail");
