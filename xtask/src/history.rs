@@ -6,6 +6,10 @@ use crate::shell::{DevResult, RunCommand as _, command, empty_folder, target_fol
 use changes::Checkout;
 use std::path::Path;
 
+/// No file in these folders can change the verdict on a solution.
+const PAGE_FOLDERS: [&str; 6] =
+    ["playground-ui/src/", "playground-ui/app/", "www/", "docs/", "tests/browser/", "tests/journeys/"];
+
 pub struct TestedChange {
     pub base: String,
     /// This is `None` if the user has chosen the base, because the run may then leave out a change that fails.
@@ -31,6 +35,13 @@ impl TestedChange {
         // The first base of a clone would otherwise move past a failing change with a later commit.
         checkout().record_pass(&checkout().hash(&format!("{base}^{{tree}}"))?)?;
         Ok(Some(Self { base, tree: Some(working_tree()?) }))
+    }
+
+    pub fn can_change_verdicts(&self) -> DevResult<bool> {
+        let is_page = |path: &str| PAGE_FOLDERS.iter().any(|folder| path.starts_with(folder));
+        let is_top_level_text = |path: &str| !path.contains('/') && path.ends_with(".md");
+        let files = checkout().files_since(Some(&self.base))?;
+        Ok(files.iter().any(|path| !is_page(path) && !is_top_level_text(path)))
     }
 
     pub fn record_pass(&self) -> DevResult {

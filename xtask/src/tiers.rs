@@ -31,7 +31,7 @@ pub fn command(arguments: &[&str]) -> DevResult {
     let change = TestedChange::find()?;
     let base = change.as_ref().map(|change| change.base.as_str());
     environment.push(("NETSPLIT_SINCE".to_owned(), base.unwrap_or_default().into()));
-    let chains = if is_quick { quick_tier(&cache, base) } else { full_tier(&cache) };
+    let chains = if is_quick { quick_tier(&cache, change.as_ref())? } else { full_tier(&cache) };
     let mut reports = run_chains(chains, &environment)?;
     // This stage replaces the program that the others use.
     if !is_quick && has_passed(&reports, "build") {
@@ -50,24 +50,27 @@ pub fn command(arguments: &[&str]) -> DevResult {
     change.as_ref().map_or(Ok(()), TestedChange::record_pass)
 }
 
-fn quick_tier<'a>(cache: &'a str, base: Option<&'a str>) -> Vec<StageChain<'a>> {
-    let (lint, verify) = if let Some(base) = base {
+fn quick_tier<'a>(cache: &'a str, change: Option<&'a TestedChange>) -> DevResult<Vec<StageChain<'a>>> {
+    let (lint, verify) = if let Some(base) = change.map(|change| change.base.as_str()) {
         info(&format!("running the fixed tests, and those for the changes since {base}"));
         (vec!["lint", "--since", base], vec!["verify", cache, "--sample=0", "--since", base])
     } else {
         info("running only the fixed tests, because these sources have no git history that shows changes");
         (vec!["lint", LINTED_TRACK], vec!["verify", "demos"])
     };
-    vec![
+    let mut chains = vec![
         vec![vec!["clippy"]],
         vec![vec!["fmt"]],
         vec![vec!["tidy"]],
         vec![lint],
         vec![vec!["build", "--quick"], vec!["browser"], vec!["journeys"]],
         vec![vec!["unit"]],
-        vec![vec!["solutions", cache]],
         vec![verify],
-    ]
+    ];
+    if change.map_or(Ok(true), TestedChange::can_change_verdicts)? {
+        chains.push(vec![vec!["solutions", cache]]);
+    }
+    Ok(chains)
 }
 
 fn full_tier(cache: &str) -> Vec<StageChain<'_>> {

@@ -364,6 +364,19 @@ fn a_change_counts_again_after_a_stage_was_skipped() {
 }
 
 #[test]
+fn the_solutions_run_unless_only_the_page_or_its_texts_have_changed() {
+    if testing::lacks(testing::NeededTool::Git) {
+        return;
+    }
+    let machine = FakeMachine::with_history("solutions");
+    machine.commit("true");
+    machine.commit("mkdir -p www; touch www/a.svg README.md; git add --force www/a.svg");
+    assert!(!machine.expect("test", 0, &["--- unit"]).contains("--- solutions"));
+    machine.commit("mkdir sim-wasm; touch sim-wasm/a.patch; git add --force sim-wasm");
+    machine.expect("test", 0, &["--- solutions"]);
+}
+
+#[test]
 fn sources_inside_another_repository_do_not_use_its_history() {
     if testing::lacks(testing::NeededTool::Git) {
         return;
