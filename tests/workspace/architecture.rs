@@ -196,6 +196,7 @@ fn no_dependency_needs_a_newer_rust_than_the_program_promises() {
         packages.iter().find(|package| name(package) == "netsplit").and_then(needed_minor).unwrap();
     let newer = packages.iter().filter(|package| needed_minor(package) > Some(promised));
     assert_eq!(newer.map(name).collect::<Vec<_>>(), [""; 0]);
+    assert!(include_str!("../../clippy.toml").contains(&format!("msrv = \"1.{promised}\"")));
     for text in [include_str!("../../README.md"), include_str!("../../CONTRIBUTING.md")] {
         assert!(text.contains(&format!("Rust 1.{promised} or later")));
     }

@@ -174,7 +174,7 @@ impl SuffixMaxima {
         let mut index = self.0.len() - 1 - rank;
         while index < self.0.len() {
             self.0[index] = self.0[index].max(Some((offset, rank)));
-            index += index.isolate_lowest_one();
+            index += index & index.wrapping_neg();
         }
     }
 
@@ -183,7 +183,7 @@ impl SuffixMaxima {
         let mut highest = None;
         while index > 0 {
             highest = highest.max(self.0[index]);
-            index -= index.isolate_lowest_one();
+            index -= index & index.wrapping_neg();
         }
         highest
     }
