@@ -1,5 +1,6 @@
 """The commands of `python3 -m sim`."""
 import argparse
+import signal
 from pathlib import Path
 from typing import NoReturn
 
@@ -77,6 +78,12 @@ def run_for_maelstrom(paths: list[str], data: Path) -> NoReturn:
     run_program(source, stdio.serve(init), sends_topology=False)
 
 
+def let_system_handle_ctrl_c() -> None:
+    """Python can miss the signal if the program has threads, and a program can catch `KeyboardInterrupt`."""
+    if signal.getsignal(signal.SIGINT) != signal.SIG_IGN:
+        signal.signal(signal.SIGINT, signal.SIG_DFL)
+
+
 def run_program(source: Program, serving: Pending[None], sends_topology: bool) -> NoReturn:
     async def serve() -> None:
         # Such a program asks for its messages only after the loop has started.
@@ -111,6 +118,8 @@ def main() -> int:
         # Another process of Netsplit reads such a node's output.
         is_piped = options.command == "stdio" or (options.command == "node" and options.child)
         console.unbuffer_output("utf-8" if is_piped else None)
+        if options.command in ("node", "stdio"):
+            let_system_handle_ctrl_c()
         return run(options)
     except Refusal as refusal:
         log(refusal)
