@@ -3,7 +3,8 @@
 use crate::report::format_diagnostics;
 use crate::{course, judging};
 use links::FailureLink;
-use trace::ScenarioReport;
+use trace::{Looks, ScenarioReport};
+use tracks::demo::{Demo, DemoCard, DemoStart, ProgramRun, derive_steps};
 use tracks::{CourseSource, ProgramName, RunAddress, Task};
 use worker_api::failure::{RunPlan, TaskProgram};
 use worker_api::live::ScenarioStart;
@@ -13,6 +14,9 @@ pub struct AddressedRun {
     pub program: ProgramName,
     pub start: ScenarioStart,
     pub report: ScenarioReport,
+    /// The task chooses these for its nodes and messages.
+    pub badges: Vec<String>,
+    pub looks: Looks,
 }
 
 /// Returns the names of a task's scenarios and hunts.
@@ -57,9 +61,29 @@ pub fn open(task: &Task, address: &RunAddress) -> Result<Vec<AddressedRun>, Stri
         let events = report.statistics.events;
         let start =
             ScenarioStart { program, name: name.clone(), seed: *seed, parts: parts.clone(), picture, events };
-        Ok(AddressedRun { program: program_name.clone(), start, report })
+        Ok(AddressedRun {
+            program: program_name.clone(),
+            start,
+            report,
+            badges: task.badges.clone(),
+            looks: task.looks.clone(),
+        })
     };
     address.programs.iter().map(open_one).collect()
+}
+
+/// Returns the demo that the page derives for a run without a file. This must run on a judge's thread.
+pub fn derived_demo(task: &Task, card: DemoCard, address: RunAddress) -> Result<Demo, String> {
+    let runs = open(task, &address)?;
+    let labels = Vec::from_iter(runs.iter().map(|run| run.program.to_string()));
+    let sides = runs.iter().zip(&labels).map(|(run, label)| {
+        let picture = run.start.picture.as_ref().map(|spec| spec.name.as_str());
+        ProgramRun::new(task, (&run.program, label), &run.report, &run.start.parts, picture)
+    });
+    let steps = derive_steps(task, &Vec::from_iter(sides), None);
+    let mut demo = Demo { steps, ..Demo::new(card, DemoStart::Run(address)) };
+    demo.cast.roles.clone_from(&task.roles);
+    Ok(demo)
 }
 
 fn own_program(task: &Task, link: &FailureLink) -> Option<TaskProgram> {

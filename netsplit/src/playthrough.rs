@@ -3,15 +3,16 @@
 use crate::drawn_run::check_drawing;
 use crate::live_run::{self, AddressedRun};
 use crate::report::diagnostic_line;
+use crate::staged_run::{StageSetting, StagedRun};
 use judge::PictureOptions;
 use live::LiveSimulator;
-use picture::PictureHistory;
+use picture::{ClusterCast, PictureHistory, RunCursor, Sentence};
 use std::rc::Rc;
+use trace::template::UNKNOWN_VALUE;
 use trace::{CurrentViews, Diagnostic, ProcessId, Severity, Time, Value};
 use tracks::CourseSource;
 use tracks::demo::{
-    Demo, DemoAction, DemoButton, DemoCaption, DemoStart, DemoStep, Guide, StepMoment, StepOutcome,
-    StepScene, UNKNOWN_VALUE,
+    Demo, DemoAction, DemoButton, DemoCaption, DemoStart, DemoStep, Guide, StepMoment, StepOutcome, StepScene,
 };
 use worker_api::failure::RunPlan;
 use worker_api::live::{LiveRun, LiveSetup, Place, SessionRecord, ViewTransition};
@@ -49,6 +50,17 @@ pub fn play_sides(
     Ok(sides)
 }
 
+/// Returns the cluster of each side. The second one takes the colours of the first.
+#[must_use]
+pub fn stage_sides(sides: &[(String, Playthrough)]) -> Vec<StagedRun> {
+    let mut staged = Vec::from_iter(sides.iter().map(|(_, played)| played.staged()));
+    if let [first, second] = &mut staged[..] {
+        let cast = ClusterCast { colors_beside: first.index.palette(), ..second.index.cast().clone() };
+        second.index.set_cast(&second.trace, cast);
+    }
+    staged
+}
+
 pub struct Playthrough {
     pub lines: Vec<String>,
     pub problems: Vec<String>,
@@ -57,6 +69,9 @@ pub struct Playthrough {
     /// The result of each of these steps.
     pub results: Vec<String>,
     ends: Vec<Place>,
+    /// The sentence of each step's end, with the words that its author marks.
+    sentences: Vec<Sentence>,
+    setting: StageSetting,
     /// The frames of a task's picture function.
     frames: PictureHistory,
     simulator: LiveSimulator,
@@ -77,6 +92,8 @@ impl Playthrough {
             pictures: Vec::new(),
             results: Vec::new(),
             ends: Vec::new(),
+            sentences: Vec::new(),
+            setting: StageSetting::of_cluster(demo),
             frames: PictureHistory::default(),
             simulator: judge::live_simulator(),
             is_original: record.start.cluster() == demo.cluster() && record.steps.is_empty(),
@@ -102,7 +119,8 @@ impl Playthrough {
     }
 
     /// Begins with the judged run, as the page does.
-    pub fn play_run(demo: &Rc<Demo>, AddressedRun { start, report, .. }: &AddressedRun) -> Self {
+    pub fn play_run(demo: &Rc<Demo>, addressed: &AddressedRun) -> Self {
+        let AddressedRun { start, report, .. } = addressed;
         let mut this = Self::new(demo, SessionRecord::new(start.clone()));
         this.run.adopt(report.trace.clone());
         this.place = Place::scenario_start(&report.trace);
@@ -113,6 +131,7 @@ impl Playthrough {
             PictureOptions { spec: start.picture.as_ref(), exact: &exact, ..PictureOptions::default() };
         let badges =
             judge::badges(&start.program, &plan, start.events, options).expect("the run has started before");
+        this.setting = StageSetting::of_run(demo, addressed, &badges);
         this.add_frames(badges.pictures);
         let views = this.run.adopt_views(badges.views);
         this.note_captions(&views);
@@ -142,12 +161,23 @@ impl Playthrough {
         Demo { steps, captions: Vec::new(), buttons: Vec::new(), ..demo.clone() }
     }
 
+    /// Returns the cluster at the end of each step that reached its goal.
+    fn staged(&self) -> StagedRun {
+        let cursor = |end: &Place| RunCursor { at: end.at, events: end.event_count(&self.run.trace) };
+        let moments = self.ends.iter().map(cursor).zip(self.sentences.clone()).collect();
+        self.setting.stage(&self.run, &self.frames, moments)
+    }
+
     /// Returns a problem for each role and each hidden name that belongs to no process of the run.
     pub fn unknown_names(&self, demo: &Demo) -> Vec<String> {
         let roles = demo.cast.roles.iter().chain(demo.steps.iter().flat_map(|step| &step.roles));
         let is_unknown =
             |name: &&String| self.run.trace.processes.iter().all(|process| process.name != **name);
-        let names = roles.map(|(name, _)| name).chain(&demo.cast.hidden).filter(is_unknown);
+        let names = roles
+            .map(|(name, _)| name)
+            .chain(&demo.cast.hidden)
+            .chain(&demo.cast.looks.queues)
+            .filter(is_unknown);
         names.map(|name| format!("the run has no process {name}")).collect()
     }
 
@@ -198,6 +228,14 @@ impl Playthrough {
             return false;
         }
         let is_reached = self.finish_step(index, number);
+        if let Some(text) = self.results.get(index).cloned() {
+            let fill = |mark: &String| self.guide.text(&self.run, self.place, mark);
+            let marks = step
+                .marks
+                .as_ref()
+                .map(|marks| marks.iter().map(fill).filter(|mark| text.contains(mark)).collect());
+            self.sentences.push(Sentence { text, marks });
+        }
         let scene = self.guide.scene(&self.run, index);
         let ends_late = |scene: StepScene| match step.stop_at {
             Some(_) => scene.place >= self.place,

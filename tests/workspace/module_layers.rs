@@ -51,6 +51,7 @@ const PROGRAM_LAYERS: &[&str] = &[
     "load_errors",
     "text_warnings",
     "playthrough",
+    "staged_run",
     "drawn_run",
     "live_run",
     "hunt",

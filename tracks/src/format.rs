@@ -58,6 +58,8 @@ pub struct TaskFile {
     pub modules: Vec<String>,
     #[serde(default)]
     pub badges: Vec<String>,
+    #[serde(default)]
+    pub looks: trace::Looks,
     pub opens: Option<String>,
     #[serde(default)]
     pub prefers_earlier_code: bool,
@@ -137,6 +139,8 @@ pub struct ProjectFile {
     pub concepts: Vec<String>,
     pub starts_from: Option<String>,
     pub live: ProjectSession,
+    #[serde(default)]
+    pub looks: trace::Looks,
     pub checks: IndexMap<String, String>,
     pub stages: Vec<StageFile>,
     #[serde(default)]

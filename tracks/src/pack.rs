@@ -11,7 +11,7 @@ pub const PACKS_FOLDER: &str = "generated/packs";
 pub const INDEX_NAME: &str = "course.pack";
 
 /// Increase this number whenever the layout of a packed type changes.
-const FORMAT_VERSION: u8 = 10;
+const FORMAT_VERSION: u8 = 11;
 
 #[must_use]
 pub fn pack_name(track: &str) -> String {

@@ -52,7 +52,7 @@ function glideCluster(still) {
   });
   for (const [part, start] of moves) part.animate({ translate: [start, "0 0"] }, GLIDE);
   if (!moves.some(([part]) => part.dataset.process)) return;
-  for (const lines of app.querySelectorAll(".stage > svg > path")) lines.animate([{ opacity: 0 }, { opacity: 0, offset: 0.8 }], GLIDE);
+  for (const lines of app.querySelectorAll(".stage > svg > g:not(:has(.glyph))")) lines.animate([{ opacity: 0 }, { opacity: 0, offset: 0.8 }], GLIDE);
 }
 
 // The cluster is drawn one frame after its data has arrived.

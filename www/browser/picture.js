@@ -3,4 +3,5 @@
 const load = () => import(netsplitAddress.fileUrl("generated/export.js"));
 
 globalThis.netsplitPicture = async (frame, title, format) => (await load()).drawStill(frame, title, format);
-globalThis.netsplitFrames = async (frame, label, isPressed) => (await load()).drawFrames(frame, label, isPressed);
+globalThis.netsplitFrames = async (frame, runs, label, isPressed) => (await load()).drawFrames(frame, runs, label, isPressed);
+globalThis.netsplitCaption = async (frame) => (await load()).readCaption(frame);

@@ -37,7 +37,7 @@ function* piecesOf(paragraph) {
 }
 
 /** Returns the caption's text with single spaces, as the page shows it. */
-function runsOf(frame) {
+export function runsOf(frame) {
   const runs = [];
   for (const piece of paragraphsOf(frame).flatMap((paragraph) => [...piecesOf(paragraph)])) {
     const followsSpace = runs.at(-1)?.text.endsWith(" ") ?? true;
@@ -86,10 +86,9 @@ function setButton(frame, { label, isPressed }, bottom) {
 
 /**
  * Returns the captions for frames of an animation. A long text gets smaller, and a very long one takes several frames.
- * @type {(frame: Element, top: number, button: { label: string, isPressed: boolean }) => Caption[]}
+ * @type {(frame: Element, runs: object[], top: number, button: { label: string, isPressed: boolean }) => Caption[]}
  */
-export function frameCaptions(frame, top, button) {
-  const runs = runsOf(frame);
+export function frameCaptions(frame, runs, top, button) {
   const footer = setButton(frame, button, top + FRAME_HEIGHT);
   const linesMax = ({ lineHeight }) => Math.floor((FRAME_HEIGHT - MARGIN - footer.height) / lineHeight);
   let layout = layoutOf(frame, FONT_PX);

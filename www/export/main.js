@@ -1,7 +1,7 @@
 // Turns what a cluster's frame shows into an SVG file, a PNG file or a frame of an animation. A file needs no other file.
 // This script loads when the first picture is saved.
 
-import { frameCaptions, stillCaption } from "./caption.js";
+import { frameCaptions, runsOf, stillCaption } from "./caption.js";
 import { copyOf, element, portableFonts } from "./copy.js";
 
 const PNG_WIDTH = 1600;
@@ -59,8 +59,8 @@ export async function drawStill(frame, title, format) {
  * @param {boolean} isPressed
  * @returns {Promise<{ image: ImageData, text: string }[]>}
  */
-export async function drawFrames(frame, label, isPressed) {
-  const captions = frameCaptions(frame, bottomOf(frame), { label, isPressed });
+export async function drawFrames(frame, runs, label, isPressed) {
+  const captions = frameCaptions(frame, runs, bottomOf(frame), { label, isPressed });
   const frames = [];
   for (const caption of isPressed ? captions.slice(-1) : captions) {
     const canvas = await toCanvas(await drawSvg(frame, "", caption), frame.clientWidth);
@@ -68,3 +68,5 @@ export async function drawFrames(frame, label, isPressed) {
   }
   return frames;
 }
+
+export const readCaption = (frame) => runsOf(frame);

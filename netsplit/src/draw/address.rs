@@ -1,15 +1,17 @@
-//! Draws what an address or a demo's file shows: the picture at each step, or at the moment of a link.
+//! Draws what an address or a demo's file shows: the picture and the cluster at each step, or the picture at the moment of a link.
 
 use super::{DrawOptions, NamedDrawing, note_task_options};
-use crate::playthrough::{Playthrough, play_sides};
+use crate::playthrough::{Playthrough, play_sides, stage_sides};
 use crate::{course, judging, live_run, terminal};
 use links::SessionLink;
-use picture::{DrawingOptions, draw_picture};
+use picture::{DrawingOptions, DrawnScene, StageSize, draw_picture};
 use std::path::Path;
 use std::rc::Rc;
-use tracks::demo::{Demo, DemoCard, DemoStart, DemoText, ProgramRun, derive_steps};
+use tracks::demo::{Demo, DemoCard, DemoStart, DemoText};
 use tracks::{CourseSource, RunAddress, parameter, split_address};
 use worker_api::live::{LiveSetup, RunStart};
+
+const CLUSTER_SIZE: (f64, f64) = (460.0, 340.0);
 
 /// Returns `None` if the target is only the name of a track, a task or a demo.
 pub fn draw(options: &DrawOptions) -> Result<Option<Vec<NamedDrawing>>, String> {
@@ -45,7 +47,7 @@ fn find_demo(source: &CourseSource, path: &str, query: &str, options: &DrawOptio
     }
     if parameter(query, "program").is_some() {
         let address = RunAddress::of_task(&options.course.find_task(path)?.id, query)?;
-        return derived_demo(source, card, address);
+        return live_run::derived_demo(&live_run::find_task(source, &address)?, card, address);
     }
     let mut demos = source.scan_demos().0.into_iter().chain(course::built_in_course().scan_demos().0);
     match demos.find(|demo| demo.card.slug == card.slug) {
@@ -56,18 +58,6 @@ fn find_demo(source: &CourseSource, path: &str, query: &str, options: &DrawOptio
         }
         None => Err(format!("There is no demo called {:?}.", card.slug)),
     }
-}
-
-fn derived_demo(source: &CourseSource, card: DemoCard, address: RunAddress) -> Result<Demo, String> {
-    let task = live_run::find_task(source, &address)?;
-    let runs = live_run::open(&task, &address)?;
-    let labels = Vec::from_iter(runs.iter().map(|run| run.program.to_string()));
-    let sides = runs.iter().zip(&labels).map(|(run, label)| {
-        let picture = run.start.picture.as_ref().map(|spec| spec.name.as_str());
-        ProgramRun::new(&task, (&run.program, label), &run.report, &run.start.parts, picture)
-    });
-    let steps = derive_steps(&task, &Vec::from_iter(sides), None);
-    Ok(Demo { steps, ..Demo::new(card, DemoStart::Run(address)) })
 }
 
 /// The `query` can choose one step and another seed. Headings call the demo `name`.
@@ -86,21 +76,25 @@ pub fn draw_steps(
     }
     let demo = Rc::new(demo);
     let sides = play_sides(source, &demo, options.starter)?;
-    let mut drawings = Vec::new();
-    for (step, result) in
-        (1..).zip(&sides[0].1.results).filter(|(step, _)| number("step").is_none_or(|one| one == *step))
-    {
-        for (program, played) in &sides {
-            let Some(Some(data)) = played.pictures.get(step as usize - 1) else { continue };
-            let (side, suffix) = if sides.len() > 1 {
-                (format!(" with {program}"), format!("-{program}"))
-            } else {
-                Default::default()
-            };
-            let drawing =
-                draw_picture(data, &DrawingOptions { named: Some(result), ..DrawingOptions::default() });
-            let heading = format!("{name}{side}, after step {step}: {result}");
-            drawings.push((format!("{}-{step}{suffix}", demo.card.slug), heading, drawing));
+    let (mut drawings, staged) = (Vec::new(), stage_sides(&sides));
+    let is_chosen = |(index, _): &(usize, _)| number("step").is_none_or(|step| step == *index as u64 + 1);
+    for (index, (_, sentence)) in staged[0].moments.iter().enumerate().filter(is_chosen) {
+        let (step, size) = (index + 1, StageSize::from_pixels(CLUSTER_SIZE.0, CLUSTER_SIZE.1));
+        for ((program, _), run) in sides.iter().zip(&staged).filter(|(_, run)| index < run.moments.len()) {
+            let mut file = format!("{}-{step}", demo.card.slug);
+            let mut heading = format!("{name}, after step {step}");
+            if sides.len() > 1 {
+                file = format!("{file}-{program}");
+                heading = format!("{name} with {program}, after step {step}");
+            }
+            let beside = staged.iter().find(|other| !std::ptr::eq(*other, run));
+            let DrawnScene { picture, cluster } = run.draw(index, sentence, size, beside);
+            if let Some(picture) = picture {
+                drawings.push((file.clone(), format!("{heading}: {}", sentence.text), picture));
+            }
+            if options.out.is_some() {
+                drawings.push((format!("{file}-cluster"), format!("{heading}, the cluster:"), cluster));
+            }
         }
     }
     match early_stop(&demo, name, &sides[0].1) {

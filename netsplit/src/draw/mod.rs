@@ -6,7 +6,7 @@ use crate::course::{self, CourseOption};
 use crate::drawn_run::{self, JudgedRun, event_at, failure, find_figure};
 use crate::{files, judging, local_program, report, terminal};
 use judge::PictureOptions;
-use picture::{Drawing, DrawingOptions, draw_picture};
+use picture::{Drawing, DrawingOptions, Emphasis, Sentence, draw_picture};
 use std::path::PathBuf;
 use trace::{EventId, Time};
 use tracks::demo::DEMOS_FOLDER;
@@ -17,7 +17,7 @@ Examples:
   netsplit draw lru-cache                     the picture of the solution's run, as text
   netsplit draw lru-cache my.py --at 300      your program, at 300 ms
   netsplit draw 10-caches --out pictures      a track's pictures and figures, as SVG
-  netsplit draw demos/b-tree --out pictures   the picture after each step of a demo
+  netsplit draw demos/b-tree --out pictures   the picture and the cluster after each step of a demo
   netsplit draw 'pbft?program=solution'       the same for any address, or for a demo's file";
 
 #[derive(Debug, Clone, clap::Args)]
@@ -165,6 +165,8 @@ fn draw_run(task: &Task, options: &DrawOptions) -> Result<Vec<NamedDrawing>, Str
         let named = failure.filter(|(since, _)| event >= *since).map(|(_, message)| message);
         let drawing =
             draw_picture(&run.data_after(event), &DrawingOptions { named, ..DrawingOptions::default() });
+        let emphasis = Emphasis::new(&Sentence::new(named.unwrap_or_default()), Some(&drawing), Vec::new());
+        let drawing = drawing.emphasized(&emphasis);
         let heading = format!("{}, scenario {}, at {}:", task.id, report.scenario, run.time_of(event));
         (task.card.slug.clone() + if options.starter { "-starter" } else { "" }, heading, drawing)
     };

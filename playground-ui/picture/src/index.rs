@@ -125,6 +125,18 @@ pub enum DowntimeReason {
     Paused,
 }
 
+impl DowntimeReason {
+    #[must_use]
+    pub const fn word(self) -> &'static str {
+        match self {
+            Self::Killed => "crashed",
+            Self::Exited => "exited",
+            Self::Left => "left",
+            Self::Paused => "paused",
+        }
+    }
+}
+
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct PhaseSpan {
     pub from: EventId,

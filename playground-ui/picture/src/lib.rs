@@ -3,17 +3,19 @@
 //!
 //! Architecture Invariant: this crate contains no DOM, colours or user-facing text. The style sheet and the
 //! page choose those from this crate's enums. Only the viewport is drawn, so the size of a frame does not
-//! grow with the run. The labels of `operations` and `data` are the exceptions, because their lengths decide the
-//! layout. `data` also embeds the page's style sheet in the SVG files that it exports.
+//! grow with the run. The labels of `operations`, `data` and `cluster` are the exceptions, because their lengths decide the
+//! layout. A [`Drawing`] also embeds the page's style sheets in the SVG files that it exports.
 
 mod activity;
 mod axis;
 mod builder;
 mod bytes;
 mod cluster;
+mod color;
 mod connections;
 mod cut;
 mod data;
+mod emphasis;
 mod faults;
 mod grid;
 mod hit;
@@ -37,12 +39,14 @@ pub use activity::TimeRange;
 pub use axis::Axis;
 pub use bytes::{printable_text, to_hex};
 pub use cluster::*;
+pub use color::{Hue, Palette};
 pub use connections::ConnectionInfo;
 pub use cut::{CutShape, classify_cut};
 pub use data::{
     Drawing, DrawingOptions, DrawnShape, NamedPhrase, PictureHistory, ShapeGroup, draw_picture, draw_tightly,
-    ring_order, row_roles, text_width, zoom_for_names,
+    row_roles, text_width, zoom_for_names,
 };
+pub use emphasis::{Emphasis, Sentence, Thing, ThingKind};
 pub use faults::{FaultExtent, FaultSpan};
 pub use index::{
     Downtime, DowntimeReason, Lane, OperationSpan, PhaseSpan, TraceIndex, Transmission, TransmissionKind,

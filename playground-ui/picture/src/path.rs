@@ -1,5 +1,6 @@
 //! Builds SVG path data. Coordinates are rounded to a tenth of a pixel to keep the text short.
 
+use std::f64::consts::TAU;
 use std::fmt::Write as _;
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -30,11 +31,58 @@ impl SvgPath {
         self.command('L', to.0, to.1);
     }
 
-    pub fn polygon(&mut self, points: &[(f64, f64)]) {
-        for (index, (x, y)) in points.iter().enumerate() {
-            self.command(if index == 0 { 'M' } else { 'L' }, *x, *y);
+    pub fn polyline(&mut self, points: impl IntoIterator<Item = (f64, f64)>) {
+        for (index, (x, y)) in points.into_iter().enumerate() {
+            self.command(if index == 0 { 'M' } else { 'L' }, x, y);
         }
+    }
+
+    pub fn polygon(&mut self, points: &[(f64, f64)]) {
+        self.polyline(points.iter().copied());
         self.0.push('Z');
+    }
+
+    /// Adds the outline of a box with round corners, clockwise from the middle of its top. It stops after `share` of its length.
+    pub fn outline(
+        &mut self,
+        (x, y): (f64, f64),
+        (half_width, half_height): (f64, f64),
+        corner: f64,
+        share: f64,
+    ) {
+        let (across, down) = ((half_width - corner).max(0.0), (half_height - corner).max(0.0));
+        let mut left = share * (4.0 * (across + down) + TAU * corner);
+        let mut at = (x, y - half_height);
+        self.command('M', at.0, at.1);
+        let sides = [
+            (across, (1.0, 0.0)),
+            (2.0 * down, (0.0, 1.0)),
+            (2.0 * across, (-1.0, 0.0)),
+            (2.0 * down, (0.0, -1.0)),
+            (across, (1.0, 0.0)),
+        ];
+        for (number, (length, (dx, dy))) in sides.into_iter().enumerate() {
+            at = (at.0 + dx * length.min(left), at.1 + dy * length.min(left));
+            if length > 0.0 {
+                self.command('L', at.0, at.1);
+            }
+            left -= length;
+            if left <= 0.0 || number == 4 {
+                break;
+            }
+            let (sin, cos) = (left / corner.max(0.01)).min(TAU / 4.0).sin_cos();
+            at = (
+                at.0 + corner * (dx * sin - dy * (1.0 - cos)),
+                at.1 + corner * (dy * sin + dx * (1.0 - cos)),
+            );
+            self.command('A', corner, corner);
+            self.0.push_str(" 0 0 1");
+            self.command(' ', at.0, at.1);
+            left -= corner * TAU / 4.0;
+            if left <= 0.0 {
+                break;
+            }
+        }
     }
 
     pub fn cross(&mut self, (x, y): (f64, f64), radius: f64) {

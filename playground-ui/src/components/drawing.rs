@@ -1,7 +1,9 @@
 //! Draws a picture of data: beside the cluster, as a figure of a lesson, or as the thumbnail of a demo.
 
 use super::diagram::scene::px;
-use picture::{DrawingOptions, DrawnShape, ShapeGroup, draw_picture, draw_tightly, zoom_for_names};
+use picture::{
+    DrawingOptions, DrawnShape, Emphasis, Palette, ShapeGroup, draw_picture, draw_tightly, zoom_for_names,
+};
 use std::cell::Cell;
 use std::rc::Rc;
 use trace::Value;
@@ -20,30 +22,40 @@ pub struct DataDrawingProps {
     /// height that it has needed, so that its surroundings rarely move.
     #[prop_or_default]
     pub reserve: Option<f64>,
-    /// A caption or the message of a failed check, whose subjects are marked.
+    /// A caption or the message of a failed check, whose subjects are folded last.
     #[prop_or_default]
     pub named: Option<String>,
-    /// The picture may become smaller, so that none of those subjects is folded.
+    /// Dims what the sentence isn't about. The picture may then become smaller, so that none of its subjects is folded.
     #[prop_or_default]
-    pub shrinks_for_names: bool,
-    /// The picture whose colours this one takes.
+    pub emphasis: Option<Rc<Emphasis>>,
+    /// The picture with which this one shares its axes.
     #[prop_or_default]
     pub beside: Option<Rc<Value>>,
+    #[prop_or_default]
+    pub palette: Palette,
 }
 
 #[component]
 pub fn DataDrawing(props: &DataDrawingProps) -> Html {
-    let DataDrawingProps { ref data, width, height_max, is_centred, reserve, shrinks_for_names, .. } = *props;
-    let options =
-        DrawingOptions { width, height_max, named: props.named.as_deref(), beside: props.beside.as_deref() };
+    let DataDrawingProps { ref data, width, height_max, is_centred, reserve, ref emphasis, .. } = *props;
+    let options = DrawingOptions {
+        width,
+        height_max,
+        named: props.named.as_deref(),
+        beside: props.beside.as_deref(),
+        palette: Some(&props.palette),
+    };
     let zoom =
-        if shrinks_for_names && options.named.is_some() { zoom_for_names(data, &options) } else { 1.0 };
+        if emphasis.is_some() && options.named.is_some() { zoom_for_names(data, &options) } else { 1.0 };
     let (width, height_max) = ((width * zoom).round(), (height_max * zoom).round());
     let options = DrawingOptions { width, height_max, ..options };
-    let drawing = match reserve {
+    let mut drawing = match reserve {
         Some(reserve) => draw_tightly(data, &options, reserve),
         None => draw_picture(data, &options),
     };
+    if let Some(emphasis) = emphasis {
+        drawing = drawing.emphasized(emphasis);
+    }
     // The greatest height so far decides the margin, so that a note that comes and goes moves nothing.
     let tallest = use_memo((width, height_max), |_| Cell::new(0.0));
     tallest.set(drawing.height.max(tallest.get()));
@@ -61,13 +73,17 @@ pub fn DataDrawing(props: &DataDrawingProps) -> Html {
     }
 }
 
-fn group(ShapeGroup { key, x, y, class, tooltip, shapes }: ShapeGroup) -> Html {
+pub fn group(ShapeGroup { key, x, y, class, tooltip, shapes: own, .. }: ShapeGroup) -> Html {
     html! {
         <g {key} {class} transform={translation(x, y)}>
-            { for shapes.into_iter().map(shape) }
+            { shapes(own) }
             if let Some(tooltip) = tooltip { <title>{ tooltip }</title> }
         </g>
     }
+}
+
+pub fn shapes(shapes: Vec<DrawnShape>) -> Html {
+    shapes.into_iter().map(shape).collect()
 }
 
 fn shape(shape: DrawnShape) -> Html {
@@ -77,6 +93,6 @@ fn shape(shape: DrawnShape) -> Html {
     }
 }
 
-fn translation(x: f64, y: f64) -> String {
+pub fn translation(x: f64, y: f64) -> String {
     format!("translate({} {})", px(x), px(y))
 }

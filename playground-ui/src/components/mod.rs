@@ -44,7 +44,7 @@ pub use editor::version_list::VersionList;
 pub use editor::versions::SavedVersions;
 pub use editor::widgets::{ApiReference, SolutionDiff};
 pub use embed::poster::RunPoster;
-pub use embed::{EmbedForm, EmbedFormProps, EmbedMenu, EmbedStart, link_box};
+pub use embed::{EmbedForm, EmbedFormProps, EmbedMenu, EmbedStart, PictureButtons, link_box};
 pub use failures::{
     FocusPane, FocusPaneProps, InvariantButton, InvariantOffer, SearchList, SimilarMistakes, StorySteps,
     ToolContext, find_notice, hunt_progress, story_reason,

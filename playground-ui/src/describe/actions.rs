@@ -10,6 +10,7 @@ pub fn action_phrase(trace: &Trace, action: &LiveAction) -> String {
     match action {
         LiveAction::Crash(process) => format!("crashed {}", name(process)),
         LiveAction::Restart(process) => format!("restarted {}", name(process)),
+        LiveAction::RestartEmpty(process) => format!("restarted {} with an empty disk", name(process)),
         LiveAction::Pause(process) => format!("paused {}", name(process)),
         LiveAction::Resume(process) => format!("resumed {}", name(process)),
         LiveAction::CutLink(one, other) => format!("cut the link between {} and {}", name(one), name(other)),

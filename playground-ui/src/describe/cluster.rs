@@ -12,23 +12,6 @@ const ENVELOPE_FIELDS: [&str; 3] = ["type", "msg_id", "in_reply_to"];
 /// The type of a message says what these fields mean, as in `add 5`.
 const SUBJECT_FIELDS: [&str; 5] = ["key", "value", "message", "element", "delta"];
 
-/// Breaks a text between its words. If the last row has no room for a word, "…" stands for the rest.
-pub fn wrap(text: &str, chars_max: usize, rows_max: usize) -> Vec<String> {
-    let text = text.trim();
-    let cut = shorten(text, chars_max + 1);
-    // A verb alone says less than a verb with the start of its subject.
-    let space = cut
-        .rfind(' ')
-        .filter(|at| text.chars().count() > chars_max && (rows_max > 1 || cut[..*at].contains(' ')));
-    match space {
-        Some(at) if rows_max > 1 => {
-            [vec![text[..at].to_owned()], wrap(&text[at..], chars_max, rows_max - 1)].concat()
-        }
-        Some(at) => vec![format!("{}…", text[..at].trim_end_matches([',', '…']))],
-        None => vec![shorten(text, chars_max)],
-    }
-}
-
 pub fn shorten(text: &str, chars_max: usize) -> String {
     if text.chars().nth(chars_max).is_none() {
         return text.to_owned();
@@ -50,24 +33,19 @@ pub fn flight_label(trace: &Trace, flight: &Flight) -> String {
 pub struct CallSummary {
     pub request: String,
     pub response: String,
-    /// This is `None` while the client waits.
-    pub succeeded: Option<bool>,
 }
 
 pub fn call_summary(trace: &Trace, call: ClientCall) -> Option<CallSummary> {
     let EventKind::Invoke { body, .. } = kind_of(trace, call.invoked)? else { return None };
     let request = with_body(body, |body| format!("{} {}", message_type(body), field_values(body)));
-    let (response, succeeded) = match call.returned.and_then(|event| kind_of(trace, event)) {
+    let response = match call.returned.and_then(|event| kind_of(trace, event)) {
         Some(EventKind::Return { outcome, .. }) => match outcome {
-            OpOutcome::Ok(body) => (texts::response(&with_body(body, field_values)), Some(true)),
-            OpOutcome::Unknown { code: 0 } => (texts::NO_RESPONSE.to_owned(), Some(false)),
-            OpOutcome::Refused { code, .. } | OpOutcome::Unknown { code } => {
-                (texts::error(*code), Some(false))
-            }
+            OpOutcome::Ok(body) => texts::response(&with_body(body, field_values)),
+            OpOutcome::Refused { code, .. } | OpOutcome::Unknown { code } => texts::error(*code),
         },
-        _ => (texts::WAITING.to_owned(), None),
+        _ => texts::WAITING.to_owned(),
     };
-    Some(CallSummary { request, response, succeeded })
+    Some(CallSummary { request, response })
 }
 
 /// Returns a short name for the fault that starts at an event.
@@ -135,14 +113,8 @@ pub(super) fn with_body(payload: &Payload, describe: impl Fn(&Value) -> String) 
     }
 }
 
-/// Raft has no message type for heartbeats, but every explanation of it uses that word.
 pub(super) fn message_label(body: &Value) -> String {
-    match (message_type(body), body.get("entries")) {
-        (kind, Some(Value::List(entries))) if kind == "append_entries" && entries.is_empty() => {
-            texts::HEARTBEAT.to_owned()
-        }
-        (kind, _) => kind,
-    }
+    picture::message_kind(body).unwrap_or(texts::MESSAGE).to_owned()
 }
 
 fn message_type(body: &Value) -> String {
@@ -193,7 +165,7 @@ fn field_words(name: &str, value: &Value, is_subject: bool) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{Value, field_values, wrap};
+    use super::{Value, field_values};
 
     #[test]
     fn a_label_names_the_values_that_mean_nothing_alone() {
@@ -205,12 +177,5 @@ mod tests {
         assert_eq!(label(r#"{"value": {"n1": 2}}"#), "{n1: 2}");
         assert_eq!(label(r#"{"value": {"city": "Lisbon", "name": "Ada"}}"#), "value");
         assert_eq!(label(r#"{"type": "topology", "topology": {"n1": ["n2"], "n2": ["n1"]}}"#), "");
-    }
-
-    #[test]
-    fn a_long_label_breaks_between_words() {
-        assert_eq!(wrap("run s1 backoff budget", 18, 2), ["run s1 backoff", "budget"]);
-        assert_eq!(wrap("run s1 backoff budget", 18, 1), ["run s1 backoff…"]);
-        assert_eq!(wrap("get äöüäöüäöü", 8, 1), ["get äöü…"]);
     }
 }

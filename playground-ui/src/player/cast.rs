@@ -2,7 +2,8 @@
 //! at any time. An unchanged value costs no render.
 
 use super::Player;
-use picture::ClusterCast;
+use picture::{ClusterCast, Palette, Sentence};
+use trace::Looks;
 
 impl Player {
     /// Hides the processes of these names, such as a client that only controls a demo.
@@ -20,9 +21,17 @@ impl Player {
         self.set_cast(ClusterCast { programs, ..self.cast() });
     }
 
-    /// Highlights the processes that a text names.
-    pub fn set_named(&self, text: String) {
-        self.set_cast(ClusterCast { named: text, ..self.cast() });
+    pub fn set_sentence(&self, sentence: Sentence) {
+        self.set_cast(ClusterCast { sentence, ..self.cast() });
+    }
+
+    /// The rules for nodes apply to the views that are added from now on.
+    pub fn set_looks(&self, looks: Looks) {
+        self.set_cast(ClusterCast { looks, ..self.cast() });
+    }
+
+    pub fn set_colors_beside(&self, colors_beside: Palette) {
+        self.set_cast(ClusterCast { colors_beside, ..self.cast() });
     }
 
     /// Gives all the room to the picture of the data, until the viewer asks for the stage.

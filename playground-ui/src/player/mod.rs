@@ -9,6 +9,7 @@ mod live;
 mod moments;
 mod pictures;
 mod playback;
+mod scene;
 
 pub use moments::{KeyMoment, MomentTone};
 pub use pictures::PictureBox;
@@ -141,8 +142,28 @@ impl Player {
         self.change(|playback| playback.play_up_to(RunCursor::after(playback.trace(), event.index() + 1)));
     }
 
+    /// Plays until the scene changes. The next hop doesn't count, because an action changes the scene at once.
+    pub fn play_to_change(&self) {
+        self.change(|playback| {
+            playback.play();
+            playback.awaits_change_after = Some(playback.playhead.cursor.at + playback.index.hop());
+            playback.hurry = None;
+        });
+    }
+
+    /// Returns whether the clock plays to a change that isn't known yet.
+    pub fn lacks_change(&self) -> bool {
+        let playback = self.playback();
+        playback.awaits_change_after.is_some() && playback.awaited_change().is_none()
+    }
+
     pub fn pause(&self) {
-        self.change(|playback| playback.is_playing = false);
+        self.change(|playback| {
+            playback.is_playing = false;
+            if playback.awaits_change_after.take().is_some() {
+                playback.hurry = None;
+            }
+        });
         self.notify(PlayerEvent::Stopped);
     }
 

@@ -1,7 +1,6 @@
 //! The part of the player that says which picture of the data belongs to the clock's place.
 
-use super::{MomentTone, Player};
-use std::cmp::Reverse;
+use super::Player;
 use std::rc::Rc;
 use trace::Value;
 use worker_api::PictureFrame;
@@ -50,7 +49,7 @@ impl Player {
     pub fn has_picture_box(&self) -> bool {
         let playback = self.playback();
         match playback.picture_box {
-            PictureBox::IfNeeded => !playback.index.pictures.is_empty(),
+            PictureBox::IfNeeded => playback.index.has_picture(),
             PictureBox::Reserved | PictureBox::Pending => true,
             PictureBox::Hidden => false,
         }
@@ -58,12 +57,12 @@ impl Player {
 
     /// Returns the same pointer for as long as the picture stays the same, which makes comparisons cheap.
     pub fn picture(&self) -> Option<Rc<Value>> {
-        let (playback, events) = (self.playback(), self.cursor().events);
-        let (history, mut latest) = (&playback.index.pictures, playback.latest_picture.borrow_mut());
-        let key = Some((playback.revision, history.version(events)));
+        let (playback, events) = (self.playback(), self.shown().cursor.events);
+        let (index, mut latest) = (&playback.index, playback.latest_picture.borrow_mut());
+        let key = Some((playback.revision, index.picture_version(events)));
         let is_due = latest.stays_ms <= 0.0 || !self.is_playing();
         if latest.key != key && is_due && self.has_picture_box() {
-            let data = history.data(playback.trace(), events);
+            let data = index.picture(playback.trace(), events);
             if data.as_ref() != latest.data.as_deref() {
                 latest.data = data.map(Rc::new);
                 latest.stays_ms = SHOWN_MS_MIN;
@@ -71,26 +70,5 @@ impl Player {
             latest.key = key;
         }
         latest.data.clone().filter(|_| self.has_picture_box())
-    }
-
-    /// Returns the text whose subjects the scene marks: that of the open step, of the caption at this moment, or else of
-    /// the latest failure.
-    pub fn named_text(&self) -> Option<String> {
-        let (playback, now) = (self.playback(), self.cursor());
-        let caption = playback.added_moments.iter().find(|moment| moment.cursor == now);
-        Some(playback.index.cast().named.clone())
-            .filter(|text| !text.is_empty())
-            .or_else(|| caption.map(|moment| moment.text.clone()))
-            .or_else(|| self.failure())
-    }
-
-    /// Returns the message of the latest failed check that the clock has reached.
-    pub fn failure(&self) -> Option<String> {
-        let (playback, now) = (self.playback(), self.cursor());
-        let failures = playback.added_moments.iter().filter(|moment| moment.tone == MomentTone::Failure);
-        // Of simultaneous failures, the caption shows the first.
-        let latest =
-            failures.filter(|moment| moment.cursor <= now).min_by_key(|moment| Reverse(moment.cursor));
-        latest.map(|moment| moment.text.clone())
     }
 }

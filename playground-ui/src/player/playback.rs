@@ -1,9 +1,10 @@
 //! The state of a player, and the rules for where its clock stops.
 
 use super::pictures::LatestPicture;
+use super::scene::{ColorsKey, EmphasisKey, Remembered};
 use super::{KeyMoment, MomentTone, PictureBox};
 use crate::state::SharedReport;
-use picture::{ClusterIndex, Hurry, Playhead, RunCursor, TimeScale};
+use picture::{ClusterIndex, Emphasis, Hurry, Playhead, RunColors, RunCursor, TimeScale};
 use std::cell::RefCell;
 use trace::{Time, Trace};
 
@@ -14,6 +15,8 @@ const STEP_MS: f64 = 900.0;
 
 /// A guided step of a task's run plays at most this long.
 const GUIDED_STEP_MS_MAX: f64 = 12_000.0;
+/// The way to the consequence of a viewer's action takes at most this long.
+const CHANGE_MS_MAX: f64 = 5_000.0;
 /// The clock of a silent live cluster runs this many times faster than the chosen speed.
 const SILENT_HASTE: f64 = 4.0;
 
@@ -40,6 +43,11 @@ pub struct Playback {
     pub(super) stepped_to: Option<RunCursor>,
     pub(super) picture_box: PictureBox,
     pub(super) latest_picture: RefCell<LatestPicture>,
+    pub(super) colors: RefCell<Remembered<ColorsKey, RunColors>>,
+    pub(super) emphasis: RefCell<Remembered<EmphasisKey, Emphasis>>,
+    pub(super) preview: Option<RunCursor>,
+    /// The clock stops at the first change of the scene after this time.
+    pub(super) awaits_change_after: Option<Time>,
     pub(super) report: Option<SharedReport>,
     /// The way to `stop_at` has a time limit. A viewer who chooses a speed turns that off.
     pub(super) hurries: bool,
@@ -174,9 +182,10 @@ impl Playback {
 
     /// Returns how much of the run to play in this real time, if the way to the stop has a time limit.
     fn hurried(&mut self, elapsed_ms: f64) -> Option<f64> {
-        let stop = self.stop_at.filter(|_| self.hurries)?;
+        let to_step = self.stop_at.filter(|_| self.hurries).map(|stop| (stop, GUIDED_STEP_MS_MAX));
+        let (stop, available_ms) = self.awaited_change().map(|change| (change, CHANGE_MS_MAX)).or(to_step)?;
         let usual_ms = || self.playhead.duration_ms(self.trace(), &self.index, stop);
-        let hurry = self.hurry.unwrap_or_else(|| Hurry::new(usual_ms(), GUIDED_STEP_MS_MAX));
+        let hurry = self.hurry.unwrap_or_else(|| Hurry::new(usual_ms(), available_ms));
         Some(self.hurry.insert(hurry).pass(elapsed_ms))
     }
 
@@ -194,7 +203,12 @@ impl Playback {
         let failures = failures.map(|moment| moment.cursor).filter(|cursor| *cursor > self.playhead.cursor);
         // A guided step has its own end, whatever fails on the way.
         let failures = failures.filter(|_| self.stop_at.is_none());
-        self.target.or_else(|| failures.chain(moment).chain(self.stop_at).min())
+        self.target.or_else(|| failures.chain(moment).chain(self.stop_at).chain(self.awaited_change()).min())
+    }
+
+    pub(super) fn awaited_change(&self) -> Option<RunCursor> {
+        let from = RunCursor::at_time(self.trace(), self.awaits_change_after?);
+        self.index.next_change(self.trace(), from)
     }
 
     fn index_more(&mut self) {

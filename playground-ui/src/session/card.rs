@@ -1,6 +1,7 @@
 //! The open step of a demo as the page shows it.
 
 use super::SessionState;
+use picture::Sentence;
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub enum StepPhase {
@@ -33,12 +34,17 @@ pub struct StepCard {
     pub roles: Vec<(String, String)>,
     /// The caption of the poster, as long as that stands in for the picture.
     pub preview: String,
+    /// The words that the author has chosen to mark.
+    pub marks: Option<Vec<String>>,
+    /// The viewer has acted, and hasn't gone back to the steps yet.
+    pub is_experiment: bool,
 }
 
 impl StepCard {
     /// Returns whether no step of `total` is left to play in this direction.
     pub fn is_at_edge(&self, forward: bool, total: usize) -> bool {
         match self.phase {
+            _ if self.is_experiment => false,
             StepPhase::Ready => !forward && self.index == 0,
             StepPhase::Reached(_) | StepPhase::Missed => forward && self.index + 1 == total,
             StepPhase::Finished => forward,
@@ -46,9 +52,10 @@ impl StepCard {
         }
     }
 
-    /// Returns the text whose processes the stage highlights.
-    pub fn subject(&self) -> String {
-        match &self.phase {
+    /// Returns the sentence whose things the scene emphasises.
+    pub fn sentence(&self) -> Sentence {
+        let text = match &self.phase {
+            _ if self.is_experiment => String::new(),
             _ if !self.preview.is_empty() => self.preview.clone(),
             StepPhase::Ready | StepPhase::Running => format!("{} {}", self.text, self.question),
             StepPhase::Reached(result) => self
@@ -56,21 +63,31 @@ impl StepCard {
                 .map_or_else(|| result.clone(), |answer| format!("{result} {}", self.choices[answer])),
             StepPhase::Slider(result) => result.clone(),
             StepPhase::OffScript | StepPhase::Missed | StepPhase::Finished => String::new(),
-        }
+        };
+        let in_text =
+            |marks: &Vec<String>| marks.iter().filter(|mark| text.contains(*mark)).cloned().collect();
+        Sentence { marks: self.marks.as_ref().map(in_text), text }
+    }
+
+    pub fn is_prediction_right(&self) -> Option<bool> {
+        Some(self.prediction? == self.answer?)
     }
 
     /// Going back leads to the start of this step, and from there to the step before it.
     pub fn previous_index(&self) -> usize {
-        self.index.saturating_sub(matches!(self.phase, StepPhase::Ready | StepPhase::Finished).into())
+        let is_at_start =
+            self.phase == StepPhase::Finished || (self.phase == StepPhase::Ready && !self.is_experiment);
+        self.index.saturating_sub(is_at_start.into())
     }
 }
 
 impl SessionState {
     pub fn step_card(&self) -> StepCard {
-        let (index, phase) = self.steps.open.clone();
+        let ((index, phase), has_acted) = (self.steps.open.clone(), !self.actions_by_hand().1.is_empty());
+        let is_experiment = has_acted && !self.steps.has_resumed;
         let slider = self.slider_position().map(|position| &self.demo.slider[position].step);
         let Some(step) = slider.or(self.demo.steps.get(index)) else {
-            return StepCard { index, phase: StepPhase::Finished, ..StepCard::default() };
+            return StepCard { index, phase: StepPhase::Finished, is_experiment, ..StepCard::default() };
         };
         // A text names the nodes as they were before the scene, which may have crashed them.
         let start = self.run.record().steps.get(index).filter(|start| start.place <= self.place());
@@ -96,9 +113,13 @@ impl SessionState {
             answer: step.choices.iter().position(|choice| Some(choice) == step.answer.as_ref()),
             prediction: self.steps.prediction.filter(|(step, _)| *step == index).map(|(_, choice)| choice),
             button,
+            marks: step.marks.as_ref().map(|marks| {
+                marks.iter().map(|mark| self.guide.borrow_mut().text(&self.run, self.place(), mark)).collect()
+            }),
+            is_experiment,
             // A step's role can state a fact, such as a clock's skew, that the viewer has changed since.
-            roles: if self.actions_by_hand().1.is_empty() { step.roles.clone() } else { Vec::new() },
-            preview: self.poster().map(|poster| poster.caption.clone()).unwrap_or_default(),
+            roles: if has_acted { Vec::new() } else { step.roles.clone() },
+            preview: self.preview().map(|preview| preview.poster.caption.clone()).unwrap_or_default(),
         }
     }
 

@@ -24,6 +24,8 @@ pub enum SessionCommand {
     Proceed,
     /// Does what the Play button means at this point of the steps.
     Play,
+    /// Plays up to the next change of the scene, to show what follows from the viewer's action.
+    PlayToChange,
     /// Sets the scene of the open step, if it has one.
     SetScene,
     /// Shows the end of the run for this position of the demo's slider.
@@ -58,8 +60,9 @@ pub enum SessionCommand {
 
 impl SessionState {
     pub(super) fn accept(&mut self, command: SessionCommand) {
-        use SessionCommand::{Act, Play, Press, Proceed, Start};
-        if self.is_settled() || !matches!(command, Act(_) | Press(_) | Proceed | Play | Start) {
+        use SessionCommand::{Act, Play, PlayToChange, Press, Proceed, Start};
+        if self.is_settled() || !matches!(command, Act(_) | Press(_) | Proceed | Play | PlayToChange | Start)
+        {
             self.perform(command);
         } else if !self.deferred.contains(&command) {
             self.deferred.push(command);
@@ -82,6 +85,10 @@ impl SessionState {
             SessionCommand::Start => self.start_unguided()?,
             SessionCommand::Proceed => self.proceed()?,
             SessionCommand::Play => self.play()?,
+            SessionCommand::PlayToChange => {
+                self.resume();
+                self.player.play_to_change();
+            }
             SessionCommand::SetScene => self.set_scene()?,
             SessionCommand::Slide(position) => self.slide(position)?,
             SessionCommand::Predict(choice) => self.predict(choice),
@@ -250,6 +257,7 @@ impl SessionState {
     pub(super) fn jump(&mut self, destination: SeekGoal) {
         self.branch(None);
         self.deferred.clear();
+        self.steps.has_resumed = false;
         self.destination = Some(destination);
         self.player.pause();
     }

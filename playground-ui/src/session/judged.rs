@@ -8,7 +8,7 @@ use crate::state::{SharedReport, failure_event};
 use crate::strings::{cluster, live_run as texts};
 use picture::RunCursor;
 use std::rc::Rc;
-use trace::{CheckReport, DiskCrash, EventId, Outcome, Time, Value, ViewChange};
+use trace::{CheckReport, DiskCrash, EventId, Looks, Outcome, Time};
 use tracks::demo::Demo;
 use tracks::{FaultClass, Poster, RunAddress};
 use worker_api::failure::{RunPlan, TaskProgram};
@@ -19,8 +19,6 @@ use worker_api::{PictureSpec, Request, RunBadges};
 const DRAWN_WITNESS_MAX: usize = 8;
 /// No view has a field of this name, so the nodes show no badges.
 const NO_BADGE: &str = "";
-/// These clients only set a scenario up.
-const MACHINERY: [&str; 2] = ["operator", "adversary"];
 
 /// Everything that is needed to repeat a judged run, to draw it, and to link to it.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -33,6 +31,7 @@ pub struct RunSource {
     pub picture: Option<PictureSpec>,
     /// If there are none, the worker chooses.
     pub badges: Vec<String>,
+    pub looks: Looks,
     /// The event that a lesson's figure shows, and its caption. The run is drawn there, however long it is.
     pub figure: Option<(EventId, String)>,
     pub route: Route,
@@ -43,11 +42,17 @@ pub struct RunSource {
     pub shows_code: bool,
 }
 
+/// A later moment of a run, which the scene shows until the clock runs. Its poster is there before the run's own pictures.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct RunPreview {
+    pub cursor: RunCursor,
+    pub poster: Poster,
+}
+
 /// The page of a task's run adds these to it.
 #[derive(Debug, Clone, Default)]
 pub struct RunOffer {
-    /// A later moment of the run, which stands in for the picture until the clock runs.
-    pub poster: Option<Rc<Poster>>,
+    pub preview: Option<Rc<RunPreview>>,
     /// The run that shows the solution beside a program that fails.
     pub problem: Option<RunAddress>,
 }
@@ -198,9 +203,9 @@ impl SessionState {
         self.judged.as_ref()?.offer.as_ref()
     }
 
-    /// Returns the poster for as long as it stands in for the picture.
-    pub fn poster(&self) -> Option<&Rc<Poster>> {
-        self.offer()?.poster.as_ref().filter(|_| self.is_waiting())
+    /// Returns the preview for as long as the scene shows it.
+    pub fn preview(&self) -> Option<&Rc<RunPreview>> {
+        self.offer()?.preview.as_ref().filter(|_| self.is_waiting())
     }
 
     /// Returns a warning if the actions cause a fault that the task never tests. Each kind gets one.
@@ -248,11 +253,11 @@ impl SessionState {
             None => std::mem::take(&mut badges.names),
         };
         if is_first || judged.offer.is_some() {
-            self.player
-                .set_hidden([self.demo.cast.hidden.as_slice(), &MACHINERY.map(str::to_owned)].concat());
+            self.player.set_hidden(self.demo.cast.hidden_in_scenario());
         }
         self.player.set_picture_first(is_first);
         self.player.set_badges(names);
+        judged.source.iter().for_each(|source| self.player.set_looks(self.demo.cast.looks_or(&source.looks)));
         let views = self.run.adopt_views(std::mem::take(&mut badges.views));
         self.extend_scenario(&RunChange { kept_events: 0, kept_views: 0, views }, badges, None);
         self.player.set_picture_box(PictureBox::IfNeeded);
@@ -274,16 +279,7 @@ impl SessionState {
         if !badges.links.is_empty() {
             self.player.set_links(badges.links);
         }
-        let mut views = self.run.views[change.kept_views..].to_vec();
-        if self.player.is_picture_first() {
-            // The picture of a replicated log has the logs already.
-            for view in &mut views {
-                if let ViewChange::Whole(Value::Map(fields)) = &mut view.change {
-                    fields.retain(|(name, _)| name != "log");
-                }
-            }
-        }
-        self.player.add_views(views);
+        self.player.add_views(self.run.views[change.kept_views..].to_vec());
         self.player.add_pictures(badges.pictures);
         self.show_moments();
     }

@@ -20,7 +20,7 @@ mod worker;
 pub use address::SessionOptions;
 pub use card::{StepCard, StepPhase};
 pub use commands::SessionCommand;
-pub use judged::{JudgedStart, RunOffer, RunSource};
+pub use judged::{JudgedStart, RunOffer, RunPreview, RunSource};
 pub use state::SessionState;
 pub use steps::StepMode;
 

@@ -35,7 +35,8 @@ impl LiveSession {
         drop(state);
         let cast = first.player.playback().index.cast().clone();
         self.player.set_roles(cast.roles);
-        self.player.set_named(cast.named);
+        self.player.set_sentence(cast.sentence);
+        self.player.set_colors_beside(first.player.playback().index.palette());
         self.player.mirror(Playhead { cursor, ..playhead });
     }
 

@@ -22,6 +22,8 @@ use worker_api::live::{
 const LOOKAHEAD: Time = Time::from_ms(250);
 /// The clients of a scenario often wait for a second. The clock skips that time only if it knows the next event.
 const SCENARIO_LOOKAHEAD: Time = Time::from_ms(1_250);
+/// The search for the consequence of an action goes this far.
+const CHANGE_LOOKAHEAD: Time = Time::from_ms(20_000);
 /// The known part of the run, and with it the slider, grows by this much at a time.
 const STRIDE: Time = Time::from_ms(1_000);
 /// A command that waits can defer a few more. Beyond this many, the page would only freeze.
@@ -144,6 +146,9 @@ impl SessionState {
             Some(SeekGoal::Place(place) | SeekGoal::Link(place, _)) => place.at,
             Some(SeekGoal::AfterSteps(_) | SeekGoal::Scene) => self.run.known_until(),
             Some(SeekGoal::Start) => Time::ZERO,
+            None if self.player.lacks_change() => {
+                self.run.known_until().min(self.player.cursor().at + CHANGE_LOOKAHEAD)
+            }
             Some(SeekGoal::AfterLastAction) | None => self.player.cursor().at,
         };
         let last_action = self.run.record().actions.last().map_or(Time::ZERO, |action| action.place.at);
@@ -319,6 +324,7 @@ impl SessionState {
 
 fn cast_player(player: &Player, demo: &Demo, options: &SessionOptions) {
     player.set_roles(demo.cast.roles.clone());
+    player.set_looks(demo.cast.looks.clone());
     player.set_hidden(demo.cast.hidden.clone());
     player.set_picture_alone(demo.cast.is_picture_alone);
     player.set_picture_first(demo.cast.is_picture_first);

@@ -38,13 +38,25 @@ pub struct StepProgress {
     /// The indices of a step and of the choice that the viewer picked.
     pub(super) prediction: Option<(usize, usize)>,
     pub(super) open: (usize, StepPhase),
+    /// The viewer has gone on with the steps since their own last action.
+    pub(super) has_resumed: bool,
     stop: Option<RunCursor>,
 }
 
 impl StepProgress {
     pub fn new(demo: &Rc<Demo>, mode: StepMode, is_result_read: bool) -> Self {
         let (guide, open) = (RefCell::new(Guide::new(Rc::clone(demo))), (0, StepPhase::Ready));
-        Self { mode, guide, outcome: None, scene: None, is_result_read, prediction: None, open, stop: None }
+        Self {
+            mode,
+            guide,
+            outcome: None,
+            scene: None,
+            is_result_read,
+            prediction: None,
+            open,
+            has_resumed: false,
+            stop: None,
+        }
     }
 
     pub fn is_guided(&self) -> bool {
@@ -148,6 +160,7 @@ impl SessionState {
 
     pub(super) fn proceed(&mut self) -> Result<(), TooManyActions> {
         self.follow_steps();
+        self.steps.has_resumed = true;
         match self.steps.open {
             (index, StepPhase::Ready) if index < self.demo.steps.len() => self.run_step()?,
             (index, StepPhase::Running) => {
@@ -220,8 +233,9 @@ impl SessionState {
         self.steps.scene.as_ref().map(|scene| scene.place)
     }
 
-    /// If the viewer has just done by hand what the next step does, that step has started.
+    /// If the viewer has just done by hand what the next step does, that step has started. Any other action begins an experiment.
     pub(super) fn adopt_as_step(&mut self, place: Place) {
+        self.steps.has_resumed = false;
         let expected = self.guide.get_mut().step_actions(&self.run, place).unwrap_or_default();
         let record = self.run.record();
         // Without a started step, the viewer isn't following the guide, or the page shows none.

@@ -25,6 +25,10 @@ pub const DEMO_TITLE: &str = "Title";
 pub const NEW_SENTENCE: &str = "Move the clock to a moment. What should the reader see there?";
 pub const REMOVE_STEP: &str = "Remove";
 pub const SHOW_STEP: &str = "Show";
+pub const MOVE_STEP: &str = "Move to the preview's moment";
+pub const PASSES_ACTION: &str =
+    "That would change the order of the actions. Choose a moment between this step's neighbours.";
+pub const KEEP_SENTENCE: &str = "The sentence still fits";
 pub const NO_SENTENCES: &str = "The settings have an error. Mend it on the tab Buttons and steps.";
 pub const EMPTY_SENTENCE: &str = "First type a sentence.";
 pub const NOT_READY: &str = "The preview is still simulating. Try again in a moment.";
@@ -42,6 +46,10 @@ pub const HELP: [(&str, &str); 3] = [
 
 pub fn add_step(ms: u64) -> String {
     format!("Add a step at {ms} ms")
+}
+
+pub fn changed_step(index: usize) -> String {
+    format!("Your edit has changed the picture of step {}. Check its sentence.", index + 1)
 }
 
 pub fn step(index: usize, moment: Option<String>) -> String {
@@ -62,6 +70,9 @@ pub mod publishing {
     pub const FOLDER_TEXT: &str = "Unpack it beside your post, and add these two lines. To change the demo later, replace only the .toml \
         file. All your posts can share the folder.";
     pub const SAVE_FOLDER: &str = "Save as zip";
+    pub const FIGURES: &str = "Small figures";
+    pub const FIGURES_TEXT: &str =
+        "With that folder, each of these lines shows one step as a figure of its own.";
     pub const BUSY: &str = "Collecting the files…";
     pub const EXAMPLE_HEAD: &str = "<!doctype html>\n<meta charset=\"utf-8\">\n\
         <meta name=\"viewport\" content=\"width=device-width\">\n<title>A post with a demo</title>";

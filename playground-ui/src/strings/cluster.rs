@@ -19,7 +19,8 @@ pub const CLUSTER_ONLY: &str = "Cluster only";
 pub const DATA_ONLY: &str = "Data only";
 pub const SHOW_BOTH: &str = "Show both";
 pub const AT_START: &str = "Press Play to watch the run, or step through it one event at a time.";
-pub const WHILE_PLAYING: &str = "Each dot is a message: filled for a request, hollow for a response.";
+pub const WHILE_PLAYING: &str =
+    "Each shape with a tail is a message: filled for a request, hollow for a response.";
 pub const AT_FAILURE: &str = "The failed check points to this moment.";
 pub const BEFORE_FAILURE: &str = "Go back to see what led to it.";
 pub const AT_END: &str = "The run is over.";
@@ -29,38 +30,24 @@ pub const PROCESS: &str = "Process";
 pub const STATE: &str = "State";
 pub const RUNNING: &str = "running";
 pub const PARTITION: &str = "partition";
-pub const HEARTBEAT: &str = "heartbeat";
 pub const MESSAGE: &str = "message";
 pub const RESPONSE: &str = "response";
 pub const LOST: &str = "lost";
 pub const CONNECT: &str = "connect";
 pub const CLOSE: &str = "close";
 pub const WAITING: &str = "waiting…";
-pub const NO_RESPONSE: &str = "? no response";
 pub const NODE: &str = "node";
-pub const CLIENT: &str = "client";
-pub const SERVICE: &str = "service";
-pub const LEADER: &str = "leader";
+pub const CLIENT_OR_SERVICE: &str = "client or service";
+pub const FAILED: &str = "crashed, or got an error";
+pub const COLOR: &str = "equal colours and shapes mean equal values, such as a term";
+pub const PALE: &str = "follows, or isn't certain yet";
 pub const AHEAD: &str = "has the highest number";
 pub const TIMER: &str = "time until its timeout";
-pub const VOTE: &str = "vote received";
-pub const COMMITTED: &str = "committed log entry, with its term";
-pub const UNCOMMITTED: &str = "not yet committed";
-pub const QUEUE: &str = "queue, with its front on the left";
-pub const OPEN_REQUEST: &str = "request without a response yet";
-pub const NAMED: &str = "named in the text";
+pub const QUEUE: &str = "queue of requests";
+pub const OPEN_REQUEST: &str = "waits for a response";
 pub const LINK: &str = "link";
 pub const CUT: &str = "cut link";
 pub const CONNECTION: &str = "open connection";
-
-pub const fn status(reason: DowntimeReason) -> &'static str {
-    match reason {
-        DowntimeReason::Killed => "crashed",
-        DowntimeReason::Exited => "exited",
-        DowntimeReason::Left => "left",
-        DowntimeReason::Paused => "paused",
-    }
-}
 
 pub fn slowdown(factor: u32) -> String {
     if factor == 1 { "real time".to_owned() } else { format!("{factor}× slower") }
@@ -82,8 +69,8 @@ pub fn under_way(count: usize) -> String {
     format!("{} under way", pluralize(count, MESSAGE))
 }
 
-pub fn numbers_show(badge: &picture::Badge) -> String {
-    format!("in each node: {}{}", if badge.is_collection() { "size of " } else { "" }, badge.name)
+pub fn queued(count: usize) -> String {
+    format!("{} in the queue", pluralize(count, "request"))
 }
 
 pub fn log_entry(index: usize, term: Option<i64>, is_committed: bool) -> String {
@@ -137,34 +124,9 @@ pub fn response(values: &str) -> String {
     format!("got {}", if values.is_empty() { "ok" } else { values })
 }
 
-/// The meanings are shortened to fit under a client.
 pub fn error(code: i64) -> String {
-    let meaning = match code {
-        -112 => "expired",
-        -111 => "not empty",
-        -110 => "znode exists",
-        -103 => "bad version",
-        -101 => "no such znode",
-        0 => "unknown",
-        1 => "no such node",
-        10 => "unsupported",
-        11 | 503 => "unavailable",
-        12 => "malformed",
-        13 => "crash",
-        14 => "aborted",
-        20 => "no such key",
-        21 => "key exists",
-        22 => "refused",
-        30 => "conflict",
-        42 => "bad certificate",
-        45 => "expired",
-        48 => "unknown CA",
-        401 => "not logged in",
-        403 => "forbidden",
-        404 => "not found",
-        _ => return format!("✕ error {code}"),
-    };
-    format!("✕ {meaning} ({code})")
+    picture::error_meaning(code)
+        .map_or_else(|| format!("error {code}"), |meaning| format!("error {code} ({meaning})"))
 }
 
 pub fn network_shape(links: &str) -> String {
@@ -176,7 +138,7 @@ pub fn network_shape(links: &str) -> String {
 pub fn went_down(name: &str, reason: DowntimeReason) -> (String, String) {
     let (verb, meaning) = match reason {
         DowntimeReason::Killed | DowntimeReason::Exited => {
-            (status(reason), "Its memory is gone, and messages to it are lost.")
+            (reason.word(), "Its memory is gone, and messages to it are lost.")
         }
         DowntimeReason::Left => ("left the cluster", "It won't return."),
         DowntimeReason::Paused => ("is paused", "It keeps its memory, and messages to it wait."),

@@ -82,11 +82,6 @@ pub fn untested(fault: FaultClass) -> String {
     )
 }
 
-/// The title of a scenario describes its whole run, and not the moment on screen.
-pub fn situation(scenario: &str) -> String {
-    format!("**In this run:** {}.", scenario.trim_end_matches('.'))
-}
-
 pub fn mistake(slug: &str) -> String {
     format!("mistake “{}”", slug.replace('-', " "))
 }

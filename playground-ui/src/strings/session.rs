@@ -95,6 +95,8 @@ pub mod guide {
     pub const REPEAT: &str = "Repeat it without my actions";
     pub const OFF_SCRIPT: &str = "This step doesn't fit the cluster as it is now. Let the cluster run and explore \
         as long as you like, or return to the prepared run.";
+    pub const EXPERIMENT: &str = "You have changed the run. See what follows, or go on with the steps.";
+    pub const PLAY_ON: &str = "Play to the next change";
     pub const RETURN: &str = "Return to this step";
     pub const TRY_SLIDER: &str = "try it";
     pub const SLIDER_RUN: &str = "Experiment";

@@ -26,6 +26,7 @@ pub fn perform(action: &LiveAction, engine: &mut Engine<LiveClients>, cuts: &mut
             world.kill(process)
         }
         LiveAction::Restart(process) if is_in(world, process, &[Dead]) => world.restart(process),
+        LiveAction::RestartEmpty(process) if is_in(world, process, &[Dead]) => restart_empty(world, process),
         LiveAction::Pause(process) if is_in(world, process, &[Starting, Running]) => world.pause(process),
         LiveAction::Resume(process) if is_in(world, process, &[Starting, Paused]) => world.resume(process),
         LiveAction::CutLink(one, other) => return cuts.split(world, &[vec![one], vec![other]]),
@@ -51,6 +52,11 @@ pub fn perform(action: &LiveAction, engine: &mut Engine<LiveClients>, cuts: &mut
         _ => return false,
     }
     true
+}
+
+fn restart_empty(world: &mut World, process: ProcessId) {
+    world.erase_disk(process);
+    world.restart(process);
 }
 
 fn is_server(world: &World, process: ProcessId) -> bool {

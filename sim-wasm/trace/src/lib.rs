@@ -14,10 +14,12 @@ mod fault;
 mod id;
 mod invariant;
 mod line;
+mod looks;
 mod outcome;
 mod part;
 mod report;
 mod snapshot;
+pub mod template;
 mod time;
 mod value;
 mod view;
@@ -36,6 +38,7 @@ pub use event::{
 pub use fault::OutageFilter;
 pub use id::{ConnectionId, EventId, MessageId, MessageRef, OpId, ProcessId};
 pub use invariant::{BrokenInvariant, HeldInvariants, NodeColumn, ValueRow};
+pub use looks::{ColorName, Look, LookRule, Looks, fill_all};
 pub use outcome::{CheckReport, FailureSubject, Outcome};
 pub use part::{LinkCopy, MessageFault, PartSelection, RunPart};
 pub use report::{

@@ -82,10 +82,23 @@ pub fn zip(files: &[SiteFile], level: i64) -> Result<Vec<u8>, Box<dyn Error>> {
     Ok(archive.finish()?.into_inner())
 }
 
+fn in_attribute(path: &str) -> String {
+    path.replace('"', "%22").replace('#', "%23")
+}
+
+/// Returns the HTML of a small figure, for a page that loads the player. Steps count from 1.
+#[must_use]
+pub fn small_figure(file: &str, step: usize) -> String {
+    format!(
+        "<netsplit-demo src=\"{}\" controls=\"play\" steps=\"{step}\"></netsplit-demo>",
+        in_attribute(file)
+    )
+}
+
 /// Returns the HTML that shows a demo's file with the player in `folder`.
 #[must_use]
 pub fn element(folder: &str, file: &str) -> String {
-    let [folder, file] = [folder, file].map(|name| name.replace('"', "%22").replace('#', "%23"));
+    let [folder, file] = [folder, file].map(in_attribute);
     format!(
         "<script src=\"{folder}/embed.js\" data-external=\"1\" async></script>\n<netsplit-demo src=\"{file}\"></netsplit-demo>"
     )

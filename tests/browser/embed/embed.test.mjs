@@ -40,8 +40,7 @@ test.always("both forms, sandboxed or not, follow all parameters and leave the f
       assert.equal(await frame.evaluate(() => origin), sandbox ? "null" : site.origin);
       assert.equal(await digest(frame), expected);
       await expect(frame.getByLabel("Speed")).toHaveValue("20");
-      const leader = frame.locator("[data-theme=dark] .glyph-leader .glyph-body");
-      await expect(leader).toHaveCSS("fill", "rgb(255, 204, 0)");
+      await expect(frame.locator("[data-theme=dark] [data-test=proceed]")).toHaveCSS("background-color", "rgb(255, 204, 0)");
       await button(frame, "Edit the code").waitFor();
       await playStep(frame).then(() => phase(frame, 2, "reached"));
     }

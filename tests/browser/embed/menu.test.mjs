@@ -65,10 +65,10 @@ async function shareOfAccent(source) {
 }
 
 test("both pictures show the leader without the site's styles", async ({ page, open }) => {
-  await openSession({ page, open }, `${RAFT}?step=3`);
+  await openSession({ page, open }, "#/demo/raft-log?step=3");
   await button(page, "Embed").click();
   const [svg, png] = [await savePicture(page, "SVG"), await savePicture(page, "PNG")];
-  for (const text of [">leader<", ">partition<", ">Votes for a leader", "font/woff2"]) assert.ok(svg.includes(text), text);
+  for (const text of [">leader<", ">partition<", ">Each node", "font/woff2"]) assert.ok(svg.includes(text), text);
   assert.equal(png.readUInt32BE(16), 1600);
   for (const [type, bytes] of [["svg+xml", svg], ["png", png]]) {
     const share = await page.evaluate(shareOfAccent, `data:image/${type};base64,${bytes.toString("base64")}`);

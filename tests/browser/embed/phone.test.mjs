@@ -11,7 +11,7 @@ const PHONE_WINDOW = { viewport: { width: 390, height: 664 }, hasTouch: true };
 
 // Returns a sentence for each label that is too small, cut off or covered, and for each part that must be scrolled.
 function problems(session) {
-  const texts = [...session.querySelectorAll(".glyph text, .dot-labels text, .drawing text")];
+  const texts = [...session.querySelectorAll(".stage text, .drawing text")];
   const shown = texts.filter((text) => text.textContent.trim() && text.checkVisibility({ opacityProperty: true, visibilityProperty: true }));
   const labels = shown.map((text) => {
     const { left, right, top, bottom, height } = text.getBoundingClientRect();

@@ -133,6 +133,13 @@ test("a GIF shows a step's button and all of a long text, and the page returns t
   await phase(page, 2, "ready");
 }, LAPTOP);
 
+test("every frame of a step without an introduction has its result", async ({ page, open }) => {
+  await openSession({ page, open }, demoWith('result = "The only sentence."'));
+  const { frames } = await record(page);
+  expect(frames.length).toBeGreaterThan(2);
+  for (const frame of [frames[0], frames[1], frames.at(-1)]) expect(await captionOf(page, frame)).toBe("The only sentence.");
+}, LAPTOP);
+
 test("in the first frame of a pair, no label covers another", async ({ page, open }) => {
   await openSession({ page, open }, PAIR);
   const { lines } = await layOut(page, (await record(page)).frames[0]);

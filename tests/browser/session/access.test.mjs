@@ -37,10 +37,10 @@ test("from 390 to 1920 px, the stage and its first button are in view", async ({
   }
 });
 
-test("with reduced motion, messages are still arrows", async ({ page, open }) => {
+test("with reduced motion, messages still have tails", async ({ page, open }) => {
   await openSession({ page, open }, "#/");
   await button(page, "Start the cluster").click();
-  await page.locator(".stage .dot-arrowhead[d^=M]").waitFor();
+  await page.locator(".stage .dot-tail[d^=M]").waitFor();
 }, { reducedMotion: "reduce" });
 
 test("with forced colours, shapes show the progress, the prediction and a crash", async ({ page, open }) => {

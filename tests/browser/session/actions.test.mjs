@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { MOVING, painted } from "../support/frames.mjs";
 import { expect, test } from "../support/harness.mjs";
-import { LAPTOP, PHONE, RAFT, SANDBOX, button, centre, clock, configure, digest, keys, node } from "../support/session.mjs";
+import { LAPTOP, PHONE, RAFT, SANDBOX, button, centre, clock, configure, digest, keys, node, wall } from "../support/session.mjs";
 import { openSession, part, says, settled, type } from "../support/session.mjs";
 
 const menuItem = (page, name) => page.getByRole("menuitem", { name }).first();
@@ -159,9 +159,9 @@ for (const [name, createInput, options] of INPUTS) {
     await checkSettings(page, input);
     await checkMessages(page, input);
     await input.split();
-    await part(page, "wall").waitFor();
+    await wall(page).waitFor();
     await input.main("Heal the network", "h");
-    await part(page, "wall").waitFor({ state: "detached" });
+    await wall(page).waitFor({ state: "detached" });
   }, { ...options, ...MOVING });
 }
 

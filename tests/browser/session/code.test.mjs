@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { setProgram } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
-import { CLIPBOARD, LAPTOP, RAFT, SANDBOX, button, configure, copyLink, digest, keys, node, openSession } from "../support/session.mjs";
+import { CLIPBOARD, LAPTOP, RAFT, SANDBOX, button, configure, copyLink, digest, keys, node, openSession, hasFact } from "../support/session.mjs";
 import { part, phase, playStep, replayWith, says } from "../support/session.mjs";
 
 const withRole = (role) => `from sim import node\n@node.view\ndef view():\n    return {"role": "${role}"}\n`;
@@ -74,7 +74,7 @@ test("the sandbox's program survives a reload and the program of a link", async 
 test("each choice of the sandbox changes the cluster, and a link carries them", async ({ page, open }) => {
   await openSession({ page, open }, SANDBOX);
   await configure(page, { "Program on the nodes": "push-gossip", Nodes: 7, "/fanout": 3 });
-  await node(page, "n7").filter({ hasText: "fanout 3" }).waitFor();
+  await hasFact(page, "n7", "fanout 3");
   await configure(page, { "/fanout": -1 });
   await says(page, "session-problem", "n1 can't start");
   await keys(page, "u");

@@ -84,7 +84,7 @@ test("neither the summary nor an earlier caption shows while a question is open"
   await says(page, "caption", "term 1");
   await expect(page.locator(".d-caption text").first()).toBeVisible();
   await part(page, "proceed").click();
-  await says(page, "caption", "Each dot is a message");
+  await says(page, "caption", "Each shape with a tail is a message");
   await expect(page.locator(".d-caption text").first()).toBeHidden();
 });
 
@@ -103,7 +103,9 @@ test("doing by hand what a step does starts that step", async ({ page, open }) =
 test("the guide leads back after the viewer has left the script", async ({ page, open }) => {
   await openSession({ page, open }, RAFT);
   await keys(page, ..."1c2c3c");
-  await playStep(page);
+  await part(page, "script").click();
+  await settled(page);
+  await page.evaluate(() => document.querySelector("[data-phase=running] [data-test=proceed]")?.click());
   await phase(page, 1, "missed");
   await part(page, "proceed").click();
   await button(page, "Return to this step").click();

@@ -55,11 +55,11 @@ test("an item glides to its new place", async ({ page, open }) => {
   await runPicture(page).locator("[data-glided]:not(.drawing-content)", { hasText: "n1 last" }).waitFor();
 }, { ...LAPTOP, ...MOVING });
 
-test("nodes stand in the order of their ring", async ({ page, open }) => {
+test("nodes keep their places, whatever their order on a ring is", async ({ page, open }) => {
   await openWith({ page, open }, `{"kind": "ring", "size": 100, "nodes": [{"label": node.id, "at": 40 - int(node.id[1]) * 10}]}`);
   await expect(runPicture(page)).toContainText("n3");
   const [n1, n2, n3] = [await centre(page, "n1"), await centre(page, "n2"), await centre(page, "n3")];
-  assert.ok(n3.y < n2.y && n1.x < n3.x && n3.x < n2.x, JSON.stringify([n1, n2, n3]));
+  assert.ok(n1.y < n2.y && n3.x < n1.x && n1.x < n2.x, JSON.stringify([n1, n2, n3]));
 }, LAPTOP);
 
 test("the list of demos has topics and readable thumbnails, and simulates nothing", async ({ page, open }) => {

@@ -21,10 +21,9 @@ async function press(page, ...names) {
 // Sizes are in pixels of a screen that is 600 high.
 function measure(presenter) {
   const size = (text) => (Number.parseFloat(getComputedStyle(text).fontSize) * (text.getScreenCTM?.().a ?? 1) * 600) / innerHeight;
-  const label = presenter.querySelector(".glyph-row") ? ".glyph-row" : ".glyph-name";
   return {
     text: size(presenter.querySelector(".cluster-caption")),
-    labels: Math.min(...[...presenter.querySelectorAll(label)].map(size)),
+    labels: Math.min(...[...presenter.querySelectorAll(".glyph text")].map(size)),
     data: Math.min(...[...presenter.querySelectorAll(".d-label")].map(size)),
     overflow: presenter.scrollHeight - innerHeight + presenter.scrollWidth - innerWidth,
   };
@@ -93,7 +92,7 @@ test("keys crash nodes, pause, blank the screen, open menus and lead back to the
   await press(page, ".").then(() => playing(page, false));
   await press(page, ".", "b").then(() => playing(page, false));
   await expect.poll(() => page.locator(".is-black").boundingBox()).toEqual({ x: 0, y: 0, ...SVGA.viewport });
-  await press(page, "PageDown").then(() => says(page, "caption", "keeps sending heartbeats"));
+  await press(page, "PageDown").then(() => says(page, "caption", "n4 restarted"));
   await press(page, "f").then(() => page.locator(":fullscreen .stage").waitFor());
   await press(page, "a", "Escape", "s", "Enter").then(() => page.locator(".presenter .stage-wall-name").waitFor());
   await press(page, "s", "Escape").then(() => part(page, "action-dialog").waitFor({ state: "detached" }));

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { setProgram } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
-import { RAFT, button, clock, digest, keys, node, openSession, part, phase, playStep } from "../support/session.mjs";
+import { RAFT, button, clock, digest, keys, node, openSession, part, phase, playStep, wall } from "../support/session.mjs";
 import { says, settled } from "../support/session.mjs";
 
 test("failed downloads can be retried, and an unknown demo leads to the list", async ({ page, open, expectProblem }) => {
@@ -47,7 +47,7 @@ test("a dead worker is replaced unnoticed, but not for ever", async ({ page, ope
   await keys(page, "s", "Enter");
   await says(page, "session-problem", "ran out of memory");
   await button(page, "Try again").click();
-  await part(page, "wall").waitFor();
+  await wall(page).waitFor();
   await expect.poll(() => clock(page)).toBe(time);
 });
 

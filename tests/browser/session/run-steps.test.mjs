@@ -17,8 +17,8 @@ test.always("a run opens with a later moment, stops at the lesson's figure, stat
   await playStep(page);
   await says(page, "stage", "scheduler");
   await expect(part(page, "preview")).toHaveCount(0);
-  await expect(part(page, "step-result").locator("mark")).toHaveText(["ads", "video", "search"]);
-  await expect(runPicture(page).locator(".d-named")).toHaveCount(3);
+  await says(page, "step-result", "The tenants ads and video have borrowed");
+  await expect(part(page, "step-result").locator("mark"), "ordinary words are not marked").toHaveCount(0);
   expect(await labelProblems(page, runPicture(page))).toEqual([]);
   await assertAccessible(page);
   await playStep(page);
@@ -86,8 +86,8 @@ test("cut links count as a partition only once no node connects its sides", asyn
 test("a lesson's figure opens with its caption, and shows the entries that it names", async ({ page, open }) => {
   await open("#/07-consensus/commit-index");
   await page.getByText("Open this run").first().click();
-  await expect(part(page, "caption").locator("mark")).toHaveText(["index 4", "n1", "entry 5"]);
-  await expect(runPicture(page).locator(".d-named")).toHaveCount(3);
+  await expect(part(page, "caption").locator("mark")).toHaveText(["index 4", "entry 5"]);
+  await expect(runPicture(page).locator(".d-named")).toHaveCount(2);
 });
 
 test("the idea of a run is whole on a small laptop", async ({ page, open }) => {
@@ -121,7 +121,7 @@ test("going on with the steps while an action is still under way leaves the page
   await keys(page, "1", "c", "PageDown");
   await workers.release();
   await page.locator("[data-phase=off-script]").waitFor();
-  await part(page, "proceed").click();
+  await part(page, "script").click();
   await page.locator("[data-phase=ready]").waitFor();
 });
 

@@ -51,8 +51,7 @@ test("a module is chosen by keyboard, and an address with a setup skips the choi
   await expect(page.getByLabel("Seed")).toHaveValue("7");
 });
 
-test("an address with an unknown demo offers the choice", async ({ page, open, expectProblem }) => {
-  expectProblem(/404/);
+test("an address with an unknown demo offers the choice", async ({ page, open }) => {
   await open("#/sandbox?start=demo:nothing");
   await part(page, "missing").waitFor();
   await expect(part(page, "sandbox-choice")).toBeVisible();

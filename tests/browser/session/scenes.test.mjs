@@ -3,7 +3,7 @@
 import { assertAccessible } from "../support/accessibility.mjs";
 import { MOVING } from "../support/frames.mjs";
 import { expect, test } from "../support/harness.mjs";
-import { CLIPBOARD, RAFT, button, copyLink, digest, keys, node, openSession, part } from "../support/session.mjs";
+import { CLIPBOARD, RAFT, button, copyLink, digest, keys, node, openSession, part, wall } from "../support/session.mjs";
 import { phase, playStep, says, settled, type } from "../support/session.mjs";
 
 // A version without scenes wrote this link at the end of step 3.
@@ -13,7 +13,7 @@ const crashed = (page) => page.locator(".stage [data-status=crashed]");
 test("Play and Space lead from a scene to its answer, and on to the next scene", async ({ page, open }) => {
   await openSession({ page, open }, `${RAFT}?view=embed&step=3&speed=2`);
   await phase(page, 3, "ready");
-  await expect(part(page, "wall")).toBeAttached();
+  await expect(wall(page)).toBeAttached();
   await expect(crashed(page)).toHaveCount(0);
   await button(page, "Play").click();
   await phase(page, 3, "reached");

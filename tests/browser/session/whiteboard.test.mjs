@@ -4,7 +4,7 @@ import { assertAccessible } from "../support/accessibility.mjs";
 import { fromMenu, openTask, run } from "../support/course.mjs";
 import { labelProblems, runPicture } from "../support/drawing.mjs";
 import { expect, test } from "../support/harness.mjs";
-import { RAFT, WHOLE, button, centre, digest, node, openSession, part, says, settled } from "../support/session.mjs";
+import { RAFT, WHOLE, button, centre, digest, node, openSession, part, says, settled, wall } from "../support/session.mjs";
 
 const WHITEBOARD = { viewport: { width: 1280, height: 720 }, hasTouch: true };
 const DEMO = `${RAFT}?view=present&speed=2000&step=2`;
@@ -73,9 +73,9 @@ test("a finger splits the network from top to bottom, and heals it", async ({ pa
   await touch("touchStart", { x, y: 5 });
   for (const share of [0.2, 0.5, 0.98]) await touch("touchMove", { x, y: share * height });
   await touch("touchEnd");
-  await expect(part(page, "wall")).toHaveCount(1);
+  await expect(wall(page)).toHaveCount(1);
   await choose(page, "Heal the network");
-  await expect(part(page, "wall")).toHaveCount(0);
+  await expect(wall(page)).toHaveCount(0);
 }, WHITEBOARD);
 
 test("a projected ring names every key", async ({ page, open }) => {

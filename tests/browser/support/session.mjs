@@ -17,6 +17,8 @@ export const part = (page, name) => page.locator(`[data-test=${name}]`);
 export const button = (page, name) => page.getByRole("button", { name, exact: true });
 export const node = (page, name, state = "") => page.locator(`.stage [data-process=${name}]${state}`);
 export const leader = (page) => page.locator(".stage [data-role=leader]");
+// A wall can be a straight line, which has no area and so never counts as visible.
+export const wall = (page) => page.locator(".stage svg:has(path.stage-wall)");
 export const says = (page, name, hasText) => part(page, name).filter({ hasText }).waitFor();
 export const phase = (page, step, name) => page.locator(`[data-step="${step}"][data-phase=${name}]`).waitFor();
 
@@ -56,6 +58,13 @@ export async function keys(page, ...names) {
   await rendered(page);
   await part(page, "stage").focus();
   await type(page, ...names);
+}
+
+// A node shows one value, and its menu has the others.
+export async function hasFact(page, name, text) {
+  await node(page, name).click();
+  await says(page, "facts", text);
+  await page.keyboard.press("Escape");
 }
 
 // Returns the route of the link.

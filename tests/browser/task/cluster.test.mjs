@@ -25,7 +25,7 @@ test("a failed run plays up to its failure, and its scenario leads back there", 
   await waitForPlaying(page, false);
   const failedAt = await clock(page);
   await expect(part(page, "caption"), "the reason stands once").not.toContainText((await failureReason(page)).slice(0, 40));
-  const marked = () => stage.locator(".glyph:has(.stage-mark)").evaluateAll((all) => all.map((it) => it.dataset.process).sort());
+  const marked = () => stage.locator("svg:has(.glyph.d-dim) .glyph:not(.d-dim)").evaluateAll((all) => all.map((it) => it.dataset.process).sort());
   await expect.poll(marked).toEqual([...new Set((await failureReason(page)).match(/\bn\d\b/g))].sort());
   await stage.press("Home");
   await expect.poll(marked).toEqual([]);
@@ -55,8 +55,9 @@ test("the cluster and the table share the selected event", async ({ page, open }
 test("nodes show their variables, and a grid is no fault", async ({ page, open }) => {
   const stage = await watch({ page, open }, FLOOD, "solution");
   for (const key of ["Home", ...Array(6).fill("ArrowRight")]) await stage.press(key);
-  await stage.locator("[data-process=n3]", { hasText: "values []" }).waitFor();
+  await expect(stage.locator("[data-process=n3]")).toHaveText("n3");
   await stage.press("End");
+  await stage.locator("[data-process=n3]", { hasText: /n3.*\d/ }).waitFor();
   await fromMenu(page, "As text");
   await page.getByRole("row", { name: /n3 running, values (\[\d[\d ]*\]|[1-9]\d* items), linked to n2$/ }).waitFor();
   await showTab(page, "Timeline");
@@ -93,11 +94,11 @@ for (const gesture of ["click", "tap"]) {
   }, { hasTouch: true });
 }
 
-test("with reduced motion, nothing plays by itself and messages are arrows", async ({ page, open }) => {
+test("with reduced motion, nothing plays by itself and a tail shows the direction of a message", async ({ page, open }) => {
   const stage = await watch({ page, open }, FLOOD, "solution");
   await waitForCaption(page, "Press Play");
   await button(page, "Next event").click();
-  await stage.locator(".dot-arrowhead").waitFor();
+  await stage.locator(".dot-tail").waitFor();
 }, { reducedMotion: "reduce" });
 
 test("the clock stands still while the cluster is out of sight", async ({ page, open }) => {

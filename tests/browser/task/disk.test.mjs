@@ -20,7 +20,7 @@ test("Raft's logs are drawn once, and the buttons lead from crash to crash", asy
   await openTask(page, open, "07-consensus/persistent-log");
   await run(page);
   for (const row of ["n1 memory", "n1 file", "n2 memory", "n2 file"]) await says(page, "run-picture", row);
-  await expect(page.locator(".stage .log-cell")).toHaveCount(0);
+  await expect(page.getByText("The terms in each log")).toHaveCount(0);
   await showTab(page, "Disk");
   await says(page, "disk-view", "Crash 3 of 3: n3");
   await expect(button(page, "Next crash")).toBeDisabled();

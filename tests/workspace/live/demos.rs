@@ -51,6 +51,13 @@ fn the_starter_must_reach_the_goals_too() {
 }
 
 #[test]
+fn a_reset_starts_a_fresh_cluster() {
+    let spread = step(&format!("do = [{SPREAD}]\nuntil = [{{ nodes = 'rumor = 1', at_least = 2 }}]"));
+    let reset = "do = [{ crash = 'n3' }, 'reset']\nuntil = [{ nodes = 'rumor = 1', count = 0 }, { nodes = 'running', count = 3 }]";
+    assert_eq!(problems(&(spread + &step(&format!("{reset}\nfor_ms = 500"))), STARTER), "");
+}
+
+#[test]
 fn mistakes_in_a_demo_are_reported() {
     for (fields, expected) in [
         ("", "a step needs"),

@@ -9,6 +9,7 @@ mod mutated_links;
 mod pictures;
 mod programs;
 mod replay;
+mod stages;
 mod takeover;
 mod true_pictures;
 mod verdicts;

@@ -4,7 +4,7 @@
 use crate::live::viewer::TestViewer;
 use digests::random_sessions::RandomSession;
 use links::SessionLink;
-use picture::{ClusterIndex, ClusterLayout, StageSize};
+use picture::{ClusterIndex, RunCursor, Sentence, StageSize, draw_scene};
 use rand::{Rng, SeedableRng, seq::SliceRandom};
 use rand_xoshiro::Xoshiro256PlusPlus;
 use serde_json::Value;
@@ -97,8 +97,15 @@ fn open(demo: &Rc<Demo>, link: SessionLink) -> bool {
     (0..run.record().steps.len().min(demo.steps.len())).for_each(|step| _ = guide.outcome(run, step));
     index.extend(&run.trace, usize::MAX);
     run.views.iter().for_each(|view| index.add_view(view.clone()));
-    let state = index.state(&run.trace, place.event_count(&run.trace));
-    _ = ClusterLayout::new(&index, &state, StageSize::from_pixels(700.0, 300.0), &[]);
+    let cursor = RunCursor::after(&run.trace, place.event_count(&run.trace));
+    _ = draw_scene(
+        &run.trace,
+        &index,
+        cursor,
+        &Sentence::default(),
+        StageSize::from_pixels(700.0, 300.0),
+        None,
+    );
     !run.trace.events.is_empty()
 }
 

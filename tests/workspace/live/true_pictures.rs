@@ -176,7 +176,12 @@ fn a_figure_folds_nothing_that_its_caption_names() {
         for (figure, (width, height_max)) in
             task.figures.iter().flat_map(|figure| SIZES.map(|size| (figure, size)))
         {
-            let options = DrawingOptions { width, height_max, named: task.caption_of(figure), beside: None };
+            let options = DrawingOptions {
+                width,
+                height_max,
+                named: task.caption_of(figure),
+                ..DrawingOptions::default()
+            };
             let zoom = zoom_for_names(&figure.data, &options);
             let options = DrawingOptions { width: width * zoom, height_max: height_max * zoom, ..options };
             let drawing = draw_picture(&figure.data, &options);

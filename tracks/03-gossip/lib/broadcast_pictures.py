@@ -67,6 +67,35 @@ def links(run: Run) -> dict:
     return {"kind": "graph", "layout": "circle", "title": title, "nodes": nodes, "edges": edges, "note": note}
 
 
+def arrivals(run: Run) -> dict | str:
+    """Draws the copies of the last value over time. Each node's first copy is blue."""
+    value, origin = last_value(run)
+    if origin is None:
+        return "No client has posted a value yet."
+    copies, reached, firsts = copies_of(run, value)[:40], {origin}, []
+    for message in sorted([m for m in copies if m["arrived"] is not None], key=lambda m: m["arrived"]):
+        if message["dest"] not in reached:
+            reached.add(message["dest"])
+            firsts.append(message)
+
+    def label(message: dict) -> dict:
+        return {"label": "new", "color": "blue"} if message in firsts else {"label": "lost" if message["lost"] else "again"}
+
+    return timeline(run, f"The copies of value {value}, which began at {origin}", copies, label, sorted(running_and_crashed(run)))
+
+
+def delays(run: Run) -> dict | str:
+    """Draws how long the last value took to reach each node."""
+    value, origin = last_value(run)
+    copies = [m for m in copies_of(run, value) if m["arrived"] is not None and m["dest"] != origin]
+    if not copies:
+        return "No copy of the last price has arrived yet."
+    start, bars = min([message["sent"] for message in copies]), {}
+    for message in sorted(copies, key=lambda m: m["arrived"]):
+        bars.setdefault(message["dest"], round(message["arrived"] - start))
+    return {"kind": "chart", "title": f"Time from {origin} to each server, for price {value}", "bars": bars, "unit": "ms"}
+
+
 def spanning_tree(run: Run) -> dict:
     """Draws the nodes as a tree along their links, and marks nodes with links that the tree doesn't need."""
     states, (value, _) = running_and_crashed(run), last_value(run)

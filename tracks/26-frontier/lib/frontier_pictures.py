@@ -73,10 +73,34 @@ def key_groups(run: Run) -> dict:
     return {"kind": "cells", "title": "The key groups of each worker", "rows": rows}
 
 
+def states_along(path: list) -> list[dict]:
+    """The state after each action of a path, by process. The actions of a graph name their state."""
+    phases = {"prepares": "prepared", "commits": "committed", "aborts": "aborted", "gives up": "aborted", "times out": "aborted"}
+    state: dict = {}
+    states = []
+    for action in path:
+        actor, _, verb = str(action).partition(" ")
+        if actor == "to":
+            state = {"state": verb}
+        elif verb in phases:
+            state = {**state, actor: phases[verb]}
+        states.append(state)
+    return states
+
+
 def counterexample(run: Run) -> dict | str:
-    """Draws the actions of the latest counterexample."""
+    """Draws the actions of the latest counterexample with the states after them, and marks participants that disagree."""
     results = [operation["response"] for operation in run.operations if "states" in (operation["response"] or {})]
     if not results or not isinstance(results[-1]["path"], list):
         return f"The search has visited {results[-1]['states']} states, and found no counterexample." if results else "No result of a search has arrived yet."
-    rows = {f"action {number}": {"": action} for number, action in enumerate(results[-1]["path"], 1)}
-    return {"kind": "table", "title": "A counterexample", "rows": rows, "changes": False}
+    path, colors, rows = results[-1]["path"], {"committed": "green", "aborted": "orange"}, {}
+    for number, (action, state) in enumerate(zip(path, states_along(path)), 1):
+        decided = [phase for name, phase in state.items() if name != "coordinator" and phase in colors]
+        cells = {name: {"label": phase, "color": colors.get(phase)} for name, phase in state.items()}
+        for name, cell in cells.items():
+            if len(set(decided)) > 1 and name != "coordinator" and cell["label"] in colors:
+                cell["tone"] = "bad"
+        rows[f"{number}. {action}"] = cells
+    title = "A counterexample: each action, and the state after it"
+    note = f"The search found it after {results[-1]['states']} states."
+    return {"kind": "table", "title": title, "rows": rows, "note": note, "changes": False}

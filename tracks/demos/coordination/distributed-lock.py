@@ -170,14 +170,15 @@ def day_ms() -> int:
 
 def start_span(token: int, ms: int) -> dict:
     times = {"from": day_ms(), "to": day_ms() + ms}
-    spans.append({"label": f"token {token}", "tone": "dashed", **times})
+    spans.append({"label": f"token {token}", "color": token, "tone": "dashed", **times})
     return spans[-1]
 
 
 def show_write(token: int, outcome: str, tone: str) -> None:
     global note
     label, note = f"write {token}", None
-    spans.append({"label": label, "note": outcome, "tone": tone, "from": day_ms()})
+    look = {"color": token, "tone": tone}
+    spans.append({"label": label, "note": outcome, **look, "from": day_ms()})
     if token < highest_token:
         ending = f"after one with token {highest_token}"
         note = f"The store {outcome} a write with token {token} {ending}."

@@ -28,13 +28,13 @@ async def make_request() -> None:
     if server is None:
         return
     dest, bucket = server, min(FULL, bucket + 1)
-    succeeded = await attempt(dest)
+    succeeded = await attempt(dest, False)
     for retry in range(1, ATTEMPTS):
         if succeeded or (has_budget and not spend()):
             break
         if has_backoff:
             await sleep(random.randint(0, BACKOFF_MS * 2**retry))
-        succeeded = await attempt(dest)
+        succeeded = await attempt(dest, True)
 
 
 def spend() -> bool:
@@ -45,7 +45,7 @@ def spend() -> bool:
     return True
 
 
-async def attempt(dest: str) -> bool:
+async def attempt(dest: str, is_retry: bool) -> bool:
     """Return whether the server responds before the timeout."""
     global last_sent, heard_at
     if last_sent == last_served:
@@ -53,7 +53,7 @@ async def attempt(dest: str) -> bool:
     last_sent += 1
     number, inbox = last_sent, mailbox()
     inboxes[number] = inbox
-    send(dest, {"type": "work", "id": number})
+    send(dest, {"type": "work", "id": number, "retry": is_retry})
     after(TIMEOUT_MS, lambda: inbox.put(False))
     succeeded = await inbox.take()
     del inboxes[number]
@@ -68,6 +68,8 @@ def on_response(msg: dict) -> None:
     global last_served, heard_at
     number = msg["body"]["id"]
     last_served = min(last_sent, max(last_served, number))
+    if bands.get(heard_at, {}).get("label") == "outage":
+        add_band("outage", heard_at)  # it has lasted until now
     heard_at = day_ms()
     if number in inboxes:
         inboxes[number].put(True)
@@ -75,13 +77,13 @@ def on_response(msg: dict) -> None:
 
 @node.on("run")
 def run(msg: dict) -> None:
-    global server, last_server, has_backoff, has_budget, line, changed_at
+    global server, has_backoff, has_budget, has_started, changed_at
     body, before = msg["body"], policy()
-    server = last_server = body["server"]
+    server = body["server"]
     has_backoff = body.get("backoff", False)
     has_budget = body.get("budget", False)
-    if line is None:
-        line = policy()
+    if not has_started:
+        has_started = True
         every(REQUEST_GAP_MS, lambda: after(0, make_request))
         every(100, sample)
     elif policy() != before:
@@ -99,15 +101,13 @@ def stop(msg: dict) -> None:
 # ---- The view ----
 
 outcomes: list[bool] = []  # of the last attempts
-line: str | None = None  # the first policy names the line
-last_server = ""
+has_started = False
 heard_at = 0
 changed_at: int | None = None  # the policy, until the queue is short
 bands: dict[int, dict] = {}  # by their start
 shown = {"queue": 0, "success": 0}
 sent = {"count": 0, "rate": 0}  # at the last sample
 QUEUE_IN_TIME = 9  # a request behind a longer queue times out
-COLORS = {"retry at once": "red", "backoff": "purple"}
 
 
 def day_ms() -> int:
@@ -136,28 +136,13 @@ def sample() -> None:
             changed_at = None
 
 
-def draw_queue(name: str) -> dict:
-    """Draws ten requests per cell. The last cell takes the rest."""
-    counts = [min(10, shown["queue"] - 10 * index) for index in range(6)]
-    counts.append(shown["queue"] - 60)
-    look = {"color": COLORS.get(name, "blue"), "tone": "solid"}
-    cells = [{"label": count, **look} for count in counts if count > 0]
-    return {
-        "kind": "cells",
-        "title": "Requests in each server's queue",
-        "rows": {last_server: cells},
-        "slots": len(counts),
-        "changes": False,
-    }
-
-
-def draw_chart(name: str) -> dict:
-    point = {"value": shown["queue"], "color": COLORS.get(name, "blue")}
+def draw_chart() -> dict:
+    point = {"value": shown["queue"], "note": policy()}
     point["id"] = sent["count"]  # so an unchanged value gets a point too
     chart = {
         "kind": "chart",
         "title": "The queues over time",
-        "values": {f"{node.id}: {name}": point},
+        "values": {node.id: point},
         "lines": {"timeout": QUEUE_IN_TIME},
         "steps": False,
     }
@@ -170,7 +155,6 @@ def draw_chart(name: str) -> dict:
 
 @node.view
 def view() -> dict:
-    if line is None:
+    if not has_started:
         return shown
-    pictures = [draw_queue(line), draw_chart(line)]
-    return {**shown, "policy": policy(), "picture": pictures}
+    return {**shown, "policy": policy(), "picture": draw_chart()}

@@ -32,6 +32,8 @@ pub enum DemoAction {
     LatencyMs(u32, u32),
     ClockSkewMs(Selector, i32),
     WaitMs(std::num::NonZeroU32),
+    /// Starts a fresh cluster, on the same clock.
+    Reset,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -67,7 +69,9 @@ impl DemoAction {
             Self::Drop(target) | Self::Delay(target, _) => {
                 target.from.iter().chain(&target.to).chain([&target.messages]).collect()
             }
-            Self::Heal | Self::LossPercent(_) | Self::LatencyMs(..) | Self::WaitMs(_) => Vec::new(),
+            Self::Heal | Self::Reset | Self::LossPercent(_) | Self::LatencyMs(..) | Self::WaitMs(_) => {
+                Vec::new()
+            }
         }
     }
 }
@@ -123,6 +127,7 @@ impl<'a> ActionResolver<'a> {
                 }
             }
             DemoAction::Heal => self.push(LiveAction::HealNetwork),
+            DemoAction::Reset => self.reset(),
             DemoAction::Request { to, from, body } => self.request(to, from.as_ref(), body),
             DemoAction::Drop(target) => self.add(self.messages(target), LiveAction::Drop),
             DemoAction::Delay(target, ms) => {
@@ -161,6 +166,26 @@ impl<'a> ActionResolver<'a> {
                 self.push(action(process));
             }
         }
+    }
+
+    fn reset(&mut self) {
+        self.resolve(&DemoAction::Heal);
+        self.add(
+            self.scope.facts.in_flight.values().map(|(message, _)| *message).collect(),
+            LiveAction::Drop,
+        );
+        let servers = [ProcessKind::Node, ProcessKind::Service].map(|kind| self.scope.of_kind(kind));
+        let servers = Vec::from_iter(servers.into_iter().flatten());
+        for &process in &servers {
+            let activity = self
+                .activities
+                .insert(process, Running)
+                .unwrap_or_else(|| self.scope.facts.activity(process));
+            if activity != Crashed {
+                self.push(LiveAction::Crash(process));
+            }
+        }
+        self.add(servers, LiveAction::RestartEmpty);
     }
 
     fn split(&mut self, side: &Selector, mut others: Vec<ProcessId>) {

@@ -2,10 +2,10 @@
 
 use super::facts::DemoFacts;
 use super::scope::{DemoScope, SelectedItem};
-use super::template::{fill, in_words};
 use super::{Demo, Selector};
 use serde::{Deserialize, Serialize};
 use trace::Trace;
+use trace::template::{fill, in_words};
 use worker_api::live::ViewTransition;
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

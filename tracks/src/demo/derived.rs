@@ -1,7 +1,7 @@
 //! The steps of a task's run that has no file. They stop at the lesson's figures, and end with what held or broke.
 
 use super::{DemoStep, StepMoment};
-use crate::{ProgramName, Task};
+use crate::{LessonFigure, ProgramName, Task};
 use trace::{EventId, EventKind, Outcome, PartSelection, ScenarioReport, Time, Trace, capitalize};
 
 /// The sentence about a run's end quotes checks until it is this long.
@@ -53,7 +53,7 @@ pub fn derive_steps(task: &Task, runs: &[ProgramRun<'_>], extra: Option<Captione
     };
     let mut steps: Vec<DemoStep> = stops.into_iter().map(step).collect();
     if let Some((first, run)) = steps.first_mut().zip(runs.first()) {
-        first.text = introduction(run.report, runs);
+        first.text = introduction(task, run, runs);
         BUTTON.clone_into(&mut first.button);
     }
     steps
@@ -77,8 +77,10 @@ fn figure_moment(trace: &Trace, event: EventId) -> StepMoment {
     StepMoment::of_events(trace, event.index() + 1 + effect_count)
 }
 
-fn introduction(report: &ScenarioReport, runs: &[ProgramRun<'_>]) -> String {
-    let situation = format!("{}.", report.title.trim_end_matches('.'));
+fn introduction(task: &Task, first: &ProgramRun<'_>, runs: &[ProgramRun<'_>]) -> String {
+    // Otherwise, the caption of a figure or of a failure follows the title.
+    let is_captioned = first.has_figures || runs.iter().any(ProgramRun::has_failed);
+    let situation = if is_captioned { first.title() } else { first.situation(task) };
     match runs {
         [ProgramRun { program: ProgramName::Mistake(_), label, .. }] => {
             format!("**This program has the {label}.** {situation}")
@@ -107,9 +109,36 @@ impl<'a> ProgramRun<'a> {
 
     fn figures(&'a self, task: &'a Task) -> impl Iterator<Item = CaptionedMoment> + 'a {
         let figures = task.figures_of(self.program, &self.report.scenario, self.report.seed);
-        figures.into_iter().filter(|_| self.has_figures).filter_map(|figure| {
-            Some((figure_moment(&self.report.trace, figure.event), task.caption_of(figure)?.to_owned()))
-        })
+        figures
+            .into_iter()
+            .filter(|_| self.has_figures)
+            .filter_map(|figure| Some((self.moment_of(figure), task.caption_of(figure)?.to_owned())))
+    }
+
+    #[must_use]
+    pub fn moment_of(&self, figure: &LessonFigure) -> StepMoment {
+        figure_moment(&self.report.trace, figure.event)
+    }
+
+    fn title(&self) -> String {
+        format!("{}.", self.report.title.trim_end_matches('.'))
+    }
+
+    /// A scenario's title alone doesn't say what to look for, so the first claim follows it.
+    #[must_use]
+    pub fn situation(&self, task: &Task) -> String {
+        let claim = self.claims(task).next().map(|claim| format!(" **The goal:** {claim}"));
+        self.title() + &claim.unwrap_or_default()
+    }
+
+    /// Returns the sentences of this run's checks. One with a number is a formula, which means nothing without the lesson.
+    fn claims<'t>(&self, task: &'t Task) -> impl Iterator<Item = &'t str> {
+        let is_declared = |name: &String| self.report.checks.iter().any(|check| check.name == *name);
+        let has_number = |sentence: &str| {
+            sentence.split(' ').any(|word| word.starts_with(|first: char| first.is_ascii_digit()))
+        };
+        let declared = task.checks.iter().filter(move |(name, _)| is_declared(name));
+        declared.map(|(_, sentence)| sentence.as_str()).filter(move |sentence| !has_number(sentence))
     }
 
     #[must_use]
@@ -122,14 +151,11 @@ impl<'a> ProgramRun<'a> {
     pub fn ending(&self, task: &Task) -> CaptionedMoment {
         let trace = &self.report.trace;
         let end = StepMoment::after(trace.events.last().map_or(Time::ZERO, |event| event.at));
-        let claim =
-            |name: &str| task.checks.iter().find(|(check, _)| check == name).map(|(_, sentence)| sentence);
         let failures = self.report.checks.iter().filter_map(|check| {
             let Outcome::Fail { witness, reason, .. } = &check.outcome else { return None };
             let last = witness.iter().max();
             let moment = last.map_or(end, |event| StepMoment::of_events(trace, event.index() + 1));
-            let expected = claim(&check.name).map(|sentence| format!(" It demands: “{sentence}”"));
-            Some((moment, format!("**A check fails.** {reason}{}", expected.unwrap_or_default())))
+            Some((moment, format!("**A check fails.** {reason}")))
         });
         if let Some(failure) = failures.min_by_key(|(moment, _)| *moment) {
             return failure;
@@ -137,9 +163,8 @@ impl<'a> ProgramRun<'a> {
         if self.report.checks.iter().any(|check| check.outcome != Outcome::Pass) {
             return (end, "The run ends without a verdict.".to_owned());
         }
-        let is_declared = |name: &String| self.report.checks.iter().any(|check| check.name == *name);
         let mut held = String::new();
-        for (_, sentence) in task.checks.iter().filter(|(name, _)| is_declared(name)) {
+        for sentence in self.claims(task) {
             if held.is_empty() || held.len() + sentence.len() <= HELD_CHARS_MAX {
                 held.extend([" ", sentence]);
             }

@@ -75,7 +75,7 @@ struct SettingsPlaces {
 #[derive(Debug, Deserialize)]
 struct StepPlaces {
     result: Spanned<String>,
-    stop_at: Option<StepMoment>,
+    stop_at: Option<Spanned<StepMoment>>,
 }
 
 impl<'a> SettingsEditor<'a> {
@@ -92,11 +92,9 @@ impl<'a> SettingsEditor<'a> {
 
     /// Returns the result of each step, and its moment if that is fixed.
     pub fn steps(&self) -> impl Iterator<Item = (&str, Option<StepMoment>)> {
-        self.places
-            .steps
-            .iter()
-            .map(Spanned::get_ref)
-            .map(|step| (step.result.get_ref().as_str(), step.stop_at))
+        self.places.steps.iter().map(Spanned::get_ref).map(|step| {
+            (step.result.get_ref().as_str(), step.stop_at.as_ref().map(|moment| *moment.get_ref()))
+        })
     }
 
     #[must_use]
@@ -107,6 +105,29 @@ impl<'a> SettingsEditor<'a> {
     #[must_use]
     pub fn with_result(&self, index: usize, result: &str) -> String {
         self.replaced(self.places.steps[index].get_ref().result.span(), &quoted(result))
+    }
+
+    /// Moves a step with a fixed moment to another one, and to its place among the steps. Fails like [`Self::without_step`].
+    #[must_use]
+    pub fn with_moment(&self, index: usize, moment: StepMoment) -> Option<String> {
+        let old = self.places.steps[index].get_ref().stop_at.as_ref()?;
+        let text = self.replaced(old.span(), &quoted(&String::from(moment)));
+        let (changed, new_index) = (SettingsEditor::new(&text)?, self.index_at(index, moment));
+        if new_index == index {
+            return Some(text);
+        }
+        let table = format!("\n{}\n", text[changed.table_of(index)?].trim_end());
+        SettingsEditor::new(&changed.without_step(index)?)?.with_steps(new_index, &table)
+    }
+
+    /// Returns the index that a step would have at another moment. It passes only steps with a fixed moment.
+    #[must_use]
+    pub fn index_at(&self, index: usize, moment: StepMoment) -> usize {
+        let moments = Vec::from_iter(self.steps().map(|(_, moment)| moment));
+        let before =
+            moments[..index].iter().rev().take_while(|other| other.is_some_and(|other| other > moment));
+        let after = moments[index + 1..].iter().take_while(|other| other.is_some_and(|other| other < moment));
+        index + after.count() - before.count()
     }
 
     /// Returns `None` if the steps are written as a list in one field.
@@ -157,6 +178,24 @@ mod tests {
         let longer = editor.with_steps(1, "\n[[steps]]\nresult = 'new'\n").unwrap();
         let editor = SettingsEditor::new(&longer).unwrap();
         assert_eq!(Vec::from_iter(editor.steps().map(|(result, _)| result)), ["[one]", "new", "two"]);
+    }
+
+    #[test]
+    fn a_moved_step_takes_its_place_among_the_others() {
+        let step = |ms| format!("\n[[steps]]\nstop_at = '{ms} ms'\nresult = 'at {ms}'\n");
+        let settings = format!("title = 'A'\n{}", [10, 20, 30].map(step).concat());
+        let moved = |index, ms| {
+            let moment = StepMoment::after(trace::Time::from_ms(ms));
+            let text = SettingsEditor::new(&settings).unwrap().with_moment(index, moment).unwrap();
+            let editor = SettingsEditor::new(&text).unwrap();
+            Vec::from_iter(
+                editor.steps().map(|(result, moment)| format!("{result}: {}", moment.unwrap().0.at.as_ms())),
+            )
+            .join(", ")
+        };
+        assert_eq!(moved(1, 25), "at 10: 10, at 20: 25, at 30: 30");
+        assert_eq!(moved(0, 40), "at 20: 20, at 30: 30, at 10: 40");
+        assert_eq!(moved(2, 5), "at 30: 5, at 10: 10, at 20: 20");
     }
 
     #[test]

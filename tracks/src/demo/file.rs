@@ -11,9 +11,12 @@ use serde::Deserialize;
 use std::fmt;
 use toml::Spanned;
 use toml::de::{DeTable, Deserializer};
+use trace::Looks;
 use worker_api::live::{LiveSetup, LoadSetup, ProcessSetup};
 
 const CLUSTER_SLOWDOWN: u32 = 100;
+/// A service with this module always shows its queue.
+const QUEUE_MODULE: &str = "queue-server";
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DemoError {
@@ -64,6 +67,7 @@ pub struct DemoFile {
     pub(super) badges: Vec<String>,
     pub(super) roles: IndexMap<String, String>,
     pub(super) hidden: Vec<String>,
+    pub(super) looks: Looks,
     pub(super) picture_alone: bool,
     pub(super) picture_first: Option<bool>,
     #[serde(deserialize_with = "tables::pairs")]
@@ -116,6 +120,19 @@ impl DemoFile {
         Self::deserialize(Deserializer::from(table)).map_err(explain)
     }
 
+    fn cast(&self) -> DemoCast {
+        let mut looks = self.looks.clone();
+        let queue_servers = self.services.iter().filter(|(_, module)| *module == QUEUE_MODULE);
+        looks.queues.extend(queue_servers.map(|(name, _)| name.clone()));
+        DemoCast {
+            roles: self.roles.clone().into_iter().collect(),
+            hidden: self.hidden.clone(),
+            looks,
+            is_picture_alone: self.picture_alone,
+            is_picture_first: self.picture_first.unwrap_or(self.run.is_some()),
+        }
+    }
+
     /// Returns the demo, or the first problem in its `text`. `card` has the fields that don't come from this file.
     pub fn into_demo(self, text: &str, card: DemoCard, starter: String) -> Result<Demo, DemoError> {
         let mut start = self.checked_start(&starter).map_err(|rule| rule.in_text(text))?;
@@ -127,6 +144,7 @@ impl DemoFile {
                 *setup = setup.with_program(&starter, |name| editable.iter().any(|node| node == name));
             }
         }
+        let cast = self.cast();
         Ok(Demo {
             card: DemoCard { title: self.title, summary: self.summary, is_run: self.run.is_some(), ..card },
             task: self.task,
@@ -134,12 +152,7 @@ impl DemoFile {
             start,
             slowdown: self.slowdown.or(self.run.is_none().then_some(CLUSTER_SLOWDOWN)),
             badges: self.badges,
-            cast: DemoCast {
-                roles: self.roles.into_iter().collect(),
-                hidden: self.hidden,
-                is_picture_alone: self.picture_alone,
-                is_picture_first: self.picture_first.unwrap_or(self.run.is_some()),
-            },
+            cast,
             starter,
             starter_offset: self.program.map_or(0, |program| line_of(text, program.code.span().start)),
             settings: String::new(),

@@ -6,8 +6,9 @@
 use super::action::{ResolvedStep, resolve, resolve_step};
 use super::facts::{DemoFacts, end_of_handler};
 use super::scope::{DemoScope, SelectedItem};
-use super::{Demo, DemoButton, DemoStep, StepCondition, StepMoment, StepScene, UNKNOWN_VALUE};
+use super::{Demo, DemoButton, DemoStep, StepCondition, StepMoment, StepScene};
 use std::rc::Rc;
+use trace::template::UNKNOWN_VALUE;
 use trace::{ProcessId, Time, Value};
 use worker_api::live::{LiveRun, Place, PlacedAction, StepStart, TooManyActions};
 

@@ -19,7 +19,6 @@ mod scope;
 mod selector;
 mod slider;
 mod tables;
-mod template;
 mod text;
 
 pub use action::{DemoAction, MessageSelector};
@@ -34,12 +33,11 @@ pub use recording::{record_button, record_steps};
 pub use scene::StepScene;
 pub use selector::Selector;
 pub use slider::SliderPosition;
-pub use template::UNKNOWN_VALUE;
 pub use text::{DemoText, FILE_BYTES_MAX, NEW_DEMO};
 
 use crate::RunAddress;
 use serde::{Deserialize, Serialize};
-use trace::{EventId, Trace};
+use trace::{EventId, Looks, Trace};
 use worker_api::live::LiveSetup;
 
 /// The folder of the demos, inside the course's folder.
@@ -129,6 +127,21 @@ pub struct DemoCast {
     pub is_picture_alone: bool,
     /// The picture of the data carries the idea, so the stage shrinks to a strip.
     pub is_picture_first: bool,
+    pub looks: Looks,
+}
+
+impl DemoCast {
+    /// Adds the clients that only set a scenario up.
+    #[must_use]
+    pub fn hidden_in_scenario(&self) -> Vec<String> {
+        self.hidden.iter().cloned().chain(["operator", "adversary"].map(str::to_owned)).collect()
+    }
+
+    /// A demo that starts from the run of a task has that task's looks, unless it has its own.
+    #[must_use]
+    pub fn looks_or(&self, of_task: &Looks) -> Looks {
+        if self.looks == Looks::default() { of_task } else { &self.looks }.clone()
+    }
 }
 
 /// A row of still frames from one run of a demo's cluster.
@@ -276,6 +289,8 @@ pub struct DemoStep {
     pub within_ms: u32,
     /// The page shows this when the goal is reached.
     pub result: String,
+    /// The words of `text` and `result` to mark. Without them, the page chooses.
+    pub marks: Option<Vec<String>>,
     /// The texts quote a lesson or a check, so their braces are no placeholders.
     #[serde(skip)]
     pub is_literal: bool,
@@ -335,6 +350,7 @@ impl Default for DemoStep {
             for_ms: 0,
             within_ms: 5_000,
             result: String::new(),
+            marks: None,
             is_literal: false,
         }
     }

@@ -7,6 +7,8 @@ use worker_api::live::{LiveAction, Place, PlacedAction, SentContent};
 /// A step plays this long after its last action, unless the author has let the clock run.
 const DEFAULT_FOR_MS: u64 = 200;
 const RESULT: &str = "Say what has happened.";
+const ONLY_JSON: &str = "A demo's file can hold only requests in JSON. Undo this one.";
+const ONLY_RESET: &str = "A reset can't be recorded. Undo it, and write \"reset\" among the step's actions.";
 
 /// Returns steps that repeat `actions` and last from `start` to `end`. Fails if the format can't express an action.
 ///
@@ -94,9 +96,8 @@ fn action_text(trace: &Trace, action: &LiveAction) -> Result<String, &'static st
             let heal = |(one, other): &(_, _)| format!("heal_link = [{}, {}]", name(one), name(other));
             links.iter().map(heal).collect::<Vec<_>>().join(" }, { ")
         }
-        LiveAction::Send { .. } => {
-            return Err("A demo's file can hold only requests in JSON. Undo this one.");
-        }
+        LiveAction::Send { .. } => return Err(ONLY_JSON),
+        LiveAction::RestartEmpty(_) => return Err(ONLY_RESET),
         LiveAction::SetLoss { percent } => format!("loss_percent = {percent}"),
         LiveAction::SetLatency { min_ms, max_ms } => format!("latency_ms = [{min_ms}, {max_ms}]"),
         LiveAction::SetClockSkew { process, ms } => format!("clock_skew_ms = [{}, {ms}]", name(process)),

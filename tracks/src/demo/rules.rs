@@ -147,7 +147,10 @@ impl DemoFile {
     fn check_script(&self, processes: &[String]) -> Result<(), BrokenRule> {
         let mut known: Vec<&str> = processes.iter().map(String::as_str).collect();
         check_names(self.modules.keys().chain(self.clock_skew_ms.keys()).map(String::as_str), &known)?;
-        check_names(self.roles.keys().chain(&self.hidden).map(String::as_str), &known)?;
+        check_names(
+            self.roles.keys().chain(&self.hidden).chain(&self.looks.queues).map(String::as_str),
+            &known,
+        )?;
         check_each("caption", &self.captions, |caption| {
             check_names(caption.when.names().into_iter().filter(|name| *name != "node"), &known)
         })?;
@@ -235,6 +238,12 @@ fn check_step<'a>(step: &'a DemoStep, known: &mut Vec<&'a str>) -> Result<(), Br
         return Err(broken(
             "scene_until",
             "a step with `scene_until` can't have `do`; end its scene with `wait_ms`",
+        ));
+    }
+    if step.marks.as_ref().is_some_and(|marks| marks.len() > 2) {
+        return Err(broken(
+            "marks",
+            "`marks` can have at most two entries, because more would compete for the reader's eye",
         ));
     }
     check_names(step.roles.iter().map(|(name, _)| name.as_str()), known)?;

@@ -2,8 +2,8 @@
 
 use super::facts::DemoFacts;
 use super::selector::{Selector, SelectorFilter, number};
-use super::template::{UNKNOWN_VALUE, field, fill, in_words, literal};
 use std::borrow::Cow;
+use trace::template::{UNKNOWN_VALUE, field, fill, in_words, literal};
 use trace::{MessageRef, Payload, ProcessId, ProcessInfo, ProcessKind, Value};
 
 /// A process with its view, or a message or response with its sender and body.

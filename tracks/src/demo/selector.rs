@@ -1,9 +1,9 @@
 //! The syntax of selectors, such as `role = follower, not old, first 2`, and the tests of fields.
 
 use super::facts::ProcessActivity;
-use super::template::{field, is_path, literal};
 use serde::{Deserialize, Serialize};
 use trace::Value;
+use trace::template::{field, is_path, literal};
 
 const OPERATORS: [&str; 7] = ["=", "!=", "<", "<=", ">", ">=", "has"];
 

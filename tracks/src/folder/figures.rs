@@ -23,12 +23,12 @@ impl CourseSource {
 }
 
 impl CourseReader {
-    pub(super) fn read_pictures(
+    pub(super) fn with_pictures(
         &mut self,
         path: &str,
-        task: &mut Task,
+        mut task: Task,
         figures: IndexMap<String, FigureFile>,
-    ) {
+    ) -> Task {
         let stored = self.read_picture_data(&format!("{path}/{FIGURES_FILE}"));
         let figure = |(name, file): (String, FigureFile)| {
             let field = |field| stored.as_ref()?.get(&name)?.get(field);
@@ -52,9 +52,10 @@ impl CourseReader {
             library.extend(self.read_picture_library(&file, name));
         }
         task.picture_library = library.into_iter().collect::<IndexMap<_, _>>().into_iter().collect();
-        self.check_figure_names(path, task);
+        self.check_figure_names(path, &task);
         let poster = task.poster_of_lesson().or_else(|| self.read_poster(path));
         task.poster = poster.filter(|poster| poster.data != Value::Null);
+        task
     }
 
     /// A task doesn't need to have a poster.

@@ -91,6 +91,7 @@ fn described_task(slug: &str, file: ProjectFile, stages: Vec<Stage>, solutions: 
             ..TaskCard::default()
         },
         concepts: file.concepts,
+        looks: file.looks,
         citations: file.cites,
         checks: file.checks.into_iter().collect(),
         solution,

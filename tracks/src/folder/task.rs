@@ -40,7 +40,7 @@ impl CourseReader {
         let library = self.read_library(&format!("{path}/scenarios.py"), scenarios.as_deref().unwrap_or(""));
         let (mistakes, file) = (self.read_mistakes(path), file?);
         let (given, solution) = self.read_given_and_solution(path, &file);
-        let mut task = Task {
+        let task = Task {
             id: format!("{track}/{slug}"),
             card: file.card(slug),
             concepts: file.concepts,
@@ -52,6 +52,7 @@ impl CourseReader {
             submission: file.submission,
             modules: file.modules,
             badges: file.badges,
+            looks: file.looks,
             opens: file.opens,
             prefers_earlier_code: file.prefers_earlier_code,
             kept_cluster: file.cluster,
@@ -68,8 +69,7 @@ impl CourseReader {
             mistakes,
             ..Task::default()
         };
-        self.read_pictures(path, &mut task, file.figures);
-        Some(task)
+        Some(self.with_pictures(path, task, file.figures))
     }
 
     fn check_task_files(&mut self, path: &str, other_files: &[&str]) {

@@ -1,7 +1,8 @@
 //! How a page wants the processes of a run to be shown. None of this is in the trace. Processes go by their names, so a
 //! page can describe them before they exist.
 
-use trace::{ProcessId, Trace};
+use crate::{Palette, Sentence};
+use trace::{Looks, ProcessId, Trace};
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct ClusterCast {
@@ -11,8 +12,12 @@ pub struct ClusterCast {
     pub roles: Vec<(String, String)>,
     /// Pairs of a name and a program, such as "module raft".
     pub programs: Vec<(String, String)>,
-    /// The processes that this text names are highlighted.
-    pub named: String,
+    /// These rules apply to the views that are added from now on, and to all messages.
+    pub looks: Looks,
+    /// The colours of the run beside this one. Equal values get the same colour in both.
+    pub colors_beside: Palette,
+    /// The sentence of the open step.
+    pub sentence: Sentence,
     /// The picture of the data draws the nodes itself, so it gets all the room at first.
     pub is_picture_alone: bool,
     /// The picture of the data carries the idea, so the stage is only a strip.
@@ -27,9 +32,13 @@ impl ClusterCast {
     pub(super) const fn clients_max(&self) -> usize {
         match (self.is_picture_first, self.is_scenario) {
             (true, _) => 3,
-            (false, true) => 6,
-            (false, false) => usize::MAX,
+            (false, true) => 5,
+            (false, false) => 8,
         }
+    }
+
+    pub(super) fn queues_requests(&self, name: &str) -> bool {
+        self.looks.queues.iter().any(|server| server == name)
     }
 
     pub(super) fn hides(&self, trace: &Trace, process: ProcessId) -> bool {

@@ -143,6 +143,13 @@ impl FlightTable {
         })
     }
 
+    /// Returns the flights that have started at `cursor`, the latest first.
+    pub fn started(&self, cursor: RunCursor) -> impl Iterator<Item = &Flight> {
+        let count =
+            self.flights.partition_point(|flight| flight.sent.max(flight.content).index() < cursor.events);
+        self.flights[..count].iter().rev()
+    }
+
     pub fn typical_duration(&self, counts: impl Fn(&Flight) -> bool) -> Option<Time> {
         let sample = self.flights.iter().step_by(self.flights.len() / SAMPLES + 1);
         let durations =

@@ -2,15 +2,17 @@
 //! the change, so a live session can do both between two frames.
 
 use super::calls::CallTable;
-use super::flights::{Flight, FlightEnd, FlightKey, FlightTable};
+use super::flights::{Flight, FlightTable};
+use super::queues::QueueTable;
 use super::series::EventSeries;
 use super::views::LookTable;
 use super::{ClusterCast, MomentKind, RunCursor};
+use crate::color::FirstValues;
 use crate::{DowntimeReason, PictureHistory, network_shape};
 use std::collections::BTreeMap;
 use trace::{
-    ConnectionId, DropReason, EventId, EventKind, FaultId, FaultKind, MessageId, ProcessId, ProcessKind,
-    StreamEvent, Time, Trace, ViewChange, ViewSnapshot,
+    ConnectionId, EventId, EventKind, FaultId, FaultKind, ProcessId, ProcessKind, Time, Trace, ViewChange,
+    ViewSnapshot,
 };
 
 /// The assumed duration of a hop until a message has arrived.
@@ -26,12 +28,14 @@ pub struct ClusterIndex {
     pub pictures: PictureHistory,
     events: usize,
     hop: Option<Time>,
-    sends: EventSeries<(ProcessId, ProcessId)>,
+    pub(super) sends: EventSeries<(ProcessId, ProcessId)>,
     cast: ClusterCast,
     first_error: Option<EventId>,
     moments: EventSeries<MomentKind>,
     pub(super) flights: FlightTable,
     pub(super) looks: LookTable,
+    pub(super) queues: QueueTable,
+    pub(super) message_colors: FirstValues,
     /// The events that change the picture, with their times.
     pub(super) steps: EventSeries<Time>,
     pub(super) downtimes: BTreeMap<ProcessId, EventSeries<Option<DowntimeReason>>>,
@@ -69,19 +73,30 @@ impl ClusterIndex {
         self.flights.recent(cursor, cursor.at).filter(move |flight| !flight.has_ended(cursor))
     }
 
+    /// Returns the next place after `from` at which a picture, a node's look or a key moment changes the scene.
+    #[must_use]
+    pub fn next_change(&self, trace: &Trace, from: RunCursor) -> Option<RunCursor> {
+        let moment = self.moments.split(from.events).1.first().map(|(event, _)| *event);
+        let changes = [moment, self.looks.next_change(from.events), self.pictures.next_change(from.events)];
+        let event = changes.into_iter().flatten().min()?;
+        Some(RunCursor::at_time(trace, trace.time_of(event)?))
+    }
+
     #[must_use]
     pub const fn cast(&self) -> &ClusterCast {
         &self.cast
     }
 
-    /// Hiding other processes than before indexes the traffic again.
+    /// Hiding other processes than before, or giving other looks, indexes the traffic again.
     pub fn set_cast(&mut self, trace: &Trace, cast: ClusterCast) {
         let mut names = trace.processes.iter().map(|process| &process.name);
-        if names.any(|name| cast.hidden.contains(name) != self.cast.hidden.contains(name)) {
+        let hides_others = names.any(|name| cast.hidden.contains(name) != self.cast.hidden.contains(name));
+        if hides_others || cast.looks != self.cast.looks {
             let mut fresh = Self { is_live: self.is_live, cast: cast.clone(), ..Self::default() };
             fresh.extend(trace, self.events);
             (self.flights, self.connections) = (fresh.flights, fresh.connections);
             (self.steps, self.hop) = (fresh.steps, fresh.hop);
+            (self.queues, self.message_colors) = (fresh.queues, fresh.message_colors);
         }
         self.cast = cast;
     }
@@ -94,7 +109,7 @@ impl ClusterIndex {
     pub fn add_view(&mut self, change: ViewSnapshot) {
         let ViewSnapshot { event, at, process, .. } = change;
         let is_removed = change.change == ViewChange::Removed;
-        if self.looks.add(change) {
+        if self.looks.add(change, &self.cast.looks.nodes) {
             self.moments.insert(event, MomentKind::Elected(process));
         }
         if self.is_live {
@@ -125,6 +140,8 @@ impl ClusterIndex {
         self.looks.truncate(events);
         self.pictures.truncate(events);
         self.sends.truncate(events);
+        self.queues.truncate(events);
+        self.message_colors.truncate(events);
         self.moments.truncate(events);
         self.steps.truncate(events);
         self.faults.truncate(events);
@@ -174,6 +191,7 @@ impl ClusterIndex {
         };
         self.downtimes.entry(process).or_default().insert(id, downtime);
         if downtime.is_some_and(|reason| reason != DowntimeReason::Paused) {
+            self.queues.clear(process, id);
             let own = self
                 .connections
                 .values_mut()
@@ -211,97 +229,5 @@ impl ClusterIndex {
         if !is_extended {
             self.add_moment(id, MomentKind::Healed);
         }
-    }
-
-    /// Returns whether the event is traffic from or to a hidden process.
-    fn is_hidden(&self, trace: &Trace, event: &EventKind) -> bool {
-        let hides = |(from, to)| self.cast.hides(trace, from) || self.cast.hides(trace, to);
-        match event {
-            _ if self.cast.hidden.is_empty() => false,
-            EventKind::Send { message, .. }
-            | EventKind::Copy { message, .. }
-            | EventKind::Deliver { message, .. }
-            | EventKind::Drop { message, .. } => {
-                self.sends.entries().get(message.index()).is_some_and(|(_, ends)| hides(*ends))
-            }
-            EventKind::Stream { detail: StreamEvent::Connect { from, to }, .. } => hides((*from, *to)),
-            EventKind::Stream { connection, .. } => !self.connections.contains_key(connection),
-            _ => false,
-        }
-    }
-
-    /// Returns whether the event starts or ends a flight.
-    fn add_traffic(&mut self, trace: &Trace, id: EventId) -> bool {
-        let event = &trace.events[id.index()];
-        let end = |dropped| FlightEnd { event: id, at: event.at, dropped };
-        match &event.kind {
-            EventKind::Send { message, .. } => self.start_copy(id, event.at, *message, 0),
-            EventKind::Copy { message, copy } => self.start_copy(id, event.at, *message, *copy),
-            EventKind::Deliver { message, copy, .. } => {
-                self.flights.end(FlightKey::Message(*message, *copy), end(None))
-            }
-            EventKind::Drop { message, copy, reason } => {
-                self.flights.end(FlightKey::Message(*message, *copy), end(Some(*reason)));
-            }
-            EventKind::Stream { detail: StreamEvent::Handle { .. }, .. } => return false,
-            EventKind::Stream { connection, detail } => {
-                self.add_stream_event(trace, end(None), *connection, detail)
-            }
-            _ => return false,
-        }
-        true
-    }
-
-    fn start_copy(&mut self, sent: EventId, sent_at: Time, message: MessageId, copy: u32) {
-        if let Some(&(content, (from, to))) = self.sends.entries().get(message.index()) {
-            let key = FlightKey::Message(message, copy);
-            self.flights.start(Flight { from, to, sent, sent_at, content, end: None, key });
-        }
-    }
-
-    fn add_stream_event(
-        &mut self,
-        trace: &Trace,
-        end: FlightEnd,
-        connection: ConnectionId,
-        detail: &StreamEvent,
-    ) {
-        let (id, key) = (end.event, FlightKey::Connect(connection));
-        if let StreamEvent::Connect { from, to } = *detail {
-            let history = ConnectionHistory { ends: (from, to), open_directions: EventSeries::default() };
-            self.connections.insert(connection, history);
-            self.flights.start(Flight { from, to, sent: id, sent_at: end.at, content: id, end: None, key });
-        }
-        let Some(ConnectionHistory { ends, open_directions }) = self.connections.get_mut(&connection) else {
-            return;
-        };
-        match *detail {
-            StreamEvent::Accept => {
-                open_directions.insert(id, 2);
-                self.flights.end(key, end);
-            }
-            StreamEvent::Refuse | StreamEvent::Reset { .. } => {
-                open_directions.insert(id, 0);
-                self.flights.end(key, FlightEnd { dropped: Some(DropReason::ReceiverDown), ..end });
-            }
-            StreamEvent::Arrive { to, .. } | StreamEvent::End { to } => {
-                if matches!(detail, StreamEvent::End { .. }) {
-                    open_directions
-                        .insert(id, open_directions.last().map_or(0, |open| open.saturating_sub(1)));
-                }
-                let from = if to == ends.1 { ends.0 } else { ends.1 };
-                self.add_segment(trace, from, to, end);
-            }
-            StreamEvent::Connect { .. } | StreamEvent::Handle { .. } => {}
-        }
-    }
-
-    /// A trace records only the arrival of a segment. Its cause is the event that the sender was handling.
-    fn add_segment(&mut self, trace: &Trace, from: ProcessId, to: ProcessId, end: FlightEnd) {
-        let content = end.event;
-        let sent = trace.events[content.index()].cause.map_or(content, |cause| cause.min(content));
-        let (sent_at, key) = (trace.events[sent.index()].at, FlightKey::Segment(content));
-        self.flights.start(Flight { from, to, sent, sent_at, content, end: None, key });
-        self.flights.end(key, end);
     }
 }

@@ -1,22 +1,24 @@
 //! Reads how a node should look from the fields of its view.
 
-use super::views::TextNeeds;
-use crate::data::text_width;
-use trace::{Time, Value};
+use crate::data::printable;
+use trace::{Look, LookRule, Time, Value, fill_all};
 
 /// These fields have a shape of their own, so they never become badges.
 const DRAWN_FIELDS: [&str; 8] =
     ["role", "deadline", "timeout", "votes", "log", "highlight", "neighbours", "picture"];
+/// The text of a large collection only gives its size.
+const SUMMARY_ENDS: [&str; 4] = [" item", " items", " key", " keys"];
 const BADGES_MAX: usize = 3;
-/// A badge of this length fits inside a node.
-const INNER_CHARS_MAX: usize = 6;
 const LOG_CELLS_MAX: usize = 8;
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct NodeLook {
+    /// The colour and the label that the view, a rule or the node's term gives it.
+    pub own: Look,
     pub role: Option<String>,
     pub badges: Vec<Badge>,
     pub timer: Option<TimerRing>,
+    /// The votes that a candidate has.
     pub votes: usize,
     /// The last entries of the log, or `None` if the node has no log.
     pub log: Option<Vec<LogCell>>,
@@ -52,9 +54,26 @@ pub struct LogCell {
 }
 
 impl Badge {
-    #[must_use]
-    pub fn is_collection(&self) -> bool {
-        self.number.is_some_and(|number| number.to_string() != self.value)
+    /// Returns the ways to write the badge, the longest first. A number or a flag would mean nothing without its name.
+    pub(super) fn texts(&self) -> Vec<String> {
+        let name = self.name.rsplit('.').next().unwrap_or_default().replace('_', " ");
+        let is_collection = self.number.is_some_and(|number| number.to_string() != self.value);
+        let texts = match (self.value.as_str(), self.number) {
+            ("true", _) => vec![name],
+            ("false", _) => Vec::new(),
+            (_, Some(0)) if is_collection => Vec::new(),
+            (value, Some(count)) if is_collection => {
+                let is_plural = name.ends_with('s') && count > 1;
+                let size = if is_plural { format!("{count} {name}") } else { format!("{name}: {count}") };
+                let is_summary = SUMMARY_ENDS.iter().any(|end| value.ends_with(end));
+                let bare = Some(value.to_owned()).filter(|value| value.contains(char::is_alphabetic));
+                let spelled = [format!("{name} {value}")].into_iter().chain(bare).filter(|_| !is_summary);
+                spelled.chain([size]).collect()
+            }
+            (value, _) if value.parse::<f64>().is_ok() => vec![format!("{name} {value}")],
+            (value, _) => vec![format!("{name} {value}"), value.to_owned()],
+        };
+        texts.iter().map(|text| printable(text)).collect()
     }
 }
 
@@ -74,14 +93,21 @@ impl TimerRing {
 
 impl NodeLook {
     /// If `badges` is empty, the first fields of the view become badges.
-    pub(super) fn read(view: &Value, badges: &[String], at: Time, previous: Option<&Self>) -> Self {
+    pub(super) fn read(
+        view: &Value,
+        badges: &[String],
+        rules: &[LookRule],
+        at: Time,
+        previous: Option<&Self>,
+    ) -> Self {
         let role = view.get("role").and_then(Value::as_text);
-        let votes = view.get("votes").filter(|_| role != Some("follower")).and_then(Value::badge_number);
+        let votes = view.get("votes").filter(|_| role == Some("candidate")).and_then(Value::badge_number);
         let neighbours = items(view, "neighbours").unwrap_or_default();
         let badges = read_badges(view, badges);
         let queue = badges.iter().find(|badge| badge.name == "queue").and_then(|badge| badge.number);
         Self {
-            role: role.map(str::to_owned),
+            own: read_own(view, rules, badges.first()),
+            role: role.map(printable),
             badges,
             timer: TimerRing::read(view, at, previous.and_then(|look| look.timer)),
             votes: votes.and_then(|votes| usize::try_from(votes).ok()).unwrap_or(0),
@@ -89,7 +115,7 @@ impl NodeLook {
             queue: queue.and_then(|length| length.try_into().ok()),
             highlight: match view.get("highlight") {
                 Some(Value::Bool(true)) => Some(String::new()),
-                Some(Value::Text(text)) if !text.is_empty() => Some(text.clone()),
+                Some(Value::Text(text)) if !text.is_empty() => Some(printable(text)),
                 _ => None,
             },
             neighbours: neighbours.iter().filter_map(Value::as_text).map(str::to_owned).collect(),
@@ -105,31 +131,31 @@ impl NodeLook {
         matches!(self.role.as_deref(), Some("leader" | "primary"))
     }
 
-    /// Returns the badge inside the node, and the badges under it.
-    #[must_use]
-    pub fn split_badges(&self) -> (Option<&Badge>, &[Badge]) {
-        match self.badges.split_first() {
-            Some((first, rest))
-                if first.name != "queue" && first.name.len() + first.value.len() <= INNER_CHARS_MAX =>
-            {
-                (Some(first), rest)
-            }
-            _ => (None, &self.badges),
-        }
+    pub(super) fn is_drawn_like(&self, other: &Self) -> bool {
+        (&self.own, &self.role, &self.highlight) == (&other.own, &other.role, &other.highlight)
+            && self.badges.first() == other.badges.first()
     }
+}
 
-    pub(super) fn needs(&self) -> TextNeeds {
-        let (inner, outer) = self.split_badges();
-        let shapes = usize::from(self.log.is_some()) + usize::from(self.queue.is_some());
-        let widths =
-            outer.iter().map(|badge| text_width(&badge.name, 1.0) + 0.25 + text_width(&badge.value, 1.0));
-        let role_width = self.role.as_ref().map_or(0.0, |role| text_width(role, 1.0));
-        TextNeeds {
-            rows: usize::from(self.role.is_some()) + shapes + outer.len(),
-            // Whole steps keep the nodes from creeping while a number grows.
-            width_em: widths.fold(role_width, f64::max).ceil(),
-            has_inner_badge: inner.is_some(),
-        }
+/// The view's own `color` and `label` come first, then the rules, and then the term of a node that has a role.
+fn read_own(view: &Value, rules: &[LookRule], first_badge: Option<&Badge>) -> Look {
+    let term = ["term", "current_term"].into_iter().find_map(|name| view.get(name)?.as_int());
+    let by_term = term.filter(|term| *term > 0 && view.get("role").is_some()).map(|term| Look {
+        color: term.to_string(),
+        label: if first_badge.is_none_or(|badge| badge.name.ends_with("term")) {
+            format!("term {term}")
+        } else {
+            String::new()
+        },
+        is_pale: false,
+    });
+    let look = Look::by_rules(rules, view).or(by_term.filter(|_| rules.is_empty())).unwrap_or_default();
+    let color = fill_all("{color}", view).unwrap_or(look.color);
+    let label = printable(&fill_all("{label}", view).unwrap_or(look.label));
+    Look {
+        color,
+        label,
+        is_pale: look.is_pale || view.get("role").and_then(Value::as_text) == Some("follower"),
     }
 }
 

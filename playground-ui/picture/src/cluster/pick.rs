@@ -39,19 +39,15 @@ impl ClusterLayout {
         point: StagePoint,
         reach: f64,
     ) -> Option<ClusterTarget> {
-        let processes = (0..).zip(&self.seats).filter(|(_, seat)| seat.is_taken()).map(|(id, seat)| {
-            (seat.centre.distance(point) - seat.extent_towards(point), ClusterTarget::Process(ProcessId(id)))
-        });
-        let messages = dots.iter().filter(|dot| !dot.is_lost);
+        let processes = (0..)
+            .zip(&self.seats)
+            .filter(|(_, seat)| seat.is_taken())
+            .map(|(id, seat)| (seat.distance(point), ClusterTarget::Process(ProcessId(id))));
+        let messages = dots.iter().filter(|dot| !dot.is_lost && !dot.is_past);
         let messages = messages.map(|dot| (dot.at.distance(point), ClusterTarget::Message(dot.flight)));
-        let links = state.links.iter().copied().chain(self.visible_cuts(state).map(|cut| (cut.from, cut.to)));
-        let links = links.map(|(from, to)| {
-            let (start, end) = (self.seat(from).centre, self.seat(to).centre);
-            let corner = self.detour(start, end).unwrap_or(start);
-            let distance =
-                point.distance_to_segment(start, corner).min(point.distance_to_segment(corner, end));
-            (distance, ClusterTarget::Link(from, to))
-        });
+        let links = state.intact_links().chain(self.visible_cuts(state).map(|cut| (cut.from, cut.to)));
+        let links =
+            links.map(|(from, to)| (self.route(from, to).distance(point), ClusterTarget::Link(from, to)));
         nearest(processes.clone(), 0.0)
             .or_else(|| nearest(messages, reach))
             .or_else(|| nearest(processes, reach / 2.0))

@@ -21,6 +21,30 @@ impl StagePoint {
         Self::new(sin * radius, -cos * radius)
     }
 
+    /// Returns the point at this distance, in the direction of [`Self::on_circle`].
+    pub(crate) fn around(self, turns: f64, distance: f64) -> Self {
+        self.moved(Self::on_circle(turns, distance), 1.0)
+    }
+
+    pub(crate) fn moved(self, step: Self, times: f64) -> Self {
+        Self::new(self.x + step.x * times, self.y + step.y * times)
+    }
+
+    /// Returns a step of length 1 towards another point.
+    pub(crate) fn direction_to(self, other: Self) -> Self {
+        let length = self.distance(other).max(0.001);
+        Self::new((other.x - self.x) / length, (other.y - self.y) / length)
+    }
+
+    /// Turns a step a quarter to the right.
+    pub(crate) fn turned(self) -> Self {
+        Self::new(-self.y, self.x)
+    }
+
+    pub(crate) fn mean(points: &[Self]) -> Self {
+        points.iter().fold(Self::default(), |sum, point| sum.moved(*point, 1.0 / points.len() as f64))
+    }
+
     #[must_use]
     pub fn towards(self, other: Self, fraction: f64) -> Self {
         Self::new(self.x + (other.x - self.x) * fraction, self.y + (other.y - self.y) * fraction)
@@ -31,10 +55,15 @@ impl StagePoint {
         ((other.x - self.x).powi(2) + (other.y - self.y).powi(2)).sqrt()
     }
 
-    pub(crate) fn distance_to_segment(self, from: Self, to: Self) -> f64 {
+    #[must_use]
+    pub fn distance_to_segment(self, from: Self, to: Self) -> f64 {
+        self.distance(self.nearest_on_segment(from, to))
+    }
+
+    pub(crate) fn nearest_on_segment(self, from: Self, to: Self) -> Self {
         let along = (self.x - from.x) * (to.x - from.x) + (self.y - from.y) * (to.y - from.y);
         let fraction = along / from.distance(to).powi(2).max(f64::EPSILON);
-        self.distance(from.towards(to, fraction.clamp(0.0, 1.0)))
+        from.towards(to, fraction.clamp(0.0, 1.0))
     }
 
     pub(crate) fn is_left_of(self, from: Self, to: Self) -> bool {
@@ -44,4 +73,16 @@ impl StagePoint {
     pub(crate) const fn pair(self) -> (f64, f64) {
         (self.x, self.y)
     }
+}
+
+/// A straight line between two points.
+pub type StageSegment = (StagePoint, StagePoint);
+
+/// Returns after which share of its length the first segment crosses the second.
+#[must_use]
+pub fn crossing((from, to): StageSegment, (start, end): StageSegment) -> Option<f64> {
+    let product = |one: StagePoint, other: StagePoint| one.x * other.y - one.y * other.x;
+    let (own, other, between) = (to.moved(from, -1.0), end.moved(start, -1.0), start.moved(from, -1.0));
+    let shares = [other, own].map(|step| product(between, step) / product(own, other));
+    shares.iter().all(|share| (0.0..=1.0).contains(share)).then_some(shares[0])
 }

@@ -3,12 +3,16 @@
 use super::cast::entry_of;
 use super::{ClientCall, ClusterIndex, NodeLook};
 use crate::DowntimeReason;
-use crate::shape::{connected_groups, pairs, processes_of};
+use crate::shape::{connected_groups, pairs};
 use std::collections::BTreeSet;
 use std::rc::Rc;
-use trace::{EventId, EventKind, FaultKind, ProcessId, ProcessKind, Trace};
+use trace::{EventId, EventKind, FaultKind, Look, ProcessId, ProcessKind, Trace};
 
-const ROUTES_MAX: usize = 30;
+/// More idle links would be a web that says nothing.
+const IDLE_LINKS_MAX: usize = 12;
+const LINKED_NODES_MAX: usize = 5;
+/// A view can claim any length for its queue.
+const QUEUE_MAX: usize = 1_000;
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct ClusterState {
@@ -19,15 +23,11 @@ pub struct ClusterState {
     pub cuts: Vec<CutLink>,
     /// The links of the network's shape, and those that nodes name as their neighbours.
     pub links: BTreeSet<(ProcessId, ProcessId)>,
-    /// The pairs that talk to each other in this run, unless they are too many to draw.
-    pub routes: Vec<(ProcessId, ProcessId)>,
+    /// A network without a shape draws these links, so that a viewer can pick them.
+    pub idle_links: Vec<(ProcessId, ProcessId)>,
     pub connections: BTreeSet<(ProcessId, ProcessId)>,
     /// The events that started the active faults, except for crashes, pauses and cuts.
     pub faults: Vec<EventId>,
-    /// The nodes talk to their services, and never to each other.
-    pub is_tier: bool,
-    /// The length of the longest queue of the run, so that all queues are drawn to one scale.
-    pub queue_max: usize,
     /// These clients share the seat of the first one, which shows the latest of their requests.
     pub merged_clients: Vec<ProcessId>,
 }
@@ -47,8 +47,10 @@ pub struct ProcessPicture {
     pub role: Option<String>,
     pub program: Option<String>,
     pub is_hidden: bool,
-    /// The node's first badge is the highest, and that of another node is lower. This shows news spreading.
+    /// Several nodes have the same first badge, and none has a higher number in it. This shows news spreading.
     pub is_ahead: bool,
+    /// The waiting requests by the events that sent them, the oldest first. A view's queue only has a length.
+    pub queue: Option<Vec<Option<EventId>>>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -83,25 +85,37 @@ impl ClusterIndex {
         let open =
             self.connections.values().filter(|history| history.open_directions.after(events) > Some(&0));
         state.connections = open.map(|history| ordered(history.ends)).collect();
-        state.links =
-            self.links.iter().copied().filter(is_shown).chain(state.neighbour_links()).map(ordered).collect();
-        if self.flights.routes.len() <= ROUTES_MAX {
-            state.routes.extend(self.flights.routes.keys());
+        let chain = nodes.windows(2).filter(|_| self.cast().looks.chain).map(|pair| (pair[0], pair[1]));
+        let links = self.links.iter().copied().filter(is_shown).chain(chain).chain(state.neighbour_links());
+        state.links = links.map(ordered).collect();
+        if state.links.is_empty() {
+            state.idle_links = self.idle_links(&state, &nodes);
         }
-        state.is_tier = self.is_tier(trace);
-        state.queue_max = self.looks.queue_max;
         state.mark_nodes_ahead();
         state.merge_clients(self.cast().clients_max());
         state
     }
 
-    /// Returns whether a few nodes stand in front of services, and never talk to each other.
-    fn is_tier(&self, trace: &Trace) -> bool {
-        let [nodes, services] =
-            [ProcessKind::Node, ProcessKind::Service].map(|kind| processes_of(trace, kind));
-        !services.is_empty()
-            && nodes.len() <= services.len().clamp(2, 4)
-            && pairs(&nodes).all(|pair| !self.flights.routes.contains_key(&ordered(pair)))
+    /// Links the servers that talk to each other in this run. In a small cluster without services, any two nodes may.
+    fn idle_links(&self, state: &ClusterState, nodes: &[ProcessId]) -> Vec<(ProcessId, ProcessId)> {
+        let kind = |id: ProcessId| state.processes.get(id.index()).map(|process| process.kind);
+        let is_server = |id: ProcessId| kind(id).is_some_and(|kind| kind != ProcessKind::Client);
+        let routes = self.flights.routes.keys().copied();
+        let used = Vec::from_iter(
+            routes.filter(|(one, other)| one != other && is_server(*one) && is_server(*other)),
+        );
+        let has_services = state.shown().any(|process| process.kind == ProcessKind::Service);
+        match used.len() {
+            _ if !self.cast().is_scenario && !has_services && nodes.len() <= LINKED_NODES_MAX => {
+                pairs(nodes).collect()
+            }
+            0..=IDLE_LINKS_MAX => used,
+            _ => Vec::new(),
+        }
+    }
+
+    pub(super) fn has_queue(&self, process: &ProcessPicture) -> bool {
+        self.cast().queues_requests(&process.name) || self.looks.with_queues.contains(&process.id)
     }
 
     fn processes(&self, trace: &Trace, events: usize) -> Vec<ProcessPicture> {
@@ -110,8 +124,13 @@ impl ClusterIndex {
             let status = self.downtimes.get(&id).and_then(|series| *series.after(events)?);
             let has_memory = matches!(status, None | Some(DowntimeReason::Paused));
             let look = Rc::clone(self.looks.after(id, events).filter(|_| has_memory).unwrap_or(&blank));
+            let queue = match self.cast().queues_requests(&info.name) {
+                true => Some(self.waiting_requests(trace, id, status, events)),
+                false => look.queue.map(|length| vec![None; length.min(QUEUE_MAX)]),
+            };
             ProcessPicture {
                 id,
+                queue,
                 name: info.name.clone(),
                 kind: info.kind,
                 status,
@@ -125,14 +144,6 @@ impl ClusterIndex {
             }
         });
         processes.collect()
-    }
-}
-
-impl ProcessPicture {
-    /// Returns whether a text has the name of the process as a whole word.
-    #[must_use]
-    pub fn is_named_in(&self, text: &str) -> bool {
-        text.split(|letter: char| !letter.is_alphanumeric() && letter != '-').any(|word| word == self.name)
     }
 }
 
@@ -165,39 +176,10 @@ impl ClusterState {
         side(one).zip(side(other)).is_some_and(|(one, other)| one != other)
     }
 
-    /// Links all nodes of a small network that has no shape, so that a viewer can pick any link. A service is
-    /// linked to the processes that use it.
-    pub fn show_all_links(&mut self) {
-        const NODES_MAX: usize = 9;
-        if self.links.is_empty() && self.nodes().count() <= NODES_MAX {
-            let is_service = |id: ProcessId| {
-                self.processes.get(id.index()).is_some_and(|process| process.kind == ProcessKind::Service)
-            };
-            let used =
-                self.routes.iter().copied().filter(|(one, other)| is_service(*one) || is_service(*other));
-            self.links = self
-                .groups
-                .iter()
-                .filter(|_| !self.is_tier)
-                .flat_map(|group| pairs(group))
-                .chain(used)
-                .collect();
-        }
-    }
-
-    /// Links the servers that talk to each other in this run, so that a viewer can pick those links.
-    pub fn show_used_links(&mut self) {
-        let is_server = |id: &ProcessId| self.processes[id.index()].kind != ProcessKind::Client;
-        if self.routes.is_empty() {
-            self.show_all_links();
-        } else if self.links.is_empty() {
-            self.links = self
-                .routes
-                .iter()
-                .copied()
-                .filter(|(one, other)| is_server(one) && is_server(other))
-                .collect();
-        }
+    /// Returns the links to draw that aren't cut.
+    pub fn intact_links(&self) -> impl Iterator<Item = (ProcessId, ProcessId)> {
+        let is_cut = |link| self.cuts.iter().any(|cut| ordered((cut.from, cut.to)) == link);
+        self.links.iter().chain(&self.idle_links).copied().filter(move |link| !is_cut(*link))
     }
 
     /// Takes pairs of a name and a role, for the processes that have neither a role nor a fault to show.
@@ -223,8 +205,8 @@ impl ClusterState {
         let last_event =
             |client: &&&ProcessPicture| client.call.map(|call| call.returned.unwrap_or(call.invoked));
         let latest = clients.iter().rev().max_by_key(last_event).expect("there are clients");
-        let role = Some(format!("{} clients", clients.len()));
-        let shown = ProcessPicture { id: clients[0].id, role, home: None, ..(*latest).clone() };
+        let name = format!("{} clients", clients.len());
+        let shown = ProcessPicture { id: clients[0].id, name, role: None, home: None, ..(*latest).clone() };
         self.merged_clients = clients.iter().map(|client| client.id).collect();
         self.merged_clients.iter().for_each(|client| self.processes[client.index()].is_hidden = true);
         self.processes[self.merged_clients[0].index()] = shown;
@@ -239,13 +221,17 @@ impl ClusterState {
 
     fn mark_nodes_ahead(&mut self) {
         let has_own_marks = self.nodes().any(|node| {
-            node.look.role.is_some() || node.look.queue.is_some() || node.look.highlight.is_some()
+            let look = &node.look;
+            look.role.is_some()
+                || look.queue.is_some()
+                || look.highlight.is_some()
+                || look.own != Look::default()
         });
         let Some(first) = self.nodes().find_map(|node| node.look.badges.first()).cloned() else { return };
         let number =
             |node: &ProcessPicture| node.look.badges.first().filter(|badge| badge.name == first.name)?.number;
         let highest = self.nodes().filter_map(number).max();
-        if !has_own_marks && highest != self.nodes().filter_map(number).min() {
+        if !has_own_marks && highest > Some(0) && self.nodes().filter_map(number).count() > 2 {
             self.processes.iter_mut().for_each(|node| node.is_ahead = number(node) == highest);
         }
     }

@@ -2,9 +2,10 @@
 
 use super::NodeLook;
 use super::series::EventSeries;
-use std::collections::BTreeMap;
+use crate::color::FirstValues;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
-use trace::{CurrentViews, ProcessId, Value, ViewChange, ViewSnapshot};
+use trace::{CurrentViews, EventId, LookRule, ProcessId, Value, ViewChange, ViewSnapshot};
 
 /// A change can't be undone, so cutting back applies up to this many changes to an earlier copy.
 const CHECKPOINT_INTERVAL: usize = 1_024;
@@ -12,38 +13,19 @@ const CHECKPOINT_INTERVAL: usize = 1_024;
 #[derive(Debug, Clone, Default)]
 pub(super) struct LookTable {
     pub badges: Vec<String>,
-    pub queue_max: usize,
-    /// The most that each process has needed. It never shrinks, so that the nodes stay in place.
-    needs: Vec<TextNeeds>,
+    pub colors: FirstValues,
+    /// These processes have shown a queue. They keep the room for it, so that nothing moves.
+    pub with_queues: BTreeSet<ProcessId>,
+    pub has_logs: bool,
     looks: BTreeMap<ProcessId, EventSeries<Rc<NodeLook>>>,
     changes: Vec<ViewSnapshot>,
     checkpoints: Vec<CurrentViews>,
     current: CurrentViews,
 }
 
-/// The room that the text of a process takes.
-#[derive(Debug, Clone, Copy, Default)]
-pub(super) struct TextNeeds {
-    pub rows: usize,
-    pub width_em: f64,
-    pub has_inner_badge: bool,
-}
-
-impl TextNeeds {
-    pub fn include(&mut self, other: Self) {
-        self.rows = self.rows.max(other.rows);
-        self.width_em = self.width_em.max(other.width_em);
-        self.has_inner_badge |= other.has_inner_badge;
-    }
-}
-
 impl LookTable {
-    pub fn needs(&self, process: ProcessId) -> TextNeeds {
-        self.needs.get(process.index()).copied().unwrap_or_default()
-    }
-
     /// Returns whether the change made the node a leader.
-    pub fn add(&mut self, change: ViewSnapshot) -> bool {
+    pub fn add(&mut self, change: ViewSnapshot, rules: &[LookRule]) -> bool {
         // A removal is dated before its crash, so it would outlast an undone crash. The state hides the look anyway.
         if change.change == ViewChange::Removed {
             return false;
@@ -51,13 +33,13 @@ impl LookTable {
         self.current.apply(&change);
         let series = self.looks.entry(change.process).or_default();
         let previous = series.last().map(Rc::as_ref);
-        let read = |view| NodeLook::read(view, &self.badges, change.at, previous);
+        let read = |view| NodeLook::read(view, &self.badges, rules, change.at, previous);
         let look = self.current.get(change.process).map(read).unwrap_or_default();
         let is_elected = look.is_elected() && previous.is_some_and(|look| !look.is_elected());
         if previous != Some(&look) {
-            self.needs.resize(self.needs.len().max(change.process.index() + 1), TextNeeds::default());
-            self.needs[change.process.index()].include(look.needs());
-            self.queue_max = self.queue_max.max(look.queue.unwrap_or(0));
+            self.colors.note(change.event.index(), &look.own.color);
+            self.with_queues.extend(look.queue.map(|_| change.process));
+            self.has_logs |= look.log.is_some();
             series.insert(change.event, Rc::new(look));
         }
         self.changes.push(change);
@@ -76,7 +58,18 @@ impl LookTable {
         self.looks.get(&process)?.after(events)
     }
 
+    /// Returns the first event after this many that changes how a node is drawn. A timer runs all the time, so it doesn't count.
+    pub fn next_change(&self, events: usize) -> Option<EventId> {
+        let next = |series: &EventSeries<Rc<NodeLook>>| {
+            let now = series.after(events);
+            let differs = |look: &NodeLook| now.is_none_or(|now| !now.is_drawn_like(look));
+            series.split(events).1.iter().find(|(_, look)| differs(look)).map(|(event, _)| *event)
+        };
+        self.looks.values().filter_map(next).min()
+    }
+
     pub fn truncate(&mut self, events: usize) {
+        self.colors.truncate(events);
         self.looks.values_mut().for_each(|series| series.truncate(events));
         self.changes.truncate(self.changes.partition_point(|change| change.event.index() < events));
         self.checkpoints.truncate(self.changes.len() / CHECKPOINT_INTERVAL);

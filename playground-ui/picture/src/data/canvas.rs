@@ -5,7 +5,8 @@ use super::drawing::{Drawing, DrawnShape, LabelArea, ShapeGroup};
 use super::fold::{FoldedPart, fold, largest};
 use super::item::{ItemTone, PictureItem, PictureReader, PictureRow};
 use super::text::{Font, may_begin_line, spaced};
-use crate::StagePoint;
+use super::topic::GroupTopic;
+use crate::{Hue, StagePoint};
 use std::fmt::Write;
 
 pub const MARGIN: f64 = 12.0;
@@ -16,6 +17,8 @@ pub const STACKED_MIN: f64 = 28.0;
 pub const MORE: f64 = 18.0;
 /// The room that a box needs in addition to its text.
 pub const PADDING: f64 = 8.0;
+/// The room that the shape of a colour takes before a label.
+const SYMBOL_ROOM: f64 = 11.0;
 const DESCRIBED_MAX: f64 = 64.0;
 
 #[derive(Clone, Copy)]
@@ -35,6 +38,23 @@ pub struct PictureCanvas<'a> {
     pub bottom: f64,
     /// The areas that optional labels must avoid.
     pub taken: Vec<LabelArea>,
+    /// The text names the row whose items are being drawn.
+    pub is_in_named_row: bool,
+}
+
+impl<'a> PictureCanvas<'a> {
+    pub fn new(reader: &'a mut PictureReader, width: f64, (top, bottom): (f64, f64)) -> Self {
+        let drawing = Drawing { width, ..Drawing::default() };
+        Self {
+            drawing,
+            reader,
+            right: width - MARGIN,
+            top,
+            bottom,
+            taken: Vec::new(),
+            is_in_named_row: false,
+        }
+    }
 }
 
 fn round(number: f64) -> f64 {
@@ -71,8 +91,29 @@ impl PictureCanvas<'_> {
 
     pub fn item_group(&mut self, key: &str, item: &PictureItem<'_>, class: &str, x: f64, y: f64) {
         self.group(PaintLayer::Items, key, &format!("{class} {}", item.class()), x, y);
+        self.set_topic(GroupTopic::of(item, self.is_in_named_row));
         if let Some(group) = self.drawing.groups.last_mut() {
             group.tooltip = (!item.label.is_empty()).then(|| item.describe());
+        }
+    }
+
+    pub fn set_topic(&mut self, topic: GroupTopic) {
+        if let Some(group) = self.drawing.groups.last_mut() {
+            group.topic = Some(topic);
+        }
+    }
+
+    /// Keeps the last group from being dimmed.
+    pub fn spare_group(&mut self) {
+        if let Some(topic) = self.drawing.groups.last_mut().and_then(|group| group.topic.as_mut()) {
+            topic.is_spared = true;
+        }
+    }
+
+    /// Notes the points by which a viewer would tell this group from its counterpart in another picture.
+    pub fn note_landmarks(&mut self, points: &[(f64, f64)]) {
+        if let Some(topic) = self.drawing.groups.last_mut().and_then(|group| group.topic.as_mut()) {
+            topic.landmarks.extend(points.iter().map(|(x, y)| StagePoint::new(*x, *y)));
         }
     }
 
@@ -116,6 +157,16 @@ impl PictureCanvas<'_> {
         self.rectangle(class, LabelArea::around(x, y, 2.0 * radius, 2.0 * radius), radius);
     }
 
+    /// Draws the shape of a colour. Without a colour, that is a circle.
+    pub fn symbol(&mut self, color: Option<Hue>, x: f64, y: f64, radius: f64) {
+        self.shape_of("d-dot", color.unwrap_or(Hue::BLUE), StagePoint::new(x, y), radius);
+    }
+
+    fn shape_of(&mut self, class: &'static str, color: Hue, centre: StagePoint, radius: f64) {
+        let (x, y) = self.relative(centre.x, centre.y);
+        self.path(class, color.outline(StagePoint::new(x, y), radius));
+    }
+
     pub fn cross(&mut self, class: &'static str, x: f64, y: f64, radius: f64) {
         let (start, size) = (self.point(StagePoint::new(x - radius, y - radius)), 2.0 * radius);
         self.path(class, format!("M{start}l{size} {size}m0 -{size}l-{size} {size}"));
@@ -153,20 +204,17 @@ impl PictureCanvas<'_> {
         x.min(self.drawing.width - half).max(half)
     }
 
-    /// Draws the mark of an item that has changed or that the text names.
+    /// Draws the mark of an item that has changed.
     pub fn halo(&mut self, item: &PictureItem<'_>, area: LabelArea, radius: f64) {
-        if item.is_named || item.is_changed {
-            self.rectangle(
-                if item.is_named { "d-named" } else { "d-changed" },
-                area.grown(2.5),
-                radius + 2.5,
-            );
+        if item.is_changed {
+            self.rectangle("d-changed", area.grown(2.5), radius + 2.5);
         }
     }
 
     pub fn item_box(&mut self, item: &PictureItem<'_>, area: LabelArea, radius: f64) {
         self.halo(item, area, radius);
         self.rectangle("d-box", area, radius);
+        self.note_landmarks(&[(area.x, area.y), (area.right(), area.bottom())]);
         if item.tone == ItemTone::Bad {
             self.badge(area.right() - 1.0 - radius / 4.0, area.y + radius / 4.0);
         }
@@ -184,7 +232,8 @@ impl PictureCanvas<'_> {
         let (is_tall, has_note) = (area.height >= STACKED_MIN, !item.note.is_empty());
         if is_tall && has_note && !item.label.is_empty() {
             let offset = (area.height / 4.0 - 0.6).min(7.5);
-            self.text(Font::LABEL, x, y - offset + 0.3, &Font::LABEL.shorten(&item.label, room));
+            let label = Font::LABEL.shorten(&item.label, room);
+            self.label_with_symbol(item, &label, StagePoint::new(x, y - offset + 0.3), room);
             self.text(Font::INSIDE, x, y + offset, &Font::INSIDE.shorten(&item.note, room));
         } else if has_note && item.width(false) <= room {
             let (half, label) = (item.width(false) / 2.0, Font::LABEL.width(&item.label));
@@ -193,6 +242,8 @@ impl PictureCanvas<'_> {
         } else if Font::LABEL.width(&item.label) > room + 0.01 && Font::TIGHT.width(&item.label) <= room + 2.0
         {
             self.text(Font::TIGHT, x, y, &item.label);
+        } else if Font::LABEL.width(&item.label) <= room {
+            self.label_with_symbol(item, &item.label, area.middle(), room);
         } else {
             let lines_max = if is_tall && item.label.contains(may_begin_line) { 2 } else { 1 };
             let lines = Font::LABEL.wrap(&item.label, room, lines_max);
@@ -200,6 +251,17 @@ impl PictureCanvas<'_> {
                 self.text(Font::LABEL, x, y + 14.0 * index as f64 - 7.0 * (lines.len() - 1) as f64, line);
             }
         }
+    }
+
+    /// Puts the shape of the item's colour before its label, if there is room and there are colours to tell apart.
+    fn label_with_symbol(&mut self, item: &PictureItem<'_>, label: &str, middle: StagePoint, room: f64) {
+        let width = if label.is_empty() { -2.0 } else { Font::LABEL.width(label) };
+        let has_room = width + SYMBOL_ROOM <= room && !item.has_symbol && self.reader.palette.needs_shapes();
+        let Some(color) = item.color.filter(|_| has_room) else {
+            return self.text(Font::LABEL, middle.x, middle.y, label);
+        };
+        self.shape_of("d-symbol", color, StagePoint::new(middle.x - width / 2.0 - 1.0, middle.y), 3.2);
+        self.text(Font::LABEL, middle.x + SYMBOL_ROOM / 2.0, middle.y, label);
     }
 
     pub fn cell(&mut self, key: &str, item: &PictureItem<'_>, class: &str, area: LabelArea, radius: f64) {
@@ -210,11 +272,13 @@ impl PictureCanvas<'_> {
 
     pub fn dot(&mut self, key: &str, item: &PictureItem<'_>, x: f64, y: f64) {
         self.item_group(key, item, "d-point", x, y);
+        self.note_landmarks(&[(x, y)]);
         let area = LabelArea::around(x, y, 10.0, 10.0);
         self.halo(item, area.grown(if item.tone == ItemTone::Marked { 2.5 } else { 0.0 }), 8.0);
         let symbol = item.color.filter(|_| item.has_symbol);
         match item.tone {
             ItemTone::Bad => self.badge(x, y),
+            ItemTone::Solid if symbol.is_some() => self.symbol(symbol, x, y, 6.0),
             ItemTone::Solid => self.rectangle("d-dot", area, 1.5),
             ItemTone::Marked => {
                 self.circle("d-box", x, y, 7.5);
@@ -233,6 +297,8 @@ impl PictureCanvas<'_> {
         has_head: bool,
     ) {
         self.group(PaintLayer::Links, key, &format!("d-link {}", item.class()), 0.0, 0.0);
+        self.set_topic(GroupTopic::of(item, false));
+        self.note_landmarks(&[from.pair(), to.pair()]);
         let base = to.towards(bend, if has_head { 7.0 / to.distance(bend).max(7.0) } else { 0.0 });
         let outline = format!("M{}Q{} {}", self.point(from), self.point(bend), self.point(base));
         if item.is_changed {
@@ -270,13 +336,11 @@ impl PictureCanvas<'_> {
             (gutter - 10.0 - x, if name.note.is_empty() || name.label.is_empty() { 0.0 } else { 6.5 });
         let is_down = !row.items.is_empty() && row.items.iter().all(|item| item.is_down);
         self.item_group(&format!("row {}", name.label), name, if is_down { "d-down" } else { "" }, x, y);
+        self.set_topic(GroupTopic { is_row_name: true, ..GroupTopic::of(name, false) });
+        self.is_in_named_row = name.is_named;
         let label = Font::NAME.shorten(&name.label, room);
         self.text(Font::NAME, x, y - lift, &label);
         self.text(Font::SMALL_START, x, y + lift, &Font::SMALL.shorten(&name.note, room));
-        if name.is_named {
-            let width = name.width(true).min(room);
-            self.halo(name, LabelArea::new(x - 1.0, y - lift - 7.0, width + 2.0, 14.0 + 2.0 * lift), 2.0);
-        }
     }
 
     pub fn fold_rows(rows: &[PictureRow<'_>], room: f64, height: &dyn Fn(usize) -> f64) -> Vec<FoldedPart> {

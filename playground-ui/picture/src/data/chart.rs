@@ -4,7 +4,7 @@ use super::canvas::{MARGIN, PaintLayer, PictureCanvas};
 use super::drawing::LabelArea;
 use super::fold::{largest, most_urgent, order_by, spread};
 use super::item::{ItemTone, PictureItem, PictureRow, field, is_set, list, number, pairs};
-use super::scale::{AXIS, NumberScale};
+use super::scale::{AXIS, AxisKind, NumberScale};
 use super::spans::{AxisBar, AxisRows};
 use super::text::{Font, number_text, printable, spaced, text_of};
 use trace::Value;
@@ -60,9 +60,9 @@ pub fn chart(canvas: &mut PictureCanvas<'_>, data: &Value) -> Result<(), String>
     lines.retain(|_| indexes.next().is_some_and(|index| kept.contains(&index)));
     let (xs, ys): (Vec<f64>, Vec<f64>) = lines.iter().flat_map(|line| line.points.iter().copied()).unzip();
     let names =
-        largest(lines.iter().map(|line| Font::TAG.width(&line.item.label) + 14.0)).min(canvas.right * 0.27);
+        largest(lines.iter().map(|line| Font::TAG.width(&line.name()) + 14.0)).min(canvas.right * 0.27);
     let (y, left) = draw_plot(canvas, data, ys, &limits, canvas.right - names, hidden);
-    let x = NumberScale::new(&xs, field(data, "span"), (left, canvas.right - names));
+    let x = canvas.reader.scale(AxisKind::Positions, &xs, field(data, "span"), (left, canvas.right - names));
     draw_lines(canvas, &lines, [x, y], is_set(data, "steps"));
     x.draw_bands(canvas, data, y.ends.1)?;
     draw_limits(canvas, &limits, y, x.ends);
@@ -75,7 +75,7 @@ fn read_lines<'a>(canvas: &mut PictureCanvas<'_>, data: &'a Value) -> Result<Vec
     for (name, series) in pairs(data, "series")? {
         let mut item = canvas.reader.item(if series.get("points").is_some() { series } else { &Value::Null });
         (item.label, item.is_named) = (printable(name), canvas.reader.names(subject_of(name), ""));
-        item.color = item.color.or_else(|| Some(canvas.reader.color(name)));
+        item.color = item.color.or_else(|| Some(canvas.reader.palette.assign(name)));
         let point = |(index, point): (usize, &Value)| match list(point) {
             [x, y] => number(x).zip(amount(y)),
             _ => Some((index as f64, amount(point)?)),
@@ -125,7 +125,7 @@ fn draw_plot(
     canvas.top = (canvas.bottom - AXIS).min(top + PLOT_MAX).max(top + 20.0);
     canvas.drawing.spare = (canvas.top - top - 70.0).max(0.0);
     numbers.extend(limits.iter().map(|limit| limit.2).chain([0.0]));
-    let mut scale = NumberScale::new(&numbers, &Value::Null, (canvas.top, top));
+    let mut scale = canvas.reader.scale(AxisKind::Amounts, &numbers, &Value::Null, (canvas.top, top));
     // The labels of bands and limits need room above the highest point.
     scale.high += (scale.high - scale.low) * 18.0 / (canvas.top - top).max(60.0);
     let ticks = scale.ticks(30.0);
@@ -168,7 +168,7 @@ fn draw_lines(
         order_by(lines.len(), &|index| end(&lines[index]).1).iter().map(|index| &lines[*index]).collect();
     let lines_max = ((y.ends.0 - y.ends.1) / 15.0 / lines.len() as f64).clamp(1.0, 3.0) as usize;
     let wrap =
-        |line: &&ChartLine<'_>| Font::TAG.wrap(&line.item.label, canvas.right - x.ends.1 - 10.0, lines_max);
+        |line: &&ChartLine<'_>| Font::TAG.wrap(&line.name(), canvas.right - x.ends.1 - 10.0, lines_max);
     let names: Vec<Vec<String>> = lines.iter().map(wrap).collect();
     let sizes: Vec<f64> = names.iter().map(|name| 13.0 * name.len() as f64 + 2.0).collect();
     let wishes: Vec<f64> = lines.iter().map(|line| end(line).1).collect();
@@ -184,6 +184,12 @@ fn draw_lines(
 }
 
 impl ChartLine<'_> {
+    /// The note can change while the line goes on, unlike the label.
+    fn name(&self) -> String {
+        let PictureItem { label, note, .. } = &self.item;
+        if note.is_empty() { label.clone() } else { format!("{label}: {note}") }
+    }
+
     /// A dotted line leads from the last point to the name, which is at the height `middle`.
     fn draw(&self, canvas: &mut PictureCanvas<'_>, [x, y]: [NumberScale; 2], has_steps: bool, middle: f64) {
         canvas.item_group(&self.item.label, &self.item, "d-series", 0.0, 0.0);
@@ -203,12 +209,14 @@ impl ChartLine<'_> {
         }
         if let Some(&last) = points.last() {
             canvas.line("d-line", &points);
+            let peak = points.iter().fold(last.1, |peak, point| peak.min(point.1));
+            canvas.note_landmarks(&[last, (last.0, peak)]);
             canvas.line("d-leader", &[last, (x.ends.1, last.1), (x.ends.1 + 9.0, middle)]);
             canvas.halo(&self.item, LabelArea::around(last.0, last.1, 6.0, 6.0), 3.0);
             if self.item.tone == ItemTone::Bad {
                 canvas.badge(last.0, last.1);
             } else {
-                canvas.circle("d-dot", last.0, last.1, 3.0);
+                canvas.symbol(self.item.color, last.0, last.1, 3.5);
             }
         }
     }
@@ -243,8 +251,8 @@ fn bars(
     }
     let numbers: Vec<f64> =
         amounts.iter().copied().chain(limits.iter().map(|limit| limit.2)).chain([0.0]).collect();
-    let scale =
-        NumberScale::new(&numbers, field(data, "span"), (canvas.gutter(&rows) + 4.0, canvas.right - 4.0));
+    let ends = (canvas.gutter(&rows) + 4.0, canvas.right - 4.0);
+    let scale = canvas.reader.scale(AxisKind::Amounts, &numbers, field(data, "span"), ends);
     let bar = |to: &f64| {
         vec![AxisBar { item: 0, from: scale.at(to.min(0.0)), to: scale.at(to.max(0.0)), is_point: false }]
     };
@@ -287,6 +295,6 @@ fn standing_bars(
 }
 
 /// A text calls the line "n3: backoff" by its first part.
-fn subject_of(name: &str) -> &str {
+pub fn subject_of(name: &str) -> &str {
     name.split_once(": ").map_or(name, |(subject, _)| subject)
 }

@@ -87,7 +87,7 @@ pub fn table(canvas: &mut PictureCanvas<'_>, data: &Value) -> Result<(), String>
     grid.lengths.fill(heads.len());
     for head in heads {
         let is_named = canvas.reader.names(&head, &canvas.reader.unit);
-        grid.columns.push(GridColumn { head, is_framed: is_named, is_named, ..GridColumn::default() });
+        grid.columns.push(GridColumn { head, is_named, ..GridColumn::default() });
     }
     if is_set(data, "differences") {
         grid.mark_differences();
@@ -113,12 +113,7 @@ impl RowGrid<'_> {
             let (start, commit) = (self.columns.len() - (from - first) as usize, position("commit", row.key));
             for head in (from..end).map(|position| position.to_string()) {
                 let is_named = reader.names(&head, unit);
-                self.columns.push(GridColumn {
-                    head,
-                    is_framed: is_named,
-                    is_named,
-                    ..GridColumn::default()
-                });
+                self.columns.push(GridColumn { head, is_named, ..GridColumn::default() });
             }
             next = Some(from.max(end));
             for item in &mut row.items {

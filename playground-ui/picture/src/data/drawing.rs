@@ -1,13 +1,19 @@
 //! A finished drawing: shapes for the page, a standalone SVG, lines of text, and a check of its labels.
 
 use super::NamedPhrase;
-use super::item::COLORS;
+use super::scale::AxisExtent;
 use super::text::Font;
-use crate::StagePoint;
+use super::topic::GroupTopic;
+use crate::{Palette, StagePoint};
 use html_escape::encode_text as escape;
 
 const TOKENS: &str = include_str!("../../../../www/styles/base/tokens.css");
-const STYLES: &str = include_str!("../../../../www/styles/run/picture.css");
+const STYLES: [&str; 4] = [
+    include_str!("../../../../www/styles/run/picture.css"),
+    include_str!("../../../../www/styles/run/picture-lines.css"),
+    include_str!("../../../../www/styles/run/stage-shapes.css"),
+    include_str!("../../../../www/styles/run/emphasis.css"),
+];
 
 /// The page renders this as `<svg class="drawing">` with one `<g>` per group, in this order.
 #[derive(Debug, Clone, PartialEq, Default)]
@@ -17,8 +23,8 @@ pub struct Drawing {
     pub groups: Vec<ShapeGroup>,
     /// The labels that the text of [`super::DrawingOptions::named`] has.
     pub names: Vec<NamedPhrase>,
-    /// The value that each colour stands for.
-    pub(super) color_owners: [Option<String>; COLORS],
+    pub palette: Palette,
+    pub(super) axes: Vec<AxisExtent>,
     pub(super) lines: Vec<String>,
     pub(super) error: Option<String>,
     /// How much lower the picture could be drawn without folding more.
@@ -38,6 +44,19 @@ pub struct ShapeGroup {
     /// The whole text of an item, whose label may be shortened or left out.
     pub tooltip: Option<String>,
     pub shapes: Vec<DrawnShape>,
+    pub(crate) topic: Option<GroupTopic>,
+}
+
+impl ShapeGroup {
+    /// Returns all texts of the group, with commas between them.
+    #[must_use]
+    pub fn texts(&self) -> String {
+        let texts = self.shapes.iter().filter_map(|shape| match shape {
+            DrawnShape::Text { text, .. } => Some(text.as_str()),
+            DrawnShape::Path { .. } => None,
+        });
+        Vec::from_iter(texts).join(", ")
+    }
 }
 
 #[derive(Debug, Clone, PartialEq)]
@@ -50,7 +69,7 @@ pub enum DrawnShape {
 
 /// A rectangle, by its top left corner.
 #[derive(Debug, Clone, Copy, PartialEq, Default)]
-pub(super) struct LabelArea {
+pub(crate) struct LabelArea {
     pub x: f64,
     pub y: f64,
     pub width: f64,
@@ -82,12 +101,23 @@ impl LabelArea {
         Self::new(self.x - by, self.y - by, self.width + 2.0 * by, self.height + 2.0 * by)
     }
 
+    pub fn contains(self, other: Self) -> bool {
+        self.x <= other.x
+            && other.right() <= self.right()
+            && self.y <= other.y
+            && other.bottom() <= self.bottom()
+    }
+
     pub fn overlaps(self, other: Self) -> bool {
         self.x < other.right() && other.x < self.right() && self.y < other.bottom() && other.y < self.bottom()
     }
 }
 
 impl Drawing {
+    pub(crate) fn of_groups(width: f64, height: f64, groups: Vec<ShapeGroup>, lines: Vec<String>) -> Self {
+        Self { width, height, groups, lines, ..Self::default() }
+    }
+
     /// Returns the sentence that stands in place of data that couldn't be read.
     #[must_use]
     pub fn error(&self) -> Option<&str> {
@@ -98,23 +128,6 @@ impl Drawing {
     #[must_use]
     pub fn to_text(&self) -> String {
         self.lines.join("\n")
-    }
-
-    /// Returns the named labels that are folded away or left out.
-    pub fn hidden_names(&self) -> impl Iterator<Item = &str> {
-        let shows = |group: &ShapeGroup, label: &str| {
-            group.shapes.iter().any(|shape| match shape {
-                DrawnShape::Text { text, .. } => {
-                    text == label || text.split([':', ' ']).any(|word| word == label)
-                }
-                // An item is in view even if its label is shortened.
-                DrawnShape::Path { class, .. } => {
-                    *class == "d-named" && group.tooltip.as_ref().is_some_and(|text| text.starts_with(label))
-                }
-            })
-        };
-        let labels = self.names.iter().map(|name| name.label.as_str());
-        labels.filter(move |label| !self.groups.iter().any(|group| shows(group, label)))
     }
 
     /// Returns a file in the light theme.
@@ -177,7 +190,7 @@ impl Drawing {
 /// Returns the styles in a form that drawing programs understand. They have no CSS variables, and would paint all in black.
 fn portable_styles() -> String {
     // resvg knows only this spelling.
-    let mut styles = STYLES.replace("currentcolor", "currentColor");
+    let mut styles = STYLES.concat().replace("currentcolor", "currentColor");
     let tokens = TOKENS.lines().filter_map(|line| line.trim().strip_suffix(';')?.split_once(": "));
     // The light theme comes first, so nothing is left for the dark one to replace.
     for (name, value) in tokens {

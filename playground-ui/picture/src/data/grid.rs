@@ -5,6 +5,7 @@ use super::drawing::LabelArea;
 use super::fold::{FoldedPart, fold, largest};
 use super::item::{ItemTone, PictureItem, PictureRow};
 use super::text::{Font, spaced};
+use super::topic::GroupTopic;
 use std::collections::BTreeMap;
 
 const GAP: f64 = 5.0;
@@ -25,7 +26,7 @@ pub struct GridColumn {
     pub head: String,
     pub urgency: u8,
     pub width: f64,
-    /// A frame surrounds a conflict, and the column that the text names.
+    /// A frame surrounds a conflict.
     pub is_framed: bool,
     pub is_named: bool,
     /// Whether most rows have an item here, so that a missing one is a difference.
@@ -80,8 +81,11 @@ impl<'a> RowGrid<'a> {
         for item in self.rows.iter().flat_map(|row| &row.items) {
             let column = &mut self.columns[item.place];
             column.width = column.width.max(item.width(can_stack) + PADDING);
-            column.urgency =
-                column.urgency.max(if column.is_framed { PictureItem::NAMED } else { item.urgency() });
+            column.urgency = column.urgency.max(if column.is_framed || column.is_named {
+                PictureItem::NAMED
+            } else {
+                item.urgency()
+            });
         }
         let widest = largest(self.columns.iter().map(|column| column.width));
         if self.kind != GridKind::Table {
@@ -219,6 +223,11 @@ impl<'a> RowGrid<'a> {
             let is_alone = self.columns.get(1).is_none_or(|second| second.head.is_empty());
             let text = font.shorten(self.head(part), if is_alone { width.max(120.0) } else { *width });
             canvas.group(PaintLayer::Back, &format!("head {}", part.range().start), "", x + width / 2.0, y);
+            let GridColumn { head, is_named, .. } = &self.columns[part.range().start];
+            canvas.set_topic(GroupTopic::of(
+                &PictureItem { is_named: *is_named, ..PictureItem::labelled(head.clone()) },
+                false,
+            ));
             canvas.try_text(font, canvas.inside(font, x + width / 2.0, &text), y, &text);
         }
         if height > 0.0 {
@@ -268,6 +277,9 @@ impl<'a> RowGrid<'a> {
                     let key = self.key(row, item).unwrap_or(key);
                     let is_changed = item.is_changed && !self.is_in_run(index, item.place);
                     canvas.cell(&key, &PictureItem { is_changed, ..item.clone() }, class, area, 4.0);
+                    if self.columns[item.place].is_named {
+                        canvas.spare_group();
+                    }
                 }
                 (FoldedPart::Shown(place), None) if self.kind == GridKind::Table => {
                     let mut dash = PictureItem::labelled("–".to_owned());
@@ -307,7 +319,7 @@ impl<'a> RowGrid<'a> {
             {
                 canvas.group(PaintLayer::Front, self.head(part), "", *x, top);
                 canvas.rectangle(
-                    if self.columns[*place].is_named { "d-named" } else { "d-conflict" },
+                    "d-conflict",
                     LabelArea::new(*x, top, *width, canvas.top - top).grown(2.5),
                     6.0,
                 );
@@ -336,7 +348,7 @@ impl<'a> RowGrid<'a> {
         if let [left, right] = &self.ends[..] {
             canvas.drawing.lines.push(format!("left: {left}, right: {right}"));
         }
-        for column in self.columns.iter().filter(|column| column.is_framed) {
+        for column in self.columns.iter().filter(|column| column.is_framed || column.is_named) {
             canvas.drawing.lines.push(format!("framed: {}", spaced(&self.corner, &column.head)));
         }
     }

@@ -2,9 +2,11 @@
 
 use super::chart::amount;
 use super::fold::order_by;
-use super::item::{COLORS, field, list, pairs};
+use super::item::{field, list, pairs};
 use super::merge::{flag_missing, is_same_picture, join, set};
+use super::text::text_of;
 use super::value_track::{ValueTrack, add_series, add_stamps};
+use crate::color::{COLORS, FirstValues};
 use std::collections::BTreeMap;
 use trace::{Event, EventId, EventKind, ProcessId, Time, Trace, Value};
 
@@ -98,6 +100,22 @@ impl PictureHistory {
             }
             _ => {}
         }
+    }
+
+    /// Returns the first event after this many that changes the picture.
+    pub(crate) fn next_change(&self, events: usize) -> Option<EventId> {
+        let next = |changes: &Vec<PartChange>| {
+            changes
+                .get(changes.partition_point(|change| change.event.index() < events))
+                .map(|change| change.event)
+        };
+        self.sources.values().filter_map(next).min()
+    }
+
+    pub(crate) fn first_colors(&self) -> FirstValues {
+        let mut values = FirstValues::default();
+        self.colors.iter().for_each(|(event, color)| values.note(event.index(), &text_of(color)));
+        values
     }
 
     /// Forgets everything after this number of events.

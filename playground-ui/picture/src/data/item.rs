@@ -1,14 +1,13 @@
 //! Reads items and rows from plain data, chooses their colours, and finds those that a text names.
 
 use super::naming::TextNaming;
+use super::scale::AxisExtent;
 use super::text::{Font, printable, spaced, text_of};
+use crate::{Hue, Palette};
 use std::collections::BTreeMap;
 use trace::Value;
 
-pub const COLORS: usize = 6;
 const NAMED_MAX: usize = 3;
-/// Red is given only to those who ask for it, because it also means `bad`.
-const COLOR_NAMES: [&str; COLORS + 1] = ["blue", "green", "purple", "orange", "teal", "pink", "red"];
 
 /// A missing field reads as `None` does.
 pub fn field<'a>(value: &'a Value, name: &str) -> &'a Value {
@@ -77,7 +76,7 @@ pub struct PictureItem<'a> {
     pub value: &'a Value,
     pub label: String,
     pub note: String,
-    pub color: Option<usize>,
+    pub color: Option<Hue>,
     /// Whether a shape repeats the colour, because no text says what the colour does.
     pub has_symbol: bool,
     pub tone: ItemTone,
@@ -138,7 +137,7 @@ impl PictureItem<'_> {
     }
 
     pub fn class(&self) -> String {
-        let color = self.color.map_or(String::new(), |color| format!(" d-color-{}", color + 1));
+        let color = self.color.map_or(String::new(), |color| format!(" {}", color.class()));
         format!("d-{}{color}{}", self.tone.name(), if self.is_down { " d-down" } else { "" })
     }
 
@@ -185,28 +184,15 @@ pub struct PictureReader {
     has_bad: bool,
     /// Labels that aren't marked although the text has them.
     ignored: Vec<String>,
-    /// The value that each colour stands for.
-    pub owners: [Option<String>; COLORS],
+    pub palette: Palette,
+    /// The title of the picture that is being read.
+    pub title: String,
+    pub axes: Vec<AxisExtent>,
+    /// The axes of the picture that stands beside this one.
+    pub axes_beside: Vec<AxisExtent>,
 }
 
 impl PictureReader {
-    /// The first six values get different colours. `n2` and term 2 prefer the second, so that pictures agree.
-    pub fn color(&mut self, value: &str) -> usize {
-        if let Some(color) = COLOR_NAMES.iter().position(|name| *name == value) {
-            return color;
-        }
-        let digits = &value[value.trim_end_matches(|character: char| character.is_ascii_digit()).len()..];
-        let wish = digits.parse::<u64>().ok().map(|number| (number % 6) as usize + COLORS - 1);
-        let mut colors = (0..COLORS).map(|step| (wish.unwrap_or(0) + step) % COLORS);
-        let Some(color) =
-            colors.find(|color| self.owners[*color].as_ref().is_none_or(|owner| owner == value))
-        else {
-            return wish.unwrap_or_else(|| value.bytes().map(usize::from).sum()) % COLORS;
-        };
-        self.owners[color].get_or_insert_with(|| value.to_owned());
-        color
-    }
-
     pub fn item<'a>(&mut self, value: &'a Value) -> PictureItem<'a> {
         const FIELDS: [&str; 9] = ["id", "note", "tone", "color", "from", "at", "keys", "children", "points"];
         let label = match value.get("label") {
@@ -220,7 +206,7 @@ impl PictureReader {
         PictureItem {
             value,
             note: text_of(field(value, "note")),
-            color: (*color != Value::Null).then(|| self.color(&text_of(color))),
+            color: (*color != Value::Null).then(|| self.palette.assign(&text_of(color))),
             tone: ItemTone::ALL
                 .into_iter()
                 .find(|known| Some(known.name()) == tone)

@@ -27,21 +27,23 @@ mod naming;
 mod ring;
 mod scale;
 mod spans;
-mod symbol;
 mod text;
 mod timeline;
+mod topic;
 mod tree;
 mod value_track;
 
+use crate::Palette;
 use canvas::{MARGIN, PaintLayer, PictureCanvas};
+pub(crate) use drawing::LabelArea;
 pub use drawing::{Drawing, DrawnShape, ShapeGroup};
-pub(crate) use fold::{order_by, spread};
+pub(crate) use fold::order_by;
 pub use history::PictureHistory;
 use item::{PictureItem, PictureReader, field, list};
 pub use naming::NamedPhrase;
-use naming::TextNaming;
+pub(crate) use naming::TextNaming;
 pub use text::text_width;
-use text::{Font, text_of};
+pub(crate) use text::{Font, printable, text_of};
 use trace::Value;
 
 struct PictureKind {
@@ -82,15 +84,17 @@ const ROLE_CHARS_MAX: usize = 16;
 pub struct DrawingOptions<'a> {
     pub width: f64,
     pub height_max: f64,
-    /// A caption, or the message of a failed check. The rows and items that it names are marked, and folded last.
+    /// A caption, or the message of a failed check. The rows and items that it names are folded last.
     pub named: Option<&'a str>,
-    /// A picture that stands beside this one. Equal values get the same colour in both.
+    /// A picture that stands beside this one. Their axes cover the numbers of both.
     pub beside: Option<&'a Value>,
+    /// The colours that the run has given out already.
+    pub palette: Option<&'a Palette>,
 }
 
 impl Default for DrawingOptions<'_> {
     fn default() -> Self {
-        Self { width: 460.0, height_max: 340.0, named: None, beside: None }
+        Self { width: 460.0, height_max: 340.0, named: None, beside: None, palette: None }
     }
 }
 
@@ -136,14 +140,14 @@ fn draw_all(data: &Value, options: &DrawingOptions<'_>, drops_notes: bool) -> Dr
     let pictures: Vec<&Value> = pictures_of(data).collect();
     let mut reader = PictureReader::default();
     if let Some(other) = options.beside {
-        reader.owners = draw_picture(other, &DrawingOptions::default()).color_owners;
+        reader.axes_beside = draw_picture(other, &DrawingOptions::default()).axes;
     }
+    reader.palette = options.palette.cloned().unwrap_or_default();
     reader.naming = TextNaming::new(options.named.unwrap_or_default());
     reader.drops_notes = drops_notes;
     // These values get their colours first, in this order.
-    for color in pictures.iter().flat_map(|picture| list(field(picture, "colors"))) {
-        reader.color(&text_of(color));
-    }
+    let colors = pictures.iter().flat_map(|picture| list(field(picture, "colors")));
+    reader.palette.extend(&Vec::from_iter(colors.map(text_of)));
     let width = WIDTH_MIN.max(options.width.floor()).min(4000.0);
     let height = options.height_max.floor().min(4000.0);
     let is_row = width >= COLUMN_MIN * pictures.len() as f64;
@@ -155,7 +159,7 @@ fn draw_all(data: &Value, options: &DrawingOptions<'_>, drops_notes: bool) -> Dr
             draw_one(pictures[index], &mut reader, width, share)
         });
     }
-    Drawing { color_owners: reader.owners, ..combine(parts, width, is_row) }
+    Drawing { palette: reader.palette, axes: reader.axes, ..combine(parts, width, is_row) }
 }
 
 fn share_height(parts: &mut [Drawing], height: f64, redraw: &mut dyn FnMut(usize, f64) -> Drawing) {
@@ -235,6 +239,7 @@ fn draw_framed(
 ) -> Result<Drawing, String> {
     reader.unit = text_of(field(data, "unit"));
     let title = text_of(field(data, "title"));
+    reader.title.clone_from(&title);
     let note = PictureReader::default().item(field(data, "note"));
     let room = width - 2.0 * MARGIN;
     let titles = Font::TITLE.wrap(&title, room, if height_max < 240.0 { 1 } else { 2 });
@@ -246,9 +251,8 @@ fn draw_framed(
     let shown = if reader.drops_notes && kind.is_some() { "" } else { &note.label };
     let notes = Font::NOTE.wrap(shown, room, (spare / LINE).clamp(1.0, lines_max) as usize);
     let footer = if notes.is_empty() { 0.0 } else { LINE * notes.len() as f64 + 10.0 };
-    let drawing = Drawing { width, ..Drawing::default() };
     let bottom = (height_max - MARGIN - footer).max(top + body);
-    let mut canvas = PictureCanvas { drawing, reader, right: width - MARGIN, top, bottom, taken: Vec::new() };
+    let mut canvas = PictureCanvas::new(reader, width, (top, bottom));
     canvas.background("title");
     for (index, line) in titles.iter().enumerate() {
         canvas.text(Font::TITLE, MARGIN, MARGIN + 7.0 + 18.0 * index as f64, line);
@@ -276,21 +280,6 @@ fn draw_note(canvas: &mut PictureCanvas<'_>, note: &PictureItem<'_>, lines: &[St
         canvas.top += LINE;
     }
     canvas.drawing.lines.extend(Some(note.label.clone()).filter(|note| !note.is_empty()));
-}
-
-/// Returns the labels of the nodes of the first ring in the data, clockwise from the top and without repeats.
-#[must_use]
-pub fn ring_order(data: &Value) -> Vec<String> {
-    let ring = list(data).iter().find(|picture| field(picture, "kind").as_text() == Some("ring"));
-    let nodes =
-        ring.and_then(|ring| ring::RingItems::read(&mut PictureReader::default(), ring, "nodes").ok());
-    let mut order = Vec::new();
-    for node in nodes.into_iter().flat_map(|nodes| nodes.items) {
-        if !order.contains(&node.label) {
-            order.push(node.label);
-        }
-    }
-    order
 }
 
 /// Returns the name of each row whose note is a role, such as "head", with that role. A note with a number is a measurement.

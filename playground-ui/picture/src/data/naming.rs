@@ -36,14 +36,28 @@ impl TextNaming {
         self.found.take()
     }
 
-    /// Whether the text has the label as whole words. A number must follow its unit, as in "index 3",
+    /// Returns where the text has the label as whole words. A number must follow its unit, as in "index 3",
     /// because messages are full of times and counts. So must the word "a", unless it is quoted.
-    pub fn names(&self, label: &str, unit: &str) -> bool {
+    pub fn places(&self, label: &str, unit: &str) -> Vec<Range<usize>> {
         if self.text.is_empty() || SMALL_WORDS.contains(&label) || !label.chars().any(char::is_alphanumeric) {
-            return false;
+            return Vec::new();
         }
-        let places: Vec<_> =
-            self.text.match_indices(label).filter_map(|(start, _)| self.place(start, label, unit)).collect();
+        let find = |label: &str| {
+            Vec::from_iter(
+                self.text.match_indices(label).filter_map(|(start, _)| self.place(start, label, unit)),
+            )
+        };
+        let mut places = find(label);
+        // A sentence writes the label x=3 with spaces.
+        if label.contains('=') {
+            places.extend(find(&label.replace('=', " = ")));
+        }
+        places
+    }
+
+    /// Returns whether the label has [`Self::places`], and remembers it if so.
+    pub fn names(&self, label: &str, unit: &str) -> bool {
+        let places = self.places(label, unit);
         let (is_named, mut found) = (!places.is_empty(), self.found.borrow_mut());
         if is_named && found.iter().all(|known| known.places != places) {
             found.push(NamedPhrase { label: label.to_owned(), places });

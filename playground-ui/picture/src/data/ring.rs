@@ -5,10 +5,10 @@ use super::canvas::{MARGIN, PaintLayer, PictureCanvas, STACKED};
 use super::drawing::LabelArea;
 use super::fold::{by_urgency, largest, order_by};
 use super::graph::{curve_points, read_edges};
-use super::item::{COLORS, PictureItem, PictureReader, field, list, number};
+use super::item::{PictureItem, PictureReader, field, list, number};
 use super::scale::range_text;
 use super::text::{Font, spaced};
-use crate::StagePoint;
+use crate::{Hue, StagePoint};
 use std::f64::consts::TAU;
 use trace::Value;
 
@@ -70,7 +70,7 @@ impl<'a> RingItems<'a> {
     fn choose_colors(&mut self, reader: &mut PictureReader) {
         for index in order_by(self.items.len(), &|index| self.items[index].place as f64) {
             let node = &mut self.items[index];
-            node.color = node.color.or_else(|| Some(reader.color(&node.label)));
+            node.color = node.color.or_else(|| Some(reader.palette.assign(&node.label)));
         }
         for index in 1..self.items.len() {
             let (last, node) = (&self.items[index - 1], &self.items[index]);
@@ -79,7 +79,7 @@ impl<'a> RingItems<'a> {
                     && self.items.iter().filter(|other| other.label == node.label).count() == 1
             };
             if self.items.len() <= POINTS_MAX && node.color == last.color && is_free() {
-                self.items[index].color = node.color.map(|color| (color + 1) % COLORS);
+                self.items[index].color = node.color.map(Hue::next);
             }
         }
     }

@@ -2,7 +2,7 @@
 
 use super::canvas::{PaintLayer, PictureCanvas};
 use super::drawing::LabelArea;
-use super::item::{PictureItem, field, list, number};
+use super::item::{PictureItem, PictureReader, field, list, number};
 use super::text::{Font, number_text, spaced};
 use trace::Value;
 
@@ -16,6 +16,41 @@ pub struct NumberScale {
     /// The coordinates of `low` and `high`.
     pub ends: (f64, f64),
     is_whole: bool,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum AxisKind {
+    Positions,
+    Amounts,
+}
+
+/// The numbers that one axis of a picture needs.
+#[derive(Debug, Clone, PartialEq)]
+pub struct AxisExtent {
+    title: String,
+    kind: AxisKind,
+    ends: [f64; 2],
+}
+
+impl PictureReader {
+    /// Like [`NumberScale::new`], but also covers the same axis of the picture beside this one. So equal lengths mean equal numbers.
+    pub fn scale(&mut self, kind: AxisKind, numbers: &[f64], span: &Value, ends: (f64, f64)) -> NumberScale {
+        let mut scale = NumberScale::new(numbers, span, ends);
+        let has_extent = numbers.iter().any(|number| *number != 0.0);
+        if has_extent {
+            self.axes.push(AxisExtent { title: self.title.clone(), kind, ends: [scale.low, scale.high] });
+        }
+        // The titles of a pair can differ, for example in the name of the leader.
+        let similar = || self.axes_beside.iter().filter(|other| other.kind == kind);
+        let is_only_title = similar().all(|one| similar().all(|other| one.title == other.title));
+        if let Some(AxisExtent { ends: [low, high], .. }) =
+            similar().find(|other| is_only_title || other.title == self.title)
+        {
+            scale.low = if has_extent { scale.low.min(*low) } else { *low };
+            scale.high = if has_extent { scale.high.max(*high) } else { *high };
+        }
+        scale
+    }
 }
 
 impl NumberScale {

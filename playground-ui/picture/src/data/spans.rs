@@ -5,7 +5,7 @@ use super::canvas::{MARGIN, PADDING, PaintLayer, PictureCanvas, STACKED};
 use super::drawing::LabelArea;
 use super::fold::{FoldedPart, by_urgency, most_urgent, order_by};
 use super::item::{PictureItem, PictureRow, field, list, number, pairs};
-use super::scale::{AXIS, NumberScale, range_text};
+use super::scale::{AXIS, AxisKind, NumberScale, range_text};
 use super::text::{Font, printable, spaced, text_of};
 use crate::StagePoint;
 use std::collections::BTreeMap;
@@ -52,22 +52,19 @@ fn spans(canvas: &mut PictureCanvas<'_>, data: &Value, unit: &str, has_points: b
     let items = || rows.iter().flat_map(|row| &row.items);
     let ends = items().flat_map(|item| ["from", "to", "at"].map(|name| field(item.value, name)));
     let ends: Vec<&Value> = ends.chain(lines.iter().map(|(_, at)| at)).collect();
-    let open = |name| items().any(|item| text_of(field(item.value, name)).is_empty());
     let keys = if has_points { BTreeMap::new() } else { text_keys(&ends, field(data, "span")) };
     let position = |end: &Value| {
         if keys.is_empty() { number(end) } else { keys.get(&text_of(end)).map(|rank| *rank as f64) }
     };
     let mut numbers: Vec<f64> =
         ends.iter().copied().chain(list(field(data, "span"))).filter_map(position).collect();
-    let (low, high) =
-        numbers.iter().fold((f64::MAX, f64::MIN), |(low, high), at| (low.min(*at), high.max(*at)));
-    if !has_points && low <= high {
-        let step = if keys.is_empty() { ((high - low) / 5.0).ceil().max(1.0) } else { 1.0 };
-        numbers
-            .extend(open("from").then_some(low - step).into_iter().chain(open("to").then_some(high + step)));
-    }
-    let span = if keys.is_empty() { field(data, "span") } else { &Value::Null };
-    let scale = NumberScale::new(&numbers, span, (canvas.gutter(&rows) + 4.0, canvas.right - 4.0));
+    let is_open = |name| items().any(|item| has_open_end(item, name, has_points));
+    add_open_ends(&mut numbers, [is_open("from"), is_open("to")], keys.is_empty());
+    let edges = (canvas.gutter(&rows) + 4.0, canvas.right - 4.0);
+    let scale = match keys.is_empty() {
+        true => canvas.reader.scale(AxisKind::Positions, &numbers, field(data, "span"), edges),
+        false => NumberScale::new(&numbers, &Value::Null, edges),
+    };
     let mut bars = Vec::new();
     for row in &rows {
         canvas.describe(&row.name.describe(), &row.items, &|index| {
@@ -84,6 +81,27 @@ fn spans(canvas: &mut PictureCanvas<'_>, data: &Value, unit: &str, has_points: b
     AxisRows { rows: &rows, bars: &bars, scale, lines: &lines, has_labels: has_points }.draw(canvas, data)?;
     scale.draw(canvas, &ticks, unit);
     Ok(())
+}
+
+/// An interval without `to` is a point, and one whose `to` is `None` hasn't ended.
+fn has_open_end(item: &PictureItem<'_>, name: &str, has_points: bool) -> bool {
+    match has_points {
+        true => {
+            name == "to" && item.value.get(name) == Some(&Value::Null) && item.value.get("from").is_some()
+        }
+        false => text_of(field(item.value, name)).is_empty(),
+    }
+}
+
+/// Makes room on the axis for bars that reach beyond all its numbers.
+fn add_open_ends(numbers: &mut Vec<f64>, [is_open_below, is_open_above]: [bool; 2], is_numeric: bool) {
+    let (low, high) =
+        numbers.iter().fold((f64::MAX, f64::MIN), |(low, high), at| (low.min(*at), high.max(*at)));
+    if low <= high {
+        let step = if is_numeric { ((high - low) / 5.0).ceil().max(1.0) } else { 1.0 };
+        numbers.extend(is_open_below.then_some(low - step));
+        numbers.extend(is_open_above.then_some(high + step));
+    }
 }
 
 /// Texts have an order but no distance, so each one gets its rank. The result is empty if all ends are numbers.
@@ -107,7 +125,8 @@ fn bars_of(
     let mut bars = Vec::new();
     for (index, item) in row.items.iter().enumerate() {
         let [from, to, at] = ["from", "to", "at"].map(|name| position(field(item.value, name)));
-        let is_point = to.is_none() && (has_points || at.is_some());
+        let is_point =
+            to.is_none() && if has_points { !has_open_end(item, "to", true) } else { at.is_some() };
         let from = match from.or(at) {
             None if has_points => item.number("from")?,
             from => from.unwrap_or(scale.low),

@@ -38,6 +38,7 @@ impl Font {
 
     pub fn size(self) -> f64 {
         match self.0.as_bytes().get(2) {
+            Some(b'h') => 17.0,
             Some(b't') => 14.0,
             Some(b'l') => 13.0,
             Some(b'n') => 12.0,

@@ -132,6 +132,7 @@ fn draw_rows(
         canvas.line("d-axis", &[(left, y), (canvas.right, y)]);
         (heights[row], canvas.top) = (Some(y), canvas.top + least);
     }
+    canvas.is_in_named_row = false;
     heights
 }
 

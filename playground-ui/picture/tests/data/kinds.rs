@@ -1,7 +1,7 @@
 //! What each kind shows, and what it keeps in view when it folds.
 
 use super::{draw, draw_failed, group, json, list_of, shows, with_class};
-use picture::{DrawnShape, ring_order};
+use picture::DrawnShape;
 
 #[test]
 fn a_cell_keeps_its_key_when_it_moves_to_another_row() {
@@ -99,7 +99,22 @@ fn a_key_on_a_ring_has_the_colour_of_the_next_node() {
     let drawing = draw(data);
     assert_eq!(with_class(&drawing, "d-color-1"), ["A", "n1", "n1"]);
     assert_eq!(with_class(&drawing, "d-color-2"), ["B", "C", "n2"]);
-    assert_eq!(ring_order(&json(data)), ["n2", "n1"]);
+}
+
+#[test]
+fn an_interval_whose_end_is_none_reaches_beyond_all_others() {
+    let drawing = draw(
+        r#"{"kind": "intervals", "rows": {"n1": [{"label": "open", "from": 0, "to": null}],
+        "n2": [{"label": "done", "from": 0, "to": 50}, {"label": "point", "from": 20}]}}"#,
+    );
+    assert_eq!(with_class(&drawing, "d-point"), ["point"]);
+    let middle = |label| {
+        group(&drawing, label).shapes.iter().find_map(|shape| match shape {
+            DrawnShape::Text { x, .. } => Some(*x),
+            DrawnShape::Path { .. } => None,
+        })
+    };
+    assert!(middle("open") > middle("done"));
 }
 
 #[test]

@@ -2,9 +2,10 @@
 
 mod history;
 mod kinds;
+mod pairs;
 mod random;
 
-use picture::{Drawing, DrawingOptions, DrawnShape, ShapeGroup, draw_picture};
+use picture::{Drawing, DrawingOptions, DrawnShape, Emphasis, Sentence, ShapeGroup, draw_picture};
 use trace::Value;
 
 fn json(text: &str) -> Value {
@@ -18,7 +19,8 @@ fn draw(text: &str) -> Drawing {
 fn draw_failed(text: &str, failure: Option<&str>) -> Drawing {
     let drawing = draw_picture(&json(text), &DrawingOptions { named: failure, ..DrawingOptions::default() });
     assert_eq!(drawing.problems(), [""; 0]);
-    drawing
+    let emphasis = Emphasis::new(&Sentence::new(failure.unwrap_or_default()), Some(&drawing), Vec::new());
+    drawing.emphasized(&emphasis)
 }
 
 /// Returns a JSON list.
@@ -120,8 +122,10 @@ fn a_failure_marks_whole_words_and_numbers_with_their_unit() {
     let data =
         r#"{"kind": "cells", "unit": "job", "rows": {"n1": [310, 12, 1, "milk", "a"], "n10": ["mil"]}}"#;
     let named = |failure| with_class(&draw_failed(data, Some(failure)), "d-named").join(" ");
-    assert_eq!(named("n10 lost milk after 310 ms, which is a long time."), "milk n10");
+    assert_eq!(named("n10 lost 'milk' after 310 ms, which is a long time."), "milk n10");
     assert_eq!(named("Job 12 ran twice on n1."), "12 n1");
+    assert_eq!(named("n10 has no milk."), "n10", "an ordinary word may mean something else");
+    assert_eq!(named("Job 12 ran on n1, after job 310 and before job 1.").split(' ').count(), 2);
     assert_eq!(named("The key 'a' of job 1.5 is gone."), "a");
     let table = r#"{"kind": "table", "rows": {"n1": {"term": 3, "vote": 4}, "n2": {"term": 4}}}"#;
     let drawing = draw_failed(table, Some("Two leaders in term 4 after 3 ms."));
@@ -133,7 +137,7 @@ fn a_failure_marks_whole_words_and_numbers_with_their_unit() {
 fn a_failure_marks_no_common_label_and_only_a_unique_one_beside_a_bad_item() {
     let named = |items| {
         let data = format!(r#"{{"kind": "cells", "rows": {{"n1": {items}}}}}"#);
-        with_class(&draw_failed(&data, Some("n1 gave tea to g1.")), "d-named").join(" ")
+        with_class(&draw_failed(&data, Some("n1 gave 'tea' to g1.")), "d-named").join(" ")
     };
     assert_eq!(named(r#"["g1", "g1", "g1", "g1", "tea"]"#), "n1 tea");
     assert_eq!(named(r#"[{"label": "rice", "tone": "bad"}, "g1", "g1", "tea"]"#), "n1 tea");
@@ -171,5 +175,5 @@ fn the_style_sheet_has_the_font_sizes_that_the_layout_assumes() {
     let styles = include_str!("../../../../www/styles/run/picture.css");
     let sizes: Vec<&str> =
         styles.lines().filter_map(|line| line.trim().strip_prefix("font-size: ")).collect();
-    assert_eq!(sizes, ["14px;", "13px;", "12px;", "11px;"]);
+    assert_eq!(sizes, ["17px;", "14px;", "13px;", "12px;", "11px;"]);
 }

@@ -192,7 +192,12 @@ fn labels_never_overlap_or_leave_the_picture() {
         for (width, height_max) in SIZES {
             let drawing = draw_picture(
                 &data,
-                &DrawingOptions { width, height_max, named: Some("n2 lost x=1 at index 7."), beside: None },
+                &DrawingOptions {
+                    width,
+                    height_max,
+                    named: Some("n2 lost x=1 at index 7."),
+                    ..DrawingOptions::default()
+                },
             );
             let case = format!("{kind} with seed {seed} at width {width}");
             assert_eq!(drawing.error(), None, "{case}");

@@ -1,9 +1,10 @@
-//! Tests who is on the stage and where: hidden processes, clients beside their nodes, and the room for text.
+//! Tests who is on the stage and where: hidden processes, clients beside their nodes, and chains.
 
 use super::cluster::{at_ms, indexed, view};
-use super::stage::{cluster_of, cut, staged};
+use super::stage::{cluster_of, cut, dots_at, is_walled_off, layout_of};
 use super::*;
-use picture::{ClusterCast, ClusterLayout, Playhead, ROW_HEIGHT, StageSize};
+use picture::{ClusterCast, Playhead};
+use trace::Looks;
 
 /// Returns the events of requests that follow each other, from pairs of a client and a node.
 fn calls(pairs: impl IntoIterator<Item = (u32, u32)>) -> Vec<(u64, EventKind)> {
@@ -25,8 +26,7 @@ fn a_hidden_client_has_no_seat_and_the_clock_skips_its_messages() {
     let mut index = indexed(&trace);
     for (hidden, is_shown, first_step) in [(vec!["c1".to_owned()], false, 3), (Vec::new(), true, 1)] {
         index.set_cast(&trace, ClusterCast { hidden, ..ClusterCast::default() });
-        let layout =
-            ClusterLayout::new(&index, &index.state(&trace, 4), StageSize::from_pixels(600.0, 360.0), &[]);
+        let layout = layout_of(&trace, &index, 600.0, 360.0);
         assert_eq!(layout.seat(C1).is_taken(), is_shown);
         assert_eq!([2, 7].map(|ms| index.in_flight(at_ms(&trace, ms)).count()), [usize::from(is_shown), 1]);
         assert_eq!(Playhead::default().neighbour(&index, true).unwrap().events, first_step);
@@ -40,13 +40,15 @@ fn a_client_stands_on_the_side_of_the_node_that_it_calls_and_moves_no_node() {
         for pairs in (0..25).map(|both| [(5, both / 5), (6, both % 5)]) {
             let split = (1, cut(5, |from, to| (from < 2) != (to < 2)));
             let trace = cluster_of([5, 2, 0], [vec![split], calls(pairs)].concat());
-            let (index, size) = (indexed(&trace), StageSize::from_pixels(width, height));
-            let layout = ClusterLayout::new(&index, &index.state(&trace, 5), size, &[]);
-            let is_left = |process| layout.seat(ProcessId(process)).centre.x < layout.walls[0].0.x;
-            assert!(
-                pairs.iter().all(|(client, node)| is_left(*client) == is_left(*node)),
-                "{pairs:?} at {width}"
-            );
+            let layout = layout_of(&trace, &indexed(&trace), width, height);
+            let is_apart = |(client, node): &(u32, u32)| {
+                is_walled_off(
+                    &layout,
+                    layout.seats[*client as usize].centre,
+                    layout.seats[*node as usize].centre,
+                )
+            };
+            assert!(!pairs.iter().any(is_apart), "{pairs:?} at {width}");
             places.push(layout.seats[..5].iter().map(|seat| seat.centre).collect::<Vec<_>>());
         }
         assert!(places.iter().all(|other| *other == places[0]));
@@ -66,40 +68,30 @@ fn a_busy_client_comes_to_rest_until_it_keeps_calling_one_node() {
 
 #[test]
 fn a_request_goes_around_the_node_in_its_way() {
-    let split = (1, cut(5, |from, to| (from < 2) != (to < 2)));
-    let (_, layout) = staged(&cluster_of([5, 1, 0], [vec![split], calls([(5, 1)])].concat()), 400.0);
-    let [client, near, far] = [ProcessId(5), N1, N2].map(|process| layout.seat(process));
-    assert!(layout.detour(client.centre, far.centre).unwrap().distance(near.centre) > near.radius);
-    assert_eq!(layout.detour(client.centre, near.centre), None);
+    let trace = cluster_of([5, 1, 0], vec![(0, send(0, ProcessId(5), N2)), (200, deliver(0, 0))]);
+    let layout = layout_of(&trace, &indexed(&trace), 600.0, 340.0);
+    let (client, far) = (layout.seats[5].centre, layout.seat(N2).centre);
+    let near = layout.seats[4];
+    assert!(near.centre.distance_to_segment(client, far) < near.radius, "n5 is in the way");
+    assert!((1..200).all(|ms| dots_at(&trace, &layout, ms)[0].at.distance(near.centre) > near.radius));
 }
 
 #[test]
-fn the_widest_rows_stay_on_the_stage() {
-    for (width, height) in [(304.0, 330.0), (358.0, 132.0), (358.0, 220.0), (620.0, 370.0)] {
-        for counts in [[1, 1, 0], [3, 3, 0], [4, 2, 1], [5, 1, 0]] {
-            let trace = cluster_of(counts, vec![(1, EventKind::Timer { process: N1 })]);
-            let mut index = indexed(&trace);
-            index.add_view(view(
-                &trace,
-                0,
-                N1,
-                r#"{"role": "leader", "delivered": "a long text of a badge"}"#,
-            ));
-            let layout = ClusterLayout::new(
-                &index,
-                &index.state(&trace, 1),
-                StageSize::from_pixels(width, height),
-                &[],
-            );
-            for seat in layout.seats.iter().filter(|seat| seat.rows > 0) {
-                let left = seat.centre.x + seat.row_shift(seat.row_width()) - seat.row_width() / 2.0;
-                let top = seat.centre.y + seat.rows_top(seat.rows);
-                assert!(left >= 0.0 && left + seat.row_width() <= width, "{seat:?}");
-                assert!(top >= 0.0 && top + seat.rows as f64 * ROW_HEIGHT <= height, "{seat:?}");
-                assert!(seat.row_width() >= seat.text_width("leader"), "{seat:?}");
-            }
-        }
-    }
+fn a_chain_is_a_line_with_links_between_neighbours() {
+    let trace = cluster_of([4, 1, 0], calls([(4, 0)]));
+    let mut index = indexed(&trace);
+    index.set_cast(
+        &trace,
+        ClusterCast { looks: Looks { chain: true, ..Looks::default() }, ..ClusterCast::default() },
+    );
+    let seats = layout_of(&trace, &index, 460.0, 340.0).seats;
+    assert!(
+        seats[..4]
+            .iter()
+            .all(|seat| seat.centre.distance_to_segment(seats[0].centre, seats[3].centre) < 0.01)
+    );
+    let links = Vec::from_iter(index.state(&trace, 2).intact_links().map(|(from, to)| (from.0, to.0)));
+    assert_eq!(links, [(0, 1), (1, 2), (2, 3)]);
 }
 
 #[test]
@@ -120,8 +112,7 @@ fn a_stage_without_room_has_no_seat_of_negative_size() {
     let trace = cluster_of([5, 2, 1], calls([(5, 0)]));
     let index = indexed(&trace);
     for (width, height) in [(700.0, 0.0), (700.0, 10.0), (0.0, 300.0), (4.0, 4.0)] {
-        let size = StageSize::from_pixels(width, height);
-        let layout = ClusterLayout::new(&index, &index.state(&trace, 2), size, &[]);
+        let layout = layout_of(&trace, &index, width, height);
         assert!(layout.seats.iter().all(|seat| seat.radius >= 0.0 && seat.half_width >= 0.0));
     }
 }

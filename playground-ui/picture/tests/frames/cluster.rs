@@ -82,12 +82,13 @@ fn a_view_gives_a_node_its_role_timer_votes_and_log_until_it_crashes() {
     let timer = |ms| (ms, EventKind::Timer { process: N1 });
     let trace = trace_of(vec![timer(100), timer(120), (130, EventKind::Kill { process: N1 })]);
     let mut index = indexed(&trace);
-    index.add_view(view(&trace, 0, N1, r#"{"role": "candidate", "deadline": 300}"#));
+    index.add_view(view(&trace, 0, N1, r#"{"role": "candidate", "deadline": 300, "votes": ["n1"]}"#));
     let leader = r#"{"role": "leader", "term": 3, "deadline": 300, "votes": ["n1", "n2"], "commit": 2,
         "log": [1, [2, "x"], {"term": 3}]}"#;
     index.add_view(view(&trace, 1, N1, leader));
     let look = &index.state(&trace, 2).processes[0].look;
-    assert!(look.leads() && look.votes == 2 && look.split_badges().0.unwrap().name == "term");
+    assert!(look.leads() && look.own.label == "term 3");
+    assert_eq!([1, 2].map(|events| index.state(&trace, events).processes[0].look.votes), [1, 0]);
     assert_eq!(look.timer.unwrap().remaining(Time::from_ms(250)), 0.25);
     let cells: Vec<_> =
         look.log.iter().flatten().map(|cell| (cell.term.unwrap(), cell.is_committed)).collect();

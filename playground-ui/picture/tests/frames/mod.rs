@@ -5,6 +5,7 @@ mod cluster;
 mod connections;
 mod faults;
 mod folds;
+mod looks;
 mod operations;
 mod processes;
 mod stage;

@@ -2,12 +2,16 @@
 
 use super::cluster::{at_ms, indexed};
 use super::*;
-use picture::{ClusterLayout, ClusterState, ClusterTarget, Playhead, StagePoint, StageSize, message_dots};
+use picture::{
+    ClusterIndex, ClusterLayout, ClusterState, ClusterTarget, MessageDot, Playhead, RunColors, SeatPlan,
+    Stage, StagePoint, StageSize, crossing,
+};
 
 pub fn cluster_of(counts: [usize; 3], events: Vec<(u64, EventKind)>) -> Trace {
-    let kinds = [ProcessKind::Node, ProcessKind::Client, ProcessKind::Service].into_iter().zip(counts);
-    let processes =
-        kinds.flat_map(|(kind, count)| vec![ProcessInfo { name: "name".to_owned(), kind }; count]);
+    let kinds = [("n", ProcessKind::Node), ("c", ProcessKind::Client), ("s", ProcessKind::Service)];
+    let processes = kinds.into_iter().zip(counts).flat_map(|((letter, kind), count)| {
+        (1..=count).map(move |number| ProcessInfo { name: format!("{letter}{number}"), kind })
+    });
     Trace { processes: processes.collect(), ..trace_of(events) }
 }
 
@@ -18,35 +22,41 @@ pub fn cut(nodes: u32, is_cut: impl Fn(u32, u32) -> bool) -> EventKind {
     EventKind::FaultStart { fault: FaultId(0), kind: FaultKind::Cut { links } }
 }
 
-fn paused_at(trace: &Trace, ms: u64) -> Playhead {
-    Playhead { cursor: at_ms(trace, ms), ..Playhead::default() }
+pub fn layout_of(trace: &Trace, index: &ClusterIndex, width: f64, height: f64) -> ClusterLayout {
+    let state = index.state(trace, trace.events.len());
+    ClusterLayout::new(&SeatPlan::new(index, &state, StageSize::from_pixels(width, height)))
 }
 
 pub fn staged(trace: &Trace, width: f64) -> (ClusterState, ClusterLayout) {
     let index = indexed(trace);
-    let state = index.state(trace, trace.events.len());
-    let layout = ClusterLayout::new(&index, &state, StageSize::from_pixels(width, 360.0), &[]);
-    (state, layout)
+    (index.state(trace, trace.events.len()), layout_of(trace, &index, width, 340.0))
+}
+
+pub fn dots_at(trace: &Trace, layout: &ClusterLayout, ms: u64) -> Vec<MessageDot> {
+    let (index, cursor) = (indexed(trace), at_ms(trace, ms));
+    let (state, colors) = (index.state(trace, cursor.events), RunColors::new(trace, &index, None));
+    Stage::new(trace, &index, &state, layout, &colors).dots(Playhead { cursor, ..Playhead::default() }, false)
+}
+
+/// Returns whether a wall stands between two places.
+pub fn is_walled_off(layout: &ClusterLayout, one: StagePoint, other: StagePoint) -> bool {
+    layout.walls.iter().any(|(hub, end)| crossing((one, other), (*hub, hub.towards(*end, 20.0))).is_some())
 }
 
 #[test]
-fn processes_stay_on_the_stage_and_never_overlap() {
-    for nodes in [0, 1, 2, 3, 4, 5, 9, 12, 25, 50] {
-        for (clients, services, width, minority) in
-            [(0, 0, 900.0, 0), (1, 1, 358.0, 2), (6, 2, 560.0, 0), (60, 0, 470.0, 1)]
+fn processes_stay_on_the_stage_and_never_touch() {
+    for nodes in [0, 1, 2, 3, 4, 5, 7, 9, 12, 25, 50] {
+        for (clients, services, width, sides) in
+            [(0, 0, 900.0, 1), (1, 1, 358.0, 2), (1, 0, 300.0, 3), (6, 2, 560.0, 1), (60, 0, 470.0, 2)]
         {
-            let split = cut(nodes, |from, to| (from < minority) != (to < minority));
-            let (_, layout) =
+            let split = cut(nodes, |from, to| from * sides / nodes != to * sides / nodes);
+            let (state, layout) =
                 staged(&cluster_of([nodes as usize, clients, services], vec![(1, split)]), width);
-            for (position, seat) in layout.seats.iter().enumerate() {
+            let seats = Vec::from_iter(state.shown().map(|process| layout.seat(process.id)));
+            for (position, seat) in seats.iter().enumerate() {
                 assert!((seat.half_width..width - seat.half_width).contains(&seat.centre.x), "{seat:?}");
-                assert!((seat.radius..360.0 - seat.radius).contains(&seat.centre.y), "{seat:?}");
-                for other in &layout.seats[..position] {
-                    assert!(
-                        seat.centre.distance(other.centre) > seat.radius + other.radius,
-                        "{nodes} at {width}"
-                    );
-                }
+                assert!((seat.radius..340.0 - seat.radius).contains(&seat.centre.y), "{seat:?}");
+                assert!(seats[..position].iter().all(|other| seat.gap(other) > 0.0), "{nodes} at {width}");
             }
         }
     }
@@ -58,11 +68,17 @@ fn a_partition_puts_a_wall_between_its_sides_and_messages_end_there() {
     let trace =
         cluster_of([5, 0, 0], vec![(0, split), (0, send(0, N1, N2)), (10, drop_message(0, DropReason::Cut))]);
     let (state, layout) = staged(&trace, 600.0);
-    let wall = layout.walls[0].0.x;
-    assert!(layout.seats.windows(2).all(|pair| (pair[0].centre.x < wall) != (pair[1].centre.x < wall)));
+    for (one, other) in (0..5).flat_map(|one| (0..one).map(move |other| (one, other))) {
+        assert_eq!(
+            is_walled_off(&layout, layout.seats[one].centre, layout.seats[other].centre),
+            one % 2 != other % 2
+        );
+    }
     assert_eq!(layout.visible_cuts(&state).count(), 0);
-    let dot = message_dots(&trace, &indexed(&trace), &layout, paused_at(&trace, 11), false)[0];
-    assert!(dot.is_lost && (dot.at.x - wall).abs() < 0.01);
+    let dot = &dots_at(&trace, &layout, 11)[0];
+    assert!(
+        dot.is_lost && layout.walls.iter().any(|(hub, end)| dot.at.distance_to_segment(*hub, *end) < 4.0)
+    );
 }
 
 #[test]
@@ -72,24 +88,25 @@ fn the_requests_of_clients_go_around_a_wall() {
     {
         let split = cut(5, |from, to| from % 2 != to % 2);
         let trace = cluster_of([5, 3, 0], vec![(0, split), (0, send(0, client, node)), (200, deliver(0, 0))]);
-        let ((_, layout), index) = (staged(&trace, 600.0), indexed(&trace));
-        let top = layout.walls[0].0;
-        let places =
-            (1..200).map(|ms| message_dots(&trace, &index, &layout, paused_at(&trace, ms), false)[0].at);
-        for at in places.filter(|at| at.y > top.y) {
-            assert_eq!(at.x < top.x, layout.seat(node).centre.x < top.x, "{client:?} to {node:?}");
+        let (_, layout) = staged(&trace, 600.0);
+        let places = Vec::from_iter((1..200).step_by(4).map(|ms| dots_at(&trace, &layout, ms)[0].at));
+        for step in places.windows(2) {
+            assert!(
+                layout.walls.iter().all(|wall| crossing((step[0], step[1]), *wall).is_none()),
+                "{client:?} to {node:?}"
+            );
         }
     }
 }
 
 #[test]
-fn nodes_that_only_talk_to_services_stand_in_a_line_and_are_linked_to_them() {
+fn nodes_in_front_of_services_stand_in_a_line_and_are_linked_to_those_that_they_call() {
     let trace = cluster_of([3, 0, 3], vec![(0, send(0, N1, ProcessId(3)))]);
-    let (mut state, layout) = staged(&trace, 600.0);
-    state.show_all_links();
-    assert_eq!(Vec::from_iter(state.links), [(N1, ProcessId(3))]);
-    assert!(layout.seats[..3].iter().all(|seat| seat.centre.x == layout.seat(N1).centre.x));
-    assert!(!staged(&cluster_of([3, 0, 3], vec![(0, send(0, N1, N2))]), 600.0).0.is_tier);
+    let (state, layout) = staged(&trace, 600.0);
+    assert_eq!(Vec::from_iter(state.intact_links()), [(N1, ProcessId(3))]);
+    assert!(
+        layout.seat(N2).centre.distance_to_segment(layout.seats[0].centre, layout.seats[2].centre) < 0.01
+    );
 }
 
 #[test]
@@ -107,15 +124,14 @@ fn a_grid_is_a_shape_in_both_pictures_but_a_later_or_smaller_cut_is_a_fault() {
 #[test]
 fn a_pointer_picks_a_node_a_message_or_a_link_and_a_line_splits_the_nodes() {
     let trace = cluster_of([3, 0, 0], vec![(0, send(0, N1, N2)), (10, deliver(0, 0))]);
-    let (mut state, layout) = staged(&trace, 600.0);
-    state.show_all_links();
-    let dots = message_dots(&trace, &indexed(&trace), &layout, paused_at(&trace, 5), false);
+    let (state, layout) = staged(&trace, 600.0);
+    let dots = dots_at(&trace, &layout, 5);
     let pick = |fraction| {
         layout.pick(&state, &dots, layout.seat(N1).centre.towards(layout.seat(N2).centre, fraction), 14.0)
     };
     let expected =
         [ClusterTarget::Process(N1), ClusterTarget::Link(N1, N2), ClusterTarget::Message(dots[0].flight)];
-    assert_eq!(([0.0, 0.25, 0.5].map(pick), pick(1.5)), (expected.map(Some), None));
+    assert_eq!(([0.0, 0.3, 0.53].map(pick), pick(1.5)), (expected.map(Some), None));
     let split = |y| layout.split(&state, StagePoint::new(0.0, y), StagePoint::new(50.0, y));
     assert_eq!((split(180.0), split(1.0)), (Some([vec![N1], vec![N2, ProcessId(2)]]), None));
 }

@@ -18,7 +18,7 @@ pub fn ClusterCaption(props: &ClusterViewProps) -> Html {
     let playback = props.player.playback();
     let moment = subject.and_then(|cursor| playback.moment_at(cursor));
     let class = classes!("cluster-caption", moment.as_ref().map(|moment| moment.tone.class()));
-    let is_marked = |text: &String| props.player.named_text().as_ref() == Some(text);
+    let is_marked = |text: &String| props.player.sentence().is_some_and(|sentence| sentence.text == *text);
     let sentence = match (moment, subject.map(RunCursor::last_event)) {
         (Some(_), Some(Some(event))) if props.told_failure == Some(event) => html! {
             <p><strong>{ texts::AT_FAILURE }</strong>{ " " }{ texts::BEFORE_FAILURE }</p>

@@ -1,7 +1,7 @@
 //! Pointer input on the stage, by mouse, pen or finger: a tap picks something, and a drag draws a line.
 
 use super::ClusterViewProps;
-use super::stage::StageContent;
+use super::layers::StageContent;
 use picture::{ClusterTarget, StagePoint};
 use web_sys::Element;
 use yew::prelude::*;
@@ -68,7 +68,7 @@ pub fn use_gestures(node: &NodeRef, content: &StageContent, props: &ClusterViewP
 }
 
 fn position(stage: &Element, content: &StageContent, event: &PointerEvent) -> StagePoint {
-    let (bounds, scale) = (stage.get_bounding_client_rect(), content.size.scale);
+    let (bounds, scale) = (stage.get_bounding_client_rect(), content.layout.size.scale);
     StagePoint::new(
         (f64::from(event.client_x()) - bounds.left()) / scale,
         (f64::from(event.client_y()) - bounds.top()) / scale,
@@ -80,7 +80,10 @@ fn begin(stage: &Element, content: &StageContent, event: &PointerEvent) -> Point
     let _ = stage.set_pointer_capture(event.pointer_id());
     let from = position(stage, content, event);
     let reach = if event.pointer_type() == "touch" { FINGER_REACH } else { MOUSE_REACH };
-    PointerPress { from, to: from, target: content.layout.pick(&content.state, &content.dots(), from, reach) }
+    // The messages of a preview haven't been sent yet.
+    let dots =
+        if content.player.shown().cursor == content.player.cursor() { content.dots() } else { Vec::new() };
+    PointerPress { from, to: from, target: content.layout.pick(&content.state, &dots, from, reach) }
 }
 
 fn finish(press: PointerPress, content: &StageContent, props: &ClusterViewProps) {
@@ -92,6 +95,10 @@ fn finish(press: PointerPress, content: &StageContent, props: &ClusterViewProps)
             on_split.emit(sides);
         }
     } else if let Some(on_pick) = &props.on_pick {
-        on_pick.emit(ClusterPick { target, x: from.x * content.size.scale, y: from.y * content.size.scale });
+        on_pick.emit(ClusterPick {
+            target,
+            x: from.x * content.layout.size.scale,
+            y: from.y * content.layout.size.scale,
+        });
     }
 }

@@ -1,13 +1,10 @@
-//! Underlines the words of a sentence whose subjects the scene marks, in the colour of those marks.
+//! Gives the marked words of a sentence the colours and the shapes of the things that they name.
 
 use crate::components::controls::markdown::render_caption;
 use crate::hooks::use_player;
 use crate::player::Player;
-use crate::view::{fragment, parameter};
-use picture::{DrawingOptions, draw_picture};
+use picture::{Hue, StagePoint};
 use std::ops::Range;
-use std::rc::Rc;
-use trace::{ProcessKind, Value};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -15,9 +12,6 @@ pub struct MarkedTextProps {
     pub player: Player,
     /// Backticks enclose code, and two asterisks enclose bold text.
     pub text: AttrValue,
-    /// The picture that the text is about, unless it is the player's.
-    #[prop_or_default]
-    pub picture: Option<Rc<Value>>,
 }
 
 pub fn marked_text(player: &Player, text: &str) -> Html {
@@ -26,46 +20,29 @@ pub fn marked_text(player: &Player, text: &str) -> Html {
 
 /// Renders only bold text, code and marks, because a placeholder can hold text from the program in a stranger's link.
 #[component]
-pub fn MarkedText(MarkedTextProps { player, text, picture }: &MarkedTextProps) -> Html {
-    // While the clock runs, the marks of the picture come and go.
-    let is_hidden = *use_memo((), |()| parameter(&fragment(), "show") == Some("cluster"));
-    let shown =
-        use_player(player, move |player| player.picture().filter(|_| !is_hidden && !player.is_playing()));
-    let options = DrawingOptions { named: Some(text), ..DrawingOptions::default() };
-    let names = picture.clone().or(shown).map(|data| draw_picture(&data, &options).names).unwrap_or_default();
-    let mut marks: Vec<Range<usize>> = names.into_iter().flat_map(|name| name.places).collect();
-    marks.extend(named_servers(player, text));
-    render_caption(text, &|range| with_marks(&text[range.clone()], range.start, &marks))
+fn MarkedText(MarkedTextProps { player, text }: &MarkedTextProps) -> Html {
+    let words = use_player(player, Player::emphasis).words_in(text);
+    let has_shapes = player.colors().palette.needs_shapes();
+    let render_words = |range: Range<usize>| {
+        let (mut parts, mut done) = (Vec::new(), range.start);
+        for (place, hue) in
+            words.iter().filter(|(place, _)| range.start <= place.start && place.end <= range.end)
+        {
+            parts.extend([text[done..place.start].into(), mark(&text[place.clone()], *hue, has_shapes)]);
+            done = place.end;
+        }
+        parts.into_iter().chain([text[done..range.end].into()]).collect()
+    };
+    render_caption(text, &render_words)
 }
 
-fn named_servers(player: &Player, text: &str) -> Vec<Range<usize>> {
-    let is_server = |word: &str| {
-        player.read(|trace, _| {
-            trace.processes.iter().any(|info| info.name == word && info.kind != ProcessKind::Client)
-        })
-    };
-    let words =
-        text.split(|letter: char| !letter.is_alphanumeric() && letter != '-').filter(|word| is_server(word));
-    let place = |word: &str| {
-        let start = word.as_ptr().addr() - text.as_ptr().addr();
-        start..start + word.len()
-    };
-    words.map(place).collect()
-}
-
-/// `start` is the place of this text in the whole sentence.
-fn with_marks(text: &str, start: usize, marks: &[Range<usize>]) -> Html {
-    let is_marked = |at: usize| marks.iter().any(|mark| mark.contains(&(start + at)));
-    let (mut parts, mut done) = (Vec::new(), 0);
-    while done < text.len() {
-        let end = (done..text.len()).find(|at| is_marked(*at) != is_marked(done)).unwrap_or(text.len());
-        let part = &text[done..end];
-        parts.push(if is_marked(done) {
-            html! { <mark class="named">{ part }</mark> }
-        } else {
-            part.into()
-        });
-        done = end;
+fn mark(word: &str, hue: Option<Hue>, has_shapes: bool) -> Html {
+    html! {
+        <mark class={classes!("named", hue.map(Hue::class))}>
+            if let Some(hue) = hue.filter(|_| has_shapes) {
+                <svg viewBox="-7 -7 14 14" aria-hidden="true"><path d={hue.outline(StagePoint::default(), 4.6)} /></svg>
+            }
+            { word }
+        </mark>
     }
-    parts.into_iter().collect()
 }

@@ -3,12 +3,9 @@
 
 mod caption;
 mod gestures;
+mod layers;
 mod legend;
 mod marks;
-mod motion;
-mod network;
-mod process;
-mod rows;
 mod scene;
 mod stage;
 mod still;
@@ -17,16 +14,17 @@ mod transport;
 
 pub use caption::latest_moment;
 pub use gestures::ClusterPick;
-pub use marks::{MarkedText, marked_text};
+pub use marks::marked_text;
 pub use scene::{ClusterScene, SceneSwitch};
 pub use still::ClusterStill;
-pub use text::ClusterText;
+pub use text::{ClusterText, process_facts};
 
 use super::controls::dom::{has_modifier, targets};
 use crate::components::controls::keys::shortcut;
 use crate::components::{InMenu, MenuGroup};
 use crate::hooks::{use_clock, use_player};
 use crate::player::Player;
+use crate::session::RunPreview;
 use crate::strings::cluster as texts;
 use crate::view::is_framed;
 use caption::ClusterCaption;
@@ -34,7 +32,6 @@ use legend::ClusterLegend;
 use picture::ClusterTarget;
 use std::rc::Rc;
 use trace::{EventId, ProcessId, Time};
-use tracks::Poster;
 use transport::TransportBar;
 use yew::prelude::*;
 
@@ -63,12 +60,12 @@ pub struct ClusterViewProps {
     /// Magnifies the stage as far as possible, and leaves out the footer.
     #[prop_or_default]
     pub is_projected: bool,
-    /// A picture that stands in for the run's own, until the clock runs.
+    /// A later moment that the scene shows until the clock runs.
     #[prop_or_default]
-    pub poster: Option<Rc<Poster>>,
-    /// The player of the run beside this one, whose colours the picture takes.
+    pub preview: Option<Rc<RunPreview>>,
+    /// The player of the run beside this one, with whose picture this one shares its axes.
     #[prop_or_default]
-    pub colors_of: Option<Player>,
+    pub beside: Option<Player>,
     /// Draws the scene in another way, such as beside that of a second run.
     #[prop_or_default]
     pub scene: Option<Callback<ClusterViewProps, Html>>,

@@ -7,12 +7,12 @@ use crate::hooks::{AssumedSize, measured_text_scale, use_player, use_size, with_
 use crate::player::Player;
 use crate::prerender;
 use crate::route::Route;
+use crate::session::RunPreview;
 use crate::strings::{cluster as texts, live_run};
 use crate::view::{PageView, fragment, parameter};
-use picture::{DrawingOptions, draw_picture};
+use picture::{DrawingOptions, Sentence, draw_picture};
 use std::rc::Rc;
-use trace::ProcessKind;
-use tracks::Poster;
+use trace::{ProcessKind, Value};
 use yew::prelude::*;
 
 /// A larger box magnifies the picture, as the stage does with the cluster.
@@ -44,6 +44,10 @@ pub fn ClusterScene(props: &ClusterViewProps) -> Html {
         player.has_picture_box().then(|| if is_strip(player) { "most" } else { "half" })
     });
     let is_alone = use_player(player, Player::is_picture_alone);
+    use_effect_with(
+        (player.clone(), props.preview.as_ref().map(|preview| preview.cursor)),
+        |(player, cursor)| player.set_preview(*cursor),
+    );
     let is_embed = *use_memo((), |()| PageView::current().is_embed());
     let scene = |class: Option<&'static str>, size: (f64, f64)| {
         let is_snug =
@@ -51,7 +55,7 @@ pub fn ClusterScene(props: &ClusterViewProps) -> Html {
         let [stage, picture] = if is_alone { [size; 2] } else { shared_out(size, share) };
         let run_picture = html! {
             <RunPicture player={player.clone()} is_projected={props.is_projected} snug_in={is_snug.then_some(size.1)}
-                poster={props.poster.clone()} colors_of={props.colors_of.clone()} />
+                preview={props.preview.clone()} beside={props.beside.clone()} />
         };
         html! {
             <div ref={&node} class={classes!("cluster-scene", class, is_snug.then_some("is-snug"))} data-picture={share}
@@ -107,7 +111,7 @@ pub fn SceneSwitch(props: &PlayerProps) -> Html {
     let chosen = use_state(|| match parameter(&fragment(), "show") {
         Some("both") => Some(0),
         Some("cluster") => Some(1),
-        Some("picture") => Some(2),
+        Some(show) if show == "picture" || shown_picture(show).is_some() => Some(2),
         _ => None,
     });
     let view = chosen.unwrap_or(if is_alone { 2 } else { 0 });
@@ -136,22 +140,26 @@ struct RunPictureProps {
     is_projected: bool,
     /// The height of a snug scene, in which the picture takes only the height that it needs.
     snug_in: Option<f64>,
-    poster: Option<Rc<Poster>>,
-    colors_of: Option<Player>,
+    preview: Option<Rc<RunPreview>>,
+    beside: Option<Player>,
 }
 
 #[component]
-fn RunPicture(
-    RunPictureProps { player, is_projected, snug_in, poster, colors_of }: &RunPictureProps,
-) -> Html {
+fn RunPicture(RunPictureProps { player, is_projected, snug_in, preview, beside }: &RunPictureProps) -> Html {
     let node = use_node_ref();
     let (width, height) = use_size(&node, (0.0, 0.0));
-    let (own, named, is_playing) =
-        use_player(player, |player| (player.picture(), player.named_text(), player.is_playing()));
+    let (own, named, palette, emphasis) = use_player(player, |player| {
+        let (named, emphasis) = (
+            player.sentence().as_ref().map(Sentence::subject),
+            (!player.is_playing()).then(|| player.emphasis()),
+        );
+        (player.picture(), named, player.colors().palette.clone(), emphasis)
+    });
     let is_pending = use_player(player, Player::is_picture_pending);
-    let data = poster.as_ref().map(|poster| Rc::new(poster.data.clone())).or(own);
-    let beside =
-        use_player(colors_of.as_ref().unwrap_or(player), Player::picture).filter(|_| colors_of.is_some());
+    let data = preview.as_ref().map(|preview| Rc::new(preview.poster.data.clone())).or(own).map(chosen_part);
+    let beside = use_player(beside.as_ref().unwrap_or(player), Player::picture)
+        .filter(|_| beside.is_some())
+        .map(chosen_part);
     // The switch can give the whole scene to the picture.
     let snug_in = snug_in.filter(|scene| height < scene - 2.0);
     let text_scale = measured_text_scale();
@@ -163,14 +171,29 @@ fn RunPicture(
     html! {
         <div ref={node} class={classes!("cluster-picture", is_crowded.then_some("is-crowded"))} data-test="run-picture">
             if let Some(data) = data.filter(|_| width > 0.0) {
-                <DataDrawing {data} {named} {beside} shrinks_for_names={!is_playing} width={(width / scale).round()} height_max={height_max.round()}
+                <DataDrawing {data} {named} {beside} {palette} {emphasis} width={(width / scale).round()} height_max={height_max.round()}
                     is_centred={snug_in.is_none()} reserve={PageView::current().is_embed().then_some(reserve)} />
             } else {
                 <p>{ if is_pending { texts::DRAWING } else { texts::NO_DATA } }</p>
             }
-            if poster.is_some() { <small class="picture-preview" data-test="preview">{ live_run::PREVIEW }</small> }
+            if preview.is_some() { <small class="picture-preview" data-test="preview">{ live_run::PREVIEW }</small> }
         </div>
     }
+}
+
+/// Returns the index of the picture that a value such as `picture-2` asks for.
+fn shown_picture(show: &str) -> Option<usize> {
+    show.strip_prefix("picture-")?.parse::<usize>().ok()?.checked_sub(1)
+}
+
+/// Keeps only the picture that the address asks for, if there is such a picture.
+fn chosen_part(data: Rc<Value>) -> Rc<Value> {
+    let (Value::List(pictures), Some(index)) =
+        (&*data, parameter(&fragment(), "show").and_then(shown_picture))
+    else {
+        return data;
+    };
+    pictures.get(index).cloned().map_or_else(|| Rc::clone(&data), Rc::new)
 }
 
 /// Returns the usual limit for the picture's height in a snug scene, and how much more the stage can spare.
@@ -200,7 +223,9 @@ fn for_large_text(scale: f64, text_scale: f64, (width, height): (f64, f64)) -> f
 
 #[component]
 pub fn PictureText(props: &PlayerProps) -> Html {
-    let (data, named) = use_player(&props.player, |player| (player.picture(), player.named_text()));
+    let (data, named) = use_player(&props.player, |player| {
+        (player.picture(), player.sentence().as_ref().map(Sentence::subject))
+    });
     let options = DrawingOptions { named: named.as_deref(), ..DrawingOptions::default() };
     let text = data.map(|data| draw_picture(&data, &options).to_text());
     html! { if let Some(text) = text { <div class="picture-lines">{ text }</div> } }

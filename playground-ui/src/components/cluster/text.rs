@@ -6,7 +6,7 @@ use super::{ClusterPick, ClusterViewProps};
 use crate::describe::cluster::{call_summary, flight_label};
 use crate::hooks::use_player;
 use crate::strings::cluster as texts;
-use picture::{ClusterState, ClusterTarget, Flight, ProcessPicture};
+use picture::{ClusterState, ClusterTarget, DowntimeReason, Flight, ProcessPicture};
 use trace::Trace;
 use yew::prelude::*;
 
@@ -19,8 +19,9 @@ pub fn ClusterText(props: &ClusterViewProps) -> Html {
     let (state, flights, playback) = (player.state(), player.in_flight(), player.playback());
     let trace = playback.trace();
     let row = |process: &ProcessPicture| {
-        let mut facts = process_facts(trace, &state, process);
-        facts.extend(process.is_named_in(&playback.index.cast().named).then(|| texts::NAMED.to_owned()));
+        let mut facts = vec![process.status.map_or(texts::RUNNING, DowntimeReason::word).to_owned()];
+        facts.extend(process_facts(trace, process));
+        facts.extend(link_facts(trace, &state, process));
         html! {
             <tr key={process.id.0}>
                 <th scope="row">{ pickable(props, ClusterTarget::Process(process.id), process.name.clone()) }</th>
@@ -52,14 +53,19 @@ fn pickable(props: &ClusterViewProps, target: ClusterTarget, label: String) -> H
     html! { <button type="button" class="link" onclick={on_click}>{ label }</button> }
 }
 
-pub fn process_facts(trace: &Trace, state: &ClusterState, process: &ProcessPicture) -> Vec<String> {
+/// Returns all that is known of a process, of which the stage shows only one value and one word.
+pub fn process_facts(trace: &Trace, process: &ProcessPicture) -> Vec<String> {
     let look = &process.look;
-    let mut facts = vec![process.status.map_or(texts::RUNNING, texts::status).to_owned()];
-    facts.extend(process.role.clone().filter(|_| process.role != look.role));
+    let mut facts = Vec::from_iter(process.role.clone().filter(|_| process.role != look.role));
     facts.extend(look.role.clone());
     facts.extend(process.program.as_deref().map(texts::runs));
     facts.extend(look.highlight.as_deref().map(|reason| texts::highlight(reason).to_owned()));
     facts.extend(look.badges.iter().map(|badge| format!("{} {}", badge.name, badge.value)));
+    let is_new = |label: &&String| !label.is_empty() && facts.iter().all(|fact| !fact.contains(*label));
+    facts.extend(Some(&look.own.label).filter(is_new).cloned());
+    facts.extend(
+        process.queue.as_ref().filter(|_| look.queue.is_none()).map(|queue| texts::queued(queue.len())),
+    );
     facts.extend((look.votes > 0).then(|| texts::votes(look.votes)));
     facts.extend(look.timer.map(|timer| texts::timeout_at((timer.set_at + timer.length).as_ms())));
     facts.extend(
@@ -68,6 +74,10 @@ pub fn process_facts(trace: &Trace, state: &ClusterState, process: &ProcessPictu
     let call = process.call.and_then(|call| call_summary(trace, call));
     facts.extend(call.map(|call| format!("{}: {}", call.request, call.response)));
     facts.extend(process.call.map(|call| texts::calls(trace.process_name(call.node))));
+    facts
+}
+
+fn link_facts(trace: &Trace, state: &ClusterState, process: &ProcessPicture) -> Vec<String> {
     let peer = |from, to, is_one_way: bool| match process.id {
         id if id == from => Some(trace.process_name(to)),
         id if id == to && !is_one_way => Some(trace.process_name(from)),
@@ -76,7 +86,7 @@ pub fn process_facts(trace: &Trace, state: &ClusterState, process: &ProcessPictu
     let linked: Vec<_> = state.links.iter().filter_map(|(from, to)| peer(*from, *to, false)).collect();
     let cut_off: Vec<_> =
         state.cuts.iter().filter_map(|cut| peer(cut.from, cut.to, cut.is_one_way)).collect();
-    facts.extend((!linked.is_empty()).then(|| texts::linked_to(&linked)));
+    let mut facts = Vec::from_iter((!linked.is_empty()).then(|| texts::linked_to(&linked)));
     facts.extend((!cut_off.is_empty()).then(|| texts::cannot_reach(&cut_off)));
     facts
 }

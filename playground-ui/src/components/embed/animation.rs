@@ -7,6 +7,7 @@ use crate::session::{LiveSession, SessionCommand, StepPhase};
 use crate::strings::embed as texts;
 use gloo::timers::callback::Timeout;
 use picture::{Hurry, RunCursor};
+use std::ops::Range;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Element, ImageData};
@@ -25,7 +26,16 @@ const RECORDED: &str = "data-recorded";
 extern "C" {
     /// The promise gives a list of frames. A long caption takes several, unless the button is pressed.
     #[wasm_bindgen(catch, js_name = netsplitFrames)]
-    fn draw_frames(frame: &Element, button: &str, is_pressed: bool) -> Result<js_sys::Promise, JsValue>;
+    fn draw_frames(
+        frame: &Element,
+        caption: &JsValue,
+        button: &str,
+        is_pressed: bool,
+    ) -> Result<js_sys::Promise, JsValue>;
+
+    /// The promise gives the sentence that is on screen, with its styles.
+    #[wasm_bindgen(catch, js_name = netsplitCaption)]
+    fn read_caption(frame: &Element) -> Result<js_sys::Promise, JsValue>;
 
     type CaptionedFrame;
     #[wasm_bindgen(method, getter)]
@@ -70,9 +80,12 @@ impl AnimationRecorder<'_> {
             if step.has_introduction() || step.has_own_button() {
                 self.hold(&button).await?;
             }
+            let introduction = shown_caption().await?;
             self.perform(SessionCommand::Proceed).await?;
             self.perform(SessionCommand::ShowResult(index)).await?;
-            if !self.play(start, self.session.player.cursor(), &button, &progress).await? {
+            // The author's sentence stays while the step moves.
+            let caption = if step.has_introduction() { introduction } else { shown_caption().await? };
+            if !self.play(start..self.session.player.cursor(), &caption, &button, &progress).await? {
                 return Ok(false);
             }
             self.hold("").await?;
@@ -93,8 +106,8 @@ impl AnimationRecorder<'_> {
 
     async fn play(
         &mut self,
-        start: RunCursor,
-        end: RunCursor,
+        Range { start, end }: Range<RunCursor>,
+        caption: &JsValue,
         button: &str,
         progress: &str,
     ) -> Result<bool, &'static str> {
@@ -110,7 +123,7 @@ impl AnimationRecorder<'_> {
                 return Ok(false);
             }
             sleep(0).await;
-            for frame in frames(button, true).await? {
+            for frame in frames(caption, button, true).await? {
                 self.add(&frame, FRAME_MS);
             }
         }
@@ -123,7 +136,7 @@ impl AnimationRecorder<'_> {
         if self.session.state().step_card().phase == StepPhase::Missed {
             return Err(texts::GIF_FAILED);
         }
-        for frame in frames(button, false).await? {
+        for frame in frames(&shown_caption().await?, button, false).await? {
             self.add(&frame, PAUSE_MS + reading_ms(&frame.text()));
         }
         Ok(())
@@ -135,8 +148,19 @@ impl AnimationRecorder<'_> {
     }
 }
 
-async fn frames(button: &str, is_pressed: bool) -> Result<Vec<CaptionedFrame>, &'static str> {
-    let list: js_sys::Array = drawn(draw_frames(&shown_frame()?, button, is_pressed)).await?.unchecked_into();
+async fn shown_caption() -> Result<JsValue, &'static str> {
+    // The page must render the last command first.
+    sleep(0).await;
+    drawn(read_caption(&shown_frame()?)).await
+}
+
+async fn frames(
+    caption: &JsValue,
+    button: &str,
+    is_pressed: bool,
+) -> Result<Vec<CaptionedFrame>, &'static str> {
+    let list: js_sys::Array =
+        drawn(draw_frames(&shown_frame()?, caption, button, is_pressed)).await?.unchecked_into();
     Ok(list.iter().map(JsCast::unchecked_into).collect())
 }
 

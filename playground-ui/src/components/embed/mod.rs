@@ -8,6 +8,7 @@ mod picture;
 pub mod poster;
 mod snippet;
 
+pub use self::picture::PictureButtons;
 pub use form::EmbedForm;
 
 use super::controls::copy::CopyButton;

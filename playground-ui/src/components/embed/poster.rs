@@ -3,6 +3,7 @@
 
 use crate::components::{DataDrawing, render_code_spans};
 use crate::strings::embed::poster as texts;
+use picture::Emphasis;
 use std::rc::Rc;
 use tracks::Task;
 use yew::prelude::*;
@@ -24,7 +25,7 @@ pub fn RunPoster(RunPosterProps { task }: &RunPosterProps) -> Html {
             if let Some(poster) = &task.poster {
                 <figure>
                     <DataDrawing data={Rc::new(poster.data.clone())} width={WIDTH} height_max={HEIGHT_MAX}
-                        named={poster.caption.clone()} shrinks_for_names=true />
+                        named={poster.caption.clone()} emphasis={Rc::new(Emphasis::default())} />
                     <figcaption class="quiet">{ origin }</figcaption>
                 </figure>
             }

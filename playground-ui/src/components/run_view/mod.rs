@@ -291,8 +291,8 @@ fn sketch() -> Html {
     let node =
         |(cx, cy): (&'static str, &'static str)| html! { <circle class="glyph-body" {cx} {cy} r="14" /> };
     html! {
-        <svg class="sketch" viewBox="0 0 200 130" aria-hidden="true" focusable="false">
-            <path class="dot-tail" d="M100 16L24 54M100 16l76 38M100 16L56 114M100 16l44 98" />
+        <svg class="sketch d-color-1 glyph-empty" viewBox="0 0 200 130" aria-hidden="true" focusable="false">
+            <path class="stage-route" d="M100 16L24 54M100 16l76 38M100 16L56 114M100 16l44 98" />
             { for [("100", "16"), ("176", "54"), ("144", "114"), ("56", "114"), ("24", "54")].map(node) }
             <circle class="dot-request" cx="142" cy="37" r="4" />
             <circle class="dot-request" cx="78" cy="65" r="4" />

@@ -2,7 +2,7 @@
 
 use super::SessionProps;
 use super::slider::slider;
-use crate::components::cluster::{MarkedText, latest_moment, marked_text};
+use crate::components::cluster::{latest_moment, marked_text};
 use crate::components::controls::dom::{focus, has_modifier, targets};
 use crate::components::controls::icon::{Icon, IconKind};
 use crate::components::controls::keys::shortcut;
@@ -38,6 +38,7 @@ pub fn GuidePanel(SessionProps { session }: &SessionProps) -> Html {
     let (phase, label, command) = main_button(card, session.demo.steps.len());
     let next = path.and_then(|path| path.next).filter(|_| card.phase == StepPhase::Finished);
     let is_primary = next.is_some()
+        || card.is_experiment
         || !matches!(card.phase, StepPhase::Running | StepPhase::Finished | StepPhase::Slider(_));
     let (label, onclick) = match next {
         Some(Destination { href, title }) => {
@@ -51,7 +52,7 @@ pub fn GuidePanel(SessionProps { session }: &SessionProps) -> Html {
         <section class={classes!("guide", is_brief.then_some("is-brief"))} aria-label={texts::TITLE} data-test="guide" data-phase={phase}
             data-step={(card.index + 1).to_string()} onkeydown={on_key(session)}>
             { progress(session, card) }
-            <div class="guide-body" aria-live="polite" tabindex="0">{ body(session, card) }</div>
+            <div class="guide-body" aria-live="polite" tabindex="0">{ body(session, card) }{ way_back(session, card) }</div>
             { slider(session) }
             <button type="button" class={classes!("button", "is-big", is_primary.then_some("is-primary"))}
                 data-test="proceed" {onclick}>{ label }</button>
@@ -76,13 +77,23 @@ pub fn use_card(session: &Rc<LiveSession>) -> Option<StepCard> {
         roles.retain(|(name, _)| card.roles.iter().all(|(replaced, _)| replaced != name));
         roles.extend_from_slice(&card.roles);
         session.player.set_roles(roles);
-        session.player.set_named(card.subject());
+        session.player.set_sentence(card.sentence());
     });
     card
 }
 
 /// Returns the name of the phase, and the label and the command of the button.
 pub fn main_button(card: &StepCard, total: usize) -> (&'static str, &str, SessionCommand) {
+    let (phase, label, command) = script_button(card, total);
+    if card.is_experiment {
+        (phase, texts::PLAY_ON, SessionCommand::PlayToChange)
+    } else {
+        (phase, label, command)
+    }
+}
+
+/// Like [`main_button`], but the button leads on through the steps even after the viewer has acted.
+fn script_button(card: &StepCard, total: usize) -> (&'static str, &str, SessionCommand) {
     let next = if card.index + 1 == total { texts::FINISH } else { texts::NEXT };
     match card.phase {
         StepPhase::Ready => ("ready", &card.button, SessionCommand::Proceed),
@@ -93,6 +104,12 @@ pub fn main_button(card: &StepCard, total: usize) -> (&'static str, &str, Sessio
         StepPhase::Finished => ("finished", texts::AGAIN, SessionCommand::GoToStep(0)),
         StepPhase::Slider(_) => ("slider", texts::LEAVE_SLIDER, SessionCommand::GoToStep(card.index)),
     }
+}
+
+/// During an experiment, the steps are the second choice.
+fn way_back(session: &Rc<LiveSession>, card: &StepCard) -> Option<Html> {
+    let (_, label, command) = script_button(card, session.demo.steps.len());
+    card.is_experiment.then(|| html! { <button type="button" class="link" data-test="script" onclick={on_click(session, command)}>{ label }</button> })
 }
 
 fn on_click(session: &Rc<LiveSession>, command: SessionCommand) -> Callback<MouseEvent> {
@@ -152,9 +169,14 @@ fn progress(session: &Rc<LiveSession>, card: &StepCard) -> Html {
 }
 
 fn body(session: &Rc<LiveSession>, card: &StepCard) -> Html {
+    let off_steps =
+        |text: &str| html! { <><p class="quiet">{ text }</p>{ latest_moment(&session.player) }</> };
     let result = match &card.phase {
         StepPhase::OffScript if session.state().has_left_fixed_run() => {
-            return html! { <><p class="quiet">{ live_run::LEFT_STEPS }</p>{ latest_moment(&session.player) }</> };
+            return off_steps(live_run::LEFT_STEPS);
+        }
+        StepPhase::Ready | StepPhase::Reached(_) | StepPhase::OffScript if card.is_experiment => {
+            return off_steps(texts::EXPERIMENT);
         }
         StepPhase::OffScript => return paragraph("", texts::OFF_SCRIPT),
         StepPhase::Finished => return html! { <GuideEnding {session} /> },
@@ -167,26 +189,28 @@ fn body(session: &Rc<LiveSession>, card: &StepCard) -> Html {
         StepPhase::Slider(result) => Some(result).filter(|result| !result.is_empty()),
         StepPhase::Ready | StepPhase::Running => None,
     };
-    let verdict = card
-        .prediction
-        .zip(card.answer)
-        .map(|(own, right)| if own == right { texts::RIGHT } else { texts::WRONG });
+    let verdict =
+        card.is_prediction_right().map(|is_right| if is_right { texts::RIGHT } else { texts::WRONG });
     html! {
         <>
             if !card.text.is_empty() { <p class="guide-text">{ introduction(session, card) }</p> }
             { preview(session) }
-            if !card.question.is_empty() {
-                <div class="guide-question" role="group" aria-label={texts::PREDICT}>
-                    { paragraph("", &card.question) }
-                    { for (0..card.choices.len()).map(|index| choice(session, card, index)) }
-                </div>
-            }
+            if !card.question.is_empty() { { question(session, card) } }
             if let Some(result) = result {
                 <p class="guide-result" data-test="step-result"><b>{ verdict }</b>{ marked_text(&session.player, result) }</p>
                 if card.index + 1 == session.demo.steps.len() { { problem_link(session) } }
             }
             if card.phase == StepPhase::Running && card.question.is_empty() { { latest_moment(&session.player) } }
         </>
+    }
+}
+
+fn question(session: &Rc<LiveSession>, card: &StepCard) -> Html {
+    html! {
+        <div class="guide-question" role="group" aria-label={texts::PREDICT}>
+            { paragraph("", &card.question) }
+            { for (0..card.choices.len()).map(|index| choice(session, card, index)) }
+        </div>
     }
 }
 
@@ -197,10 +221,9 @@ fn introduction(session: &LiveSession, card: &StepCard) -> Html {
 }
 
 pub fn preview(session: &LiveSession) -> Option<Html> {
-    let poster = session.state().poster().filter(|poster| !poster.caption.is_empty()).cloned()?;
-    let (player, picture) = (session.player.clone(), Rc::new(poster.data.clone()));
+    let preview = session.state().preview().filter(|preview| !preview.poster.caption.is_empty()).cloned()?;
     Some(
-        html! { <p class="guide-result" data-test="preview-caption"><MarkedText {player} text={poster.caption.clone()} {picture} /></p> },
+        html! { <p class="guide-result" data-test="preview-caption">{ marked_text(&session.player, &preview.poster.caption) }</p> },
     )
 }
 

@@ -2,6 +2,7 @@
 
 use super::controls::{SessionControls, ViewerIntent};
 use super::items::{MenuItem, MenuKind};
+use crate::components::cluster::process_facts;
 use crate::components::controls::dom::{find, focus, targets};
 use crate::describe::cluster::shorten;
 use gloo::events::EventListener;
@@ -14,6 +15,7 @@ use yew::prelude::*;
 /// This distance from the pointer keeps the chosen node visible.
 const POINTER_GAP: f64 = 48.0;
 const EDGE_GAP: f64 = 8.0;
+const FACTS_CHARS_MAX: usize = 240;
 
 #[derive(Properties, PartialEq)]
 pub struct ActionMenuProps {
@@ -43,6 +45,7 @@ pub fn ActionMenu(ActionMenuProps { controls, kind }: &ActionMenuProps) -> Html 
         <div ref={node} class={classes!("menu", (*kind == MenuKind::All).then_some("has-all"))} data-test="menu">
             <p class="menu-title">{ title.clone() }</p>
             if let Some(body) = message_body(&state.run.trace, *kind) { <code>{ body }</code> }
+            { facts(controls, *kind) }
             <div role="menu" aria-label={title} onkeydown={move_focus}>
                 { for kind.items(controls).into_iter().map(row) }
             </div>
@@ -66,6 +69,14 @@ pub fn button(controls: &Rc<SessionControls>, label: Html, title: Option<&'stati
     html! {
         <button type="button" class="button is-quiet" aria-haspopup="menu" aria-expanded={is_open.to_string()} {title} {onclick}>{ label }</button>
     }
+}
+
+/// The stage shows only one value of a process, so its menu has the others.
+fn facts(controls: &SessionControls, kind: MenuKind) -> Option<Html> {
+    let MenuKind::Target(ClusterTarget::Process(id)) = kind else { return None };
+    let (player, state) = (&controls.session.player, controls.session.player.state());
+    let facts = player.read(|trace, _| Some(process_facts(trace, state.processes.get(id.index())?)))?;
+    (!facts.is_empty()).then(|| html! { <p class="menu-facts" data-test="facts">{ shorten(&facts.join(", "), FACTS_CHARS_MAX) }</p> })
 }
 
 fn message_body(trace: &Trace, kind: MenuKind) -> Option<String> {

@@ -170,7 +170,7 @@ fn plain_cluster(controls: &Rc<SessionControls>, beside: Option<&BesideRun>) -> 
         player: session.player.clone(),
         overlay: overlay(controls, beside.map(|beside| &beside.session)),
         caption: title_slide(controls),
-        poster: session.state().poster().cloned(),
+        preview: session.state().preview().cloned(),
         scene: beside.map(|beside| beside.scene.clone()),
         marked: Vec::from_iter(controls.menu.get().and_then(MenuKind::target)),
         on_pick: controls.callback(SessionControls::handle_pick),

@@ -40,9 +40,9 @@ pub fn ScenePair(ScenePairProps { sessions, cluster }: &ScenePairProps) -> Html 
     let is_at_difference = use_player(&first.player, move |player| Some(player.cursor()) == cursor);
     let side = |index: usize| {
         let (player, offer) = (sessions[index].player.clone(), sessions[index].state().offer().cloned());
-        let poster = offer.and_then(|offer| offer.poster).filter(|_| cluster.poster.is_some());
-        let colors_of = (index == 1).then(|| first.player.clone());
-        let mut cluster = ClusterViewProps { player, poster, colors_of, ..cluster.clone() };
+        let preview = offer.and_then(|offer| offer.preview).filter(|_| cluster.preview.is_some());
+        let beside = Some(sessions[1 - index].player.clone());
+        let mut cluster = ClusterViewProps { player, preview, beside, ..cluster.clone() };
         let differing = difference.as_ref().filter(|_| is_at_difference).map(|found| found.process);
         cluster.marked.extend(differing.map(ClusterTarget::Process));
         if index == 1 {

@@ -73,7 +73,7 @@ impl SlideDeck {
         match self.session.demo.steps.len() {
             0 => texts::NEXT,
             _ if self.is_exploring(card) => PAUSE,
-            _ if card.phase == StepPhase::Finished && is_framed() => guide::DONE,
+            _ if card.phase == StepPhase::Finished && is_framed() && !card.is_experiment => guide::DONE,
             total => main_button(card, total).1,
         }
     }
@@ -92,7 +92,11 @@ impl SlideDeck {
             PresenterMove::Back if is_framed() && card.is_at_edge(false, total) => return_keys(),
             PresenterMove::Back => self.go_to(card.previous_index()),
             PresenterMove::Next if self.is_exploring(&card) => session.player.pause(),
-            PresenterMove::Next if card.phase == StepPhase::Finished && is_framed() => return_keys(),
+            PresenterMove::Next
+                if card.phase == StepPhase::Finished && is_framed() && !card.is_experiment =>
+            {
+                return_keys()
+            }
             PresenterMove::Next => {
                 session.send(main_button(&card, total).2);
                 if is_framed() && card.is_at_edge(true, total) {
@@ -133,6 +137,7 @@ impl SlideDeck {
         let (answer, player) = (card.answer.filter(|_| !self.skips_questions.get()), &self.session.player);
         let (context, content) = match (&card.phase, answer) {
             _ if !card.preview.is_empty() => (inline(&card.text), inline(&card.preview)),
+            _ if let Some(moment) = latest_moment(player).filter(|_| card.is_experiment) => return moment,
             (StepPhase::Running, None) if card.text.is_empty() => {
                 return latest_moment(player).unwrap_or_default();
             }

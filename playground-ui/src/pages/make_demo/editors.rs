@@ -1,5 +1,6 @@
 //! The two editors of a demo's file, one for the settings and one for the program, with their errors.
 
+use super::changes::ChangedSteps;
 use super::recording::AddButtons;
 use super::sentences::{SentenceEditor, has_only_sentences};
 use super::state::{DemoDraft, DraftEdit};
@@ -59,6 +60,7 @@ pub fn DemoEditors(DemoEditorsProps { slot, draft, session }: &DemoEditorsProps)
             </div>
             <div class="session-findings">
                 { draft.error.as_ref().map(|error| error_notice(error, settings.clone())) }
+                <ChangedSteps demo={draft.demo.clone()} preview={session.clone()} />
                 if let Some(session) = session { <RunFindings key={Rc::as_ptr(session).addr()} {session} editor={program} /> }
             </div>
             if *tab != MakerTab::Sentences { <AddButtons draft={draft.clone()} session={session.clone()} editor={settings} /> }

@@ -1,5 +1,6 @@
 //! The page on which an author writes a demo, with the result running beside it.
 
+mod changes;
 mod editors;
 mod origin;
 mod publishing;
@@ -74,7 +75,7 @@ fn DemoMaker(DemoMakerProps { origin, on_open, starter }: &DemoMakerProps) -> Ht
             <div class="maker-bar">
                 { session_heading(texts::TITLE) }
                 <OriginMenu {on_open} />
-                <PublishMenu text={draft.file.clone()} />
+                <PublishMenu text={draft.file.clone()} session={session.clone()} />
             </div>
             <DemoEditors {slot} {draft} {session} />
             <div class="maker-preview" data-empty={texts::NO_PREVIEW}>{ preview.unwrap_or(notice) }</div>

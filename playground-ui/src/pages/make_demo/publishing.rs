@@ -2,12 +2,14 @@
 //!
 //! A published folder or file is the same app with fewer files, and with `data-player` on its root element.
 
-use crate::components::{CodeBlock, Dialog, file_stem, link_box, save_bytes, save_or_alert};
+use crate::components::{CodeBlock, Dialog, PictureButtons, file_stem, link_box, save_bytes, save_or_alert};
 use crate::fetch;
 use crate::route::Route;
+use crate::session::LiveSession;
 use crate::strings::authoring::publishing as texts;
 use crate::strings::causes;
 use publish::{MANIFEST, PAGE_TEMPLATE, PlayerForm, PlayerParts, START_PAGE, TEMPLATE};
+use std::rc::Rc;
 use tracks::demo::Demo;
 use yew::prelude::*;
 
@@ -24,10 +26,11 @@ enum PublishedForm {
 #[derive(Properties, PartialEq)]
 pub struct PublishProps {
     pub text: AttrValue,
+    pub session: Option<Rc<LiveSession>>,
 }
 
 #[component]
-pub fn PublishMenu(PublishProps { text }: &PublishProps) -> Html {
+pub fn PublishMenu(PublishProps { text, session }: &PublishProps) -> Html {
     let is_open = use_state(|| false);
     let set_open = use_callback(is_open.setter(), |open, setter| setter.set(open));
     let save = use_callback(text.clone(), |_: MouseEvent, text| {
@@ -39,14 +42,14 @@ pub fn PublishMenu(PublishProps { text }: &PublishProps) -> Html {
             <button type="button" class="button" onclick={save}>{ texts::SAVE }</button>
             <button type="button" class="button is-primary" onclick={set_open.reform(|_| true)}>{ texts::BUTTON }</button>
             <Dialog title={texts::TITLE} open={*is_open} on_close={set_open.reform(|()| false)} test_id="publish">
-                if *is_open { <PublishForms {text} /> }
+                if *is_open { <PublishForms {text} session={session.clone()} /> }
             </Dialog>
         </>
     }
 }
 
 #[component]
-fn PublishForms(PublishProps { text }: &PublishProps) -> Html {
+fn PublishForms(PublishProps { text, session }: &PublishProps) -> Html {
     let status = use_state(String::new);
     let demo = match Demo::from_text(text) {
         Ok(demo) => demo,
@@ -73,8 +76,22 @@ fn PublishForms(PublishProps { text }: &PublishProps) -> Html {
             if encoded.len() <= links::LINK_BYTES_MAX { { link_box(&link) } } else { <p>{ texts::TOO_LONG }</p> }
             <div class="publish-form"><h3>{ texts::PAGE }</h3><p>{ texts::PAGE_TEXT }</p>{ button(texts::SAVE_PAGE, PublishedForm::Page) }</div>
             <div class="publish-form"><h3>{ texts::FOLDER }</h3><p>{ texts::FOLDER_TEXT }</p>{ button(texts::SAVE_FOLDER, PublishedForm::Folder) }</div>
-            <CodeBlock text={publish::element(PLAYER_FOLDER, &(file_stem(&demo.card.title) + ".toml"))} />
             <p role="status">{ &*status }</p>
+            { snippets(&demo) }
+            <PictureButtons slug={file_stem(&demo.card.title)} title={demo.card.title.clone()} session={session.clone()} />
+        </>
+    }
+}
+
+fn snippets(demo: &Demo) -> Html {
+    let file = file_stem(&demo.card.title) + ".toml";
+    let figures = Vec::from_iter((1..=demo.steps.len()).map(|step| publish::small_figure(&file, step)));
+    html! {
+        <>
+            <CodeBlock text={publish::element(PLAYER_FOLDER, &file)} />
+            if !figures.is_empty() {
+                <details><summary>{ texts::FIGURES }</summary><p>{ texts::FIGURES_TEXT }</p><CodeBlock text={figures.join("\n")} /></details>
+            }
         </>
     }
 }

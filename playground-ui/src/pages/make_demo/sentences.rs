@@ -41,7 +41,7 @@ pub fn SentenceEditor(props: &AddButtonsProps) -> Html {
                 if let Some(session) = &props.session { <AddStepButton {session} /> }
                 <p class="form-error" role="alert">{ *refusal }</p>
             </form>
-            <ol>{ for settings.steps().enumerate().map(|(index, step)| step_item(props, index, step)) }</ol>
+            <ol>{ for settings.steps().enumerate().map(|(index, step)| step_item(props, index, step, refusal.setter())) }</ol>
         </div>
     }
 }
@@ -57,18 +57,26 @@ fn AddStepButton(AddStepButtonProps { session }: &AddStepButtonProps) -> Html {
     html! { <button class="button is-primary">{ texts::add_step(ms) }</button> }
 }
 
-fn step_item(props: &AddButtonsProps, index: usize, (result, moment): (&str, Option<StepMoment>)) -> Html {
+fn step_item(
+    props: &AddButtonsProps,
+    index: usize,
+    (result, moment): (&str, Option<StepMoment>),
+    set_refusal: UseStateSetter<&'static str>,
+) -> Html {
     let on_change = edit(props, move |settings, event: Event| {
         let result = event.target_unchecked_into::<HtmlTextAreaElement>().value();
         (!result.trim().is_empty()).then(|| settings.with_result(index, result.trim()))
     });
     let session = props.session.clone();
     let on_show = move |_| session.iter().for_each(|session| session.send(SessionCommand::ShowResult(index)));
+    let moving = props.clone();
+    let on_move = move |_| set_refusal.set(move_step(&moving, index).err().unwrap_or_default());
     let field = html! { <textarea class="field" rows="2" value={result.to_owned()} onchange={on_change} /> };
     html! {
         <li>
             { labelled(&texts::step(index, moment.map(String::from)), field) }
             <button type="button" class="link" onclick={on_show}>{ texts::SHOW_STEP }</button>
+            if moment.is_some() { <button type="button" class="link" onclick={on_move}>{ texts::MOVE_STEP }</button> }
             <button type="button" class="link" onclick={edit(props, move |settings, _| settings.without_step(index))}>{ texts::REMOVE_STEP }</button>
         </li>
     }
@@ -103,6 +111,27 @@ fn add(
     editor.replace(&text);
     draft.dispatch(DraftEdit::Settings(text));
     draft.dispatch(DraftEdit::ApplyAtResult(index + added - 1));
+    Ok(())
+}
+
+/// Moves a step to the moment that the preview shows.
+fn move_step(
+    AddButtonsProps { draft, session, editor }: &AddButtonsProps,
+    index: usize,
+) -> Result<(), &'static str> {
+    let session = session.as_ref().filter(|session| session.state().is_settled() && draft.is_current());
+    let session = session.ok_or(texts::NOT_READY)?;
+    let moment = StepMoment::of_place(&session.state().run.trace, session.state().place());
+    let settings = SettingsEditor::new(&draft.parts.settings).ok_or(texts::NO_SENTENCES)?;
+    let new_index = settings.index_at(index, moment);
+    let reordered = &session.demo.steps[index.min(new_index)..=index.max(new_index)];
+    if new_index != index && !reordered.iter().all(DemoStep::is_plain_stop) {
+        return Err(texts::PASSES_ACTION);
+    }
+    let text = settings.with_moment(index, moment).ok_or(texts::STEPS_IN_A_LIST)?;
+    editor.replace(&text);
+    draft.dispatch(DraftEdit::Settings(text));
+    draft.dispatch(DraftEdit::ApplyAtResult(new_index));
     Ok(())
 }
 

@@ -19,7 +19,7 @@ pub struct DemoDraft {
     pub error: Option<DemoError>,
     /// The file that was read last.
     applied: AttrValue,
-    demo: Option<Rc<Demo>>,
+    pub demo: Option<Rc<Demo>>,
     /// The preview opens at this step, or at its result.
     opens_at: (usize, bool),
 }
@@ -82,14 +82,14 @@ pub struct DraftPreview {
     pub notice: Html,
 }
 
+/// Opens the demo at a step, or at its result.
 #[hook]
-fn use_preview(draft: &DemoDraft) -> DraftPreview {
-    let (step, shows_result) = draft.opens_at;
+pub fn use_preview(demo: Option<Rc<Demo>>, step: usize, shows_result: bool) -> DraftPreview {
     let options = SessionOptions { step, shows_result, ..SessionOptions::default() };
-    let of_cluster = use_new_session(draft.demo.clone().filter(|demo| demo.run().is_none()), options.clone());
-    let address = draft.demo.as_ref().and_then(|demo| demo.run().cloned());
-    let (runs, retry) = use_opened_runs(address.clone(), draft.demo.clone());
-    let of_run = use_run_sessions(runs.ready(), draft.demo.clone(), options);
+    let of_cluster = use_new_session(demo.clone().filter(|demo| demo.run().is_none()), options.clone());
+    let address = demo.as_ref().and_then(|demo| demo.run().cloned());
+    let (runs, retry) = use_opened_runs(address.clone(), demo.clone());
+    let of_run = use_run_sessions(runs.ready(), demo, options);
     let notice = match runs {
         FetchState::Loading => loading(),
         FetchState::Failed(_) | FetchState::NotFound if address.is_some() => run_failure(&runs, &retry),
@@ -103,7 +103,7 @@ fn use_preview(draft: &DemoDraft) -> DraftPreview {
 pub fn use_demo_draft(slot: &ProgramSlot) -> (UseReducerHandle<DemoDraft>, DraftPreview) {
     let draft =
         use_reducer(|| DemoDraft::default().edit(DraftEdit::File(slot.text())).edit(DraftEdit::Apply(0)));
-    let preview = use_preview(&draft);
+    let preview = use_preview(draft.demo.clone(), draft.opens_at.0, draft.opens_at.1);
     let (current, shown) =
         (draft.clone(), preview.sessions.as_ref().map(|sessions| Rc::clone(&sessions.first)));
     use_effect_with((draft.file.clone(), draft.is_current()), move |(_, is_current)| {

@@ -53,6 +53,7 @@ fn demo(step: &Task) -> Option<Rc<Demo>> {
     setup.nodes.iter_mut().for_each(|node| node.module.clear());
     (demo.start, demo.slowdown) = (tracks::demo::DemoStart::Cluster(setup), Some(20));
     demo.badges.clone_from(&step.badges);
+    demo.cast.looks.clone_from(&step.looks);
     demo.card.slug.clone_from(&step.card.slug);
     demo.card.title.clone_from(&step.card.case.as_ref()?.title);
     texts::SESSION.clone_into(&mut demo.card.summary);

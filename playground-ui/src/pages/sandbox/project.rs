@@ -60,6 +60,7 @@ fn demo(project: &Task, is_shared: bool) -> Option<Rc<Demo>> {
     let mut demo = demo_of(live)?;
     demo.card.title.clone_from(&project.card.title);
     demo.card.summary = if is_shared { texts::SHARED_SUMMARY } else { texts::SUMMARY }.to_owned();
+    demo.cast.looks.clone_from(&project.looks);
     demo.starter.clear();
     if !is_shared {
         let program =

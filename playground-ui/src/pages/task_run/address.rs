@@ -116,6 +116,7 @@ pub fn run_source(task: &Task, name: &ProgramName, program: TaskProgram, plan: R
         plan,
         picture: task.picture_spec(None),
         badges: task.badges.clone(),
+        looks: task.looks.clone(),
         figure: None,
         route: Route::parse(&task.id),
         address: None,

@@ -1,9 +1,9 @@
 //! Gives a run without a file its steps and its poster, from what its task already has.
 
 use super::opening::{OpenedRun, OpenedRuns};
-use crate::session::RunOffer;
+use crate::session::{RunOffer, RunPreview};
 use crate::strings::live_run as texts;
-use picture::{DrawingOptions, PictureHistory, draw_picture};
+use picture::{DrawingOptions, PictureHistory, RunCursor, draw_picture};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 use trace::{Value, capitalize};
@@ -20,18 +20,11 @@ pub fn derive(opened: &OpenedRuns) -> (Demo, Vec<RunOffer>) {
     let OpenedRuns { task, address, runs, .. } = opened;
     let sides: Vec<_> = (0..runs.len()).map(|side| program_run(opened, side)).collect();
     let pictures: Vec<_> = runs.iter().filter_map(DrawnSide::of).collect();
-    let card = DemoCard {
-        title: task.card.title.clone(),
-        is_third_party: task.card.is_third_party,
-        ..DemoCard::default()
-    };
-    let mut demo = Demo::new(card, DemoStart::Run(address.clone()));
-    demo.task = Some(task.id.clone());
-    demo.cast.roles.clone_from(&task.roles);
+    let mut demo = without_steps(opened);
     let failure = sides.iter().find(|side| side.has_failed());
     let extra = match &pictures[..] {
         [one, other] => first_difference(one, other),
-        [only] if failure.is_none() => only.fullest(),
+        [only] if failure.is_none() => only.fullest().map(|moment| (moment, sides[0].situation(task))),
         _ => None,
     };
     let labelled = |side: &ProgramRun<'_>| {
@@ -47,14 +40,27 @@ pub fn derive(opened: &OpenedRuns) -> (Demo, Vec<RunOffer>) {
     demo.steps = derive_steps(task, &sides, extra);
     let drawn_poster = |side: usize| {
         let (moment, caption) = key_moment.clone().filter(|_| pictures.len() == sides.len())?;
-        Some(Poster { data: pictures[side].data_at(moment)?, caption })
+        Some(preview(&sides[side], moment, Poster { data: pictures[side].data_at(moment)?, caption }))
     };
     let offer = |side: usize| RunOffer {
-        poster: if needs_pictures(opened) { drawn_poster(side) } else { stored_poster(opened, &sides[side]) }
-            .map(Rc::new),
+        preview: if needs_pictures(opened) {
+            drawn_poster(side)
+        } else {
+            stored_poster(opened, &sides[side])
+        }
+        .map(Rc::new),
         problem: task.problem_address().filter(|_| address.programs == [ProgramName::Solution]),
     };
     (demo, (0..sides.len()).map(offer).collect())
+}
+
+fn without_steps(OpenedRuns { task, address, .. }: &OpenedRuns) -> Demo {
+    let (title, is_third_party) = (task.card.title.clone(), task.card.is_third_party);
+    let card = DemoCard { title, is_third_party, ..DemoCard::default() };
+    let mut demo = Demo::new(card, DemoStart::Run(address.clone()));
+    demo.task = Some(task.id.clone());
+    demo.cast.roles.clone_from(&task.roles);
+    demo
 }
 
 /// Returns whether the steps and the poster depend on the run's pictures, because the lesson has no figure of it.
@@ -71,10 +77,18 @@ fn program_run(opened: &OpenedRuns, side: usize) -> ProgramRun<'_> {
 }
 
 /// Only a figure of this very run may stand for it.
-fn stored_poster(OpenedRuns { task, .. }: &OpenedRuns, run: &ProgramRun<'_>) -> Option<Poster> {
+fn stored_poster(OpenedRuns { task, .. }: &OpenedRuns, run: &ProgramRun<'_>) -> Option<RunPreview> {
     let figures = task.figures_of(run.program, &run.report.scenario, run.report.seed);
     let figure = figures.first().filter(|figure| run.has_figures && figure.data != Value::Null)?;
-    Some(Poster { data: figure.data.clone(), caption: task.caption_of(figure)?.to_owned() })
+    let poster = Poster { data: figure.data.clone(), caption: task.caption_of(figure)?.to_owned() };
+    Some(preview(run, run.moment_of(figure), poster))
+}
+
+fn preview(run: &ProgramRun<'_>, moment: StepMoment, poster: Poster) -> RunPreview {
+    RunPreview {
+        cursor: RunCursor { at: moment.0.at, events: moment.0.event_count(&run.report.trace) },
+        poster,
+    }
 }
 
 struct DrawnSide<'a> {
@@ -100,34 +114,50 @@ impl<'a> DrawnSide<'a> {
     }
 
     /// Returns the moment whose picture has the most to say.
-    fn fullest(&self) -> Option<CaptionedMoment> {
+    fn fullest(&self) -> Option<StepMoment> {
         let (trace, frames) = (&self.run.report.trace, &self.run.badges.as_ref()?.pictures);
         let sample = frames.iter().rev().step_by(frames.len().div_ceil(FULLEST_SAMPLES));
         let moments = sample.map(|frame| StepMoment::of_events(trace, frame.event.index() + 1));
-        let moment = moments.max_by_key(|moment| self.content_at(*moment).map(|text| text.len()))?;
-        Some((moment, texts::situation(&self.run.report.title)))
-    }
-
-    /// Describes the picture without the marks of changes, which differ if one side is a little earlier.
-    fn content_at(&self, moment: StepMoment) -> Option<String> {
-        let mut data = self.data_at(moment)?;
-        remove_marks(&mut data);
-        Some(draw_picture(&data, &DrawingOptions::default()).to_text())
+        let length = |data: Value| draw_picture(&data, &DrawingOptions::default()).to_text().len();
+        moments.max_by_key(|moment| self.data_at(*moment).map(without_marks).map(length))
     }
 }
 
-/// Returns the first moment at which the pictures of a pair differ, and still do at the next change.
+/// Returns the first moment at which the pictures of a pair differ visibly, and still do at the next change.
 fn first_difference(one: &DrawnSide<'_>, other: &DrawnSide<'_>) -> Option<CaptionedMoment> {
     let moments = BTreeSet::from_iter(one.changes.iter().chain(&other.changes).copied());
     let mut found = None;
     for moment in moments.into_iter().take(COMPARISONS_MAX) {
-        let differs = one.content_at(moment) != other.content_at(moment);
+        let differs = differ_visibly(one.data_at(moment), other.data_at(moment));
         if differs && found.is_some() {
             break;
         }
         found = differs.then_some(moment);
     }
     Some((found?, texts::PICTURES_DIFFER.to_owned()))
+}
+
+/// Draws both pictures as the page does, with the same axes and colours.
+fn differ_visibly(one: Option<Value>, other: Option<Value>) -> bool {
+    match (one.map(without_marks), other.map(without_marks)) {
+        (Some(one), Some(other)) if one != other => {
+            let first =
+                draw_picture(&one, &DrawingOptions { beside: Some(&other), ..DrawingOptions::default() });
+            let options = DrawingOptions {
+                beside: Some(&one),
+                palette: Some(&first.palette),
+                ..DrawingOptions::default()
+            };
+            first.differs_visibly(&draw_picture(&other, &options))
+        }
+        (one, other) => one != other,
+    }
+}
+
+/// The marks of changes differ if one side is a little earlier.
+fn without_marks(mut data: Value) -> Value {
+    remove_marks(&mut data);
+    data
 }
 
 fn remove_marks(data: &mut Value) {

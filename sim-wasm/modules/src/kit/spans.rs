@@ -14,6 +14,7 @@ pub struct Span {
     pub label: String,
     pub note: Option<String>,
     pub tone: Tone,
+    pub color: Option<i64>,
     pub from_ms: u64,
     /// A span without an end is a point.
     pub to_ms: Option<u64>,
@@ -27,6 +28,7 @@ impl Span {
             label: label.into(),
             note: None,
             tone,
+            color: None,
             from_ms: at_ms,
             to_ms: None,
         }
@@ -46,6 +48,11 @@ impl Span {
         Self { note: Some(note.into()), ..self }
     }
 
+    #[must_use]
+    pub fn with_color(self, color: i64) -> Self {
+        Self { color: Some(color), ..self }
+    }
+
     pub fn end(&mut self, at_ms: u64, tone: Tone, note: impl Into<String>) {
         (self.to_ms, self.tone, self.note) = (Some(at_ms), tone, Some(note.into()));
     }
@@ -53,6 +60,7 @@ impl Span {
     fn item(&self) -> Item {
         Item::new(&self.label)
             .with("note", self.note.as_ref())
+            .with("color", self.color)
             .tone(self.tone)
             .between(self.from_ms, self.to_ms)
     }

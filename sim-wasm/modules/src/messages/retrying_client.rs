@@ -7,9 +7,7 @@
 use super::retry_budget::RetryBudget;
 use crate::kit::bodies::{int, reject_unknown};
 use crate::kit::error_codes::MALFORMED;
-use crate::kit::{
-    Item, Message, NodeContext, Picture, PictureData, Protocol, ProtocolProcess, RpcTable, Tone,
-};
+use crate::kit::{Item, Message, NodeContext, Picture, PictureData, Protocol, ProtocolProcess, RpcTable};
 use crate::{Module, ModuleRole};
 use rand::Rng;
 use std::collections::VecDeque;
@@ -18,7 +16,7 @@ use trace::{ProcessId, Value};
 pub const MODULE: Module = Module {
     name: "retrying-client",
     description: "After `run {server, backoff, budget}` → `run_ok {}`, it sends 50 requests per second to that \
-           `queue-server`. It makes up to four attempts, each with a timeout of 100 ms. If `backoff` is true, a \
+           `queue-server`, as `work {id, retry}`. It makes up to four attempts, each with a timeout of 100 ms. If `backoff` is true, a \
            retry waits for a random time of up to 200, 400 and then 800 ms. If `budget` is true, a retry costs one \
            token, and ten requests earn one. Another `run` changes both, and `stop {}` → `stop_ok {}` ends the load.",
     role: ModuleRole::Node,
@@ -36,9 +34,6 @@ const SAMPLE_MS: u64 = 100;
 const QUEUE_IN_TIME: i64 = 9;
 const OUTCOMES_MAX: usize = 20;
 const BANDS_MAX: usize = 4;
-/// The picture of a queue has this many cells, and the last one takes all further requests.
-const QUEUE_CELLS: i64 = 7;
-const REQUESTS_PER_CELL: i64 = 10;
 const REQUEST_TIMER: u64 = 0;
 const SAMPLE_TIMER: u64 = 1;
 
@@ -64,14 +59,6 @@ impl RetryLimits {
             (true, true) => "backoff + budget",
         }
     }
-
-    const fn color(self) -> &'static str {
-        match (self.has_backoff, self.has_budget) {
-            (false, false) => "red",
-            (true, false) => "purple",
-            (_, true) => "blue",
-        }
-    }
 }
 
 #[derive(Debug, Clone, Default)]
@@ -85,8 +72,7 @@ struct RetryingClient {
     last_served: i64,
     /// Whether each of the last attempts succeeded.
     outcomes: VecDeque<bool>,
-    /// This policy names the client's line in the chart.
-    first_policy: Option<RetryLimits>,
+    has_started: bool,
     /// When the policy changed, until the queue is short.
     changed_at_ms: Option<u64>,
     /// When the last response arrived, or when the server got work again.
@@ -107,10 +93,10 @@ impl RetryingClient {
         };
         let flag = |name| request.get(name) == Some(&Value::Bool(true));
         let policy = RetryLimits { has_backoff: flag("backoff"), has_budget: flag("budget") };
-        if self.first_policy.is_some() && policy != self.policy {
+        if self.has_started && policy != self.policy {
             self.changed_at_ms = Some(context.day_ms());
         }
-        self.first_policy.get_or_insert(policy);
+        self.has_started = true;
         (self.server, self.policy, self.is_running) = (Some(server), policy, true);
         context.set_timer(REQUEST_TIMER, REQUEST_GAP_MS);
         context.set_timer(SAMPLE_TIMER, SAMPLE_MS);
@@ -123,7 +109,11 @@ impl RetryingClient {
             self.heard_at_ms = context.day_ms();
         }
         self.last_sent += 1;
-        let work = Value::map([("type", Value::text("work")), ("id", Value::Int(self.last_sent))]);
+        let work = Value::map([
+            ("type", Value::text("work")),
+            ("id", Value::Int(self.last_sent)),
+            ("retry", Value::Bool(attempts > 0)),
+        ]);
         self.calls.send_with_timeout(TIMEOUT_MS, server, &work, RetryState::Sent(attempts + 1), context);
     }
 
@@ -149,18 +139,6 @@ impl RetryingClient {
         self.bands.retain(|band| (band.0, band.1) != (label, from_ms));
         self.bands.push_front((label, from_ms, to_ms));
         self.bands.truncate(BANDS_MAX);
-    }
-
-    fn draw_queue(&self, server: &str, color: &str) -> Picture {
-        let cell = |index: i64| {
-            let rest = self.sampled_queue - index * REQUESTS_PER_CELL;
-            let count = if index + 1 == QUEUE_CELLS { rest } else { rest.min(REQUESTS_PER_CELL) };
-            (count > 0).then(|| Item::new(count).with("color", color).tone(Tone::Solid))
-        };
-        Picture::new("cells", "Requests in each server's queue")
-            .row(server, (0..QUEUE_CELLS).map_while(cell))
-            .with("slots", QUEUE_CELLS)
-            .with("changes", false)
     }
 
     fn sample(&mut self, context: &mut NodeContext<'_, '_>) {
@@ -196,6 +174,10 @@ impl Protocol for RetryingClient {
             "work_ok" => {
                 // A response to an earlier incarnation can have a number that this one hasn't used yet.
                 self.last_served = message.int("id").unwrap_or(0).clamp(self.last_served, self.last_sent);
+                // The outage has lasted until now, and not only until the last sample.
+                if self.bands.iter().any(|band| (band.0, band.1) == ("outage", self.heard_at_ms)) {
+                    self.extend_band("outage", self.heard_at_ms, context.day_ms());
+                }
                 self.heard_at_ms = context.day_ms();
                 if self.calls.complete(message, context).is_some() {
                     self.add_outcome(true);
@@ -221,30 +203,29 @@ impl Protocol for RetryingClient {
 
     fn view(&self, _context: &NodeContext<'_, '_>) -> Option<Value> {
         Some(Value::map([
-            ("policy", self.first_policy.map(|_| self.policy.name()).into_value()),
+            ("policy", self.has_started.then(|| self.policy.name()).into_value()),
             ("queue", Value::Int(self.sampled_queue)),
             ("success", int(self.sampled_success)),
         ]))
     }
 
     fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
-        let (me, first) = (context.my_name(), self.first_policy?);
-        let line = Item::new(Value::Null).with("value", self.sampled_queue).with("color", first.color());
+        let me = self.has_started.then(|| context.my_name())?;
+        let line = Item::new(Value::Null).with("value", self.sampled_queue).with("note", self.policy.name());
         // With a new ID, an unchanged value gets a point too. Otherwise a flat line would become a slope.
         let line = line.with("id", self.sampled_sent);
-        let queue = self.draw_queue(context.name(self.server?), first.color());
         let chart = Picture::new("chart", "The queues over time")
-            .entry("values", &format!("{me}: {}", first.name()), line)
+            .entry("values", me, line)
             .entry("lines", "timeout", QUEUE_IN_TIME)
             .with("steps", false);
         // All clients see an outage at nearly the same time, so only the first one describes it.
         if context.nodes().first() != Some(&context.me()) {
-            return Some([queue, chart].into_value());
+            return Some(chart.into_value());
         }
         let band = |&(label, from_ms, to_ms): &(&str, u64, u64)| Item::new(label).between(from_ms, to_ms);
         let (rate, success) = (self.sampled_rate, self.sampled_success);
         let note = format!("{me} makes {rate} attempts per second, and {success}% succeed.");
         let chart = chart.with("bands", self.bands.iter().map(band).collect::<Vec<_>>()).with("note", note);
-        Some([queue, chart].into_value())
+        Some(chart.into_value())
     }
 }

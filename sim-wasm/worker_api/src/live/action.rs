@@ -99,6 +99,8 @@ pub enum LiveAction {
         to: ProcessId,
         content: SentContent,
     },
+    /// Restarts a crashed process with an empty disk.
+    RestartEmpty(ProcessId),
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -61,7 +61,7 @@ impl FencedStore {
 
     fn add_write(&mut self, token: i64, outcome: &str, tone: Tone, context: &NodeContext<'_, '_>) {
         let span = Span::point(context.my_name(), format!("write {token}"), tone, context.day_ms());
-        self.history.add(span.with_note(outcome));
+        self.history.add(span.with_note(outcome).with_color(token));
         let highest = self.highest_token;
         self.history.note = (token < highest).then(|| {
             format!("The store {outcome} a write with token {token} after one with token {highest}.")

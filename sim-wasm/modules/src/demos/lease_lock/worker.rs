@@ -45,13 +45,8 @@ impl LockWorker {
                 self.phase = JobPhase::Working(token);
                 context.set_timer(PHASE_TIMER, WORK_MS);
                 let me = context.my_name();
-                self.history.add(Span::running(
-                    token,
-                    me,
-                    format!("token {token}"),
-                    context.day_ms(),
-                    WORK_MS,
-                ));
+                let span = Span::running(token, me, format!("token {token}"), context.day_ms(), WORK_MS);
+                self.history.add(span.with_color(token));
             }
             (kind, JobPhase::Writing(token), _) if message.in_reply_to() == Some(token) => {
                 self.finish(if kind == "write_ok" { "accepted" } else { "rejected" }, token, server, context);

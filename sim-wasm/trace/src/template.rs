@@ -1,16 +1,18 @@
 //! Placeholders in texts, such as `{leader.term}`, and the paths of fields.
 
+use crate::Value;
 use std::borrow::Cow;
-use trace::Value;
 
 /// This replaces a placeholder that names nothing.
 pub const UNKNOWN_VALUE: &str = "(unknown)";
 
+#[must_use]
 pub fn is_path(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_-.".contains(&byte))
 }
 
 /// Replaces each placeholder. Other braces stay, so that a text can show JSON.
+#[must_use]
 pub fn fill(template: &str, lookup: &dyn Fn(&str) -> Option<String>) -> String {
     let mut parts = template.split('{');
     let mut text = parts.next().unwrap_or_default().to_owned();
@@ -24,6 +26,7 @@ pub fn fill(template: &str, lookup: &dyn Fn(&str) -> Option<String>) -> String {
 }
 
 /// Follows a path such as `log.0.term` or `log.length`.
+#[must_use]
 pub fn field<'a>(value: &'a Value, path: &str) -> Option<Cow<'a, Value>> {
     let (key, rest) = path.split_once('.').unwrap_or((path, ""));
     let length = |length: usize| (path == "length").then_some(Cow::Owned(Value::Int(length as i64)));
@@ -37,13 +40,15 @@ pub fn field<'a>(value: &'a Value, path: &str) -> Option<Cow<'a, Value>> {
 }
 
 /// Returns JSON, except that a string has no quotes.
+#[must_use]
 pub fn literal(value: &Value) -> String {
     value.as_text().map_or_else(|| value.to_json(), str::to_owned)
 }
 
 /// Returns a value as it reads in a sentence: `a, b and c` for a list.
+#[must_use]
 pub fn in_words(value: &Value) -> String {
     let Value::List(items) = value else { return literal(value) };
     let words: Vec<String> = items.iter().map(literal).collect();
-    trace::join_with(&words, "and", "nothing")
+    crate::join_with(&words, "and", "nothing")
 }

@@ -1,41 +1,36 @@
-//! The arrangements of nodes, before they are scaled to the stage: a circle, a line, ranks, a grid or a tree.
+//! The arrangements of nodes, before they are scaled to the stage: an ellipse, a grid or a tree.
 
-use super::StagePoint;
+use crate::StagePoint;
 use std::collections::BTreeSet;
 use trace::ProcessId;
 
 /// Links between positions in the list of nodes, with the lower position first.
 type PatternLinks = BTreeSet<(usize, usize)>;
 
+/// Returns points clockwise from the top. Four form a square, which fills a box better.
 pub(super) fn circle(count: usize) -> Vec<StagePoint> {
-    // Without the turn, one node would hide another from a client at the side.
-    let turn = if count.is_multiple_of(4) { -0.5 } else { 0.0 };
+    let turn = if count == 4 { -0.5 } else { 0.0 };
     (0..count).map(|position| StagePoint::on_circle((position as f64 + turn) / count as f64, 1.0)).collect()
 }
 
-/// Returns a triangle on its tip, in which no node hides another from a client above.
-pub(super) fn funnel() -> Vec<StagePoint> {
-    [-1.0, 1.0, 3.0].map(|sixths| StagePoint::on_circle(sixths / 6.0, 1.0)).into()
-}
-
-pub(super) fn line(count: usize, is_column: bool) -> Vec<StagePoint> {
-    // Two nodes are as far apart as on a circle.
-    let places = (0..count).map(|position| position as f64 * if count == 2 { 2.0 } else { 1.0 });
-    places
-        .map(|along| if is_column { StagePoint::new(0.0, along) } else { StagePoint::new(along, 0.0) })
-        .collect()
-}
-
-/// Returns lines of nodes on top of each other. Two of them read clockwise, like a circle.
-pub(super) fn ranks(count: usize, rank_count: usize) -> Vec<StagePoint> {
-    let per_rank = count.div_ceil(rank_count);
-    let place = |position: usize| {
-        let rank = position / per_rank;
-        let length = per_rank.min(count - rank * per_rank);
-        let x = (position % per_rank) as f64 - (length - 1) as f64 / 2.0;
-        StagePoint::new(if rank % 2 == 1 { -x } else { x }, rank as f64)
+/// Returns points at equal distances on an ellipse that is `ratio` times as wide as high.
+pub(super) fn ellipse(count: usize, ratio: f64) -> Vec<StagePoint> {
+    const SAMPLES: usize = 720;
+    let sample = |step: usize| {
+        let point = StagePoint::on_circle(step as f64 / SAMPLES as f64, 1.0);
+        StagePoint::new(point.x * ratio, point.y)
     };
-    (0..count).map(place).collect()
+    let mut ways = vec![0.0];
+    for step in 0..SAMPLES {
+        ways.push(ways[step] + sample(step).distance(sample(step + 1)));
+    }
+    let step_of =
+        |position: usize| ways.partition_point(|way| *way < ways[SAMPLES] * position as f64 / count as f64);
+    (0..count).map(step_of).map(sample).collect()
+}
+
+pub(super) fn is_line(points: &[StagePoint]) -> bool {
+    points.iter().all(|point| point.y == points[0].y)
 }
 
 /// Returns an arrangement in which no links cross, if they form a grid or a tree.

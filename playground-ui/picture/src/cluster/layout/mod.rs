@@ -1,0 +1,141 @@
+//! The places of everything that stands still: processes, queues, and the walls between the sides of a partition.
+//!
+//! Architecture Invariant: the seats of nodes and services depend only on the size of the stage, on who takes part, and on
+//! the sides of a partition. So a node keeps its place whatever its state is, and whomever the clients call.
+
+mod clients;
+mod lane;
+mod nodes;
+mod patterns;
+mod route;
+mod seat;
+mod seating;
+mod sides;
+
+pub(super) use route::Route;
+pub(super) use seat::NAMED_RADIUS_MIN;
+pub use seat::Seat;
+
+use super::point::StageSegment;
+use super::{ClusterIndex, ClusterState, StageSize};
+use crate::data::LabelArea;
+use route::RouteCache;
+use trace::{ProcessId, ProcessKind};
+
+/// Everything that decides a layout. It changes rarely, so the page compares it before it lays out the stage again.
+#[derive(Debug, Clone, PartialEq)]
+pub struct SeatPlan {
+    pub size: StageSize,
+    members: Vec<SeatMember>,
+    process_count: usize,
+    groups: Vec<Vec<ProcessId>>,
+    links: Vec<(ProcessId, ProcessId)>,
+    merged_clients: Vec<ProcessId>,
+    is_chain: bool,
+    has_heading: bool,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+struct SeatMember {
+    id: ProcessId,
+    kind: ProcessKind,
+    name: String,
+    /// The process beside which a client stands.
+    home: Option<ProcessId>,
+    has_queue: bool,
+}
+
+impl SeatPlan {
+    #[must_use]
+    pub fn new(index: &ClusterIndex, state: &ClusterState, size: StageSize) -> Self {
+        let members = state.shown().map(|process| SeatMember {
+            id: process.id,
+            kind: process.kind,
+            name: process.name.clone(),
+            home: process.home,
+            has_queue: index.has_queue(process),
+        });
+        Self {
+            size,
+            members: members.collect(),
+            process_count: state.processes.len(),
+            groups: state.groups.clone(),
+            links: index.links.clone(),
+            merged_clients: state.merged_clients.clone(),
+            is_chain: index.cast().looks.chain,
+            has_heading: state.has_heading() || size.always_has_heading(),
+        }
+    }
+
+    /// Three nodes leave their corners free anyway. More clients, or a smaller stage, leave no room to walk around the nodes.
+    fn has_moving_clients(&self) -> bool {
+        self.members_of(ProcessKind::Node).len() > 3
+            && (1..=3).contains(&self.members_of(ProcessKind::Client).len())
+            && self.size.width.min(self.size.height) >= 280.0
+    }
+
+    fn members_of(&self, kind: ProcessKind) -> Vec<&SeatMember> {
+        self.members.iter().filter(|member| member.kind == kind).collect()
+    }
+}
+
+/// The room in front of a server in which its queue stands.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub(super) struct QueueTray {
+    pub server: ProcessId,
+    pub area: LabelArea,
+    /// The direction from the server to its queue, in turns from the top.
+    pub turns: f64,
+}
+
+#[derive(Debug, Clone, PartialEq)]
+pub struct ClusterLayout {
+    pub size: StageSize,
+    /// The seats, indexed by process ID.
+    pub seats: Vec<Seat>,
+    /// The lines between the sides of a partition. They share their first point, unless the nodes stand in a line.
+    pub walls: Vec<StageSegment>,
+    pub(super) trays: Vec<QueueTray>,
+    nodes: Vec<ProcessId>,
+    routes: RouteCache,
+}
+
+impl ClusterLayout {
+    #[must_use]
+    pub fn new(plan: &SeatPlan) -> Self {
+        let mut layout = seating::arrange(plan);
+        clients::move_to_homes(&mut layout, plan);
+        for client in &plan.merged_clients {
+            layout.seats[client.index()] = layout.seat(plan.merged_clients[0]);
+        }
+        layout
+    }
+
+    #[must_use]
+    pub fn seat(&self, process: ProcessId) -> Seat {
+        self.seats.get(process.index()).copied().unwrap_or_default()
+    }
+
+    /// Returns the middle of the nodes.
+    #[must_use]
+    pub fn middle(&self) -> crate::StagePoint {
+        crate::StagePoint::mean(&Vec::from_iter(self.nodes.iter().map(|node| self.seat(*node).centre)))
+    }
+
+    /// Returns the outlines of all processes and queues.
+    pub(super) fn obstacles(&self) -> impl Iterator<Item = Seat> {
+        let trays = self.trays.iter().map(|tray| Seat::covering(tray.area));
+        self.seats.iter().copied().filter(Seat::is_taken).chain(trays)
+    }
+
+    /// Returns a layout on the way from `earlier` (0) to this one (1).
+    #[must_use]
+    pub fn blended(&self, earlier: &Self, progress: f64) -> Self {
+        let eased = progress * progress * (3.0 - 2.0 * progress);
+        let mut layout = Self { routes: RouteCache::default(), ..self.clone() };
+        for (seat, old) in layout.seats.iter_mut().zip(&earlier.seats).filter(|(_, old)| old.is_taken()) {
+            seat.centre = old.centre.towards(seat.centre, eased);
+        }
+        layout
+    }
+}

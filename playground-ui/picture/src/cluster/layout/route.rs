@@ -1,0 +1,179 @@
+//! The ways between processes. A way bends around any process in between, because it would seem to end there. Clients and
+//! services reach all sides of a partition, so their ways also go around its walls.
+
+use super::{ClusterLayout, Seat};
+use crate::StagePoint;
+use crate::cluster::point::{StageSegment, crossing};
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+use trace::ProcessId;
+
+/// A bent way consists of this many straight pieces.
+const PIECES: u8 = 12;
+/// The middle of a way may move this far to either side.
+const BENDS: [f64; 7] = [10.0, 20.0, 32.0, 46.0, 64.0, 90.0, 125.0];
+/// A way passes the end of a wall at this distance.
+pub(super) const WALL_GAP: f64 = 10.0;
+const CLEARANCE: f64 = 5.0;
+/// A way keeps this distance from the outlines at its ends, which leaves room for the ring of a timer.
+const END_GAP: f64 = 5.0;
+
+#[derive(Debug, Clone, PartialEq)]
+pub struct Route {
+    points: Vec<StagePoint>,
+}
+
+/// Every frame asks for the same few routes.
+#[derive(Debug, Clone, Default)]
+pub(super) struct RouteCache(RefCell<BTreeMap<(ProcessId, ProcessId), Rc<Route>>>);
+
+impl PartialEq for RouteCache {
+    fn eq(&self, _: &Self) -> bool {
+        true
+    }
+}
+
+impl Route {
+    fn bent(from: StagePoint, middle: StagePoint, to: StagePoint) -> Self {
+        let control = from.towards(to, 0.5).towards(middle, 2.0);
+        let at = |share: f64| from.towards(control, share).towards(control.towards(to, share), share);
+        Self { points: (0..=PIECES).map(|piece| at(f64::from(piece) / f64::from(PIECES))).collect() }
+    }
+
+    pub fn pieces(&self) -> impl Iterator<Item = StageSegment> {
+        self.points.windows(2).map(|pair| (pair[0], pair[1]))
+    }
+
+    pub fn points(&self) -> &[StagePoint] {
+        &self.points
+    }
+
+    pub fn length(&self) -> f64 {
+        self.pieces().map(|(from, to)| from.distance(to)).sum()
+    }
+
+    /// Returns the point after this much way, and the direction there.
+    pub fn at(&self, mut way: f64) -> (StagePoint, StagePoint) {
+        let last = self.points.len() - 2;
+        for (number, (from, to)) in self.pieces().enumerate() {
+            if way <= from.distance(to) || number == last {
+                return (from.moved(from.direction_to(to), way), from.direction_to(to));
+            }
+            way -= from.distance(to);
+        }
+        unreachable!("a route has at least one piece")
+    }
+
+    /// Returns the way up to the first wall.
+    pub fn way_to_wall(&self, walls: &[StageSegment]) -> Option<f64> {
+        let mut way = 0.0;
+        for (from, to) in self.pieces() {
+            if let Some(share) = walls.iter().filter_map(|wall| crossing((from, to), *wall)).reduce(f64::min)
+            {
+                return Some(way + share * from.distance(to));
+            }
+            way += from.distance(to);
+        }
+        None
+    }
+
+    pub fn distance(&self, point: StagePoint) -> f64 {
+        self.pieces().map(|(from, to)| point.distance_to_segment(from, to)).fold(f64::MAX, f64::min)
+    }
+
+    fn reversed(mut self) -> Self {
+        self.points.reverse();
+        self
+    }
+
+    /// Drops the part inside the seat at its start, but keeps a little way.
+    fn leaving(mut self, seat: Seat) -> Self {
+        let (mut inside, mut outside) = (0.0, (self.length() - 2.0).max(0.0));
+        while outside - inside > 0.5 {
+            let middle = (inside + outside) / 2.0;
+            (inside, outside) =
+                if seat.distance(self.at(middle).0) < END_GAP { (middle, outside) } else { (inside, middle) };
+        }
+        let (start, mut way) = (self.at(outside).0, 0.0);
+        let passed = self.pieces().take_while(|(from, to)| {
+            way += from.distance(*to);
+            way < outside
+        });
+        let passed = passed.count().min(self.points.len() - 2);
+        self.points.splice(..=passed, [start]);
+        self
+    }
+}
+
+impl ClusterLayout {
+    pub(crate) fn route(&self, from: ProcessId, to: ProcessId) -> Rc<Route> {
+        let mut routes = self.routes.0.borrow_mut();
+        let find =
+            || if from <= to { self.find_route(from, to) } else { self.find_route(to, from).reversed() };
+        Rc::clone(routes.entry((from, to)).or_insert_with(|| Rc::new(find())))
+    }
+
+    /// Requests end where the queue begins, if that lies on their way.
+    fn entrance(&self, process: ProcessId, other: StagePoint) -> Seat {
+        let (seat, tray) = (self.seat(process), self.trays.iter().find(|tray| tray.server == process));
+        let entrance = tray.map(|tray| Seat::covering(tray.area));
+        entrance.filter(|tray| tray.distance(other) < seat.distance(other) - 10.0).unwrap_or(seat)
+    }
+
+    fn find_route(&self, from: ProcessId, to: ProcessId) -> Route {
+        let (start, end) =
+            (self.entrance(from, self.seat(to).centre), self.entrance(to, self.seat(from).centre));
+        if start.centre.distance(end.centre) < 1.0 {
+            let above = |turns: f64| start.centre.around(turns, start.radius + END_GAP);
+            return Route::bent(above(-0.1), start.centre.around(0.0, start.radius + 16.0), above(0.1));
+        }
+        let straight = Route { points: vec![start.centre, end.centre] };
+        let avoids_walls = !self.nodes.contains(&from)
+            || !self.nodes.contains(&to)
+            || straight.way_to_wall(&self.walls).is_none();
+        let ends = [start, end, self.seat(from), self.seat(to)];
+        let mut best = (self.faults_of(&straight, &ends, avoids_walls), straight);
+        let curves = self
+            .middles(start.centre, end.centre)
+            .map(|middle| Route::bent(start.centre, middle, end.centre));
+        // A curve can't always turn sharply enough to pass a wall.
+        let corners = self.wall_ends().map(|corner| Route { points: vec![start.centre, corner, end.centre] });
+        for route in curves.chain(corners) {
+            if best.0 == 0 {
+                break;
+            }
+            let faults = self.faults_of(&route, &ends, avoids_walls);
+            if faults < best.0 {
+                best = (faults, route);
+            }
+        }
+        best.1.leaving(start).reversed().leaving(end).reversed()
+    }
+
+    /// Returns the middles of bent ways, the slightest first. Of two equal bends, the one towards the middle of the nodes wins.
+    fn middles(&self, from: StagePoint, to: StagePoint) -> impl Iterator<Item = StagePoint> {
+        let (halfway, side) = (from.towards(to, 0.5), from.direction_to(to).turned());
+        let inwards = if self.middle().is_left_of(from, to) { -1.0 } else { 1.0 };
+        let bends = BENDS
+            .into_iter()
+            .flat_map(move |bend| [inwards, -inwards].map(|sign| halfway.moved(side, sign * bend)));
+        bends.chain(self.wall_ends())
+    }
+
+    /// Returns the points at which a way can pass the walls.
+    fn wall_ends(&self) -> impl Iterator<Item = StagePoint> {
+        self.walls.iter().map(|(hub, end)| end.moved(hub.direction_to(*end), WALL_GAP))
+    }
+
+    /// Counts what a way runs into. Leaving the stage is worst, and a wall is worse than a process.
+    fn faults_of(&self, route: &Route, ends: &[Seat], avoids_walls: bool) -> usize {
+        let is_hit =
+            |seat: &Seat| route.pieces().any(|(from, to)| seat.distance_to_segment(from, to) < CLEARANCE);
+        let hits = self.obstacles().filter(|seat| !ends.contains(seat) && is_hit(seat)).count();
+        let stage = self.size.area(false);
+        let leaves = route.points.iter().any(|point| !stage.contains(Seat::default().at(*point).area()));
+        let crosses_wall = avoids_walls && route.way_to_wall(&self.walls).is_some();
+        hits + 3 * usize::from(crosses_wall) + 100 * usize::from(leaves)
+    }
+}

@@ -1,0 +1,52 @@
+//! Chooses the picture of the data. Nodes that have a log and draw nothing get a picture of their logs.
+
+use super::{ClusterIndex, LogCell, ProcessPicture};
+use trace::{Trace, Value};
+
+impl ClusterIndex {
+    #[must_use]
+    pub fn has_picture(&self) -> bool {
+        !self.pictures.is_empty() || self.looks.has_logs
+    }
+
+    /// Equal versions have equal pictures.
+    #[must_use]
+    pub fn picture_version(&self, events: usize) -> usize {
+        if self.pictures.is_empty() { events } else { self.pictures.version(events) }
+    }
+
+    /// Returns the picture after this number of events.
+    #[must_use]
+    pub fn picture(&self, trace: &Trace, events: usize) -> Option<Value> {
+        if !self.pictures.is_empty() || !self.looks.has_logs {
+            return self.pictures.data(trace, events);
+        }
+        let state = self.state(trace, events);
+        let nodes =
+            Vec::from_iter(state.nodes().filter(|node| node.look.log.is_some() || node.status.is_some()));
+        let by_node = |field: &dyn Fn(&ProcessPicture, &[LogCell]) -> Value| {
+            Value::map(
+                nodes
+                    .iter()
+                    .map(|node| (&node.name, field(node, node.look.log.as_deref().unwrap_or_default()))),
+            )
+        };
+        Some(Value::map([
+            ("kind", Value::text("logs")),
+            ("title", Value::text("The terms in each log")),
+            ("rows", by_node(&|_, cells| Value::List(cells.iter().map(entry).collect()))),
+            ("first", by_node(&|_, cells| Value::Int(cells.first().map_or(1, |cell| cell.index as i64)))),
+            (
+                "notes",
+                by_node(&|node, _| node.status.map_or(Value::Null, |reason| Value::text(reason.word()))),
+            ),
+            ("note", Value::text("Dashed entries aren't committed yet.")),
+        ]))
+    }
+}
+
+fn entry(cell: &LogCell) -> Value {
+    let term = cell.term.map_or(Value::Null, Value::Int);
+    let tone = Value::text(if cell.is_committed { "solid" } else { "dashed" });
+    Value::map([("label", term.clone()), ("color", term), ("tone", tone)])
+}

@@ -1,0 +1,62 @@
+//! Finds the messages that a sentence names, so that a still shows them even if they have just arrived.
+
+use super::message::{is_response, message_body, message_kind};
+use super::{ClusterIndex, Flight, MomentKind, RunCursor};
+use std::collections::BTreeSet;
+use trace::Trace;
+
+const SEARCHED_FLIGHTS_MAX: usize = 400;
+const RECALLED_MAX: usize = 12;
+/// These parts of a type are in too many sentences, or say nothing about it.
+const VAGUE_WORDS: [&str; 7] = ["request", "response", "reply", "message", "node", "state", "init"];
+
+/// The latest messages of one type.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub(super) struct NamedMessages {
+    /// The type, in words.
+    pub name: String,
+    pub flights: Vec<Flight>,
+}
+
+impl ClusterIndex {
+    /// Looks no further back than the last fault, because an earlier message could seem to have crossed a cut.
+    pub(super) fn named_messages(
+        &self,
+        trace: &Trace,
+        cursor: RunCursor,
+        text: &str,
+    ) -> Option<NamedMessages> {
+        let text = text.to_lowercase();
+        let words =
+            BTreeSet::from_iter(text.split(|letter: char| !letter.is_alphanumeric() && letter != '_'));
+        let is_named = |word: &str| words.contains(word) || words.contains(format!("{word}s").as_str());
+        let names_kind = |kind: &String| {
+            is_named(kind)
+                || kind
+                    .split('_')
+                    .any(|part| part.len() > 3 && !VAGUE_WORDS.contains(&part) && is_named(part))
+        };
+        let mut moments = self.moments().iter().rev().filter(|(event, _)| event.index() < cursor.events);
+        let fault =
+            moments.find(|(_, kind)| !matches!(kind, MomentKind::Elected(_))).map(|(event, _)| *event);
+        let recent = self
+            .flights
+            .started(cursor)
+            .take(SEARCHED_FLIGHTS_MAX)
+            .filter(|flight| Some(flight.sent) > fault);
+        let kind_of = |flight: &Flight| {
+            let body = message_body(trace, flight.content).filter(|body| !is_response(body))?;
+            Some((*flight, message_kind(&body)?.to_owned()))
+        };
+        let requests = Vec::from_iter(recent.filter_map(kind_of));
+        let (latest, name) = requests.iter().find(|(_, kind)| names_kind(kind))?;
+        let mut links = BTreeSet::new();
+        let together = requests.iter().filter(|(flight, kind)| {
+            kind == name
+                && latest.sent_at <= flight.sent_at + self.hop()
+                && links.insert((flight.from, flight.to))
+        });
+        let flights = together.map(|(flight, _)| *flight).take(RECALLED_MAX).collect();
+        Some(NamedMessages { name: name.replace('_', " "), flights })
+    }
+}

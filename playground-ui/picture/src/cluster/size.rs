@@ -1,0 +1,79 @@
+//! The size of the stage.
+
+use crate::data::{Font, LabelArea};
+
+const MARGIN: f64 = 4.0;
+/// The top edge has room for the names of active faults.
+const HEADING_HEIGHT: f64 = 18.0;
+/// A lower stage makes room for that heading only while there is one, so its nodes move when a fault begins.
+const STEADY_HEIGHT_MIN: f64 = 170.0;
+/// A large font leaves the stage at least this width and height, in its own units.
+const MAGNIFIED_SIZE_MIN: (f64, f64) = (160.0, 110.0);
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum WordWeight {
+    Plain,
+    Strong,
+    Failure,
+    Wall,
+}
+
+/// The size of the stage in its own units. A large stage magnifies them, so that text grows with it. A small stage
+/// never shrinks them: it leaves out text instead.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub struct StageSize {
+    pub width: f64,
+    pub height: f64,
+    /// Pixels per unit.
+    pub scale: f64,
+    is_projected: bool,
+}
+
+impl StageSize {
+    #[must_use]
+    pub fn from_pixels(width: f64, height: f64) -> Self {
+        Self { is_projected: false, ..Self::projected(width, height, (420.0, 340.0)) }
+    }
+
+    /// Magnifies the stage until only the `needed` width or height is left.
+    #[must_use]
+    pub fn projected(width: f64, height: f64, needed: (f64, f64)) -> Self {
+        let scale = (width / needed.0).min(height / needed.1).max(1.0);
+        Self { width: width / scale, height: height / scale, scale, is_projected: true }
+    }
+
+    /// Magnifies the stage to at least `scale`, as far as that leaves room for the nodes.
+    #[must_use]
+    pub fn magnified_to(self, scale: f64) -> Self {
+        let room = (self.width / MAGNIFIED_SIZE_MIN.0).min(self.height / MAGNIFIED_SIZE_MIN.1);
+        let factor = (scale / self.scale).min(room).max(1.0);
+        Self { width: self.width / factor, height: self.height / factor, scale: self.scale * factor, ..self }
+    }
+
+    /// Returns the part of the stage that processes and words may use.
+    pub(super) fn area(self, has_heading: bool) -> LabelArea {
+        let top = if has_heading { HEADING_HEIGHT } else { MARGIN };
+        let (width, height) = (self.width - 2.0 * MARGIN, self.height - top - MARGIN);
+        LabelArea::new(MARGIN, top, width.max(0.0), height.max(0.0))
+    }
+
+    pub(super) fn always_has_heading(self) -> bool {
+        self.height >= STEADY_HEIGHT_MIN
+    }
+
+    /// Returns the font of a value inside a process or on a message.
+    pub(super) const fn value_font(self) -> Font {
+        if self.is_projected { Font("d-label glyph-value") } else { Font("d-small glyph-value") }
+    }
+
+    /// Returns the font of a word beside a process.
+    pub(super) const fn word_font(self, weight: WordWeight) -> Font {
+        Font(match (weight, self.is_projected) {
+            (WordWeight::Plain, false) => "d-note glyph-word",
+            (WordWeight::Plain, true) => "d-label glyph-word",
+            (WordWeight::Strong, _) => "d-label glyph-word is-strong",
+            (WordWeight::Failure, _) => "d-label glyph-word is-failure",
+            (WordWeight::Wall, _) => "d-label glyph-word stage-wall-name",
+        })
+    }
+}

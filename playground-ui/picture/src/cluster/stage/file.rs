@@ -1,0 +1,51 @@
+//! Draws one moment as a paused page would, for a file or a test.
+
+use super::Stage;
+use crate::{
+    ClusterIndex, ClusterLayout, Drawing, DrawingOptions, Emphasis, Playhead, RunColors, RunCursor, SeatPlan,
+    Sentence, ShapeGroup, StageSize, draw_picture, row_roles,
+};
+use trace::{Trace, Value};
+
+pub struct DrawnScene {
+    pub cluster: Drawing,
+    pub picture: Option<Drawing>,
+}
+
+/// `beside` is the picture of the other run of a pair.
+#[must_use]
+pub fn draw_scene(
+    trace: &Trace,
+    index: &ClusterIndex,
+    cursor: RunCursor,
+    sentence: &Sentence,
+    size: StageSize,
+    beside: Option<&Value>,
+) -> DrawnScene {
+    let (mut state, data) = (index.state(trace, cursor.events), index.picture(trace, cursor.events));
+    state.add_roles(
+        &data.as_ref().filter(|_| index.cast().is_picture_first).map(row_roles).unwrap_or_default(),
+    );
+    let (colors, subject) = (RunColors::new(trace, index, data.as_ref()), sentence.subject());
+    let options = DrawingOptions {
+        named: Some(&subject),
+        beside,
+        palette: Some(&colors.palette),
+        ..DrawingOptions::default()
+    };
+    let picture = data.map(|data| draw_picture(&data, &options));
+    let emphasis = Emphasis::new(sentence, picture.as_ref(), colors.things(&state));
+    let layout = ClusterLayout::new(&SeatPlan::new(index, &state, size));
+    let stage = Stage::new(trace, index, &state, &layout, &colors).with_sentence(sentence, &emphasis, cursor);
+    let still = stage.still_shapes();
+    let motion = stage.moving_shapes(
+        &stage.dots(Playhead { cursor, ..Playhead::default() }, false),
+        cursor.at,
+        &still,
+    );
+    let processes = Vec::from_iter(still.processes.into_iter().map(|(_, group)| group));
+    let lines = processes.iter().map(ShapeGroup::texts).collect();
+    let cluster =
+        Drawing::of_groups(size.width, size.height, [still.network, motion, processes].concat(), lines);
+    DrawnScene { cluster, picture: picture.map(|picture| picture.emphasized(&emphasis)) }
+}

@@ -1,0 +1,237 @@
+//! Draws one process: a disc for a node, and a box for a client or a service. Each state has a shape or a word, so none depends
+//! on colour.
+
+use super::Stage;
+use super::pen::{SYMBOL_ROOM, StagePen, hue_class};
+use super::signs::CornerSign;
+use super::words::WordPlacer;
+use crate::cluster::colors::ProcessFill;
+use crate::cluster::layout::NAMED_RADIUS_MIN;
+use crate::cluster::size::WordWeight;
+use crate::{DowntimeReason, Hue, ProcessPicture, Seat, StagePoint, error_meaning, text_width};
+use trace::{EventKind, OpOutcome, ProcessKind};
+
+/// A smaller process has no room for a second line.
+const VALUE_RADIUS_MIN: f64 = 17.0;
+/// A smaller process has a word only for a fault or for a leader.
+const WORD_RADIUS_MIN: f64 = 12.0;
+/// Around more nodes, their values would be a cloud of words.
+const WORDY_NODES_MAX: usize = 8;
+const NUMBER_RADIUS_MIN: f64 = 8.0;
+
+/// What a process has to say. Each list has the ways to write one thing, the longest first.
+struct ProcessTexts {
+    value: Vec<String>,
+    word: Vec<String>,
+    /// The role that the page has given it. It takes whichever place is free.
+    role: Option<String>,
+    hue: Option<Hue>,
+}
+
+impl Stage<'_> {
+    pub(super) fn body(&self, process: &ProcessPicture) -> StagePen {
+        let (seat, fill) = (self.layout.seat(process.id), self.colors.fill(process));
+        let is_waiting = process.call.is_some_and(|call| call.returned.is_none());
+        let look = match (process.status, fill) {
+            (Some(DowntimeReason::Paused), _) => "glyph-paused",
+            (Some(_), _) => "glyph-down",
+            _ if is_waiting => "glyph-waiting",
+            _ if process.kind == ProcessKind::Client => "glyph-client",
+            (_, ProcessFill::Empty) => "glyph-empty",
+            (_, ProcessFill::Pale(_)) => "glyph-pale",
+            (_, ProcessFill::Solid(_)) => "glyph-solid",
+        };
+        let dim = if self.is_dimmed(process) { "d-dim" } else { "" };
+        let timer = if process.look.timer.is_some() { "has-timer" } else { "" };
+        let classes = ["glyph", look, hue_class(self.hue_of(process)), dim, timer];
+        let mut pen = StagePen::new(process.id.0.to_string(), &classes, seat.centre);
+        let own = seat.at(StagePoint::default());
+        // A dimmed body is translucent, and nothing must shine through it.
+        pen.outline("d-paper", own);
+        pen.outline("glyph-body", own);
+        if let Some(sign) = self.sign(process) {
+            let Seat { centre, radius, .. } = sign_seat(own);
+            pen.draw(sign.class(), |path| path.circle(centre.pair(), radius));
+            pen.draw("glyph-figure", |path| sign.add_figure(path, centre, radius));
+        }
+        pen
+    }
+
+    /// A client has the colour of its request.
+    pub(super) fn hue_of(&self, process: &ProcessPicture) -> Option<Hue> {
+        match process.call {
+            Some(call) => self
+                .colors
+                .call(self.trace, call)?
+                .hue
+                .or(self.colors.fill(process).hue())
+                .or(self.colors.plain()),
+            None => self.colors.fill(process).hue(),
+        }
+    }
+
+    pub(super) fn sign(&self, process: &ProcessPicture) -> Option<CornerSign> {
+        match process.status {
+            Some(DowntimeReason::Paused) => Some(CornerSign::Bars),
+            Some(_) => Some(CornerSign::Cross),
+            None if self.error_of(process).is_some() => Some(CornerSign::Cross),
+            None => process.look.highlight.as_ref().map(|_| CornerSign::Star),
+        }
+    }
+
+    fn error_of(&self, client: &ProcessPicture) -> Option<i64> {
+        match self.trace.events.get(client.call?.returned?.index())?.kind {
+            EventKind::Return {
+                outcome: OpOutcome::Refused { code, .. } | OpOutcome::Unknown { code },
+                ..
+            } => Some(code),
+            _ => None,
+        }
+    }
+
+    fn texts(&self, process: &ProcessPicture) -> ProcessTexts {
+        let (look, call) = (&process.look, process.call.and_then(|call| self.colors.call(self.trace, call)));
+        let badge = look.badges.first().filter(|badge| badge.name != "queue");
+        let value = match &call {
+            Some(call) => vec![call.label.clone()],
+            None if !look.own.label.is_empty() => vec![look.own.label.clone()],
+            // Rules that give some nodes a label leave the others empty on purpose.
+            None if !self.index.cast().looks.nodes.is_empty() => Vec::new(),
+            None => badge.map(crate::Badge::texts).unwrap_or_default(),
+        };
+        let hue = call
+            .map_or(self.colors.fill(process).hue(), |call| call.hue)
+            .filter(|_| self.colors.palette.needs_shapes());
+        let role = process.role.clone().filter(|role| look.role.as_ref() != Some(role));
+        ProcessTexts {
+            value: value.into_iter().filter(|text| !text.is_empty()).collect(),
+            word: self.word(process),
+            role,
+            hue,
+        }
+    }
+
+    fn word(&self, process: &ProcessPicture) -> Vec<String> {
+        let (look, has_tray) =
+            (&process.look, self.layout.trays.iter().any(|tray| tray.server == process.id));
+        let queue =
+            look.queue.or(process.queue.as_ref().map(Vec::len)).filter(|length| *length > 0 && !has_tray);
+        let share = format!("{} of {}", look.votes, self.state.voters());
+        match (process.status, self.error_of(process), look.role.as_deref()) {
+            (Some(reason), ..) => vec![reason.word().to_owned()],
+            (_, Some(code), _) => {
+                vec![error_meaning(code).map_or_else(|| format!("error {code}"), str::to_owned)]
+            }
+            _ if look.votes > 0 => vec![format!("candidate: {share}"), format!("{share} votes"), share],
+            _ if let Some(length) = queue => {
+                vec![format!("{length} in the queue"), format!("{length} waiting")]
+            }
+            // Followers are pale, and everybody expects them.
+            (.., role) => {
+                let role = role
+                    .filter(|role| *role != "follower" && *role != process.name && !self.is_usual_role(role));
+                let reason = look
+                    .highlight
+                    .as_deref()
+                    .filter(|reason| !reason.is_empty() && !self.is_usual_highlight(process));
+                role.into_iter().chain(reason).map(str::to_owned).collect()
+            }
+        }
+    }
+
+    fn is_usual_highlight(&self, process: &ProcessPicture) -> bool {
+        self.state.nodes().filter(|node| node.look.highlight == process.look.highlight).count() > 2
+    }
+
+    /// A role that three nodes share says little about each.
+    fn is_usual_role(&self, role: &str) -> bool {
+        let is_special = ["leader", "primary", "candidate", "coordinator"].contains(&role);
+        !is_special && self.state.nodes().filter(|node| node.look.role.as_deref() == Some(role)).count() > 2
+    }
+
+    pub(super) fn add_texts(&self, pen: &mut StagePen, process: &ProcessPicture, placer: &mut WordPlacer) {
+        let (seat, font) = (self.layout.seat(process.id), self.layout.size.value_font());
+        let ProcessTexts { value, mut word, mut role, hue } = self.texts(process);
+        let offset = (seat.radius * 0.33).max(8.0);
+        let room = if seat.radius >= VALUE_RADIUS_MIN { seat.width_at(offset + 3.5) - 4.0 } else { 0.0 };
+        let width = |text: &str| text_width(text, font.size());
+        let mut inner = value.iter().find(|text| width(text) <= room).cloned();
+        // A colour stands for a value that doesn't fit, and a client's request is a click away.
+        let color = &process.look.own.color;
+        let is_shown_by_color = !color.is_empty() && value.iter().any(|text| text.contains(color));
+        let is_crowded = self.state.nodes().count() > WORDY_NODES_MAX;
+        let is_spelled_out = inner.is_none() && !is_shown_by_color && !is_crowded && process.call.is_none();
+        if inner.is_none() {
+            inner = role.take_if(|role| width(role) <= room && !is_shown_by_color);
+        }
+        if word.is_empty() {
+            word = if is_spelled_out && !value.is_empty() { value } else { Vec::from_iter(role) };
+        }
+        let symbol = hue.filter(|_| process.status.is_none());
+        let has_second_line = inner.is_some() || (symbol.is_some() && seat.radius >= VALUE_RADIUS_MIN);
+        add_name(pen, process, seat, if has_second_line { -offset * 0.8 } else { 0.0 }, symbol);
+        let middle = StagePoint::new(0.0, offset);
+        match (inner, symbol) {
+            (Some(text), _) => {
+                pen.text(font, middle, &text, symbol.filter(|_| width(&text) + SYMBOL_ROOM <= room))
+            }
+            (None, Some(hue)) if has_second_line => {
+                pen.draw("d-symbol", |path| hue.add_shape(path, middle, 3.2))
+            }
+            (None, _) => {}
+        }
+        self.add_word(pen, process, &word, placer);
+    }
+
+    fn add_word(
+        &self,
+        pen: &mut StagePen,
+        process: &ProcessPicture,
+        word: &[String],
+        placer: &mut WordPlacer,
+    ) {
+        let weight = match self.sign(process) {
+            Some(CornerSign::Cross) => WordWeight::Failure,
+            _ if process.status.is_some() || process.look.leads() => WordWeight::Strong,
+            _ => WordWeight::Plain,
+        };
+        if self.layout.seat(process.id).radius >= WORD_RADIUS_MIN || weight != WordWeight::Plain {
+            placer.add_word(pen, self.layout.size.word_font(weight), word, self.outer_seat(process));
+        }
+    }
+
+    /// Returns the seat with the room for a timer, whether that runs or not. So a word stays in place when it starts.
+    fn outer_seat(&self, process: &ProcessPicture) -> Seat {
+        self.layout.seat(process.id).grown(if process.kind == ProcessKind::Node { 4.0 } else { 1.0 })
+    }
+}
+
+pub(super) fn sign_seat(seat: Seat) -> Seat {
+    let inset = seat.corner * 0.24;
+    let centre =
+        StagePoint::new(seat.centre.x + seat.half_width - inset, seat.centre.y - seat.radius + inset);
+    Seat::default().at(centre).grown((seat.radius * 0.3).clamp(5.5, 9.0))
+}
+
+/// A small node keeps only its shape, or else its number.
+fn add_name(pen: &mut StagePen, process: &ProcessPicture, seat: Seat, y: f64, symbol: Option<Hue>) {
+    let (font, middle) = (Seat::name_font(&process.name, seat.radius), StagePoint::new(0.0, y));
+    let is_named = seat.radius >= NAMED_RADIUS_MIN || process.kind != ProcessKind::Node;
+    let number = process.name.trim_start_matches(char::is_alphabetic);
+    let room = 2.0 * seat.half_width - 2.0;
+    match symbol {
+        _ if is_named && text_width(&process.name, font.size()) <= room => {
+            pen.text(font, middle, &process.name, None)
+        }
+        _ if is_named && process.name.len() > 4 => {
+            pen.text(font, middle, &font.shorten(&process.name, room - 6.0), None)
+        }
+        Some(hue) if !is_named => {
+            pen.draw("d-symbol", |path| hue.add_shape(path, middle, seat.radius * 0.36))
+        }
+        _ if seat.radius >= NUMBER_RADIUS_MIN && font.width(number) <= room => {
+            pen.text(font, middle, number, None)
+        }
+        _ => {}
+    }
+}

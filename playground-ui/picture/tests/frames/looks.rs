@@ -1,0 +1,173 @@
+//! Tests what the stage draws: colours, labels, queues, and the emphasis of a sentence.
+
+use super::cluster::{at_ms, view};
+use super::stage::cluster_of;
+use super::*;
+use picture::{
+    ClusterCast, ClusterIndex, Drawing, DrawnScene, DrawnShape, Sentence, ShapeGroup, StageSize, draw_scene,
+};
+use trace::Looks;
+
+const N3: ProcessId = ProcessId(2);
+
+fn send_json(id: u32, from: ProcessId, to: ProcessId, json: &str) -> EventKind {
+    let payload = Arc::new(Payload::Body(Value::from_json(json).unwrap()));
+    EventKind::Send { message: MessageId(id), from, to, payload }
+}
+
+/// The nodes have these views from the first event on.
+fn scene(trace: &Trace, looks: Looks, views: &[&str], ms: u64, sentence: &Sentence) -> DrawnScene {
+    let mut index = ClusterIndex::default();
+    index.is_live = true;
+    index.set_cast(trace, ClusterCast { looks, ..ClusterCast::default() });
+    index.extend(trace, usize::MAX);
+    (0..).zip(views).for_each(|(node, json)| index.add_view(view(trace, 0, ProcessId(node), json)));
+    let scene =
+        draw_scene(trace, &index, at_ms(trace, ms), sentence, StageSize::from_pixels(460.0, 340.0), None);
+    assert_eq!(scene.cluster.problems(), [""; 0]);
+    scene
+}
+
+fn by_value() -> Looks {
+    let rules = r#"[{"color": "{value}", "label": "{value}"}]"#;
+    serde_json::from_str(&format!(r#"{{"nodes": {rules}, "messages": {rules}}}"#)).unwrap()
+}
+
+fn texts(group: &ShapeGroup) -> Vec<&str> {
+    let texts = group.shapes.iter().filter_map(|shape| match shape {
+        DrawnShape::Text { text, .. } => Some(text.as_str()),
+        DrawnShape::Path { .. } => None,
+    });
+    texts.collect()
+}
+
+fn group<'a>(drawing: &'a Drawing, first_text: &str) -> &'a ShapeGroup {
+    let found = drawing.groups.iter().find(|group| texts(group).first() == Some(&first_text));
+    found.unwrap_or_else(|| panic!("{first_text} isn't drawn"))
+}
+
+fn color(group: &ShapeGroup) -> &str {
+    group.class.split(' ').find(|class| class.starts_with("d-color")).unwrap()
+}
+
+/// Returns the colour and the number of shapes of each path with this class.
+fn counts<'a>(drawing: &'a Drawing, name: &str) -> Vec<(&'a str, usize)> {
+    let paths = drawing.groups.iter().flat_map(|group| group.shapes.iter().map(move |shape| (group, shape)));
+    let counted = paths.filter_map(|(group, shape)| match shape {
+        DrawnShape::Path { class, outline } if *class == name => {
+            Some((color(group), outline.matches('M').count()))
+        }
+        _ => None,
+    });
+    counted.collect()
+}
+
+fn one_message(json: &str) -> Trace {
+    cluster_of([3, 0, 0], vec![(0, send_json(0, N1, N3, json)), (10, deliver(0, 0))])
+}
+
+#[test]
+fn a_node_a_message_and_a_cell_with_one_value_share_a_colour() {
+    let views = [
+        r#"{"value": "tea", "picture": {"kind": "cells", "rows": {"log": [{"label": "milk", "color": "milk"}, {"label": "tea", "color": "tea"}]}}}"#,
+        r#"{"value": "milk"}"#,
+        r#"{"value": "red"}"#,
+    ];
+    let DrawnScene { cluster, picture } = scene(
+        &one_message(r#"{"type": "write", "value": "tea"}"#),
+        by_value(),
+        &views,
+        5,
+        &Sentence::default(),
+    );
+    let (picture, [tea, milk, red]) =
+        (picture.unwrap(), ["n1", "n2", "n3"].map(|name| color(group(&cluster, name))));
+    assert_eq!(
+        [group(&cluster, "tea"), group(&picture, "tea"), group(&picture, "milk")].map(color),
+        [tea, tea, milk]
+    );
+    assert!(tea != milk && red == "d-color-7");
+    assert_eq!(counts(&cluster, "dot-tail"), [(tea, 1)]);
+}
+
+#[test]
+fn a_value_can_be_given_its_colour() {
+    let looks = Looks { colors: [("tea".to_owned(), trace::ColorName::Orange)].into(), ..by_value() };
+    let views = [r#"{"value": "tea"}"#, r#"{"value": "orange"}"#, r#"{"value": "milk"}"#];
+    let cluster = scene(&one_message("{}"), looks, &views, 5, &Sentence::default()).cluster;
+    assert_eq!(
+        ["n1", "n2", "n3"].map(|name| color(group(&cluster, name))),
+        ["d-color-4", "d-color-4", "d-color-1"]
+    );
+}
+
+#[test]
+fn a_raft_that_says_nothing_gets_the_colours_of_its_terms_and_a_picture_of_its_logs() {
+    let views = [
+        r#"{"role": "leader", "term": 2, "log": [1, 2], "commit": 1}"#,
+        r#"{"role": "follower", "term": 2, "log": [1], "commit": 1}"#,
+        r#"{"role": "candidate", "term": 3, "log": [], "votes": ["n3"]}"#,
+    ];
+    let trace = one_message(r#"{"type": "append_entries", "term": 2, "entries": []}"#);
+    let DrawnScene { cluster, picture } = scene(&trace, Looks::default(), &views, 5, &Sentence::default());
+    let [leader, follower, candidate] = ["n1", "n2", "n3"].map(|name| group(&cluster, name));
+    assert_eq!([texts(leader), texts(follower)], [vec!["n1", "term 2", "leader"], vec!["n2", "term 2"]]);
+    assert_eq!(texts(candidate), ["n3", "term 3", "candidate: 1 of 3"]);
+    assert!(
+        follower.class.contains("glyph-pale")
+            && color(follower) == color(leader)
+            && color(leader) != color(candidate)
+    );
+    assert_eq!(counts(&cluster, "dot-request"), [(color(leader), 1)]);
+    let picture = picture.unwrap();
+    assert!(picture.groups.iter().any(|cell| texts(cell) == ["2"] && cell.class.contains(color(leader))));
+}
+
+#[test]
+fn a_variable_named_votes_makes_no_candidate() {
+    let drawn =
+        scene(&one_message("{}"), Looks::default(), &[r#"{"votes": {"t1": "no"}}"#], 5, &Sentence::default());
+    assert_eq!(texts(group(&drawn.cluster, "n1")), ["n1"]);
+}
+
+#[test]
+fn a_queue_holds_the_requests_that_have_no_response_yet() {
+    let request =
+        |id: u32, value: &str| send_json(id, N1, N2, &format!(r#"{{"msg_id": {id}, "value": "{value}"}}"#));
+    let sent = [request(0, "blue"), request(1, "orange"), request(2, "orange")].map(|event| (0, event));
+    let response = (20, send_json(3, N2, N1, r#"{"in_reply_to": 1}"#));
+    let events = sent.into_iter().chain((0..3).map(|id| (10, deliver(id, 0)))).chain([response]);
+    let trace = cluster_of([1, 0, 1], events.chain([(30, EventKind::Kill { process: N2 })]).collect());
+    let looks = Looks { queues: vec!["s1".to_owned()], ..by_value() };
+    let drawn = [5, 15, 25, 35].map(|ms| scene(&trace, looks.clone(), &[], ms, &Sentence::default()).cluster);
+    let expected =
+        [vec![], vec![("d-color-1", 1), ("d-color-4", 2)], vec![("d-color-1", 1), ("d-color-4", 1)], vec![]];
+    assert_eq!(drawn.each_ref().map(|cluster| counts(cluster, "queue-items")), expected);
+    assert_eq!(texts(group(&drawn[1], "3 in the queue")).len(), 1);
+}
+
+#[test]
+fn a_sentence_dims_the_nodes_that_it_is_not_about() {
+    let views = [r#"{"value": "orange"}"#, r#"{"value": "green"}"#, r#"{"value": "green"}"#];
+    let dimmed = |text: &str, marks: Option<&str>| {
+        let sentence = Sentence { text: text.to_owned(), marks: marks.map(|mark| vec![mark.to_owned()]) };
+        let cluster = scene(&one_message("{}"), by_value(), &views, 20, &sentence).cluster;
+        Vec::from_iter(
+            ["n1", "n2", "n3"].into_iter().filter(|name| group(&cluster, name).class.contains("d-dim")),
+        )
+        .join(" ")
+    };
+    assert_eq!(dimmed("The write is stuck.", None), "");
+    assert_eq!(dimmed("Only n1 has orange.", None), "n2 n3");
+    assert_eq!(dimmed("A majority has green.", None), "n1");
+    assert_eq!(dimmed("n1 has orange, but n2 doesn't.", Some("n2")), "n1 n3");
+}
+
+#[test]
+fn a_still_shows_the_message_that_its_sentence_names() {
+    let trace = one_message(r#"{"type": "append_entries", "entries": []}"#);
+    let tails = |text: &str| {
+        counts(&scene(&trace, Looks::default(), &[], 50, &Sentence::new(text)).cluster, "dot-tail").len()
+    };
+    assert_eq!([tails("The leader sends heartbeats."), tails("The leader rests.")], [1, 0]);
+}

@@ -1,0 +1,87 @@
+//! The cluster stays legible at every step of every demo, and at every figure of every task.
+
+use netsplit::playthrough::{play_sides, stage_sides};
+use netsplit::{course, judging, live_run};
+use picture::{ClusterLayout, SeatPlan, StageSize};
+use std::rc::Rc;
+use tracks::demo::{Demo, DemoCard};
+use tracks::{CourseSource, RunAddress};
+
+/// Figures of 300, 680 and 1024 px give their cluster these sizes: alone, with a picture, and as a strip.
+const SIZES: [(f64, f64); 9] = [
+    (300.0, 300.0),
+    (300.0, 220.0),
+    (300.0, 132.0),
+    (680.0, 320.0),
+    (340.0, 320.0),
+    (204.0, 320.0),
+    (1024.0, 560.0),
+    (512.0, 560.0),
+    (307.0, 560.0),
+];
+const QUICK_DEMOS: [&str; 4] = ["raft-election", "gossip", "retry-storm", "chain-replication"];
+
+/// This must run on a judge's thread.
+fn problems_of(source: &CourseSource, demo: Demo) -> Vec<String> {
+    let (demo, mut problems) = (Rc::new(demo), Vec::new());
+    for run in stage_sides(&play_sides(source, &demo, false).unwrap()) {
+        assert!(!run.moments.is_empty(), "{} has no step", demo.card.slug);
+        for (step, (cursor, sentence)) in run.moments.iter().enumerate() {
+            let state = run.index.state(&run.trace, cursor.events);
+            for (width, height) in SIZES {
+                let size = StageSize::from_pixels(width, height);
+                let mut found = run.draw(step, sentence, size, None).cluster.problems();
+                let layout = ClusterLayout::new(&SeatPlan::new(&run.index, &state, size));
+                for (position, one) in state.shown().enumerate() {
+                    let touching = state
+                        .shown()
+                        .take(position)
+                        .filter(|other| layout.seat(one.id).gap(&layout.seat(other.id)) <= 0.0);
+                    found.extend(touching.map(|other| format!("{} touches {}.", one.name, other.name)));
+                }
+                let place = format!("{}, step {}, at {width}x{height}", demo.card.slug, step + 1);
+                problems.extend(found.iter().map(|problem| format!("{place}: {problem}")));
+            }
+        }
+    }
+    problems
+}
+
+fn check_demos(is_chosen: impl Fn(&Demo) -> bool) {
+    let source = course::built_in_course();
+    let demos = Vec::from_iter(source.scan_demos().0.into_iter().filter(is_chosen));
+    let problems = judging::in_parallel(&demos, |demo| problems_of(&source, demo.clone())).concat();
+    assert!(!demos.is_empty() && problems.is_empty(), "\n{}", problems.join("\n"));
+}
+
+#[test]
+fn no_labels_overlap_and_no_nodes_touch_in_demos_of_each_layout() {
+    check_demos(|demo| QUICK_DEMOS.contains(&demo.card.slug.as_str()));
+}
+
+#[test]
+#[ignore = "slow: ./dev test --all runs it"]
+fn no_labels_overlap_and_no_nodes_touch_in_any_demo() {
+    check_demos(|_| true);
+}
+
+#[test]
+#[ignore = "slow: ./dev test --all runs it"]
+fn no_labels_overlap_and_no_nodes_touch_at_any_figure() {
+    let source = course::built_in_course();
+    let scan = source.scan();
+    let tasks = Vec::from_iter(course::tasks(&scan));
+    let problems = judging::in_parallel(&tasks, |task| {
+        let queries = task.figures.iter().map(|figure| {
+            format!("?program={}&scenario={}&seed={}", figure.program(), figure.scenario, figure.seed)
+        });
+        let problems = std::collections::BTreeSet::from_iter(queries).into_iter().flat_map(|query| {
+            let card = DemoCard { slug: format!("{}{query}", task.id), ..DemoCard::default() };
+            let address = RunAddress::of_task(&task.id, &query).unwrap();
+            problems_of(&source, live_run::derived_demo(task, card, address).unwrap())
+        });
+        problems.collect::<Vec<_>>()
+    });
+    assert!(tasks.iter().filter(|task| !task.figures.is_empty()).count() > 200);
+    assert!(problems.iter().all(Vec::is_empty), "\n{}", problems.concat().join("\n"));
+}
