@@ -135,8 +135,8 @@ pub(crate) fn words_outside_of_folds(lesson: &str) -> usize {
 // ---- sentences ---------------------------------------------------------------------------------
 
 fn long_sentences(text: &str, location: impl Fn(u32) -> String) -> Vec<Advice> {
-    let is_long = |sentence: &Sentence| sentence.words.len() > SENTENCE_WORDS_ADVISED;
-    let advice = |sentence: Sentence| Advice::LongSentence {
+    let is_long = |sentence: &ProseSentence| sentence.words.len() > SENTENCE_WORDS_ADVISED;
+    let advice = |sentence: ProseSentence| Advice::LongSentence {
         location: location(sentence.line),
         words: sentence.words.len(),
         first_words: sentence.words[..QUOTED_WORDS].join(" "),
@@ -145,18 +145,18 @@ fn long_sentences(text: &str, location: impl Fn(u32) -> String) -> Vec<Advice> {
 }
 
 #[derive(Debug, Default)]
-struct Sentence {
+struct ProseSentence {
     /// The 1-based line on which the sentence begins.
     line: u32,
     words: Vec<String>,
 }
 
 /// Splits Markdown into sentences, skipping headings, tables and code blocks.
-fn sentences(markdown: &str) -> Vec<Sentence> {
-    let mut sentences = vec![Sentence::default()];
+fn sentences(markdown: &str) -> Vec<ProseSentence> {
+    let mut sentences = vec![ProseSentence::default()];
     for (line, text) in (1..).zip(prose_lines(markdown)) {
         if text.trim().is_empty() || is_list_item(&text) {
-            sentences.push(Sentence::default());
+            sentences.push(ProseSentence::default());
         }
         for word in text.split_whitespace().filter(|word| word.contains(char::is_alphanumeric)) {
             let Some(sentence) = sentences.last_mut() else { continue };
@@ -165,7 +165,7 @@ fn sentences(markdown: &str) -> Vec<Sentence> {
             }
             sentence.words.push(word.to_owned());
             if word.trim_end_matches(['*', '_', '"', '\'', ')', ']']).ends_with(['.', '?', '!']) {
-                sentences.push(Sentence::default());
+                sentences.push(ProseSentence::default());
             }
         }
     }

@@ -6,6 +6,10 @@ use std::ops::Range;
 
 /// More marks would compete for the reader's eye.
 const MARKS_MAX: usize = 2;
+/// Both labels and sentences about runs often have these words.
+const ORDINARY_WORDS: &str = "abort ack all balance cache client commit data done down empty error free full get hit idle key keys \
+    late leader lease lock log lost memory message miss new no node none ok old open put queue read reads request response \
+    result sent server stale state store term time timeout token total up value version vote waits write writes yes";
 const LIST_JOINS: [&str; 4] = [", ", " and ", " or ", ", and "];
 
 /// A caption, or the message of a failed check.
@@ -113,9 +117,11 @@ impl Emphasis {
 }
 
 impl Mention {
-    /// An ordinary word such as "lock" or "lost" may mean something else than the label does, unless it has a colour or quotes.
+    /// A word such as "lock" or "accepted" may mean something else than the label does, unless it has a colour or quotes.
     fn is_certain(&self, text: &str) -> bool {
-        let is_ordinary = self.phrase.chars().all(|letter| letter.is_alphabetic() || letter == ' ');
+        let word = self.phrase.to_lowercase();
+        let is_participle = word.len() > 4 && (word.ends_with("ed") || word.ends_with("ing"));
+        let is_ordinary = is_participle || ORDINARY_WORDS.split_whitespace().any(|ordinary| ordinary == word);
         let is_quoted = text[..self.place.start].ends_with(['"', '\'', '`', '“']);
         !is_ordinary || is_quoted || self.thing.kind == ThingKind::Fact
     }

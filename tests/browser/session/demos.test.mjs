@@ -103,9 +103,8 @@ test("doing by hand what a step does starts that step", async ({ page, open }) =
 test("the guide leads back after the viewer has left the script", async ({ page, open }) => {
   await openSession({ page, open }, RAFT);
   await keys(page, ..."1c2c3c");
-  await part(page, "script").click();
   await settled(page);
-  await page.evaluate(() => document.querySelector("[data-phase=running] [data-test=proceed]")?.click());
+  await playStep(page);
   await phase(page, 1, "missed");
   await part(page, "proceed").click();
   await button(page, "Return to this step").click();

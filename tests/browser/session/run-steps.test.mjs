@@ -17,8 +17,8 @@ test.always("a run opens with a later moment, stops at the lesson's figure, stat
   await playStep(page);
   await says(page, "stage", "scheduler");
   await expect(part(page, "preview")).toHaveCount(0);
-  await says(page, "step-result", "The tenants ads and video have borrowed");
-  await expect(part(page, "step-result").locator("mark"), "ordinary words are not marked").toHaveCount(0);
+  await expect(part(page, "step-result").locator("mark")).toHaveText(["ads", "video", "search"]);
+  await expect(runPicture(page).locator(".d-named")).toHaveCount(3);
   expect(await labelProblems(page, runPicture(page))).toEqual([]);
   await assertAccessible(page);
   await playStep(page);

@@ -27,14 +27,14 @@ test("the workload's check passes a right counter and fails a wrong one, also in
   await expect(counterCheck(page, "fail")).toContainText(/final read.* returned -7 \(expected \d+/);
   await button(page, "Show this moment").click();
   await settled(page);
-  await loadClients(page).filter({ hasText: "got -7" }).first().waitFor();
+  await loadClients(page).filter({ hasText: "-7" }).first().waitFor();
   await openSession({ page, open }, await copyLink(page));
   await counterCheck(page, "fail").waitFor();
   await button(page, "Start again").click();
   await says(page, "verdict", "Checked in advance");
   await button(page, "Show this moment").click();
   await says(page, "verdict", "You have ended the load");
-  await loadClients(page).filter({ hasText: "got -7" }).first().waitFor();
+  await loadClients(page).filter({ hasText: "-7" }).first().waitFor();
 }, CLIPBOARD);
 
 test("the sandbox's starter handles every request of lin-kv, and the verdict follows a cut and its undo", async ({ page, open }) => {

@@ -75,8 +75,9 @@ export async function copyLink(page) {
 }
 
 // Starts the open step and skips to its result. One script checks and clicks, because the step may end in between.
+// After the viewer's own action, a link has taken the place of the big button, and comes before it.
 export async function playStep(page) {
-  await part(page, "proceed").click();
+  await part(page, "script").or(part(page, "proceed")).first().click();
   await settled(page);
   await page.evaluate(() => document.querySelector("[data-phase=running] [data-test=proceed]")?.click());
   await page.locator("[data-phase=reached], [data-phase=missed]").waitFor();

@@ -3,6 +3,7 @@
 import { openTask, run, setProgram, showOptions } from "../support/course.mjs";
 import { workerDelays } from "../support/delays.mjs";
 import { expect, test } from "../support/harness.mjs";
+import { WHOLE_HUNT } from "../support/hunts.mjs";
 import { WRAPPING, idProgram } from "../support/projects.mjs";
 import { LAPTOP, keys, link, openSession, part, says } from "../support/session.mjs";
 import { ECHO } from "../support/work.mjs";
@@ -53,7 +54,7 @@ test("Continue opens the stage of an open bug with its story, and a later stage 
   await open(`#/${IDS}?stage=3`);
   await link(part(page, "open-bug"), "Go to stage 2").click();
   await expect(part(page, "replayed-bug")).toBeVisible();
-}, LAPTOP);
+}, { ...LAPTOP, ...WHOLE_HUNT });
 
 test("two quick choices beside a live run both count", async ({ page, open }) => {
   const workers = await workerDelays(page);

@@ -89,7 +89,8 @@ impl RunColors {
     }
 
     /// Blue is the colour of everything in a run that has no other colour. Elsewhere it would claim to be one of the values.
-    pub(super) fn plain(&self) -> Option<Hue> {
+    #[must_use]
+    pub fn plain(&self) -> Option<Hue> {
         self.palette.values().all(|value| value == "blue").then_some(Hue::BLUE)
     }
 

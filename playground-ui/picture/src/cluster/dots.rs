@@ -1,7 +1,7 @@
 //! Places the messages of one frame on their routes.
 
-use super::layout::Route;
-use super::{Flight, Playhead, Stage, StagePoint};
+use super::layout::MessageRoute;
+use super::{Flight, Playhead, StagePainter, StagePoint};
 use crate::DowntimeReason;
 use std::rc::Rc;
 use trace::{DropReason, EventId, EventKind, Trace};
@@ -23,12 +23,12 @@ pub struct MessageDot {
     pub is_lost: bool,
     /// The message has arrived earlier, and is shown because the sentence names it.
     pub is_past: bool,
-    pub(super) route: Rc<Route>,
+    pub(super) route: Rc<MessageRoute>,
     /// The length of the route behind the message.
     pub(super) way: f64,
 }
 
-impl Stage<'_> {
+impl StagePainter<'_> {
     /// Returns the messages under way and those just lost. If `is_stepping`, messages wait halfway.
     #[must_use]
     pub fn dots(&self, playhead: Playhead, is_stepping: bool) -> Vec<MessageDot> {
@@ -94,7 +94,7 @@ impl Stage<'_> {
     }
 
     /// Returns the length of its route that a message covers.
-    fn reach(&self, flight: &Flight, route: &Route) -> f64 {
+    fn reach(&self, flight: &Flight, route: &MessageRoute) -> f64 {
         let length = route.length();
         match flight.end.and_then(|end| Some((end.dropped?, end.at - flight.sent_at))) {
             None | Some((DropReason::ReceiverDown | DropReason::Corrupted, _)) => {

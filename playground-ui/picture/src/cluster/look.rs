@@ -63,12 +63,13 @@ impl Badge {
             ("false", _) => Vec::new(),
             (_, Some(0)) if is_collection => Vec::new(),
             (value, Some(count)) if is_collection => {
-                let is_plural = name.ends_with('s') && count > 1;
-                let size = if is_plural { format!("{count} {name}") } else { format!("{name}: {count}") };
+                let size = match name.strip_suffix('s') {
+                    Some(singular) if count == 1 => format!("1 {singular}"),
+                    Some(_) => format!("{count} {name}"),
+                    None => format!("{count} in {name}"),
+                };
                 let is_summary = SUMMARY_ENDS.iter().any(|end| value.ends_with(end));
-                let bare = Some(value.to_owned()).filter(|value| value.contains(char::is_alphabetic));
-                let spelled = [format!("{name} {value}")].into_iter().chain(bare).filter(|_| !is_summary);
-                spelled.chain([size]).collect()
+                if is_summary { vec![size] } else { vec![format!("{name} {value}"), value.to_owned(), size] }
             }
             (value, _) if value.parse::<f64>().is_ok() => vec![format!("{name} {value}")],
             (value, _) => vec![format!("{name} {value}"), value.to_owned()],

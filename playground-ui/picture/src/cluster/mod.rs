@@ -2,7 +2,7 @@
 //!
 //! [`ClusterIndex`] follows a trace that grows and is cut back, so recorded runs and live sessions share one view.
 //! A [`Playhead`] moves a cursor through it. For a cursor, [`ClusterState`] says what to show, [`RunColors`] in which
-//! colours, and [`ClusterLayout`] where. [`Stage`] turns them into shapes, for the page and for files.
+//! colours, and [`ClusterLayout`] where. [`StagePainter`] turns them into shapes, for the page and for files.
 
 mod calls;
 mod cast;
@@ -43,5 +43,5 @@ pub use pick::ClusterTarget;
 pub use playhead::{Playhead, RunCursor, SLOWDOWNS};
 pub use point::{StagePoint, crossing};
 pub use size::StageSize;
-pub use stage::{CornerSign, DrawnScene, Stage, StillShapes, draw_scene};
+pub use stage::{CornerSign, DrawnScene, StagePainter, StillShapes, draw_scene};
 pub use state::{ClusterState, CutLink, ProcessPicture};

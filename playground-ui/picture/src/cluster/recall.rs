@@ -31,10 +31,8 @@ impl ClusterIndex {
             BTreeSet::from_iter(text.split(|letter: char| !letter.is_alphanumeric() && letter != '_'));
         let is_named = |word: &str| words.contains(word) || words.contains(format!("{word}s").as_str());
         let names_kind = |kind: &String| {
-            is_named(kind)
-                || kind
-                    .split('_')
-                    .any(|part| part.len() > 3 && !VAGUE_WORDS.contains(&part) && is_named(part))
+            let mut parts = kind.split('_').filter(|part| !VAGUE_WORDS.contains(part)).peekable();
+            is_named(kind) || (parts.peek().is_some() && parts.all(is_named))
         };
         let mut moments = self.moments().iter().rev().filter(|(event, _)| event.index() < cursor.events);
         let fault =

@@ -97,16 +97,20 @@ impl ClusterIndex {
     }
 
     /// Links the servers that talk to each other in this run. In a small cluster without services, any two nodes may.
+    /// A single node also has links to its clients.
     fn idle_links(&self, state: &ClusterState, nodes: &[ProcessId]) -> Vec<(ProcessId, ProcessId)> {
         let kind = |id: ProcessId| state.processes.get(id.index()).map(|process| process.kind);
         let is_server = |id: ProcessId| kind(id).is_some_and(|kind| kind != ProcessKind::Client);
         let routes = self.flights.routes.keys().copied();
-        let used = Vec::from_iter(
-            routes.filter(|(one, other)| one != other && is_server(*one) && is_server(*other)),
-        );
+        let used = Vec::from_iter(routes.filter(|(one, other)| {
+            one != other && (nodes.len() == 1 || (is_server(*one) && is_server(*other)))
+        }));
         let has_services = state.shown().any(|process| process.kind == ProcessKind::Service);
         match used.len() {
-            _ if !self.cast().is_scenario && !has_services && nodes.len() <= LINKED_NODES_MAX => {
+            _ if !self.cast().is_scenario
+                && !has_services
+                && (2..=LINKED_NODES_MAX).contains(&nodes.len()) =>
+            {
                 pairs(nodes).collect()
             }
             0..=IDLE_LINKS_MAX => used,

@@ -119,12 +119,11 @@ fn problems_finds_labels_that_overlap_or_leave_the_picture() {
 
 #[test]
 fn a_failure_marks_whole_words_and_numbers_with_their_unit() {
-    let data =
-        r#"{"kind": "cells", "unit": "job", "rows": {"n1": [310, 12, 1, "milk", "a"], "n10": ["mil"]}}"#;
+    let data = r#"{"kind": "cells", "unit": "job", "rows": {"n1": [310, 12, 1, "milk", "a"], "n10": ["mil", "lost", "accepted"]}}"#;
     let named = |failure| with_class(&draw_failed(data, Some(failure)), "d-named").join(" ");
-    assert_eq!(named("n10 lost 'milk' after 310 ms, which is a long time."), "milk n10");
+    assert_eq!(named("n10 lost milk after 310 ms, which is a long time."), "milk n10");
     assert_eq!(named("Job 12 ran twice on n1."), "12 n1");
-    assert_eq!(named("n10 has no milk."), "n10", "an ordinary word may mean something else");
+    assert_eq!(named("n10 has accepted what was lost."), "n10", "an ordinary word may mean something else");
     assert_eq!(named("Job 12 ran on n1, after job 310 and before job 1.").split(' ').count(), 2);
     assert_eq!(named("The key 'a' of job 1.5 is gone."), "a");
     let table = r#"{"kind": "table", "rows": {"n1": {"term": 3, "vote": 4}, "n2": {"term": 4}}}"#;
@@ -137,7 +136,7 @@ fn a_failure_marks_whole_words_and_numbers_with_their_unit() {
 fn a_failure_marks_no_common_label_and_only_a_unique_one_beside_a_bad_item() {
     let named = |items| {
         let data = format!(r#"{{"kind": "cells", "rows": {{"n1": {items}}}}}"#);
-        with_class(&draw_failed(&data, Some("n1 gave 'tea' to g1.")), "d-named").join(" ")
+        with_class(&draw_failed(&data, Some("n1 gave tea to g1.")), "d-named").join(" ")
     };
     assert_eq!(named(r#"["g1", "g1", "g1", "g1", "tea"]"#), "n1 tea");
     assert_eq!(named(r#"[{"label": "rice", "tone": "bad"}, "g1", "g1", "tea"]"#), "n1 tea");

@@ -4,7 +4,7 @@ use super::cluster::{at_ms, indexed};
 use super::*;
 use picture::{
     ClusterIndex, ClusterLayout, ClusterState, ClusterTarget, MessageDot, Playhead, RunColors, SeatPlan,
-    Stage, StagePoint, StageSize, crossing,
+    StagePainter, StagePoint, StageSize, crossing,
 };
 
 pub fn cluster_of(counts: [usize; 3], events: Vec<(u64, EventKind)>) -> Trace {
@@ -35,7 +35,8 @@ pub fn staged(trace: &Trace, width: f64) -> (ClusterState, ClusterLayout) {
 pub fn dots_at(trace: &Trace, layout: &ClusterLayout, ms: u64) -> Vec<MessageDot> {
     let (index, cursor) = (indexed(trace), at_ms(trace, ms));
     let (state, colors) = (index.state(trace, cursor.events), RunColors::new(trace, &index, None));
-    Stage::new(trace, &index, &state, layout, &colors).dots(Playhead { cursor, ..Playhead::default() }, false)
+    StagePainter::new(trace, &index, &state, layout, &colors)
+        .dots(Playhead { cursor, ..Playhead::default() }, false)
 }
 
 /// Returns whether a wall stands between two places.

@@ -8,7 +8,7 @@ use crate::player::Player;
 use crate::strings::cluster as texts;
 use picture::{
     ClusterLayout, ClusterState, ClusterTarget, DowntimeReason, MessageDot, ProcessPicture, ShapeGroup,
-    Stage, StillShapes,
+    StagePainter, StillShapes,
 };
 use std::rc::Rc;
 use yew::prelude::*;
@@ -26,12 +26,13 @@ pub struct StageContent {
 
 impl StageContent {
     /// A sentence dims the stage only while the clock stands, because what moves then needs to be seen.
-    fn read<T>(&self, read: impl FnOnce(&Stage<'_>) -> T) -> T {
+    fn read<T>(&self, read: impl FnOnce(&StagePainter<'_>) -> T) -> T {
         let (player, colors) = (&self.player, self.player.colors());
         let sentence =
             (!player.is_playing()).then(|| Some((player.sentence()?, player.emphasis()))).flatten();
         player.read(|trace, index| {
-            let stage = Stage::new(trace, index, &self.state, &self.layout, &colors).with_picks(&self.marked);
+            let stage =
+                StagePainter::new(trace, index, &self.state, &self.layout, &colors).with_picks(&self.marked);
             match &sentence {
                 Some((sentence, emphasis)) => {
                     read(&stage.with_sentence(sentence, emphasis, player.shown().cursor))

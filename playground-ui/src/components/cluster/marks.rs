@@ -22,13 +22,16 @@ pub fn marked_text(player: &Player, text: &str) -> Html {
 #[component]
 fn MarkedText(MarkedTextProps { player, text }: &MarkedTextProps) -> Html {
     let words = use_player(player, Player::emphasis).words_in(text);
-    let has_shapes = player.colors().palette.needs_shapes();
+    let (plain, has_shapes) = (player.colors().plain(), player.colors().palette.needs_shapes());
     let render_words = |range: Range<usize>| {
         let (mut parts, mut done) = (Vec::new(), range.start);
         for (place, hue) in
             words.iter().filter(|(place, _)| range.start <= place.start && place.end <= range.end)
         {
-            parts.extend([text[done..place.start].into(), mark(&text[place.clone()], *hue, has_shapes)]);
+            parts.extend([
+                text[done..place.start].into(),
+                mark(&text[place.clone()], hue.or(plain), has_shapes),
+            ]);
             done = place.end;
         }
         parts.into_iter().chain([text[done..range.end].into()]).collect()

@@ -17,7 +17,7 @@ use yew::prelude::*;
 /// The scene is drawn so large that no value is left out.
 const SCENE_SIZE: f64 = 900.0;
 
-/// What each step showed when its moment or its sentence was last changed, by those two.
+/// The scene of each step as its author has seen it, by the step's moment and sentence.
 type SeenScenes = BTreeMap<(StepMoment, String), String>;
 
 #[derive(Properties, PartialEq, Clone)]

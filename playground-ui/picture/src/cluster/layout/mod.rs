@@ -1,7 +1,7 @@
-//! The places of everything that stands still: processes, queues, and the walls between the sides of a partition.
+//! The places of everything that doesn't move: processes, queues, and the walls between the sides of a partition.
 //!
 //! Architecture Invariant: the seats of nodes and services depend only on the size of the stage, on who takes part, and on
-//! the sides of a partition. So a node keeps its place whatever its state is, and whomever the clients call.
+//! the sides of a partition. So neither its state nor the requests of clients move a node.
 
 mod clients;
 mod lane;
@@ -12,7 +12,7 @@ mod seat;
 mod seating;
 mod sides;
 
-pub(super) use route::Route;
+pub(super) use route::MessageRoute;
 pub(super) use seat::NAMED_RADIUS_MIN;
 pub use seat::Seat;
 

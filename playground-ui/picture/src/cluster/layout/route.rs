@@ -20,13 +20,13 @@ const CLEARANCE: f64 = 5.0;
 const END_GAP: f64 = 5.0;
 
 #[derive(Debug, Clone, PartialEq)]
-pub struct Route {
+pub struct MessageRoute {
     points: Vec<StagePoint>,
 }
 
 /// Every frame asks for the same few routes.
 #[derive(Debug, Clone, Default)]
-pub(super) struct RouteCache(RefCell<BTreeMap<(ProcessId, ProcessId), Rc<Route>>>);
+pub(super) struct RouteCache(RefCell<BTreeMap<(ProcessId, ProcessId), Rc<MessageRoute>>>);
 
 impl PartialEq for RouteCache {
     fn eq(&self, _: &Self) -> bool {
@@ -34,7 +34,7 @@ impl PartialEq for RouteCache {
     }
 }
 
-impl Route {
+impl MessageRoute {
     fn bent(from: StagePoint, middle: StagePoint, to: StagePoint) -> Self {
         let control = from.towards(to, 0.5).towards(middle, 2.0);
         let at = |share: f64| from.towards(control, share).towards(control.towards(to, share), share);
@@ -107,7 +107,7 @@ impl Route {
 }
 
 impl ClusterLayout {
-    pub(crate) fn route(&self, from: ProcessId, to: ProcessId) -> Rc<Route> {
+    pub(crate) fn route(&self, from: ProcessId, to: ProcessId) -> Rc<MessageRoute> {
         let mut routes = self.routes.0.borrow_mut();
         let find =
             || if from <= to { self.find_route(from, to) } else { self.find_route(to, from).reversed() };
@@ -121,14 +121,18 @@ impl ClusterLayout {
         entrance.filter(|tray| tray.distance(other) < seat.distance(other) - 10.0).unwrap_or(seat)
     }
 
-    fn find_route(&self, from: ProcessId, to: ProcessId) -> Route {
+    fn find_route(&self, from: ProcessId, to: ProcessId) -> MessageRoute {
         let (start, end) =
             (self.entrance(from, self.seat(to).centre), self.entrance(to, self.seat(from).centre));
         if start.centre.distance(end.centre) < 1.0 {
             let above = |turns: f64| start.centre.around(turns, start.radius + END_GAP);
-            return Route::bent(above(-0.1), start.centre.around(0.0, start.radius + 16.0), above(0.1));
+            return MessageRoute::bent(
+                above(-0.1),
+                start.centre.around(0.0, start.radius + 16.0),
+                above(0.1),
+            );
         }
-        let straight = Route { points: vec![start.centre, end.centre] };
+        let straight = MessageRoute { points: vec![start.centre, end.centre] };
         let avoids_walls = !self.nodes.contains(&from)
             || !self.nodes.contains(&to)
             || straight.way_to_wall(&self.walls).is_none();
@@ -136,9 +140,10 @@ impl ClusterLayout {
         let mut best = (self.faults_of(&straight, &ends, avoids_walls), straight);
         let curves = self
             .middles(start.centre, end.centre)
-            .map(|middle| Route::bent(start.centre, middle, end.centre));
+            .map(|middle| MessageRoute::bent(start.centre, middle, end.centre));
         // A curve can't always turn sharply enough to pass a wall.
-        let corners = self.wall_ends().map(|corner| Route { points: vec![start.centre, corner, end.centre] });
+        let corners =
+            self.wall_ends().map(|corner| MessageRoute { points: vec![start.centre, corner, end.centre] });
         for route in curves.chain(corners) {
             if best.0 == 0 {
                 break;
@@ -167,7 +172,7 @@ impl ClusterLayout {
     }
 
     /// Counts what a way runs into. Leaving the stage is worst, and a wall is worse than a process.
-    fn faults_of(&self, route: &Route, ends: &[Seat], avoids_walls: bool) -> usize {
+    fn faults_of(&self, route: &MessageRoute, ends: &[Seat], avoids_walls: bool) -> usize {
         let is_hit =
             |seat: &Seat| route.pieces().any(|(from, to)| seat.distance_to_segment(from, to) < CLEARANCE);
         let hits = self.obstacles().filter(|seat| !ends.contains(seat) && is_hit(seat)).count();

@@ -1,6 +1,6 @@
 //! Draws one moment as a paused page would, for a file or a test.
 
-use super::Stage;
+use super::StagePainter;
 use crate::{
     ClusterIndex, ClusterLayout, Drawing, DrawingOptions, Emphasis, Playhead, RunColors, RunCursor, SeatPlan,
     Sentence, ShapeGroup, StageSize, draw_picture, row_roles,
@@ -36,7 +36,8 @@ pub fn draw_scene(
     let picture = data.map(|data| draw_picture(&data, &options));
     let emphasis = Emphasis::new(sentence, picture.as_ref(), colors.things(&state));
     let layout = ClusterLayout::new(&SeatPlan::new(index, &state, size));
-    let stage = Stage::new(trace, index, &state, &layout, &colors).with_sentence(sentence, &emphasis, cursor);
+    let stage =
+        StagePainter::new(trace, index, &state, &layout, &colors).with_sentence(sentence, &emphasis, cursor);
     let still = stage.still_shapes();
     let motion = stage.moving_shapes(
         &stage.dots(Playhead { cursor, ..Playhead::default() }, false),

@@ -1,7 +1,7 @@
 //! Turns the cluster at one moment into shapes, in three layers: the network, what moves, and the processes.
 //!
 //! A process has at most one ring, one value inside and one word outside. A text is drawn only where it fits, so texts never
-//! overlap. Whatever is left out is one click away.
+//! overlap. The menu of a process has all its texts.
 
 mod file;
 mod motion;
@@ -23,7 +23,7 @@ use trace::{ProcessId, ProcessKind, Trace};
 use words::WordPlacer;
 
 /// Everything that the shapes depend on, except for the clock.
-pub struct Stage<'a> {
+pub struct StagePainter<'a> {
     pub(super) trace: &'a Trace,
     pub(super) index: &'a ClusterIndex,
     pub(super) state: &'a ClusterState,
@@ -44,7 +44,7 @@ pub struct StillShapes {
     taken: Vec<Seat>,
 }
 
-impl<'a> Stage<'a> {
+impl<'a> StagePainter<'a> {
     #[must_use]
     pub const fn new(
         trace: &'a Trace,

@@ -2,7 +2,7 @@
 //! share a few paths, however many there are.
 
 use super::pen::{SYMBOL_ROOM, StagePen, hue_class};
-use super::{Stage, StillShapes};
+use super::{StagePainter, StillShapes};
 use crate::cluster::colors::MessageLook;
 use crate::cluster::dots::LANE_OFFSET;
 use crate::data::LabelArea;
@@ -37,7 +37,7 @@ impl DotStyle {
     }
 }
 
-impl Stage<'_> {
+impl StagePainter<'_> {
     #[must_use]
     pub fn moving_shapes(&self, dots: &[MessageDot], now: Time, still: &StillShapes) -> Vec<ShapeGroup> {
         let (mut paths, mut labels) = (BTreeMap::<DotStyle, DotPaths>::new(), Vec::new());

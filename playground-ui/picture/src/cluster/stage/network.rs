@@ -1,6 +1,6 @@
 //! Draws the network behind the processes: links, open connections, the requests of clients, cut links and walls.
 
-use super::Stage;
+use super::StagePainter;
 use super::pen::{StagePen, hue_class};
 use super::words::WordPlacer;
 use crate::cluster::point::StageSegment;
@@ -13,16 +13,16 @@ use trace::ProcessId;
 /// More cut links than this are drawn faintly and without a sign, so that they don't hide the nodes.
 const SIGNED_CUTS_MAX: usize = 16;
 
-type LinkEnds = (ProcessId, ProcessId);
+type LinkedPair = (ProcessId, ProcessId);
 
-impl Stage<'_> {
+impl StagePainter<'_> {
     /// Returns the shapes, and the lines that words should avoid.
     pub(super) fn network(&self) -> (Vec<ShapeGroup>, Vec<StageSegment>) {
         let mut lines = self.layout.walls.clone();
         let mut pen = StagePen::new("links", &[], StagePoint::default());
         let cuts = Vec::from_iter(self.layout.visible_cuts(self.state));
         let are_cuts_signed = cuts.len() <= SIGNED_CUTS_MAX;
-        let is_shape = |link: &LinkEnds| self.state.links.contains(link);
+        let is_shape = |link: &LinkedPair| self.state.links.contains(link);
         pen.path("stage-wall-band", self.walls());
         pen.path("stage-marked-link", self.routes(self.picked_links(), &mut lines));
         pen.path("stage-route", self.routes(self.idle_links().filter(|link| !is_shape(link)), &mut lines));
@@ -43,7 +43,7 @@ impl Stage<'_> {
     }
 
     /// Also adds the pieces of the routes to `lines`.
-    fn routes(&self, links: impl IntoIterator<Item = LinkEnds>, lines: &mut Vec<StageSegment>) -> SvgPath {
+    fn routes(&self, links: impl IntoIterator<Item = LinkedPair>, lines: &mut Vec<StageSegment>) -> SvgPath {
         let mut path = SvgPath::default();
         for route in links.into_iter().map(|(from, to)| self.layout.route(from, to)) {
             path.polyline(route.points().iter().map(|point| point.pair()));
@@ -59,7 +59,7 @@ impl Stage<'_> {
     }
 
     /// Returns the links between processes that are up, and those of finished requests.
-    fn idle_links(&self) -> impl Iterator<Item = LinkEnds> {
+    fn idle_links(&self) -> impl Iterator<Item = LinkedPair> {
         let is_up = |id: ProcessId| {
             matches!(self.state.processes[id.index()].status, None | Some(DowntimeReason::Paused))
         };
@@ -67,14 +67,14 @@ impl Stage<'_> {
         links.chain(self.state.shown().filter_map(|client| self.call_link(client, false)))
     }
 
-    fn picked_links(&self) -> impl Iterator<Item = LinkEnds> {
+    fn picked_links(&self) -> impl Iterator<Item = LinkedPair> {
         self.picked.iter().filter_map(|target| match target {
             ClusterTarget::Link(from, to) => Some((*from, *to)),
             ClusterTarget::Process(_) | ClusterTarget::Message(_) => None,
         })
     }
 
-    fn call_link(&self, client: &ProcessPicture, is_open: bool) -> Option<LinkEnds> {
+    fn call_link(&self, client: &ProcessPicture, is_open: bool) -> Option<LinkedPair> {
         let call = client
             .call
             .filter(|call| call.returned.is_none() == is_open && self.layout.seat(call.node).is_taken())?;

@@ -1,7 +1,7 @@
 //! Draws one process: a disc for a node, and a box for a client or a service. Each state has a shape or a word, so none depends
 //! on colour.
 
-use super::Stage;
+use super::StagePainter;
 use super::pen::{SYMBOL_ROOM, StagePen, hue_class};
 use super::signs::CornerSign;
 use super::words::WordPlacer;
@@ -19,7 +19,7 @@ const WORD_RADIUS_MIN: f64 = 12.0;
 const WORDY_NODES_MAX: usize = 8;
 const NUMBER_RADIUS_MIN: f64 = 8.0;
 
-/// What a process has to say. Each list has the ways to write one thing, the longest first.
+/// The texts of a process. Each list has the ways to write one thing, the longest first.
 struct ProcessTexts {
     value: Vec<String>,
     word: Vec<String>,
@@ -28,7 +28,7 @@ struct ProcessTexts {
     hue: Option<Hue>,
 }
 
-impl Stage<'_> {
+impl StagePainter<'_> {
     pub(super) fn body(&self, process: &ProcessPicture) -> StagePen {
         let (seat, fill) = (self.layout.seat(process.id), self.colors.fill(process));
         let is_waiting = process.call.is_some_and(|call| call.returned.is_none());
@@ -37,8 +37,8 @@ impl Stage<'_> {
             (Some(_), _) => "glyph-down",
             _ if is_waiting => "glyph-waiting",
             _ if process.kind == ProcessKind::Client => "glyph-client",
-            (_, ProcessFill::Empty) => "glyph-empty",
-            (_, ProcessFill::Pale(_)) => "glyph-pale",
+            (_, ProcessFill::Empty) if self.tint_of(process).is_none() => "glyph-empty",
+            (_, ProcessFill::Empty | ProcessFill::Pale(_)) => "glyph-pale",
             (_, ProcessFill::Solid(_)) => "glyph-solid",
         };
         let dim = if self.is_dimmed(process) { "d-dim" } else { "" };
@@ -66,7 +66,7 @@ impl Stage<'_> {
                 .hue
                 .or(self.colors.fill(process).hue())
                 .or(self.colors.plain()),
-            None => self.colors.fill(process).hue(),
+            None => self.colors.fill(process).hue().or_else(|| self.tint_of(process)),
         }
     }
 
@@ -103,6 +103,13 @@ impl Stage<'_> {
             .map_or(self.colors.fill(process).hue(), |call| call.hue)
             .filter(|_| self.colors.palette.needs_shapes());
         let role = process.role.clone().filter(|role| look.role.as_ref() != Some(role));
+        let has_value = value.iter().any(|text| !text.is_empty());
+        let role = role.or_else(|| {
+            (process.kind == ProcessKind::Client
+                && !has_value
+                && !self.state.merged_clients.contains(&process.id))
+            .then(|| "client".to_owned())
+        });
         ProcessTexts {
             value: value.into_iter().filter(|text| !text.is_empty()).collect(),
             word: self.word(process),
@@ -139,6 +146,18 @@ impl Stage<'_> {
         }
     }
 
+    /// The same word outside many processes would be clutter.
+    fn has_rare_role(&self, process: &ProcessPicture) -> bool {
+        process.role.is_some() && self.state.shown().filter(|other| other.role == process.role).count() <= 3
+    }
+
+    /// A process without a colour takes a tint while a sentence marks it, as its word does.
+    fn tint_of(&self, process: &ProcessPicture) -> Option<Hue> {
+        self.colors
+            .plain()
+            .filter(|_| self.emphasis.is_some_and(|emphasis| emphasis.marks(&process.name, None)))
+    }
+
     fn is_usual_highlight(&self, process: &ProcessPicture) -> bool {
         self.state.nodes().filter(|node| node.look.highlight == process.look.highlight).count() > 2
     }
@@ -165,7 +184,11 @@ impl Stage<'_> {
             inner = role.take_if(|role| width(role) <= room && !is_shown_by_color);
         }
         if word.is_empty() {
-            word = if is_spelled_out && !value.is_empty() { value } else { Vec::from_iter(role) };
+            word = if is_spelled_out && !value.is_empty() {
+                value
+            } else {
+                Vec::from_iter(role.filter(|_| self.has_rare_role(process)))
+            };
         }
         let symbol = hue.filter(|_| process.status.is_none());
         let has_second_line = inner.is_some() || (symbol.is_some() && seat.radius >= VALUE_RADIUS_MIN);

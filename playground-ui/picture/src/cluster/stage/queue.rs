@@ -1,6 +1,6 @@
 //! Draws a queue in front of its server. It holds the shapes of the very messages that have travelled there.
 
-use super::Stage;
+use super::StagePainter;
 use super::pen::{StagePen, hue_class};
 use super::words::WordPlacer;
 use crate::cluster::layout::QueueTray;
@@ -42,7 +42,7 @@ impl QueueTray {
     }
 }
 
-impl Stage<'_> {
+impl StagePainter<'_> {
     /// Draws the walls of a queue, with the number of its messages.
     pub(super) fn tray(&self, tray: &QueueTray, placer: &mut WordPlacer) -> ShapeGroup {
         let (server, seat) = (&self.state.processes[tray.server.index()], Seat::covering(tray.area));

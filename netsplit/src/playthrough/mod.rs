@@ -1,18 +1,21 @@
 //! Plays a demo once, like a viewer who follows all steps and then presses every button.
 
+mod sides;
+
+pub use sides::{play_sides, stage_sides};
+
 use crate::drawn_run::check_drawing;
-use crate::live_run::{self, AddressedRun};
+use crate::live_run::AddressedRun;
 use crate::report::diagnostic_line;
 use crate::staged_run::{StageSetting, StagedRun};
 use judge::PictureOptions;
 use live::LiveSimulator;
-use picture::{ClusterCast, PictureHistory, RunCursor, Sentence};
+use picture::{PictureHistory, RunCursor, Sentence};
 use std::rc::Rc;
 use trace::template::UNKNOWN_VALUE;
 use trace::{CurrentViews, Diagnostic, ProcessId, Severity, Time, Value};
-use tracks::CourseSource;
 use tracks::demo::{
-    Demo, DemoAction, DemoButton, DemoCaption, DemoStart, DemoStep, Guide, StepMoment, StepOutcome, StepScene,
+    Demo, DemoAction, DemoButton, DemoCaption, DemoStep, Guide, StepMoment, StepOutcome, StepScene,
 };
 use worker_api::failure::RunPlan;
 use worker_api::live::{LiveRun, LiveSetup, Place, SessionRecord, ViewTransition};
@@ -25,40 +28,6 @@ const BUTTON_PAUSE: Time = Time::from_ms(500);
 /// Returns the demo's setup with the starter on its first `count` nodes.
 pub fn with_starter(demo: &Demo, setup: &LiveSetup, count: usize) -> LiveSetup {
     setup.with_program(&demo.starter, |name| demo.editable.iter().take(count).any(|node| node == name))
-}
-
-/// Plays the steps once for each side of the demo. A side of a task's run has the name of its program.
-pub fn play_sides(
-    source: &CourseSource,
-    demo: &Rc<Demo>,
-    runs_starter: bool,
-) -> Result<Vec<(String, Playthrough)>, String> {
-    let address = match &demo.start {
-        DemoStart::Run(address) => address,
-        DemoStart::Cluster(setup) => {
-            let setup = if runs_starter { with_starter(demo, setup, usize::MAX) } else { setup.clone() };
-            return Ok(vec![(String::new(), Playthrough::play(demo, setup))]);
-        }
-    };
-    let runs = live_run::open(&live_run::find_task(source, address)?, address)?;
-    let mut sides =
-        Vec::from_iter(runs.first().map(|run| (run.program.to_string(), Playthrough::play_run(demo, run))));
-    for run in &runs[1..] {
-        let follower = Rc::new(sides[0].1.as_follower(demo));
-        sides.push((run.program.to_string(), Playthrough::play_run(&follower, run)));
-    }
-    Ok(sides)
-}
-
-/// Returns the cluster of each side. The second one takes the colours of the first.
-#[must_use]
-pub fn stage_sides(sides: &[(String, Playthrough)]) -> Vec<StagedRun> {
-    let mut staged = Vec::from_iter(sides.iter().map(|(_, played)| played.staged()));
-    if let [first, second] = &mut staged[..] {
-        let cast = ClusterCast { colors_beside: first.index.palette(), ..second.index.cast().clone() };
-        second.index.set_cast(&second.trace, cast);
-    }
-    staged
 }
 
 pub struct Playthrough {
