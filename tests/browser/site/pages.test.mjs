@@ -191,7 +191,7 @@ test("at an unusual size, the app's nodes start where those of the page were", a
   expect(await distance()).toBeLessThan(2);
   await devtools.send("Animation.setPlaybackRate", { playbackRate: 1 });
   await expect.poll(distance).toBeGreaterThan(10);
-}, { ...STILLS, viewport: { width: 900, height: 600 }, reducedMotion: "no-preference" });
+}, { ...STILLS, viewport: { width: 1100, height: 520 }, reducedMotion: "no-preference" });
 
 test("on a slow connection, a lesson says why its buttons wait", async ({ page, open }) => {
   await page.clock.install();
