@@ -37,7 +37,7 @@ export const SOURCES = {
   "session/watching": "picture/src/color picture/src/emphasis player/scene styles/run/emphasis trace/src/looks",
   "session/whiteboard": "presenter/controls cluster/gestures session/request_body",
   "site/boot": "www/boot/ www/index.html styles/base/boot",
-  "site/colours": "data/symbol styles/base/forced-colours styles/base/tokens editor/theme",
+  "site/colours": "picture/src/color styles/base/forced-colours styles/base/tokens editor/theme",
   "site/crash": "boot/crash boot/notice",
   "site/devices": "controls/keys controls/splitter",
   "site/everyday": "src/route boot/address browser/print browser/forms controls/copy styles/base/print",

@@ -81,7 +81,8 @@ def arrivals(run: Run) -> dict | str:
     def label(message: dict) -> dict:
         return {"label": "new", "color": "blue"} if message in firsts else {"label": "lost" if message["lost"] else "again"}
 
-    return timeline(run, f"The copies of value {value}, which began at {origin}", copies, label, sorted(running_and_crashed(run)))
+    picture = timeline(run, f"The copies of value {value}, which began at {origin}", copies, label, sorted(running_and_crashed(run)))
+    return picture if copies else {**picture, "note": "No node has sent a copy."}
 
 
 def delays(run: Run) -> dict | str:
