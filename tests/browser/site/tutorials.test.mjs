@@ -128,7 +128,7 @@ test("the first lecture plays from its file, with a crash that isn't in the scri
   await press(second.slice(1));
   await expect(leader(page)).not.toHaveAttribute("data-process", second);
   await type(page, "Space");
-  await expect(button(part(page, "cluster"), "Next step")).toBeVisible();
+  await expect(button(part(page, "cluster"), "Play to the next change")).toBeVisible();
   await expect(part(page, "caption")).not.toContainText("The heartbeats stopped");
   await press("PageUp");
   await says(page, "caption", "keeps sending heartbeats");
