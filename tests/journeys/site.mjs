@@ -70,9 +70,7 @@ export const site = {
     await tab.see("[data-test~=verdict][data-tone=failed]");
     await tab.see("[data-test=verdict-sentence]", "echo");
     await tab.read(".lesson-column", (lesson) => (lesson.scrollTop = 300));
-    await tab.click("[data-column=code] > .column-strip");
     await solveEcho(tab);
-    await tab.click("[data-column=lesson] > .column-strip");
     // The lesson's head now has a mark, which can move the text a little.
     await tab.read(".lesson-column", (lesson) => Math.abs(lesson.scrollTop - 300) < 5);
   },

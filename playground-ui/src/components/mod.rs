@@ -75,6 +75,7 @@ pub use results::run_options::RunOptions;
 pub use results::scenario::ScenarioRow;
 pub use results::verdict::{TaskVerdict, VerdictLine, VerdictTone};
 pub use run_view::RunView;
+pub use run_view::at_rest::run_at_rest;
 pub use run_view::trace_tab::TraceTab;
 pub use session::{
     ActionDialog, BesideRun, DemoOnPath, GuidePanel, HeroSession, LoopingScene, PrintedLines, ScenePair,

@@ -1,5 +1,5 @@
-//! Decides what a result may change when it arrives. A request claims the page for its result, and whatever the learner
-//! does next takes a part of it back. A result that has lost the run view waits behind a button.
+//! Decides whether a result may replace the run in view. A request claims the run view for its result, and a learner who
+//! then uses that view takes it back. A result that has lost the run view waits behind a button.
 
 use super::{Column, FailureFocus, Reading, SharedReport, StoryState, TaskState};
 use worker_api::UNCAUGHT_ERROR;
@@ -20,7 +20,7 @@ pub enum Awaited {
 pub struct Attention {
     /// The result that may replace the run in view.
     view: Option<Awaited>,
-    /// Whether the learner has done anything since the request. The columns and the focus are then theirs.
+    /// Whether the learner has done anything since the request. The focus and the cursor are then theirs.
     pub is_busy: bool,
 }
 
@@ -85,18 +85,7 @@ impl TaskState {
 
     pub(super) fn touch(&mut self, place: TouchedPlace) {
         self.attention = self.attention.after(place);
-        if let Some(column) = place.column() {
-            self.workbench.show(column);
-        }
-    }
-
-    /// Brings the run's column into view with `partner`. A busy learner keeps their column, and gets the run beside it.
-    pub(super) fn reveal_run(&mut self, partner: Column) {
-        match self.workbench.current {
-            _ if !self.attention.is_busy => self.workbench.show_pair(Column::Run, partner),
-            Column::Run => {}
-            current @ (Column::Lesson | Column::Code) => self.workbench.show_pair(current, Column::Run),
-        }
+        self.workbench.current = place.column().unwrap_or(self.workbench.current);
     }
 
     /// Opens a result in the run view, or else offers it.
@@ -115,6 +104,10 @@ impl TaskState {
         self.failures.focus = None;
         self.open_result(result);
         self.failures.is_unasked = false;
+        self.workbench.show(Column::Run);
+        if self.failures.focus.is_some() {
+            self.workbench.show_reading(Reading::Story);
+        }
     }
 
     /// The learner can also reach the offered run through the results.
@@ -135,24 +128,15 @@ impl TaskState {
                     self.open_story(story.into());
                 }
             }
-            LateResult::Counterexample(story) => {
-                self.open_story(story);
-                self.failures.is_unasked = self.attention.is_busy;
-            }
+            LateResult::Counterexample(story) => self.open_story(story),
         }
     }
 
+    /// The story gets its tab, and the verdict's button leads there.
     fn open_story(&mut self, story: Box<StoryState>) {
         self.failures.open(FailureFocus::Story(story));
         self.failures.is_unasked = true;
         self.attention.view = Some(Awaited::Story);
-        // A busy learner keeps their columns, and the verdict's button leads to the story.
-        if !self.attention.is_busy {
-            self.workbench.is_maximized = false;
-            self.workbench.reading = Reading::Story;
-            self.workbench.is_lesson_hidden = false;
-            self.workbench.show_pair(Column::Run, Column::Lesson);
-        }
     }
 }
 

@@ -42,6 +42,7 @@ impl TaskState {
     pub(super) fn await_figure(&mut self, name: String) {
         self.awaited_figure = Some(AwaitedFigure { name, has_failed: false });
         self.attention = Attention::awaiting(Awaited::Figure);
+        self.workbench.show(Column::Run);
     }
 
     pub(super) fn handle_figure_update(&mut self, plan: Rc<FigurePlan>, update: JobUpdate) {
@@ -67,7 +68,6 @@ impl TaskState {
         self.run_view.show(&report);
         self.run_view.apply(RunViewAction::Tab(RunViewTab::Cluster));
         self.run_view.apply(RunViewAction::Select(plan.figure.event));
-        self.reveal_run(Column::Lesson);
         let whole = RunPlan::whole(&report.scenario, report.seed);
         self.planned = Some(PlannedReport { report: report.clone(), plan: whole });
         self.loaded_figure = Some((report, plan));

@@ -1,12 +1,9 @@
 //! How the start and the end of a Run change the rest of the task page.
 
 use super::attention::{Attention, Awaited, LateResult};
-use super::{
-    Column, DebuggerAction, FailureFocus, Reading, RunConfig, RunStatus, RunViewState, Screen, SharedReport,
-    TaskState,
-};
+use super::{FailureFocus, RunConfig, RunStatus, RunViewState, SharedReport, TaskState};
 use crate::supervisor::JobUpdate;
-use worker_api::{Response, SEEDS_PER_RUN};
+use worker_api::SEEDS_PER_RUN;
 
 impl TaskState {
     /// The story of an earlier failure would cover the new run, so it closes.
@@ -16,44 +13,17 @@ impl TaskState {
         (self.failures.focus, self.awaited_figure) = (None, None);
         (self.offer, self.bug_replay) = (None, None);
         self.attention = Attention::awaiting(Awaited::Run);
-        self.is_run_unseen = true;
-        if self.runs.is_of_starter() {
-            self.show_outcome();
-        }
-    }
-
-    /// The columns change only once the learner's program has loaded, because a syntax error shows at its line.
-    pub(super) fn handle_response(&mut self, worker: usize, response: Response) {
-        if matches!(response, Response::Report(_)) {
-            self.show_outcome();
-        }
-        self.runs.handle_response(worker, response);
-    }
-
-    fn show_outcome(&mut self) {
-        if !std::mem::take(&mut self.is_run_unseen) {
-            return;
-        }
-        if let Some(line) = self.runs.unloadable_line().filter(|_| !self.attention.is_busy) {
-            return self.show_file(None, Some(line));
-        }
-        // A learner who edits beside the debugger wants to see the new run in it.
-        if self.workbench.reading == Reading::Debugger && self.workbench.shows(Column::Lesson, Screen::Laptop)
-        {
-            return;
-        }
-        // The lesson says what to look for in the starter's run.
-        let is_reading =
-            self.runs.is_of_starter() && !self.workbench.is_lesson_hidden && !self.debugger.is_open;
-        self.reveal_run(if is_reading { Column::Lesson } else { Column::Code });
     }
 
     pub(super) fn handle_run_update(&mut self, update: JobUpdate) {
         let is_finished = matches!(update, JobUpdate::Finished(_));
         self.runs.handle_run_update(update);
-        self.show_outcome();
         if !is_finished {
             return;
+        }
+        // A syntax error shows at its line.
+        if let Some(line) = self.runs.unloadable_line().filter(|_| !self.attention.is_busy) {
+            self.open_file(None, Some(line));
         }
         let has_passed = matches!(self.runs.status, RunStatus::Finished { passed: true, .. });
         let has_view = self.attention.has_room_for(Awaited::Run);
@@ -70,7 +40,7 @@ impl TaskState {
         let solved = is_unassisted && has_passed;
         self.progress = self.progress.with_run(if solved { SEEDS_PER_RUN } else { 0 });
         if solved {
-            self.celebrate(has_view);
+            self.record_pass();
         }
         if let Some(report) = self.runs.run_with_broken_invariant().cloned() {
             self.deliver(Awaited::Run, LateResult::Failure(report));
@@ -79,16 +49,8 @@ impl TaskState {
         }
     }
 
-    /// After a pass, the run takes the room, unless the learner has gone on with something else.
-    fn celebrate(&mut self, has_view: bool) {
+    fn record_pass(&mut self) {
         self.forget_failures_of_other_programs();
-        if has_view {
-            self.debugger.apply(DebuggerAction::Close, &mut self.run_view);
-        }
-        if has_view && !self.attention.is_busy {
-            self.workbench.show_pair(Column::Run, Column::Code);
-            self.workbench.is_maximized = true;
-        }
         for report in self.runs.scenarios.iter().filter_map(|result| result.report.as_ref()) {
             self.best.record(&report.scenario, report.seed, &report.figures);
         }

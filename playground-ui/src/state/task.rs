@@ -60,8 +60,6 @@ pub struct TaskState {
     pub hunt: HuntState,
     /// The table `pass` of each stage. A task is one stage.
     pub passes: Rc<[PassTable]>,
-    /// Whether the Run under way has yet to bring its column into view.
-    pub(super) is_run_unseen: bool,
     pub attention: Attention,
     /// The result that has arrived while the learner was using the run view.
     pub offer: Option<LateResult>,
@@ -171,7 +169,6 @@ impl TaskState {
             best: BestResults::default(),
             hunt: HuntState::default(),
             passes: Rc::default(),
-            is_run_unseen: false,
             attention: Attention::awaiting(Awaited::Run),
             offer: None,
             bug_replay: None,
@@ -231,7 +228,7 @@ impl TaskState {
             TaskAction::KeepWaiting => self.runs.is_slow = false,
             TaskAction::ListUpdate(update) => self.runs.handle_list_update(update),
             TaskAction::RunUpdate(update) => self.handle_run_update(update),
-            TaskAction::WorkerResponse(worker, response) => self.handle_response(worker, *response),
+            TaskAction::WorkerResponse(worker, response) => self.runs.handle_response(worker, *response),
             TaskAction::InspectUpdate(event, update) => self.handle_inspect_update(event, update),
             TaskAction::Workbench(action) => self.workbench.apply(action),
             TaskAction::OpenStage(number, progress) => self.open_stage(number, progress),
@@ -256,8 +253,13 @@ impl TaskState {
         }
     }
 
-    pub(super) fn show_file(&mut self, file: Option<usize>, line: Option<u32>) {
-        (self.file, self.jump) = (file, line.map(|line| LineJump::after(self.jump, line)));
+    pub(super) fn open_file(&mut self, file: Option<usize>, line: Option<u32>) {
+        self.file = file;
+        self.jump = line.map(|line| LineJump::after(self.jump, line));
+    }
+
+    fn show_file(&mut self, file: Option<usize>, line: Option<u32>) {
+        self.open_file(file, line);
         self.workbench.show(Column::Code);
     }
 
@@ -270,8 +272,7 @@ impl TaskState {
         (self.offer, self.bug_replay) = (None, None);
         self.hunt.reset();
         self.workbench.reading = Reading::Lesson;
-        self.workbench.is_maximized = false;
-        self.workbench.show_pair(Column::Lesson, Column::Code);
+        self.workbench.current = Column::Lesson;
     }
 
     /// Returns what a worker needs to repeat the run of the run view.

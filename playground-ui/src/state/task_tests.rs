@@ -124,68 +124,57 @@ fn a_stale_inspection_response_is_ignored() {
 fn a_link_to_a_line_brings_the_editor_into_view() {
     let mut state = state();
     state.apply(TaskAction::RunRequested(config(&state)));
-    state.apply(TaskAction::Workbench(WorkbenchAction::Maximize(Column::Run)));
+    state.apply(TaskAction::Workbench(WorkbenchAction::SetLarger(Some(Column::Run))));
     state.apply(TaskAction::ShowLine(Some(1), 7));
-    assert_eq!(
-        (state.workbench.current, state.workbench.is_maximized, state.file),
-        (Column::Code, false, Some(1))
-    );
+    assert_eq!((state.workbench.current, state.workbench.larger, state.file), (Column::Code, None, Some(1)));
     let first = state.jump;
     state.apply(TaskAction::ShowLine(Some(1), 7));
     assert_ne!(state.jump, first, "a second click moves the cursor again");
 }
 
 #[test]
-fn the_starter_runs_beside_the_lesson_and_own_code_beside_the_editor() {
-    let mut state = state();
-    state.runs.starter = Some("pass".into());
-    assert_eq!(columns(&state, Screen::Laptop), [Column::Lesson, Column::Code]);
-    run_until_first_report(&mut state);
-    assert_eq!(columns(&state, Screen::Laptop), [Column::Lesson, Column::Run]);
-    state.apply(TaskAction::Edited("x = 1".to_owned()));
-    run_until_first_report(&mut state);
-    assert_eq!(columns(&state, Screen::Laptop), [Column::Code, Column::Run]);
-    assert_eq!(columns(&state, Screen::Phone), [Column::Run]);
-    assert_eq!(columns(&state, Screen::Wide), Column::ALL);
-}
-
-#[test]
-fn the_end_of_a_long_run_leaves_a_reader_in_the_lesson() {
-    let mut state = state();
-    run_until_first_report(&mut state);
-    state.apply(TaskAction::Workbench(WorkbenchAction::Show(Column::Lesson)));
-    state.apply(TaskAction::RunUpdate(JobUpdate::Finished(JobOutcome::Completed)));
-    assert_eq!(columns(&state, Screen::Laptop), [Column::Lesson, Column::Code]);
-}
-
-#[test]
-fn closing_the_debugger_and_the_story_leads_back_to_the_cluster() {
-    let mut state = state();
-    run_until_first_report(&mut state);
-    state.apply(TaskAction::RunUpdate(JobUpdate::Finished(JobOutcome::Completed)));
-    let explain = TaskAction::Explain(state.run_view.judged.clone().unwrap(), "check".to_owned());
-    for (action, reading, shown) in [
-        (explain, Reading::Story, [Column::Lesson, Column::Run]),
-        (TaskAction::Debugger(DebuggerAction::Open), Reading::Debugger, [Column::Lesson, Column::Code]),
-        (TaskAction::Debugger(DebuggerAction::Close), Reading::Story, [Column::Lesson, Column::Run]),
-        (TaskAction::Failure(FailureAction::CloseFocus), Reading::Lesson, [Column::Code, Column::Run]),
-    ] {
-        state.apply(action);
-        assert_eq!((state.workbench.reading, columns(&state, Screen::Laptop)), (reading, shown.into()));
+fn no_result_changes_what_is_in_view() {
+    for larger in [None, Some(Column::Run), Some(Column::Code)] {
+        for reading in [Reading::Lesson, Reading::Output] {
+            for passed in [false, true] {
+                let mut state = state();
+                state.apply(TaskAction::Workbench(WorkbenchAction::SetLarger(larger)));
+                state.apply(TaskAction::Workbench(WorkbenchAction::ShowReading(reading)));
+                let before = state.workbench;
+                run_until_first_report(&mut state);
+                state
+                    .apply(TaskAction::RunUpdate(JobUpdate::Response(Box::new(Response::Judged { passed }))));
+                finish_run(&mut state);
+                assert_eq!(state.workbench, before);
+            }
+        }
     }
 }
 
 #[test]
-fn a_pass_takes_the_room_unless_the_learner_is_busy() {
-    for (touch, shown) in [(None, &[Column::Run][..]), (Some(Column::Code), &[Column::Code, Column::Run])] {
-        let mut state = state();
-        run_until_first_report(&mut state);
-        touch.into_iter().for_each(|column| state.apply(TaskAction::Touched(TouchedPlace::Column(column))));
-        state.apply(TaskAction::RunUpdate(JobUpdate::Response(Box::new(Response::Judged { passed: true }))));
-        finish_run(&mut state);
-        assert_eq!(columns(&state, Screen::Laptop), shown);
-        state.apply(TaskAction::Workbench(WorkbenchAction::Enter(Column::Code)));
-        assert_eq!(columns(&state, Screen::Laptop), [Column::Code, Column::Run]);
+fn the_larger_part_takes_the_room_of_the_other_one_only_on_a_laptop() {
+    let mut state = state();
+    assert_eq!(columns(&state, Screen::Laptop), Column::ALL);
+    state.apply(TaskAction::Workbench(WorkbenchAction::SetLarger(Some(Column::Code))));
+    state.apply(TaskAction::Workbench(WorkbenchAction::TurnTo(Column::Run)));
+    assert_eq!(columns(&state, Screen::Laptop), [Column::Lesson, Column::Code]);
+    assert_eq!(columns(&state, Screen::Phone), [Column::Run]);
+}
+
+#[test]
+fn closing_the_debugger_and_the_story_leads_back_to_the_lesson() {
+    let mut state = state();
+    run_until_first_report(&mut state);
+    finish_run(&mut state);
+    let explain = TaskAction::Explain(state.run_view.judged.clone().unwrap(), "check".to_owned());
+    for (action, reading) in [
+        (explain, Reading::Story),
+        (TaskAction::Debugger(DebuggerAction::Open), Reading::Debugger),
+        (TaskAction::Debugger(DebuggerAction::Close), Reading::Story),
+        (TaskAction::Failure(FailureAction::CloseFocus), Reading::Lesson),
+    ] {
+        state.apply(action);
+        assert_eq!(state.workbench.reading, reading);
     }
 }
 
@@ -264,18 +253,6 @@ fn a_result_waits_behind_a_button_only_if_the_learner_has_used_the_run_in_view()
         assert_eq!(shown_program(&state), shown);
         state.apply(TaskAction::AcceptOffer);
         assert_eq!(shown_program(&state), "x = 1");
-    }
-}
-
-#[test]
-fn a_result_opens_beside_the_column_of_a_busy_learner() {
-    for column in [Column::Lesson, Column::Code] {
-        let mut state = state();
-        state.apply(TaskAction::RunRequested(config(&state)));
-        state.apply(TaskAction::Touched(TouchedPlace::Column(column)));
-        finish_run(&mut state);
-        assert_eq!(columns(&state, Screen::Phone), [column]);
-        assert_eq!(columns(&state, Screen::Laptop), [column, Column::Run]);
     }
 }
 

@@ -46,41 +46,33 @@ impl TaskState {
         ) {
             self.attention = Attention::ON_RUN_VIEW;
             self.workbench.show_reading(Reading::Debugger);
+            self.workbench.make_room_for(Column::Code);
         }
         self.debugger.apply(action, &mut self.run_view);
     }
 
-    /// Closing the debugger leads back to the story, and closing that to the code beside the run.
+    /// Closing the debugger leads back to the story, and closing that to the lesson.
     pub(super) fn leave_closed_tab(&mut self) {
-        let (bench, has_story) = (&mut self.workbench, self.failures.focus.is_some());
-        let is_closed = match bench.reading {
+        let has_story = self.failures.focus.is_some();
+        let is_closed = match self.workbench.reading {
             Reading::Debugger => !self.debugger.is_open,
             Reading::Story => !has_story,
-            Reading::Output => self.run_view.run.is_none(),
             _ => false,
         };
-        if !is_closed {
-            return;
-        }
-        bench.reading = if has_story { Reading::Story } else { Reading::Lesson };
-        match bench.current {
-            Column::Lesson if has_story => bench.show_reading(Reading::Story),
-            Column::Lesson => bench.show_pair(Column::Run, Column::Code),
-            Column::Code | Column::Run => {}
+        if is_closed {
+            self.workbench.reading = if has_story { Reading::Story } else { Reading::Lesson };
         }
     }
 
-    /// The list in which the learner has chosen the run stays in view.
+    /// Shows a run that the learner has chosen.
     pub(super) fn show(&mut self, report: &SharedReport) -> &mut RunViewState {
         self.attention = Attention::ON_RUN_VIEW;
         self.run_view.show(report);
-        match self.workbench.current {
-            // A phone has room for one column, and the arrow keys go on to the next line.
-            Column::Lesson if self.workbench.reading == Reading::Output => {
-                self.workbench.show_reading(Reading::Output)
-            }
-            Column::Lesson => self.workbench.show_pair(Column::Run, Column::Lesson),
-            Column::Code | Column::Run => self.workbench.show(Column::Run),
+        // A phone stays in the output, where the arrow keys go on to the next line.
+        if self.workbench.is_reading(Reading::Output) {
+            self.workbench.make_room_for(Column::Run);
+        } else {
+            self.workbench.show(Column::Run);
         }
         &mut self.run_view
     }
@@ -95,7 +87,8 @@ impl TaskState {
     }
 
     pub(super) fn debug_event(&mut self, report: &SharedReport, event: EventId) {
-        self.show(report).apply(RunViewAction::Select(event));
+        self.run_view.show(report);
+        self.run_view.apply(RunViewAction::Select(event));
         self.apply_to_debugger(DebuggerAction::Open);
     }
 
@@ -146,9 +139,10 @@ impl TaskState {
         }
         let plays =
             matches!(action, FailureAction::Story(StoryAction::ShowOriginal(_) | StoryAction::ShowEdited(_)));
-        // A laptop can have the code beside the story, but a step needs the picture.
+        // A step plays in the picture, even if the code was larger.
         if plays {
             self.workbench.show_reading(Reading::Story);
+            self.workbench.make_room_for(Column::Run);
         }
         let openings = self.failures.openings;
         let run = self.failures.apply(action);

@@ -2,7 +2,7 @@
 
 use super::attention::{Attention, Awaited, LateResult};
 use super::failures::FailureTools;
-use super::{Column, RunConfig, RunStatus, RunViewAction, SharedReport, TaskState, Workbench};
+use super::{RunConfig, RunStatus, RunViewAction, SharedReport, TaskState, Workbench};
 use crate::supervisor::{JobOutcome, JobUpdate};
 use std::rc::Rc;
 use worker_api::{FIRST_SEED, Response};
@@ -46,7 +46,8 @@ impl TaskState {
         self.node_programs = visit.node_programs.clone();
         self.reference.clone_from(&visit.reference);
         self.hints_revealed = visit.hints_revealed;
-        self.workbench = Workbench { entries: self.workbench.entries, ..visit.workbench };
+        self.workbench =
+            Workbench { entries: self.workbench.entries, larger: self.workbench.larger, ..visit.workbench };
         self.resume_run_view(visit);
     }
 
@@ -102,9 +103,6 @@ impl TaskState {
 
     fn show_bug(&mut self, report: SharedReport) {
         self.bug_replay = Some(BugReplay::Failed);
-        if !self.attention.is_busy {
-            self.reveal_run(Column::Code);
-        }
         self.deliver(Awaited::Run, LateResult::Failure(report));
     }
 }

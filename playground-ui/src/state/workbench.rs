@@ -1,21 +1,22 @@
-//! Which columns and tabs of the task page are in view. The state is the same on all screens, so a prerendered page
+//! Which parts and tabs of the task page are in view. The state is the same on all screens, so a prerendered page
 //! fits each of them.
+//!
+//! Architecture Invariant: only the learner's own press changes this state. No result of a worker does.
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Workbench {
-    /// The column that came into view last. A phone shows only this one.
+    /// The part in which the learner has worked last. A phone shows only this one.
     pub current: Column,
-    /// The column that a laptop shows beside it.
-    pub(super) partner: Column,
-    /// Whether the learner has hidden the lesson on a wide screen.
+    /// The run or the code, if it has the whole height. The other one then shows only its head.
+    pub larger: Option<Column>,
+    /// A bare embed begins without the left column.
     pub is_lesson_hidden: bool,
-    /// Whether every screen shows only the current column.
-    pub is_maximized: bool,
     pub reading: Reading,
-    /// Counts the requests to move the focus into the current column.
+    /// Counts the requests to move the focus into the current part.
     pub entries: u32,
 }
 
+/// The three parts of the page.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Column {
     Lesson,
@@ -24,7 +25,7 @@ pub enum Column {
 }
 
 impl Column {
-    /// From left to right.
+    /// In the order of a phone's tabs.
     pub const ALL: [Self; 3] = [Self::Lesson, Self::Code, Self::Run];
 
     /// Returns the identifier for HTML attributes.
@@ -40,8 +41,8 @@ impl Column {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Screen {
     Phone,
+    /// Any screen with room for all three parts.
     Laptop,
-    Wide,
 }
 
 /// The tabs of the left column, which has everything that is read.
@@ -66,36 +67,28 @@ impl Reading {
         Self::Story,
         Self::Debugger,
     ];
-
-    /// Returns the column that this text is about, which a laptop shows beside it.
-    const fn subject(self) -> Option<Column> {
-        match self {
-            Self::Lesson | Self::Hints | Self::Reference => None,
-            Self::Results | Self::Output | Self::Story => Some(Column::Run),
-            Self::Debugger => Some(Column::Code),
-        }
-    }
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum WorkbenchAction {
+    /// Chooses a phone's tab, which changes nothing on a larger screen.
+    TurnTo(Column),
     Show(Column),
-    /// Shows a column, and moves the focus into it.
+    /// Shows a part, and moves the focus into it.
     Enter(Column),
     ShowReading(Reading),
     /// Shows a tab of the left column, and moves the focus into it.
     EnterReading(Reading),
     HideLesson,
-    Maximize(Column),
+    SetLarger(Option<Column>),
 }
 
 impl Default for Workbench {
     fn default() -> Self {
         Self {
             current: Column::Lesson,
-            partner: Column::Code,
+            larger: None,
             is_lesson_hidden: false,
-            is_maximized: false,
             reading: Reading::Lesson,
             entries: 0,
         }
@@ -105,6 +98,7 @@ impl Default for Workbench {
 impl Workbench {
     pub fn apply(&mut self, action: WorkbenchAction) {
         match action {
+            WorkbenchAction::TurnTo(column) => self.current = column,
             WorkbenchAction::Show(column) => self.show(column),
             WorkbenchAction::Enter(column) => {
                 self.show(column);
@@ -116,23 +110,24 @@ impl Workbench {
                 self.entries += 1;
             }
             WorkbenchAction::HideLesson => {
-                self.show_pair(Column::Code, Column::Run);
+                self.current = Column::Code;
                 self.is_lesson_hidden = true;
             }
-            WorkbenchAction::Maximize(column) => {
-                self.show(column);
-                self.is_maximized = true;
+            WorkbenchAction::SetLarger(larger) => {
+                assert_ne!(larger, Some(Column::Lesson), "the lesson always has the whole height");
+                self.larger = larger;
+                self.current = larger.unwrap_or(self.current);
             }
         }
     }
 
     pub fn shows(self, column: Column, screen: Screen) -> bool {
         match screen {
-            Screen::Laptop if !self.is_maximized => column == self.current || column == self.partner,
-            Screen::Wide if !self.is_maximized => column != Column::Lesson || !self.is_lesson_hidden,
+            Screen::Laptop if column == Column::Lesson => !self.is_lesson_hidden,
+            Screen::Laptop => self.larger.is_none_or(|larger| larger == column),
             // A step of a story plays in the picture, so even a phone needs both.
             Screen::Phone if self.is_reading(Reading::Story) => column != Column::Code,
-            _ => column == self.current,
+            Screen::Phone => column == self.current,
         }
     }
 
@@ -142,27 +137,19 @@ impl Workbench {
 
     pub fn show_reading(&mut self, reading: Reading) {
         self.reading = reading;
-        match reading.subject() {
-            Some(subject) => self.show_pair(Column::Lesson, subject),
-            None => self.show(Column::Lesson),
-        }
+        self.show(Column::Lesson);
     }
 
-    /// Brings a column into view. On a laptop, the code stays, or else it joins the lesson.
     pub fn show(&mut self, column: Column) {
-        let partner = match column {
-            _ if column == self.current => self.partner,
-            _ if column == self.partner => self.current,
-            Column::Code => Column::Lesson,
-            Column::Lesson | Column::Run => Column::Code,
-        };
-        self.show_pair(column, partner);
+        self.current = column;
+        self.make_room_for(column);
     }
 
-    pub fn show_pair(&mut self, current: Column, partner: Column) {
-        assert_ne!(current, partner, "a laptop shows two columns");
-        self.is_maximized &= current == self.current;
-        self.is_lesson_hidden &= current != Column::Lesson;
-        (self.current, self.partner) = (current, partner);
+    /// Brings a part into view on a laptop, and leaves a phone's tab alone.
+    pub fn make_room_for(&mut self, column: Column) {
+        match column {
+            Column::Lesson => self.is_lesson_hidden = false,
+            Column::Code | Column::Run => self.larger = self.larger.filter(|larger| *larger == column),
+        }
     }
 }

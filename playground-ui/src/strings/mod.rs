@@ -51,7 +51,7 @@ pub mod common {
     pub const SECTIONS: &str = "Sections";
     pub const SKIP: &str = "Skip to the content";
     pub const MENU: &str = "Menu";
-    pub const MENU_GROUPS: [&str; 4] = ["This task", "This run", "Columns", "Site"];
+    pub const MENU_GROUPS: [&str; 4] = ["This task", "This run", "Layout", "Site"];
     pub const COURSE: &str = "Course";
     pub const TEACH: &str = "Teach";
     pub const SITE_LINKS: [(&str, &str); 5] = [
@@ -195,8 +195,8 @@ pub mod help {
     pub const KEYS: [(&str, &str); 23] = [
         ("Ctrl+Enter", "Run your program"),
         ("Esc", "Stop the run"),
-        ("F2", "Show the hidden column"),
-        ("F6", "Go to the next column that is in view"),
+        ("F2", "Make the code larger, or show both the run and the code again"),
+        ("F6", "Go to the next part: the lesson, the run or the code"),
         ("Esc, then Tab", "Leave the editor after you have typed"),
         ("Ctrl+F", "Search in the editor"),
         ("Ctrl+Space", "In the editor: complete a name"),

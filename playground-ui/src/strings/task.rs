@@ -14,16 +14,20 @@ pub fn position(list: &str, number: usize, count: usize) -> String {
 }
 
 pub mod columns {
-    /// These three lists are in the order of `Column::ALL`.
+    /// The names are in the order of `Column::ALL`.
     pub const NAMES: [&str; 3] = ["Read", "Code", "Watch"];
-    pub const SHOW: [&str; 3] = ["Show the lesson", "Show the code", "Show the run"];
-    pub const MAXIMIZE: [&str; 3] = ["Maximise the lesson", "Maximise the code", "Maximise the run"];
+    pub const LARGER: &str = "Larger";
+    pub const SMALLER: &str = "Smaller";
+    pub const SHOW_CODE: &str = "Show the code";
+    pub const SHOW_RUN: &str = "Show the run";
     pub const TABS: &str = "Parts of the task";
     pub const SKIP: &str = "Skip to your program";
     pub const LESSON_WIDTH: &str = "Width of the lesson";
-    pub const RUN_WIDTH: &str = "Width of the run";
+    pub const RUN_HEIGHT: &str = "Height of the run";
     pub const NARROWER: &str = "Narrower";
     pub const WIDER: &str = "Wider";
+    pub const SHORTER: &str = "Shorter";
+    pub const TALLER: &str = "Taller";
     pub const RESIZE_TITLE: &str = "Drag to resize. Double-click to reset.";
 
     pub fn pixels(size: f64) -> String {

@@ -68,7 +68,7 @@ for (const [name, form] of Object.entries(TASK_FORMS)) {
     await frame.getByText("Couldn't save your code").waitFor();
     await run(frame);
     await frame.locator("[data-test~=solved]").waitFor();
-    await expect(frame.locator(".run-seed")).toHaveText(/ 7$/);
+    await expect(frame.locator("[data-test=seed-input]")).toHaveValue("7");
     await expect(frame.getByLabel("Speed")).toHaveValue("20");
     await painted(page);
     assert.equal(await page.evaluate(() => scrollY), 0);

@@ -90,10 +90,10 @@ export async function run(page) {
   await waitUntilIdle(page);
 }
 
-// Brings "lesson", "code" or "run" into view, on a screen of any size.
+// Brings "lesson", "code" or "run" into view. A phone has a tab for each, and a laptop hides one only if the other is larger.
 export async function showColumn(page, name) {
   await rendered(page);
-  const control = page.locator(`[data-column=${name}] > .column-strip, [data-tab=${name}]`).filter({ visible: true });
+  const control = page.locator(`[data-column=${name}].is-folded .larger-button, [data-tab=${name}]`).filter({ visible: true });
   if (await control.count()) await control.click();
   await rendered(page);
 }
@@ -102,11 +102,10 @@ export async function showAllResults(page) {
   await showReading(page, "Results");
 }
 
-// Opens a scenario beside the code. Without a name, it is the first one.
+// Shows the run of a scenario. Without a name, it is the first one.
 export async function showScenario(page, name) {
   await showAllResults(page);
   await page.locator(`[data-scenario${name ? `=${name}` : ""}] .scenario-head`).first().click();
-  await showColumn(page, "code");
   await showColumn(page, "run");
 }
 

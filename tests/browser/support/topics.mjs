@@ -85,7 +85,7 @@ export const SOURCES = {
   "task/given": "components/editor/ editor/functions",
   "task/hostile": "supervisor/core results/diagnostics sim-wasm/worker/src/",
   "task/verdict": "task/verdict state/verdict results/verdict step_menu run_player tracks/src/pass",
-  "task/layout": "task/columns task/layout task/panes task/keys state/workbench task_tools controls/splitter styles/task/task-layout styles/task/run-pane",
+  "task/layout": "task/columns run_view/at_rest task/layout task/panes task/keys state/workbench task_tools controls/splitter styles/task/task-layout styles/task/run-pane",
   "task/lesson": "components/lesson/ lesson_pane pages/glossary styles/task/lesson.css",
   "task/modules": "node_programs run_options",
   "task/more": "components/header/ controls/more controls/popup styles/base/header styles/base/more",

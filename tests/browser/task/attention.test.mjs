@@ -1,6 +1,6 @@
 // Tests that a busy learner keeps the view, the focus and the keys.
 
-import { fromMenu, openDebugger, openTask, run, setProgram, showAllResults, showColumn, showOptions, showTab, toggleMenu, waitUntilIdle } from "../support/course.mjs";
+import { fromMenu, openDebugger, openTask, run, setProgram, showAllResults, showOptions, showTab, toggleMenu, waitUntilIdle } from "../support/course.mjs";
 import { workerDelays } from "../support/delays.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { WHOLE_HUNT } from "../support/hunts.mjs";
@@ -45,7 +45,6 @@ test("a search that ends leaves a typist in their line", async ({ page, open }) 
   await showAllResults(page);
   await workers.holdNew();
   await button(part(page, "rare-failures"), "Try all orders").first().click();
-  await showColumn(page, "code");
   await expectUnbrokenTyping(page, () => workers.release().then(() => part(page, "story").waitFor({ state: "attached" })));
 }, LAPTOP);
 
@@ -56,6 +55,16 @@ test("turning a tablet leaves a typist in their line", async ({ page, open }) =>
     await expect(part(page, "lesson")).toBeHidden();
   });
 }, { viewport: { width: 1024, height: 768 } });
+
+test("a hunt's find leaves the reading's tab alone, and Explain then opens its story", async ({ page, open }) => {
+  await openProgram({ page, open }, `${IDS}?stage=2`, WRAPPING);
+  await run(page);
+  await part(page, "story").waitFor({ state: "attached" });
+  await expect(part(page, "lesson")).toBeVisible();
+  await expect(part(page, "story")).toBeHidden();
+  await button(part(page, "verdict"), "Explain").click();
+  await expect(part(page, "story")).toBeVisible();
+}, { ...LAPTOP, ...WHOLE_HUNT });
 
 test("a hunt's find waits behind a button while the learner presents", async ({ page, open }) => {
   const workers = await openProgram({ page, open }, `${IDS}?stage=2`, WRAPPING);

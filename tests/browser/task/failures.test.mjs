@@ -101,6 +101,7 @@ test("all orders prove the solution, and find the shortest run that breaks a mis
   await setProgram(page, mistake(VOTE, "responds-before-sync"));
   await says(page, "search-meter", "You have changed the program");
   await button(page, "Try all orders").first().click();
+  await showReading(page, "Story");
   await part(page, "story").waitFor();
   await expect(part(page, "search-meter").first()).toContainText("not all");
   await says(page, "story", "crashes");

@@ -40,8 +40,9 @@ test("the keyboard reaches all of the menu, and the focus returns from its dialo
   await expect(part(page, "help")).toBeVisible();
   await page.keyboard.press("Escape");
   await expect(menu).toBeFocused();
-  await page.keyboard.press("F2");
-  await expect(panel.getByLabel("Present"), "the run is hidden").toHaveCount(0);
+  await page.setViewportSize(PHONE.viewport);
+  await button(page, "Read").click();
+  await expect(panel.getByLabel("Present"), "the run is behind another tab").toHaveCount(0);
 }, LAPTOP);
 
 test("a phone shows all buttons of the home page's demo, and its menu leads to every section", async ({ page, open }) => {

@@ -9,7 +9,6 @@ import { PHONE, SMALL_LAPTOP, WHOLE, button, clock, link, part, says } from "../
 import { ECHO, storeRecords } from "../support/work.mjs";
 
 const COMMIT = "07-consensus/commit-index";
-const STAGE_MIN = 380;
 
 async function runProgram({ page, open }, task, text) {
   await openTask(page, open, task);
@@ -17,23 +16,12 @@ async function runProgram({ page, open }, task, text) {
   await run(page);
 }
 
-async function expectLargeStage(page) {
-  await part(page, "run-picture").locator(".drawing").waitFor();
-  const { width, height } = await part(page, "stage").boundingBox();
-  expect(Math.min(width, height)).toBeGreaterThanOrEqual(STAGE_MIN);
-}
-
-test("five nodes have room after a failure, beside its story, and after a pass", async ({ page, open }) => {
+test("the story of a failure keeps the five nodes of its run", async ({ page, open }) => {
   await runProgram({ page, open }, COMMIT, `${program(COMMIT, "starter")}\n# Mine.\n`);
-  await expectLargeStage(page);
   await button(page, "Explain").click();
   await part(page, "story").waitFor();
-  await expectLargeStage(page);
   await says(page, "verdict-label", "Failed in a shorter run too");
   await expect(page.locator(".stage [data-process^=n]"), "the story has the nodes that its message counts").toHaveCount(5);
-  await setProgram(page, program(COMMIT, "solution"));
-  await run(page);
-  await expectLargeStage(page);
 }, SMALL_LAPTOP);
 
 test("the verdict holds the goal, and then a recognised mistake, whichever columns are open", async ({ page, open }) => {
@@ -59,16 +47,12 @@ test("a missing await comes before the limit that it causes", async ({ page, ope
   await says(page, "verdict", "was called without await");
 }, SMALL_LAPTOP);
 
-test("a pass plays to its moment on the whole page, and F2 brings the code back", async ({ page, open }) => {
+test("a pass plays to its moment", async ({ page, open }) => {
   await runProgram({ page, open }, COMMIT, program(COMMIT, "solution"));
-  await expect(part(page, "editor")).toBeHidden();
   await expect(part(page, "cluster")).toHaveAttribute("data-playing", "true");
   await says(page, "caption", /Your leader has committed 4 entries.*only 2 of 5 nodes/);
   await expect(part(page, "cluster")).toHaveAttribute("data-playing", "false");
   await assertAccessible(page);
-  await page.keyboard.press("F2");
-  await expect(part(page, "editor").locator(".cm-content")).toBeFocused();
-  await expect(part(page, "stage")).toBeVisible();
 }, { ...SMALL_LAPTOP, ...MOVING });
 
 test("with reduced motion, a pass is the still of the lesson's figure", async ({ page, open }) => {

@@ -8,6 +8,8 @@ const STAGE_KEYS = [
   "v", "q", "Space", "ArrowLeft", "ArrowRight", "PageDown", "PageDown PageDown", "PageUp", "Home", "End",
 ];
 const SIZES = [[1366, 768], [1366, 650], [1920, 1080], [1024, 768], [800, 600], [390, 844], [390, 664]];
+const DRAG_PX_MAX = 400;
+const LARGER = /^(Larger|Smaller|Show the (code|run))/;
 const WORDS = ["2", "7", "5", "log", "len(seen) > 1"];
 const FIELD_TEXTS = { number: ["0", "1", "2", "7"], text: WORDS, search: WORDS };
 // These open further controls.
@@ -64,9 +66,28 @@ async function resize(walker) {
   await walker.step(`resize to ${width}x${height}`, () => walker.page.setViewportSize({ width, height }));
 }
 
-export const wait = (walker) => walker.step("wait until the page is idle", () => walker.settle());
+async function dragSplitter(walker) {
+  const { random, page } = walker;
+  const { name, box } = random.pick(walker.view.splitters);
+  const distance = Math.round((random.share() - 0.5) * DRAG_PX_MAX * 2);
+  await walker.step(`drag "${name}" by ${distance} px`, async () => {
+    await page.mouse.move(box.x, box.y);
+    await page.mouse.down();
+    await page.mouse.move(box.x + distance, box.y + distance);
+    await page.mouse.up();
+  });
+}
+
+/** Results arrive while the walker waits, and none of them may change the frame of a task. */
+export async function wait(walker) {
+  const before = walker.view.frame;
+  await walker.step("wait until the page is idle", () => walker.settle());
+  const after = walker.view.frame;
+  await walker.require(() => (before && after && before !== after ? [`The frame changed from ${before} to ${after}.`] : []));
+}
 
 const pressPageKey = (walker) => walker.press(walker.random.pick(PAGE_KEYS));
+const pressLarger = (walker) => walker.click(walker.random.pick(walker.reachable.filter(({ name }) => LARGER.test(name))));
 const reload = (walker) => walker.load("reload", () => walker.page.reload());
 const goBack = (walker) => walker.load("go back", () => walker.page.goBack());
 const stopLongJob = (walker) => walker.follow(STOP_LONG_JOB);
@@ -92,6 +113,8 @@ function weightedMoves(walker) {
     [wait, 60, view.isBusy],
     [stopLongJob, 400, Boolean(walker.find(STOP_LONG_JOB))],
     [resize, 20, true],
+    [pressLarger, 20, Boolean(walker.find(LARGER))],
+    [dragSplitter, 20, view.splitters.length > 0],
     [goBack, 5, view.canGoBack],
     [reload, 1, true],
     [returnToPlace, isAtPlace ? 2 : 100, true],

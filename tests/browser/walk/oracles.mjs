@@ -1,6 +1,6 @@
 // The rules that hold after every step of a walk. Each oracle returns a sentence for each violation.
 //
-// Two more rules belong to a move: waiting ends (`Walker.settle`), and a kept program comes back (`restore`).
+// Three more rules belong to a move: waiting ends (`Walker.settle`), it changes no box (`wait`), and a kept program comes back (`restore`).
 
 import { holds, marksOf, recordsOf, storedTexts } from "./ledger.mjs";
 

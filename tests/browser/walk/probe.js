@@ -13,6 +13,7 @@ const BUSY = `[data-busy=true], [data-settled=false], [aria-busy=true], [data-st
 const NOTICES = "#boot-stopped, .boot-failed, .notice, [data-test=debugger-line], [role=alert]";
 const EDITOR = "[data-test=editor][data-state=ready] .editor-host";
 const SIZE_PX_MIN = 3;
+const PHONE_PX_MAX = 820;
 
 // The walker takes over the page's frames after this script has run.
 const requestBrowserFrame = requestAnimationFrame.bind(globalThis);
@@ -97,6 +98,12 @@ function describe(element, index) {
 const hasStarted = () => Boolean(document.querySelector("#app main h1, #app [data-test=session], #boot-stopped"));
 const isBusy = () => !hasStarted() || all(BUSY).some(isShown);
 
+// A phone shares its height with the verdict, so only a larger screen has boxes that stand still.
+function frameSizes() {
+  const boxes = all("#app :is(.task-side, .task-work > .column)").filter(() => innerWidth > PHONE_PX_MAX);
+  return boxes.map((box) => `${box.offsetWidth}x${box.offsetHeight}`).join(" ");
+}
+
 function view() {
   const modal = all(":modal").at(-1);
   const shows = (selector) => all(selector, modal).some(isShown);
@@ -105,6 +112,8 @@ function view() {
     controls: listed.map(describe),
     address: location.href,
     size: `${innerWidth}x${innerHeight}`,
+    frame: frameSizes(),
+    splitters: all(".splitter", modal).filter(isShown).map((splitter) => ({ name: nameOf(splitter), box: boxOf(splitter) })),
     stored: { ...localStorage },
     program: document.querySelector(".printed-program")?.dataset.text,
     notices: all(NOTICES).map((notice) => notice.textContent),

@@ -14,7 +14,7 @@ function nextProgram({ random, place, ledger }) {
 }
 
 async function showEditor(walker) {
-  if (!walker.view.hasEditor) await walker.follow(/^(F2 ?Show the code|Code|Edit the code)$/);
+  if (!walker.view.hasEditor) await walker.follow(/^(Show the code ?F2|Code|Edit the code)$/);
 }
 
 async function enterEditor(walker) {
@@ -63,7 +63,7 @@ async function fromMenu(walker, pattern) {
 export const reset = (walker) => fromMenu(walker, /^Reset code$/);
 
 export async function takeSolution(walker) {
-  await walker.follow(/^(F2 ?Show the lesson|Read|Lesson)$/, /^Hints/, /^(Show the solution|(Compare with|Read) the reference)/);
+  await walker.follow(/^(Read|Lesson)$/, /^Hints/, /^(Show the solution|(Compare with|Read) the reference)/);
   await walker.follow(/^Show the solution/, /^Replace my code/);
 }
 

@@ -85,7 +85,7 @@ test("full storage is reported, and the open program is saved once it is cleared
   await setProgram(tab, "# mine");
   await tab.getByText("Couldn't save your code").waitFor();
   await page.evaluate(() => localStorage.clear());
-  await tab.getByText("Saved in this browser only").waitFor();
+  await tab.getByText("Saved in this browser only").waitFor({ state: "attached" });
   // The browser's settings clear the storage without an event.
   await tab.evaluate(() => (localStorage.clear(), dispatchEvent(new Event("focus"))));
   await tab.reload();

@@ -18,7 +18,7 @@ struct OfferedMenu(Option<NodeRef>);
 pub enum MenuGroup {
     Task,
     Run,
-    Columns,
+    Layout,
     Site,
 }
 

@@ -4,10 +4,9 @@
 
 use super::icon::{Icon, IconKind};
 use super::more::{InMenu, MenuGroup, use_has_menu};
-use crate::hooks::use_width;
+use crate::hooks::use_size;
 use crate::store;
 use crate::strings::task::columns as texts;
-use crate::view::computed_style;
 use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -19,8 +18,8 @@ const SIZE_PX_MAX: f64 = 8_000.0;
 /// The edge of the pane at which the splitter lies.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum PaneEdge {
-    Left,
     Right,
+    Bottom,
 }
 
 #[derive(Properties, PartialEq, Clone)]
@@ -30,13 +29,16 @@ pub struct SplitterProps {
     pub label: &'static str,
     pub pane: NodeRef,
     pub edge: PaneEdge,
+    /// The style sheet hides a splitter that has nothing to resize, and the menu must then leave it out too.
+    pub is_offered: bool,
 }
 
 #[component]
 pub fn Splitter(props: &SplitterProps) -> Html {
-    let size = use_width(&props.pane, 0.0);
-    let (node, has_menu) = (use_node_ref(), use_has_menu());
-    let is_shown = use_is_shown(&node, size);
+    let (width, height) = use_size(&props.pane, (0.0, 0.0));
+    let is_upright = props.edge == PaneEdge::Right;
+    let size = if is_upright { width } else { height };
+    let has_menu = use_has_menu();
     use_effect_with(props.clone(), |props| {
         props.apply(store::read_text(props.name).and_then(|text| text.parse().ok()));
     });
@@ -59,11 +61,12 @@ pub fn Splitter(props: &SplitterProps) -> Html {
     let on_reset = use_callback(props.clone(), |_: MouseEvent, props| props.resize(None));
     html! {
         <>
-            <div ref={node} class="splitter" data-size={props.name} role="separator" tabindex="0" aria-orientation="vertical"
+            <div class="splitter" data-size={props.name} role="separator" tabindex="0"
+                aria-orientation={if is_upright { "vertical" } else { "horizontal" }}
                 aria-label={props.label} title={texts::RESIZE_TITLE} aria-valuenow={size.to_string()}
                 aria-valuemax={SIZE_PX_MAX.to_string()} aria-valuetext={texts::pixels(size)} onkeydown={on_key_down}
                 onpointerdown={on_down} onpointermove={on_move} ondblclick={on_reset} />
-            if has_menu && is_shown { <InMenu group={MenuGroup::Columns}>{ step_buttons(props, size) }</InMenu> }
+            if has_menu && props.is_offered { <InMenu group={MenuGroup::Layout}>{ step_buttons(props, size) }</InMenu> }
         </>
     }
 }
@@ -75,28 +78,19 @@ fn step_buttons(props: &SplitterProps, size: f64) -> Html {
         let onclick = move |_| props.resize(Some(size + change));
         html! { <button type="button" aria-label={label} title={label} {onclick}><Icon {icon} /></button> }
     };
+    let [less, more] = match props.edge {
+        PaneEdge::Right => [texts::NARROWER, texts::WIDER],
+        PaneEdge::Bottom => [texts::SHORTER, texts::TALLER],
+    };
     html! {
         <div class="splitter-steps">
             { props.label }
             <div class="switch" role="group" aria-label={props.label}>
-                { button(texts::NARROWER, IconKind::Minus, -2.0 * STEP_PX) }
-                { button(texts::WIDER, IconKind::Plus, 2.0 * STEP_PX) }
+                { button(less, IconKind::Minus, -2.0 * STEP_PX) }
+                { button(more, IconKind::Plus, 2.0 * STEP_PX) }
             </div>
         </div>
     }
-}
-
-/// The style sheet hides a splitter that has nothing to resize, and the pane's size then changes too.
-#[hook]
-fn use_is_shown(splitter: &NodeRef, size: f64) -> bool {
-    let is_shown = use_state_eq(|| false);
-    let (splitter, setter) = (splitter.clone(), is_shown.setter());
-    use_effect_with(size, move |_| {
-        let element = splitter.cast::<Element>().filter(|element| element.client_width() > 0);
-        let visibility = element.and_then(|element| computed_style(&element, "visibility"));
-        setter.set(visibility.as_deref() == Some("visible"));
-    });
-    *is_shown
 }
 
 impl SplitterProps {
@@ -122,16 +116,18 @@ impl SplitterProps {
     fn size_at(&self, pointer: &PointerEvent) -> Option<f64> {
         let pane = self.pane.cast::<Element>()?.get_bounding_client_rect();
         Some(match self.edge {
-            PaneEdge::Left => pane.right() - f64::from(pointer.client_x()),
             PaneEdge::Right => f64::from(pointer.client_x()) - pane.left(),
+            PaneEdge::Bottom => f64::from(pointer.client_y()) - pane.top(),
         })
     }
 
     fn size_after(&self, key: &str) -> Option<f64> {
         let pane = self.pane.cast::<Element>()?.get_bounding_client_rect();
         match (self.edge, key) {
-            (PaneEdge::Left, "ArrowLeft") | (PaneEdge::Right, "ArrowRight") => Some(pane.width() + STEP_PX),
-            (PaneEdge::Left, "ArrowRight") | (PaneEdge::Right, "ArrowLeft") => Some(pane.width() - STEP_PX),
+            (PaneEdge::Right, "ArrowRight") => Some(pane.width() + STEP_PX),
+            (PaneEdge::Right, "ArrowLeft") => Some(pane.width() - STEP_PX),
+            (PaneEdge::Bottom, "ArrowDown") => Some(pane.height() + STEP_PX),
+            (PaneEdge::Bottom, "ArrowUp") => Some(pane.height() - STEP_PX),
             (_, "Home") => Some(0.0),
             (_, "End") => Some(SIZE_PX_MAX),
             _ => None,

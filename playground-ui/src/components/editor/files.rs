@@ -162,6 +162,7 @@ pub fn FilesPane(props: &FilesPaneProps) -> Html {
                     { for files.list().iter().map(|file| tab(props, &editors, file)) }
                 </div>
                 <FileButtons editors={&editors} path={shown.path.clone()} base={props.base.clone()} />
+                { pane.larger_button.clone() }
             </header>
             <div class="editor-files">
                 <>{ for files.list().iter().map(editor) }</>

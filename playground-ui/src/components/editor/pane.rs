@@ -35,6 +35,8 @@ pub struct EditorPaneProps {
     pub editor: EditorHandle,
     pub on_action: Callback<TaskAction>,
     pub on_run: Callback<()>,
+    /// This stands at the end of the head.
+    pub larger_button: Html,
 }
 
 #[component]
@@ -57,7 +59,7 @@ pub fn EditorPane(props: &EditorPaneProps) -> Html {
     html! {
         <section class="pane editor-pane" aria-label={texts::TITLE}>
             <PlainGroup key="files">
-                <header key="bar" class="pane-head has-tabs"><FileTabs ..props.clone() /></header>
+                <header key="bar" class="pane-head has-tabs"><FileTabs ..props.clone() />{ props.larger_button.clone() }</header>
                 <div key="program" class="editor-file" hidden={given.is_some()}>
                     <Editor text={props.program.clone()} label={texts::LABEL} marks={props.marks.clone()}
                         editor={props.editor.clone()} jump={props.jump.filter(|_| given.is_none())} {on_event}
@@ -155,11 +157,12 @@ pub fn EditorFooter(props: &EditorPaneProps) -> Html {
         on_action.emit(TaskAction::ShowFile(None));
     });
     let message = status_message(props);
+    let is_routine = message == texts::saved(false);
     html! {
         <>
             <SavedVersions slot={ProgramSlot::new(&task.id, &task.starter)} {program} editor={editor.clone()}
                 {on_switch} on_saved={on_action.reform(TaskAction::Saved)} />
-            <div class={classes!("editor-status", (!props.saved).then_some("is-unsaved"))}>
+            <div class={classes!("editor-status", (!props.saved).then_some("is-unsaved"), is_routine.then_some("is-routine"))}>
                 <span role="status" data-test="editor-remark">{ message }</span>
                 if task.project.is_none() { <InMenu group={MenuGroup::Task}><ResetButton ..props.clone() /></InMenu> }
                 if task.project.is_some() {

@@ -29,14 +29,14 @@ pub fn RunPoster(RunPosterProps { task }: &RunPosterProps) -> Html {
                     <figcaption class="quiet">{ origin }</figcaption>
                 </figure>
             }
-            if let Some(sentence) = sentence(task) { <p class="poster-sentence">{ render_code_spans(sentence) }</p> }
+            if let Some(sentence) = poster_sentence(task) { <p class="poster-sentence">{ render_code_spans(sentence) }</p> }
             <p class="quiet" role="status">{ texts::LOADING }</p>
         </div>
     }
 }
 
 /// The title of an incident's scenario could give the cause away, and its summary names only the symptom.
-fn sentence(task: &Task) -> Option<&String> {
+pub fn poster_sentence(task: &Task) -> Option<&String> {
     let incident = task.card.case.as_ref().filter(|_| task.is_incident());
     incident.map(|case| &case.summary).or(task.poster.as_ref().map(|poster| &poster.caption))
 }

@@ -9,7 +9,7 @@ use worker_api::failure::Story;
 use yew::prelude::*;
 
 /// Scrolls to the step that breaks an invariant, the marked step, or else the step of the failure.
-/// A hunt's story can arrive while its column is hidden.
+/// A hunt's story can arrive while its tab is hidden.
 #[hook]
 pub fn use_opening_step(story: &Rc<Story>, list: &NodeRef) {
     let was_shown = use_width(list, 0.0) > 0.0;

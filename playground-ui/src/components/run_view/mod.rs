@@ -1,6 +1,7 @@
 //! Shows one run in tabs that share the selected event: cluster, diagram, event table, details and disk. The viewer
 //! can take the run over in the cluster, and the other tabs follow.
 
+pub mod at_rest;
 pub mod details;
 pub mod disk_view;
 pub mod event_filter;
@@ -11,6 +12,7 @@ pub mod trace_tab;
 
 use super::controls::dom::{find, find_in_page, focus};
 use super::controls::icon::{Icon, IconKind, icon_button};
+use super::controls::more::use_has_menu;
 use super::controls::pane::pane_tab;
 use super::lazy::{AppPart, lazy};
 use super::session::{
@@ -46,12 +48,9 @@ pub struct RunViewProps {
     pub on_action: Callback<RunViewAction>,
     /// This is `None` if the variables of the program can't be read.
     pub on_inspect: Option<Callback<EventId>>,
-    /// The commands that this run adds to the menu.
+    /// The controls at the end of the head, and the commands that this run adds to the menu.
     #[prop_or_default]
     pub tools: Html,
-    /// This stands between the caption and the player.
-    #[prop_or_default]
-    pub note: Html,
     /// The event of the failure whose reason stands above this view.
     #[prop_or_default]
     pub told_failure: Option<EventId>,
@@ -61,13 +60,7 @@ pub struct RunViewProps {
 pub fn RunView(props: &RunViewProps) -> Html {
     match props.run_view.run.clone().zip(props.run_view.judged.clone()) {
         Some((run, judged)) => html! { <OpenRun {run} {judged} view={props.clone()} /> },
-        None => html! {
-            <section class="pane run-view is-empty" aria-label={texts::TITLE} data-test="run-view" tabindex="-1">
-                { sketch() }
-                <h2>{ texts::EMPTY }</h2>
-                <p class="quiet">{ texts::EMPTY_HINT }</p>
-            </section>
-        },
+        None => Html::default(),
     }
 }
 
@@ -87,11 +80,13 @@ fn OpenRun(props: &OpenRunProps) -> Html {
     let controls = use_session_controls(&session, &route, PageView::current());
     use_trace_copies(&session, on_action);
     let body = use_body(props, &controls);
+    let shows_seed = use_has_menu() && view.has_seed;
     html! {
         <section class="pane run-view" aria-label={texts::TITLE} data-test="run-view" data-shortcuts="true" tabindex="-1">
             <PlainGroup>
                 <header class="pane-head has-tabs">{ title(props) }{ tabs(view, &session) }{ present_button(&controls) }{ tools.clone() }</header>
                 { body }
+                if shows_seed { <InMenu group={MenuGroup::Run}><p class="run-seed">{ texts::SEED }{ judged.seed }</p></InMenu> }
             </PlainGroup>
         </section>
     }
@@ -126,7 +121,7 @@ fn use_body(props: &OpenRunProps, controls: &Rc<SessionControls>) -> Html {
              onkeydown={is_cluster.then(|| controls.callback(SessionControls::handle_key))} ontouchend={prevent_ghost_click}>
             if session.state().is_taken_over() || session.state().feedback.is_some() { { status_bar(controls) } }
             if is_cluster {
-                { run_cluster(controls, html! { <>{ witness_bar }{ view.note.clone() }</> }, details, view.told_failure, picked, on_pick) }
+                { run_cluster(controls, witness_bar, details, view.told_failure, picked, on_pick) }
             } else {
                 { witness_bar }{ tab_content(props, controls) }{ details }
             }
@@ -155,8 +150,7 @@ fn title(OpenRunProps { judged, view, .. }: &OpenRunProps) -> Html {
             <span>
                 if let Some(origin) = view.origin { <span class="run-origin">{ origin }</span>{ " " } }
                 { judged.title.clone() }
-            </span>{ " " }
-            <span class="run-seed" hidden={!view.has_seed}>{ texts::SEED }{ " " }{ judged.seed }</span>
+            </span>
         </h2>
     }
 }
@@ -263,21 +257,5 @@ fn witness_bar(cursor: &WitnessCursor, props: &OpenRunProps, player: &Player) ->
             { button(IconKind::Right, texts::WITNESS_NEXT, position + 1 >= events.len(), RunViewAction::StepWitness(true)) }
             { button(IconKind::Close, texts::WITNESS_CLOSE, false, RunViewAction::CloseWitness) }
         </div>
-    }
-}
-
-/// Shows a sample cluster before the first run.
-fn sketch() -> Html {
-    let node =
-        |(cx, cy): (&'static str, &'static str)| html! { <circle class="glyph-body" {cx} {cy} r="14" /> };
-    html! {
-        <svg class="sketch d-color-1 glyph-empty" viewBox="0 0 200 130" aria-hidden="true" focusable="false">
-            <path class="stage-route" d="M100 16L24 54M100 16l76 38M100 16L56 114M100 16l44 98" />
-            { for [("100", "16"), ("176", "54"), ("144", "114"), ("56", "114"), ("24", "54")].map(node) }
-            <circle class="dot-request" cx="142" cy="37" r="4" />
-            <circle class="dot-request" cx="78" cy="65" r="4" />
-            <circle class="dot-response" cx="58" cy="37" r="4" />
-            <path class="dot-lost" d="M122 70l8 8M122 78l8-8" />
-        </svg>
     }
 }

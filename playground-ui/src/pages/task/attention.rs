@@ -52,8 +52,9 @@ fn is_work(event: &Event) -> bool {
 
 fn place_of(target: &Element, is_running: bool) -> TouchedPlace {
     let run_view = format!(".run-view:not(.is-empty), [data-menu-group='{}']", MenuGroup::Run as usize);
-    // During a Run, a tab chooses how to see its result.
-    let prepares_view = is_running && is_inside(target, ".pane-tab");
+    // During a Run, a tab chooses how to see its result. Larger does so at any time.
+    let prepares_view =
+        is_inside(target, if is_running { ".pane-tab, .larger-button" } else { ".larger-button" });
     if is_inside(target, ".focus-pane") {
         TouchedPlace::Story
     } else if is_inside(target, ".debugger, .output") {

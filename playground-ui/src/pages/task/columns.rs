@@ -1,17 +1,12 @@
-//! The frame of the three columns. A hidden column leaves a strip in its place, or a tab on a phone.
+//! The frames of the reading, the run and the code, with the controls that share out their room: Larger, and a phone's tabs.
 
 use super::panes::Panes;
 use crate::components::dom::{find_in_page, focus, is_inside};
-use crate::components::{InMenu, MenuGroup};
+use crate::components::{Icon, IconKind};
 use crate::editor::EditorHandle;
 use crate::state::{Column, Screen, WorkbenchAction};
 use crate::strings::task::columns as texts;
-use gloo::events::EventListener;
 use yew::prelude::*;
-
-/// The names for `task-layout.css`.
-const SCREENS: [(Screen, &str); 3] =
-    [(Screen::Phone, "phone"), (Screen::Laptop, "laptop"), (Screen::Wide, "wide")];
 
 impl Panes<'_> {
     pub fn shows(&self, column: Column) -> bool {
@@ -22,18 +17,17 @@ impl Panes<'_> {
         self.arrange(WorkbenchAction::Enter(column))
     }
 
-    pub fn column(&self, column: Column, node: &NodeRef, content: Html) -> Html {
+    /// A part that has given up its height still has its head and its commands in the menu. Using one brings it back.
+    pub fn column(&self, column: Column, node: NodeRef, content: Html) -> Html {
         let bench = self.controller.state.workbench;
-        let screens = SCREENS.into_iter().filter(|(screen, _)| !bench.shows(column, *screen));
-        let hidden_on: Vec<_> = screens.map(|(_, name)| name).collect();
-        html! {
-            <div ref={node} class="column" data-column={column.slug()} data-hidden-on={hidden_on.join(" ")}>
-                <button type="button" class="column-strip" aria-keyshortcuts="F2" onclick={self.enter(column)}>
-                    <kbd aria-hidden="true">{ "F2" }</kbd><span>{ texts::SHOW[column as usize] }</span>
-                </button>
-                { content }
-            </div>
-        }
+        let is_folded = !bench.shows(column, Screen::Laptop);
+        let onclick = (is_folded && !self.shows(column)).then(|| self.arrange(WorkbenchAction::Show(column)));
+        let class = classes!(
+            "column",
+            is_folded.then_some("is-folded"),
+            (!bench.shows(column, Screen::Phone)).then_some("is-other-tab")
+        );
+        html! { <div ref={node} {class} data-column={column.slug()} {onclick}>{ content }</div> }
     }
 
     /// A tab leaves the focus alone, because the editor would open a phone's keyboard.
@@ -42,7 +36,7 @@ impl Panes<'_> {
             let is_current = self.controller.state.workbench.current == column;
             html! {
                 <button type="button" aria-pressed={is_current.to_string()} data-tab={column.slug()}
-                    onclick={self.arrange(WorkbenchAction::Show(column))}>
+                    onclick={self.arrange(WorkbenchAction::TurnTo(column))}>
                     { texts::NAMES[column as usize] }
                 </button>
             }
@@ -50,13 +44,25 @@ impl Panes<'_> {
         html! { <nav class="tabs" aria-label={texts::TABS}>{ for Column::ALL.map(tab) }</nav> }
     }
 
-    pub fn column_commands(&self) -> Html {
-        let button = |column: Column| {
-            let onclick: Callback<MouseEvent> = self.arrange(WorkbenchAction::Maximize(column));
-            html! { <button type="button" class="button" {onclick}>{ texts::MAXIMIZE[column as usize] }</button> }
+    /// With its ID, the button keeps the focus when the first run replaces the head that it is in.
+    pub fn larger_button(&self, column: Column) -> Html {
+        let larger = self.controller.state.workbench.larger;
+        let is_code = column == Column::Code;
+        let label = match larger {
+            None => texts::LARGER,
+            Some(larger) if larger == column => texts::SMALLER,
+            Some(_) if is_code => texts::SHOW_CODE,
+            Some(_) => texts::SHOW_RUN,
         };
-        let is_offered = self.menu.is_some() && self.screen != Screen::Phone;
-        html! { if is_offered { <InMenu group={MenuGroup::Columns}>{ Html::from_iter(Column::ALL.map(button)) }</InMenu> } }
+        let icon = if larger == Some(column) { IconKind::Smaller } else { IconKind::Larger };
+        let onclick = self.arrange(WorkbenchAction::SetLarger(larger.is_none().then_some(column)));
+        html! {
+            <button type="button" class="button is-quiet larger-button" id={if is_code { "larger-code" } else { "larger-run" }}
+                aria-keyshortcuts={is_code.then_some("F2")} {onclick}>
+                <Icon {icon} />{ label }
+                if is_code { <kbd aria-hidden="true">{ "F2" }</kbd> }
+            </button>
+        }
     }
 }
 
@@ -83,17 +89,12 @@ fn focus_column(column: Column, editor: &EditorHandle) {
     }
 }
 
-/// Moves the focus to the current column if the learner asks for that, or if the control that has it goes out of view.
+/// Moves the focus to the current part if the learner asks for that, or if the control that has it goes out of view.
 #[hook]
 pub fn use_visible_focus(panes: &Panes<'_>) {
     let (state, editor) = (&panes.controller.state, panes.editor.clone());
     let focused = find_in_page("#app .column :focus");
     let entries = use_mut_ref(|| 0);
-    // A hidden control loses the focus a frame before another one gets it.
-    let last_focused = use_mut_ref(|| None);
-    if find_in_page("#app :focus").is_some() {
-        last_focused.replace(focused.clone());
-    }
     use_effect_with((state.workbench, state.run_view.tab), move |(bench, _)| {
         let is_gone = |element: &web_sys::Element| element.get_bounding_client_rect().height() == 0.0;
         let is_lost =
@@ -101,24 +102,17 @@ pub fn use_visible_focus(panes: &Panes<'_>) {
         let is_asked = entries.replace(bench.entries) != bench.entries;
         // `www/browser/focus.js` can come first, and knows no better place than the whole page.
         let is_on_page = find_in_page(".task-page:focus").is_some();
-        let current = bench.current;
         if is_asked || is_lost || is_on_page {
-            focus_column(current, &editor);
+            focus_column(bench.current, &editor);
         }
-        // It can also come after this effect.
-        let left = last_focused.borrow().as_ref().and_then(column_of).filter(|column| *column != current);
-        let layout = find_in_page(".task-page").filter(|_| left.is_some());
-        let listener = layout
-            .map(|layout| EventListener::once(&layout, "focus", move |_| focus_column(current, &editor)));
-        move || drop(listener)
     });
 }
 
-/// If a tablet is turned or a window shrinks, the column with the focus stays in view.
+/// If a tablet is turned or a window shrinks, the part with the focus stays in view.
 #[hook]
 pub fn use_focused_column(panes: &Panes<'_>) {
     let screen = use_mut_ref(|| panes.screen);
-    // An effect could come after the browser has taken the focus from a hidden column.
+    // An effect could come after the browser has taken the focus from a hidden part.
     if screen.replace(panes.screen) != panes.screen
         && let Some(column) = find_in_page("#app :focus").as_ref().and_then(column_of)
     {
@@ -126,8 +120,6 @@ pub fn use_focused_column(panes: &Panes<'_>) {
     }
 }
 
-/// A strip only stands in for its column, and isn't part of it.
 pub fn column_of(element: &web_sys::Element) -> Option<Column> {
-    let content = |column: Column| format!("[data-column={}] > :not(.column-strip)", column.slug());
-    Column::ALL.into_iter().find(|column| is_inside(element, &content(*column)))
+    Column::ALL.into_iter().find(|column| is_inside(element, &format!("[data-column={}]", column.slug())))
 }

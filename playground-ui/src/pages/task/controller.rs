@@ -151,7 +151,7 @@ fn initial_state(task: &Task) -> TaskState {
     state.earlier = store::used_earlier_solutions(task);
     let passes = task.stages().iter().map(|stage| &stage.pass).chain([&task.pass]);
     state.passes = passes.cloned().collect();
-    state.workbench = initial_workbench();
+    state.workbench = initial_workbench(task);
     state
 }
 

@@ -3,17 +3,20 @@
 use super::panes::Panes;
 use crate::components::dom::{find_in_page, has_modifier, targets};
 use crate::hooks::use_latest;
-use crate::state::Column;
-use crate::view::PageView;
+use crate::state::{Column, Screen, WorkbenchAction};
 use gloo::events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast as _;
 use yew::prelude::*;
 
-/// Escape stops a run, Ctrl+Enter starts one, F2 shows the hidden column, and F6 goes to the next one in view.
+/// The order in which the parts stand on a laptop.
+const READING_ORDER: [Column; 3] = [Column::Lesson, Column::Run, Column::Code];
+
+/// Escape stops a run, Ctrl+Enter starts one, F2 makes the code larger or smaller, and F6 goes to the next part.
 #[hook]
 pub fn use_shortcuts(panes: &Panes<'_>) {
     let run = panes.controller.run.clone();
     let stop = panes.controller.stop.clone();
+    let resize = resize_code(panes);
     let switch = switch_column(panes);
     let on_key = use_latest(Callback::from(move |event: KeyboardEvent| match event.key().as_str() {
         _ if is_taken(&event) => {}
@@ -22,7 +25,11 @@ pub fn use_shortcuts(panes: &Panes<'_>) {
             event.prevent_default();
             run.emit(());
         }
-        "F2" | "F6" if !has_modifier(&event) => {
+        "F2" if !has_modifier(&event) => {
+            event.prevent_default();
+            resize.emit(());
+        }
+        "F6" if !has_modifier(&event) => {
             event.prevent_default();
             switch.emit(event);
         }
@@ -47,23 +54,29 @@ fn is_taken(event: &KeyboardEvent) -> bool {
     event.default_prevented() || event.repeat() || event.is_composing() || has_dialog
 }
 
-/// If no column is of the kind that a key asks for, the key goes to the next one. With Shift, it goes to the left.
+/// Does what the button in the editor's head does, and moves the focus into the editor.
+fn resize_code(panes: &Panes<'_>) -> Callback<()> {
+    let is_shared = panes.controller.state.workbench.larger.is_none();
+    let larger = (is_shared && panes.screen == Screen::Laptop).then_some(Column::Code);
+    let resize = panes.arrange(WorkbenchAction::SetLarger(larger));
+    let enter = panes.enter(Column::Code);
+    Callback::from(move |()| {
+        resize.emit(());
+        enter.emit(());
+    })
+}
+
+/// On a laptop, the key skips a part that is out of view, so it moves no box. With Shift, it goes backwards.
 fn switch_column(panes: &Panes<'_>) -> Callback<KeyboardEvent> {
-    let is_shown = Column::ALL.map(|column| panes.shows(column));
-    let enter = Column::ALL.map(|column| panes.enter(column));
+    let enter = READING_ORDER
+        .map(|column| (panes.screen == Screen::Phone || panes.shows(column)).then(|| panes.enter(column)));
     let current = panes.controller.state.workbench.current;
     Callback::from(move |event: KeyboardEvent| {
         let has_focus = |column: &Column| targets(&event, &format!("[data-column={}]", column.slug()));
-        let from = Column::ALL.into_iter().find(has_focus).unwrap_or(current);
-        let distances = if event.shift_key() { [2, 1] } else { [1, 2] };
-        let mut others = Vec::from(distances.map(|distance| (from as usize + distance) % Column::ALL.len()));
-        others.retain(|index| Column::ALL[*index] != Column::Lesson || !PageView::current().is_bare());
-        let wants_shown = event.key() == "F6";
-        // After a pass, two columns are hidden, and the code is the one to come back to.
-        others.sort_by_key(|index| {
-            wants_shown || event.shift_key() || Column::ALL[*index] != Column::Code || is_shown[*index]
-        });
-        let wanted = others.iter().find(|index| is_shown[**index] == wants_shown);
-        enter[*wanted.unwrap_or(&others[0])].emit(());
+        let from = READING_ORDER.into_iter().find(has_focus).unwrap_or(current);
+        let start = READING_ORDER.iter().take_while(|column| **column != from).count();
+        let distances = if event.shift_key() { [2, 1, 0] } else { [1, 2, 0] };
+        let next = distances.iter().find_map(|distance| enter[(start + distance) % enter.len()].as_ref());
+        next.expect("the run or the code is always in view").emit(());
     })
 }

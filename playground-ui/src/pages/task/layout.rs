@@ -1,5 +1,5 @@
-//! The layout of the task page: the verdict, and below it the texts, the code and the run as columns. A wide screen shows all
-//! three, a laptop two, and a phone one.
+//! The layout of the task page: the reading with the verdict under it, and beside them the run above the code. A phone has
+//! a tab for each of the three, and the verdict under all of them.
 
 use super::attention::use_touches;
 use super::columns::{use_focused_column, use_visible_focus};
@@ -21,9 +21,7 @@ use std::rc::Rc;
 use tracks::{Task, TrackCard};
 use yew::prelude::*;
 
-const LESSON_HIDDEN_KEY: &str = "lesson-hidden";
-/// Both queries must agree with `task-layout.css`.
-const WIDE: &str = "(min-width: 1720px)";
+/// This must agree with `task-layout.css`.
 const PHONE: &str = "(max-width: 820px)";
 
 #[derive(Properties, PartialEq)]
@@ -40,7 +38,8 @@ pub fn TaskLayout(props: &TaskLayoutProps) -> Html {
     let controller = use_task_controller(task);
     let task = &controller.task;
     let editor = use_memo((), |()| EditorHandle::default());
-    let (menu, screen) = (use_node_ref(), use_screen());
+    let menu = use_node_ref();
+    let screen = if use_media_query(PHONE) { Screen::Phone } else { Screen::Laptop };
     let itinerary = use_itinerary(track, task, controller.state.stage);
     let is_folder_open = use_state(|| false);
     let panes = Panes {
@@ -59,7 +58,7 @@ pub fn TaskLayout(props: &TaskLayoutProps) -> Html {
     use_visible_focus(&panes);
     use_focused_column(&panes);
     use_touches(&controller.state);
-    use_saved_workbench(controller.state.workbench);
+    use_saved_larger(task, controller.state.workbench.larger);
     let (columns, context) = (use_columns(&panes), use_invariant_offer(&panes));
     html! {
         <>
@@ -72,57 +71,66 @@ pub fn TaskLayout(props: &TaskLayoutProps) -> Html {
 }
 
 #[hook]
-fn use_screen() -> Screen {
-    let (is_wide, is_phone) = (use_media_query(WIDE), use_media_query(PHONE));
-    match (is_wide, is_phone) {
-        (true, _) => Screen::Wide,
-        (_, true) => Screen::Phone,
-        _ => Screen::Laptop,
-    }
-}
-
-#[hook]
 fn use_columns(panes: &Panes<'_>) -> Html {
-    let (lesson, code, run) = (use_node_ref(), use_node_ref(), use_node_ref());
+    let side = use_node_ref();
+    let run = use_node_ref();
     let (task, bench) = (panes.task, panes.controller.state.workbench);
-    let figures = use_lesson_figures(panes.controller, &run);
-    // The menu must not offer the controls of a run that is out of view.
-    let run_pane = with_menu(panes.menu.filter(|_| panes.shows(Column::Run)), panes.run_pane());
+    let lesson = with_glossary(&task.id, panes.lesson(use_lesson_figures(panes.controller, &run)));
+    let is_laptop = panes.screen == Screen::Laptop;
+    // The menu must not offer the controls of a run that is behind another tab.
+    let run_pane = with_menu(panes.menu.filter(|_| is_laptop || panes.shows(Column::Run)), panes.run_pane());
     let shows_heading = panes.shows(Column::Lesson) && bench.reading == Reading::Lesson;
+    let class = classes!(
+        "task-layout",
+        bench.is_lesson_hidden.then_some("has-no-lesson"),
+        bench.is_reading(Reading::Story).then_some("is-telling")
+    );
     html! {
         <main id="content" class="task-page">
             <h1 class="visually-hidden spare-title" hidden={shows_heading}>{ &task.card.title }</h1>
-            { panes.verdict() }
-            <div class={classes!("task-layout", bench.is_maximized.then_some("is-maximized"))}>
+            <div {class} data-larger={bench.larger.map(Column::slug)}>
                 { panes.tabs() }
-                { panes.column(Column::Lesson, &lesson, with_glossary(&task.id, panes.lesson(figures))) }
-                <Splitter name="lesson-width" label={texts::LESSON_WIDTH} pane={lesson} edge={PaneEdge::Right} />
-                { panes.column(Column::Code, &code, panes.editor()) }
-                <Splitter name="run-width" label={texts::RUN_WIDTH} pane={run.clone()} edge={PaneEdge::Left} />
-                { panes.column(Column::Run, &run, run_pane) }
-                { panes.solution() }{ panes.column_commands() }
+                <div ref={&side} class="task-side">
+                    { panes.column(Column::Lesson, NodeRef::default(), lesson) }
+                    <div class="verdict-dock">{ panes.verdict() }{ panes.note_after_pass() }</div>
+                </div>
+                <Splitter name="lesson-width" label={texts::LESSON_WIDTH} pane={side} edge={PaneEdge::Right}
+                    is_offered={is_laptop} />
+                <div class="task-work">
+                    { panes.column(Column::Run, run.clone(), run_pane) }
+                    <Splitter name="run-height" label={texts::RUN_HEIGHT} pane={run} edge={PaneEdge::Bottom}
+                        is_offered={is_laptop && bench.larger.is_none()} />
+                    { panes.column(Column::Code, NodeRef::default(), panes.editor()) }
+                </div>
+                { panes.solution() }
             </div>
         </main>
     }
 }
 
+fn larger_key(task: &Task) -> String {
+    format!("larger:{}", task.id)
+}
+
 /// An embed ignores what was saved.
-pub fn initial_workbench() -> Workbench {
-    let (view, mut bench) = (PageView::current(), Workbench::default());
+pub fn initial_workbench(task: &Task) -> Workbench {
+    let view = PageView::current();
+    let mut bench = Workbench::default();
     if view.is_bare() {
         bench.apply(WorkbenchAction::HideLesson);
-    } else if !view.is_embed() && crate::view::media_query(WIDE).is_some_and(|query| query.matches()) {
-        bench.is_lesson_hidden = store::read_text(LESSON_HIDDEN_KEY).is_some_and(|text| text == "true");
+    } else if !view.is_embed() {
+        let saved = store::read_text(&larger_key(task));
+        bench.larger =
+            [Column::Run, Column::Code].into_iter().find(|part| saved.as_deref() == Some(part.slug()));
     }
     bench
 }
 
 /// Saves only changes. If storage is unavailable, they apply until the page is left.
 #[hook]
-fn use_saved_workbench(bench: Workbench) {
-    let saved = use_mut_ref(|| bench);
-    let before = saved.replace(bench);
-    if !PageView::current().is_embed() && before.is_lesson_hidden != bench.is_lesson_hidden {
-        store::write_text(LESSON_HIDDEN_KEY, &bench.is_lesson_hidden.to_string());
+fn use_saved_larger(task: &Task, larger: Option<Column>) {
+    let saved = use_mut_ref(|| larger);
+    if saved.replace(larger) != larger && !PageView::current().is_embed() {
+        store::write_text(&larger_key(task), larger.map_or("", Column::slug));
     }
 }

@@ -10,7 +10,7 @@ use tracks::Task;
 use worker_api::Request;
 use yew::prelude::*;
 
-/// The run view can cover the lesson, so the focus moves there with the figure's run.
+/// On a phone, the run view covers the lesson, so the focus moves there with the figure's run.
 #[hook]
 pub fn use_lesson_figures(controller: &TaskController, run_view: &NodeRef) -> FigureContext {
     let TaskController { task, state, on_action, .. } = controller;

@@ -6,8 +6,9 @@ use crate::components::{
     icon_button, markdown, pane_tab,
 };
 use crate::pages::itinerary::next_links;
-use crate::state::{Reading, ScenarioStatus, Screen, WorkbenchAction};
+use crate::state::{Reading, ScenarioStatus, WorkbenchAction};
 use crate::strings::task::lesson;
+use crate::view::PageView;
 use yew::prelude::*;
 
 impl Panes<'_> {
@@ -15,7 +16,7 @@ impl Panes<'_> {
         let state = &self.controller.state;
         let is_offered = |(reading, _): &(Reading, _)| match reading {
             Reading::Lesson | Reading::Hints | Reading::Reference | Reading::Results => true,
-            Reading::Output => state.run_view.run.is_some(),
+            Reading::Output => state.run_view.run.is_some() || state.workbench.reading == Reading::Output,
             Reading::Story => state.failures.focus.is_some(),
             Reading::Debugger => state.debugger.is_open,
         };
@@ -32,7 +33,7 @@ impl Panes<'_> {
         html! {
             <header class="pane-head has-tabs">
                 <div class="pane-tabs">{ for Reading::ALL.into_iter().zip(lesson::TABS).filter(is_offered).map(tab) }</div>
-                if self.screen == Screen::Wide { { icon_button(IconKind::Close, lesson::HIDE, self.arrange(WorkbenchAction::HideLesson)) } }
+                if PageView::current().is_bare() { { icon_button(IconKind::Close, lesson::HIDE, self.arrange(WorkbenchAction::HideLesson)) } }
             </header>
         }
     }
@@ -44,6 +45,15 @@ impl Panes<'_> {
                 { markdown::render(&notes.before) }
                 if !notes.invariant.is_empty() { <InvariantButton /> }
             </div>
+        }
+    }
+
+    /// A path can add a note to a pass, such as what to answer in an interview.
+    pub fn note_after_pass(&self) -> Html {
+        let after = &self.itinerary.notes.after;
+        let is_pass = self.controller.source.as_ref().is_some_and(|source| source.pass.is_some());
+        html! {
+            if is_pass && !after.is_empty() { <div class="path-note" data-test="path-note">{ markdown::render(after) }</div> }
         }
     }
 

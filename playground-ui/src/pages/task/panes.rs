@@ -9,7 +9,7 @@ use crate::components::{
 use crate::editor::{EditorHandle, EditorMark};
 use crate::pages::itinerary::Itinerary;
 use crate::route::Route;
-use crate::state::{FileLines, RunConfig, Screen, TaskAction, WorkbenchAction};
+use crate::state::{Column, FileLines, RunConfig, Screen, TaskAction, WorkbenchAction};
 use std::rc::Rc;
 use tracks::{Task, TrackCard};
 use worker_api::{FIRST_SEED, NodePrograms};
@@ -85,11 +85,15 @@ impl Panes<'_> {
         }
     }
 
-    /// Run stands in the header, so that it keeps its place when the columns change.
+    /// Run stands in the header, where every tab of a phone has it. There, the button also turns to the run.
     pub fn run_bar(&self) -> Html {
         let TaskController { state, run, stop, .. } = self.controller;
+        let can_run = state.seed().is_some();
+        let watch = (can_run && self.screen == Screen::Phone)
+            .then(|| self.arrange(WorkbenchAction::TurnTo(Column::Run)));
+        let on_run = run.reform(move |()| watch.iter().for_each(|watch| watch.emit(())));
         html! {
-            <RunBar busy={state.runs.is_busy()} can_run={state.seed().is_some()} on_run={run} on_stop={stop}>
+            <RunBar busy={state.runs.is_busy()} {can_run} {on_run} on_stop={stop}>
                 { self.run_options() }
             </RunBar>
         }
@@ -117,6 +121,7 @@ impl Panes<'_> {
             editor: self.editor.clone(),
             on_action,
             on_run: run,
+            larger_button: self.larger_button(Column::Code),
         });
         if state.stage.is_none() {
             return html! { <EditorPane ..pane /> };

@@ -1,9 +1,9 @@
-//! The run's column, which has only the picture, its caption and its player.
+//! The run's place, which has the picture, its caption and its player, or else the task's poster.
 
 use super::controller::TaskController;
 use super::panes::Panes;
-use crate::components::{InMenu, MenuGroup, RunView, debug_button, markdown};
-use crate::state::TaskAction;
+use crate::components::{InMenu, MenuGroup, RunView, debug_button, run_at_rest};
+use crate::state::{Column, TaskAction};
 use crate::strings::task::figure;
 use worker_api::failure::RunPlan;
 use yew::prelude::*;
@@ -16,21 +16,23 @@ impl Panes<'_> {
             .shown_figure()
             .map(|shown| if shown.is_starter { figure::OF_STARTER } else { figure::OF_SOLUTION });
         let tools = html! {
-            if state.can_debug() {
-                <InMenu group={MenuGroup::Run}>{ debug_button(state.debugger.is_open, &on_action.reform(TaskAction::Debugger)) }</InMenu>
-            }
+            <>
+                if state.can_debug() {
+                    <InMenu group={MenuGroup::Run}>{ debug_button(state.debugger.is_open, &on_action.reform(TaskAction::Debugger)) }</InMenu>
+                }
+                { self.larger_button(Column::Run) }
+            </>
         };
         let on_inspect =
             state.shown_run().filter(|(config, _)| !config.is_external()).map(|_| inspect.clone());
-        let (after, is_pass) =
-            (&self.itinerary.notes.after, source.as_ref().is_some_and(|source| source.pass.is_some()));
-        let note = html! {
-            if is_pass && !after.is_empty() { <div class="path-note" data-test="path-note">{ markdown::render(after) }</div> }
-        };
         html! {
             <div class="pane run-pane">
-                <RunView run_view={state.run_view.clone()} {has_seed} on_action={on_view_action} {on_inspect} {origin}
-                    source={source.clone()} told_failure={self.told_failure()} {tools} {note} />
+                if state.run_view.run.is_some() {
+                    <RunView run_view={state.run_view.clone()} {has_seed} on_action={on_view_action} {on_inspect} {origin}
+                        source={source.clone()} told_failure={self.told_failure()} {tools} />
+                } else {
+                    { run_at_rest(self.task, state.runs.is_busy(), self.larger_button(Column::Run)) }
+                }
             </div>
         }
     }

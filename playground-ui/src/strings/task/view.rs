@@ -6,8 +6,8 @@ pub const TABS: [&str; 5] = ["Cluster", "Timeline", "Events", "Details", "Disk"]
 pub const TABS_LABEL: &str = "How to show the run";
 pub const WITNESS_REPLAY: &str = "Replay";
 pub const WITNESS_REPLAY_TITLE: &str = "Play the moments before this event";
-pub const EMPTY: &str = "Press Run to watch your cluster";
-pub const EMPTY_HINT: &str = "You will see each message travel, and the moment at which a check fails.";
+pub const EMPTY: &str = "Press Run to watch your own cluster here.";
+pub const COMING: &str = "Your run will appear here in a moment.";
 pub const DIAGRAM: &str = "Space-time diagram with one line per process. Time goes to the right, and \
     each arrow is a message. Use the arrow keys to select events, plus and minus to zoom, comma and full \
     stop to move. The event table lists the same events in words.";
@@ -49,7 +49,7 @@ pub const VARIABLES_FAILED: &str = "Couldn't read the variables. Press Run and t
 pub const DIGEST: &str = "Digest";
 pub const DIGEST_TITLE: &str = "Identifies this run. Two runs with the same digest are identical.";
 pub const COPY: &str = "Copy the digest";
-pub const SEED: &str = "seed";
+pub const SEED: &str = "This run has seed ";
 
 pub const LEGEND: &str = "What the symbols mean";
 pub const LEGEND_MESSAGE: &str = "message";

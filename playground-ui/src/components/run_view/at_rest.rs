@@ -1,0 +1,35 @@
+//! The run's place before the first Run, which shows the task's poster. The drawing has one size that the style sheet
+//! scales, so a prerendered page has the same picture as the app.
+
+use crate::components::embed::poster::poster_sentence;
+use crate::components::{DataDrawing, render_code_spans};
+use crate::strings::embed::poster;
+use crate::strings::task::view as texts;
+use std::rc::Rc;
+use tracks::Task;
+use yew::prelude::*;
+
+/// The drawing fits a phone's width and a laptop's height at about its real size.
+const WIDTH: f64 = 400.0;
+const HEIGHT_MAX: f64 = 250.0;
+
+/// A course of an earlier release has no posters, and then there is only the invitation.
+pub fn run_at_rest(task: &Task, is_running: bool, tools: Html) -> Html {
+    let origin = if task.is_incident() { poster::OF_FAULTY_PROGRAM } else { poster::OF_SOLUTION };
+    html! {
+        <section class="pane run-view is-empty" aria-label={texts::TITLE} data-test="run-view" tabindex="-1">
+            <header class="pane-head has-tabs">
+                <h2 class="run-title"><span>{ if task.poster.is_some() { origin } else { texts::TITLE } }</span></h2>{ tools }
+            </header>
+            <div class="run-at-rest">
+                if let Some(poster) = &task.poster {
+                    <DataDrawing data={Rc::new(poster.data.clone())} width={WIDTH} height_max={HEIGHT_MAX} named={poster.caption.clone()} />
+                }
+                <div>
+                    if let Some(sentence) = poster_sentence(task) { <p>{ render_code_spans(sentence) }</p> }
+                    <p class="run-invitation">{ if is_running { texts::COMING } else { texts::EMPTY } }</p>
+                </div>
+            </div>
+        </section>
+    }
+}
