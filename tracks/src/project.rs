@@ -119,6 +119,12 @@ impl Task {
         let adds = |stage: &Stage| stage.scenarios.iter().any(|name| name == scenario);
         self.stages().iter().position(adds).map(|index| index + 1)
     }
+
+    /// Returns the picture function of the stage that adds a scenario or a hunt.
+    #[must_use]
+    pub fn stage_picture(&self, scenario: &str) -> Option<&str> {
+        self.stages()[self.stage_of(scenario)? - 1].pass.picture.as_deref()
+    }
 }
 
 /// Returns the ID of one stage of a project. Like the ID of a task, it is an address and a key of saved progress.

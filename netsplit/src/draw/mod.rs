@@ -179,7 +179,7 @@ fn draw_run(task: &Task, options: &DrawOptions) -> Result<Vec<NamedDrawing>, Str
     if let Some(name) = &options.picture {
         task.picture_library = options.course.open()?.picture_library(name)?;
     }
-    let spec = task.picture_spec(options.picture.as_deref());
+    let spec = task.picture_spec(options.picture.as_deref().or(task.stage_picture(&report.scenario)));
     let pictures = PictureOptions { spec: spec.as_ref(), exact: &[moment], ..PictureOptions::default() };
     let run = JudgedRun { task: &task, source: &source, report: &report }
         .draw(pictures, (!options.frames).then_some(moment))?;

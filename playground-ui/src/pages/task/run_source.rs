@@ -42,8 +42,9 @@ fn source(task: &Task, state: &TaskState) -> Option<RunSource> {
     let own = |link| RunAddress { stage: state.stage, failure: Some(link), ..address(ProgramName::Own) };
     let mut source =
         RunSource { address: link.encode().map(own), ..run_source(task, &ProgramName::Own, program, plan) };
-    if let Some(report) = state.passed_run().filter(|report| Some(*report) == state.run_view.judged.as_ref())
-    {
+    let shown = state.run_view.judged.as_ref();
+    source.picture = task.picture_spec(shown.and_then(|report| task.stage_picture(&report.scenario)));
+    if let Some(report) = state.passed_run().filter(|report| Some(*report) == shown) {
         source.picture = task.picture_spec(task.pass.picture.as_deref());
         source.pass = Some(task.pass_plan(report));
     }
