@@ -3,7 +3,7 @@ from lib.drawing import Run
 from lib.operation_queries import joined, succeeded
 from lib.run_queries import running_and_crashed, started_at
 
-SHOWN = 8  # this many messages fit into a row
+SHOWN = 6  # this many messages fit into a row
 
 
 def confirmed_sends(run: Run) -> list[dict]:

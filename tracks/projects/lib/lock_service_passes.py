@@ -1,49 +1,11 @@
-"""The sentences and pictures after a pass in the project lock-service. docs/drawing.md describes them."""
-from lib.drawing import Run, bars
-from lib.operation_queries import PRECONDITION_FAILED, error_code, failed, has_succeeded, succeeded
-
-SHOWN = 8  # this many requests fit into a picture
+"""The sentences after a pass in the project lock-service. docs/drawing.md describes them."""
+from lib.drawing import Run
+from lib.operation_queries import PRECONDITION_FAILED, error_code, failed, succeeded
 
 
 def refused(run: Run, kind: str) -> list[dict]:
     """Returns the operations of this type that got error 22 (precondition failed)."""
     return [op for op in failed(run, kind) if error_code(op) == PRECONDITION_FAILED]
-
-
-def lock_row(op: dict) -> dict:
-    """Returns the cells of a request that the service has accepted or refused."""
-    request, response = op["request"], op["response"]
-    granted = f"token {response['token']}" if request["type"] == "acquire" and has_succeeded(op) else "ok"
-    return {
-        "node": op["node"],
-        "request": request["type"] + (f", token {request['token']}" if "token" in request else ""),
-        "owner": request.get("owner"),
-        "response": {"label": granted, "tone": "solid"} if has_succeeded(op) else {"label": "refused", "tone": "faded"},
-    }
-
-
-def lock_history(run: Run) -> dict:
-    """Draws the last decisions about the lock that was used last, without direct repeats."""
-    decided = [op for op in run.operations if has_succeeded(op) or error_code(op) == PRECONDITION_FAILED]
-    ops = [op for op in decided if "lock" in op["request"]]
-    lock, rows, last = ops[-1]["request"]["lock"] if ops else "", [], None
-    for number, op in enumerate([op for op in ops if op["request"]["lock"] == lock], 1):
-        if lock_row(op) != last:
-            last = lock_row(op)
-            rows.append((f"#{number} at {op['end']:,.0f} ms", last))
-    columns = ["node", "request", "owner", "response"]
-    return {"kind": "table", "title": f"Requests for the lock {lock}", "rows": dict(rows[-SHOWN:]), "columns": columns}
-
-
-def watch_label(op: dict) -> str:
-    """Returns the type of a request with its revision, if that is known."""
-    return f"{op['request']['type']} {op['request'].get('revision') or (op['response'] or {}).get('revision', '')}"
-
-
-def watches_and_puts(run: Run) -> dict:
-    """Draws the last watches and puts as bars."""
-    ops = [op for op in run.operations if op["request"]["type"] in ("watch", "put")]
-    return bars(run, ops[-5:], watch_label, "Watches and puts, with their revisions")
 
 
 def last_two_grants(run: Run) -> tuple[dict, dict] | None:

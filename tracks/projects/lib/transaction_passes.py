@@ -1,10 +1,9 @@
-"""The sentences and pictures after a pass in the project distributed-transactions. docs/drawing.md describes them."""
+"""The sentences and a picture after a pass in the project distributed-transactions. docs/drawing.md describes them."""
 from lib.drawing import Run
 from lib.operation_queries import error_code, has_succeeded, joined, overlap, requested, succeeded
 from lib.run_queries import counted, started_at
 
 ABORTED = (11, 14, 30)  # the error codes that promise that a transaction had no effect
-STEPS_SHOWN = 4
 
 
 def appends(op: dict) -> list[tuple]:
@@ -21,34 +20,6 @@ def seen_by(reader: dict, writer: dict) -> list[bool]:
     """Returns for each append of a transaction whether a committed transaction has read it."""
     lists = lists_read(reader)
     return [number in lists.get(key, []) for key, number in appends(writer)]
-
-
-def step_label(step: list, has_result: bool) -> str:
-    """Returns a text such as "600 += 7" or "600: [2, 7]"."""
-    kind, key, value = step
-    return f"{key} += {value}" if kind == "append" else f"{key}: {value or []}" if has_result else f"read {key}"
-
-
-def step_rows(ops: list[dict], title: str) -> dict:
-    """Draws the steps of these transactions, with their nodes and outcomes."""
-    rows, notes = {}, {}
-    for op in ops:
-        name, is_ok = f"{op['client']} at {op['start']:,.0f} ms", has_succeeded(op)
-        state = "committed" if is_ok else "aborted" if error_code(op) in ABORTED else "open"
-        tone = {"committed": "solid", "aborted": "faded", "open": "dashed"}[state]
-        steps = op["response" if is_ok else "request"]["txn"]
-        # A long transaction shows only appends, because later reads refer to them.
-        own = [step for step in steps if step[0] == "append"]
-        shown = (own or steps)[:STEPS_SHOWN] if len(steps) > STEPS_SHOWN else steps
-        rows[name] = [{"label": step_label(step, is_ok), "tone": tone} for step in shown]
-        rows[name] += [f"{len(steps) - len(shown)} more"] if len(steps) > len(shown) else []
-        notes[name] = f"{op['node']}, {state}"
-    return {"kind": "cells", "title": title, "rows": rows, "notes": notes}
-
-
-def last_transactions(run: Run) -> dict:
-    """Draws the steps of the last transactions."""
-    return step_rows(requested(run, "txn")[-5:], "The last transactions, with appends (+=) and reads")
 
 
 def interrupted(run: Run) -> list[dict]:

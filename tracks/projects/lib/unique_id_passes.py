@@ -1,11 +1,11 @@
-"""The picture and the sentences after a pass in the project on unique IDs. docs/drawing.md describes them."""
+"""The sentences after a pass in the project on unique IDs. docs/drawing.md describes them."""
 import json
 
 from lib.call_pictures import is_ok
 from lib.drawing import Run
-from lib.run_queries import counted, running_and_crashed
+from lib.run_queries import running_and_crashed
 
-SHOWN_MAX, LABEL_MAX = 5, 12
+IDS_MIN = 5
 
 
 def ids_by_node(run: Run) -> dict[str, list]:
@@ -23,20 +23,6 @@ def distinct_count(run: Run) -> int:
     return len(texts) if len(set(texts)) == len(texts) else 0
 
 
-def label_of(value: object) -> str:
-    """Keeps both ends of a long ID, because a counter can be at either."""
-    text = value if isinstance(value, str) else json.dumps(value)
-    return text if len(text) <= LABEL_MAX else f"{text[:4]}…{text[-7:]}"
-
-
-def latest_ids(run: Run) -> dict:
-    """Draws the last IDs that clients have received from each node."""
-    found = ids_by_node(run)
-    rows = {name: [label_of(value) for value in values[-SHOWN_MAX:]] for name, values in found.items()}
-    notes = {name: counted(len(values), "ID") for name, values in found.items()}
-    return {"kind": "cells", "title": "The latest IDs from each node", "rows": rows, "notes": notes}
-
-
 def one_node(run: Run) -> str | None:
     """Waits until at least ten requests have their IDs, and no request is open."""
     count = distinct_count(run)
@@ -48,7 +34,7 @@ def one_node(run: Run) -> str | None:
 def partitioned(run: Run) -> str | None:
     """Waits until every node has made several IDs, while no message between nodes has arrived."""
     found = ids_by_node(run)
-    if len(found) < 2 or any([len(values) < SHOWN_MAX for values in found.values()]) or not distinct_count(run):
+    if len(found) < 2 or any([len(values) < IDS_MIN for values in found.values()]) or not distinct_count(run):
         return None
     if any([sent["src"] in found and sent["dest"] in found and sent["arrived"] is not None for sent in run.messages]):
         return None
