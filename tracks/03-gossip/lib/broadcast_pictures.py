@@ -134,11 +134,25 @@ def spanning_tree(run: Run) -> dict:
     return {"kind": "tree", "title": "Links between the servers", "roots": roots, "note": note}
 
 
+def storm(run: Run) -> dict:
+    """Draws how often the last messages have carried each value, for a run whose nodes are all stopped."""
+    counts: dict = {}
+    for message in run.messages[-1000:]:
+        if message["body"].get("type") == "gossip":
+            name = f"value {message['body'].get('message')}"
+            counts[name] = counts.get(name, 0) + 1
+    bars = {name: counts[name] for name in sorted(counts, key=lambda name: -counts[name])[:5]}
+    title = f"Copies among the last {min(1000, len(run.messages)):,} messages sent"
+    return {"kind": "chart", "title": title, "bars": bars, "unit": "copies", "note": f"All {len(run.crashed)} nodes are down."}
+
+
 def first_copies(run: Run) -> dict | str:
     """Draws each node below the one from which it first got the last value."""
     value, origin = last_value(run)
     if origin is None:
         return "No client has posted a value yet."
+    if not run.nodes:
+        return storm(run)
     knowing = [name for name, state in run.nodes.items() if value in state.get("values", [])]
     items = {origin: {**node_item(run, origin, origin in knowing), "children": []}}
     copies = copies_of(run, value)

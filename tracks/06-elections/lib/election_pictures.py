@@ -5,6 +5,8 @@ from lib.run_queries import delivered, of_type, running_and_crashed
 
 RING = ["n1", "n4", "n2", "n3", "n5"]
 PHI_MAX, TIMEOUT_MAX_MS = 12, 300
+# A node looks at its deadline far more often than this.
+OVERDUE_MS = 50
 
 
 def voters(run: Run) -> dict:
@@ -45,8 +47,31 @@ def timers(run: Run) -> dict:
             )
     has_dots = any(["" in found.values() for found in labels.values()])
     note = "A bar is the running timeout." + (" A plain dot is a heartbeat." if has_dots else "")
+    note = false_heartbeat(run) or overdue_timeout(run) or note
     picture = {"kind": "intervals", "title": "Election timeouts", "rows": rows, "notes": roles(run), "note": note}
     return {**picture, "span": [since, since + 600], "lines": {"last event": int(run.now)}, "changes": False}
+
+
+def false_heartbeat(run: Run) -> dict | None:
+    """Returns a note if a node has sent a heartbeat in a term in which it is now a follower or a candidate."""
+    for message in reversed(recent(run, ["append_entries"], 30)):
+        name = message["src"]
+        state = run.nodes.get(name, {})
+        is_current = message["body"].get("term") == term_of(state) and message["sent"] >= started_at(run, name)
+        if is_current and state.get("role", "leader") != "leader":
+            text = f"{name} sent a heartbeat for term {term_of(state)} at {message['sent']:,.0f} ms, but it is a {state['role']}."
+            return {"label": text, "tone": "bad"}
+    return None
+
+
+def overdue_timeout(run: Run) -> dict | None:
+    """Returns a note if a node that doesn't lead has a deadline in the past. Only a pause explains that."""
+    for name, state in run.nodes.items():
+        if state.get("deadline") and state.get("role", "leader") != "leader":
+            end = run_time(run, name, state["deadline"])
+            if end + OVERDUE_MS < run.now:
+                return {"label": f"The {state['role']} {name} still has the deadline {end:,} ms, which has passed.", "tone": "marked"}
+    return None
 
 
 def terms(run: Run) -> dict:
@@ -70,7 +95,9 @@ def leaders(run: Run) -> dict:
             "voted for": state.get("voted_for", state.get("vote")),
             "follows": None if role in ["leader", "down"] else state.get("leader_id", state.get("leader")),
         }
-    return {"kind": "table", "title": "Who leads?", "rows": rows, "columns": ["role", "term", "voted for", "follows"]}
+    picture = {"kind": "table", "title": "Who leads?", "rows": rows, "columns": ["role", "term", "voted for", "follows"]}
+    note = overdue_timeout(run)
+    return {**picture, "note": note} if note else picture
 
 
 def ballots(run: Run) -> tuple[int, dict]:
@@ -85,7 +112,7 @@ def ballots(run: Run) -> tuple[int, dict]:
 
 
 def votes(run: Run) -> dict:
-    """Draws the votes of the newest term as arrows, and marks a second vote or a second winner."""
+    """Draws the votes of the newest term as arrows, and marks a second vote, a second winner or one without a majority."""
     (term, chosen), states = ballots(run), voters(run)
     names, nodes, edges = sorted(set(running_and_crashed(run)) | set(states)), [], []
     winners = [name for name in states if role_of(run, name) == "leader" and term_of(states[name]) == term]
@@ -96,7 +123,8 @@ def votes(run: Run) -> dict:
     not_lost = {(m["src"], m["dest"]) for m in grants if not m["lost"]}
     for name in names:
         role, count = role_of(run, name), 1 + len([voter for voter in names if (voter, name) in arrived])
-        tone = None if name not in winners else "solid" if len(winners) == 1 else "bad"
+        has_majority = 2 * len([voter for voter in names if voter == name or name in chosen.get(voter, [])]) > len(names)
+        tone = None if name not in winners else "solid" if len(winners) == 1 and has_majority else "bad"
         is_running = role in ["candidate", "leader"] and term_of(states[name]) == term
         note = f"{role}, {count} of {len(names)}" if is_running else role
         nodes.append({"label": name, "note": note, "tone": "bad" if len(chosen.get(name, [])) > 1 else tone})
@@ -141,7 +169,8 @@ def saved_votes(run: Run) -> dict:
                 text = "".join(
                     [chr(byte) for byte in list(files[file])[:16] if 32 <= byte < 127 and chr(byte) not in '[]"']
                 )
-                rows[name][f"file {file}"] = {"label": text, "tone": tone}
+                is_garbled = file == "vote" and (files[file].count(b"[") != 1 or not files[file].endswith(b"]"))
+                rows[name][f"file {file}"] = {"label": text, "tone": "bad" if is_garbled else tone}
         if name in chosen:
             tone = "bad" if len(chosen[name]) > 1 else None
             rows[name][f"voted in term {term}"] = {"label": " and ".join(sorted(chosen[name])), "tone": tone}

@@ -2,7 +2,11 @@
 import json
 
 from lib.drawing import Run
-from lib.replica_pictures import commit_of, entry_at, having, newest_leader, raft_logs, role_of, running, term_of
+from lib.replica_pictures import commit_of, entry_at, having, newest_leader, raft_logs, recent, role_of, running
+from lib.replica_pictures import started_at, term_of
+
+# A follower responds at most this long after a request has arrived.
+SYNC_MAX_MS = 40
 
 
 def describe(command: object) -> str:
@@ -18,17 +22,57 @@ def logs(run: Run) -> dict:
 
 
 def commits(run: Run) -> dict:
-    """Draws all logs, and marks a committed entry that no majority has."""
-    picture, states = logs(run), having(run, "log")
+    """Draws all logs with their commit indexes. It marks committed entries that no majority has, and overdue ones."""
+    picture = logs(run)
+    states = having(run, "log")
     for name, items in picture["rows"].items():
-        index = min(commit_of(states[name]), len(states[name]["log"]))
-        while index >= picture["first"][name]:
-            entry = entry_at(states[name], index)
-            if 2 * len([state for state in states.values() if entry_at(state, index) == entry]) > len(states):
-                break
-            items[index - picture["first"][name]]["tone"] = "bad"
-            index -= 1
+        commit = commit_of(states[name])
+        first = picture["first"][name]
+        picture["notes"][name] = ", ".join([text for text in [picture["notes"][name], f"commit {commit}"] if text])
+        wrong = [index for index in range(first, min(commit, first + len(items) - 1) + 1) if is_rare(states, name, index)]
+        problem = f"{name} has the commit index {commit}, but no majority stores all those entries."
+        if not wrong and name in run.nodes:
+            due, reason = due_commit(run, name)
+            wrong = list(range(max(first, commit + 1), min(due, first + len(items) - 1) + 1))
+            problem = f"{reason}, but its commit index is {commit}."
+        for index in wrong:
+            items[index - first]["tone"] = "bad"
+        if wrong and isinstance(picture["note"], str):
+            picture.update({"note": {"label": problem, "tone": "bad"}, "changes": False})
     return picture
+
+
+def is_rare(states: dict, name: str, index: int) -> bool:
+    """Returns whether at most half of the nodes have this node's entry."""
+    entry = entry_at(states[name], index)
+    return 2 * len([state for state in states.values() if entry_at(state, index) == entry]) <= len(states)
+
+
+def due_commit(run: Run, name: str) -> tuple[int, str]:
+    """Returns the commit index that a running node has good reason to have by now, and that reason."""
+    state = run.nodes[name]
+    if state.get("role") == "leader":
+        matches = sorted([state.get("saved_index", 0), *state.get("match_index", {}).values()], reverse=True)
+        index = matches[len(matches) // 2]
+        is_due = len(matches) > 1 and (entry_at(state, index) or {}).get("term") == term_of(state)
+        return index if is_due else 0, f"{name} knows that a majority stores entry {index}"
+    start = started_at(run, name)
+    messages = recent(run, ["append_entries", "append_entries_response"], 60)
+    exchanged = [message for message in messages if message["sent"] >= start]
+    for response in [message for message in exchanged if message["src"] == name and message["body"].get("success")][-1:]:
+        match = response["body"]["match"]
+        handled = [message["body"] for message in exchanged if is_confirmed_by(message, response)]
+        told = min([request["leader_commit"] for request in handled], default=0)
+        return min(told, match), f"{name} has confirmed entry {match} and heard of the leader's commit index {told}"
+    return 0, ""
+
+
+def is_confirmed_by(message: dict, response: dict) -> bool:
+    """Returns whether a successful response can belong to a message. Heartbeats have no `msg_id`, so several may fit."""
+    body = message["body"]
+    has_arrived = message["arrived"] is not None and response["sent"] - SYNC_MAX_MS <= message["arrived"] <= response["sent"]
+    is_request = body["type"] == "append_entries" and (message["src"], message["dest"]) == (response["dest"], response["src"])
+    return has_arrived and is_request and body["prev_log_index"] + len(body["entries"]) == response["body"]["match"]
 
 
 def terms(run: Run) -> dict:
@@ -40,14 +84,43 @@ def terms(run: Run) -> dict:
     return {
         **picture,
         "title": "The term of each log entry",
-        "note": "Solid entries are committed.",
+        "note": false_match(run) or "Solid entries are committed.",
         "differences": True,
     }
 
 
+def false_match(run: Run) -> dict | None:
+    """Returns a note if the newest leader counts an entry as stored on a running follower that lacks it."""
+    leader = newest_leader(run)
+    state = run.nodes.get(leader, {}) if leader else {}
+    for peer, match in sorted(state.get("match_index", {}).items()):
+        theirs = run.nodes.get(peer, {})
+        is_follower = "log" in theirs and term_of(theirs) <= term_of(state) and not theirs.get("snapshot_index")
+        if is_follower and entry_at(state, match) and entry_at(theirs, match) != entry_at(state, match):
+            return {"label": f"{leader} has the match_index {match} for {peer}, which lacks that entry.", "tone": "bad"}
+    return None
+
+
 def balances(run: Run) -> dict:
     """Draws all logs, and the balance that each node has reached by applying its entries."""
-    return raft_logs(run, describe, lambda state: f"balance {state.get('balance')}")
+    picture = raft_logs(run, describe, lambda state: f"balance {state.get('balance')}")
+    for name, state in running(run).items():
+        if "last_applied" in state and not state.get("snapshot_index") and (problem := wrong_balance(name, state)):
+            return {**picture, "note": {"label": problem, "tone": "bad"}}
+    return picture
+
+
+def wrong_balance(name: str, state: dict) -> str | None:
+    """Returns a sentence if a node has applied more than is committed, or its applied entries give another balance."""
+    applied = state["last_applied"]
+    if applied > commit_of(state):
+        return f"{name} has applied {applied} entries, but its commit index is {commit_of(state)}."
+    balance = 0
+    for amount in [entry["command"] for entry in state["log"][:applied] if isinstance(entry["command"], int)]:
+        balance += amount if balance + amount >= 0 else 0
+    if balance == state.get("balance"):
+        return None
+    return f"{name} has the balance {state.get('balance')}, but its entries up to last_applied ({applied}) give {balance}."
 
 
 def snapshots(run: Run) -> dict:

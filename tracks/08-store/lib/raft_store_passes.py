@@ -1,7 +1,7 @@
 """The sentences after a pass in the tasks that build a store on Raft. docs/drawing.md describes them."""
 from lib.call_pictures import is_ok, operations, result
 from lib.drawing import Run
-from lib.replica_pictures import newest_leader, role_of, term_of
+from lib.replica_pictures import newest_leader, role_of
 from lib.run_queries import delivered, last_answered
 from lib.short_path_passes import applied_of, lost_entries
 
@@ -70,21 +70,18 @@ def runs_once(run: Run) -> str | None:
     )
 
 
-def reads_without_entry(run: Run) -> str | None:
-    """Waits until a leader has served a read that isn't in its log, after a majority has confirmed its term."""
-    op, leader = last_answered(run), newest_leader(run)
-    if leader is None or op.get("node") != leader:
+def refuses_stale_read(run: Run) -> str | None:
+    """Waits until a replaced leader has refused a read of a value that the new leader has overwritten."""
+    op = last_answered(run)
+    leader = newest_leader(run)
+    if leader is None or op["request"].get("type") != "read" or op["response"].get("code") != 11 or op["node"] not in run.nodes:
         return None
-    if op["response"].get("type") != "read_ok" or commands_of(run.nodes[leader], "read"):
-        return None
-    confirming = {leader}
-    for response in delivered(run, "append_entries_response"):
-        is_fresh = response["sent"] > op["start"] and response["arrived"] <= op["end"]
-        if is_fresh and response["dest"] == leader and response["body"]["term"] == term_of(run.nodes[leader]):
-            confirming.add(response["src"])
-    if 2 * len(confirming) <= len(run.nodes) + len(run.crashed):
+    key = op["request"]["key"]
+    old = run.nodes[op["node"]]["store"].get(key)
+    new = run.nodes[leader]["store"].get(key)
+    if old == new:
         return None
     return (
-        f"Your leader {leader} has served a read without writing to the log. "
-        f"A majority first confirmed that {leader} still leads."
+        f"Your old leader {op['node']} has refused a read, because no majority confirmed it. "
+        f"It still holds {key}={old}, while the new leader {leader} has {key}={new}."
     )

@@ -41,6 +41,41 @@ def summary(state: dict) -> str:
     return text + " …" if len(store) > 2 else text or "no keys"
 
 
+def with_stale_read(run: Run, picture: dict) -> dict:
+    """Adds a note if one of the last reads has missed a write that was confirmed before it, with no change in between."""
+    ops = [op for op in run.operations[-40:] if "key" in op["request"]]
+    for read in [op for op in ops[-4:] if op["request"]["type"] == "read" and "max_staleness" not in op["request"]]:
+        response = read["response"] or {}
+        changes = [op for op in ops if op["request"]["key"] == read["request"]["key"] and op["request"]["type"] != "read"]
+        changes = [op for op in changes if read["end"] is not None and op["start"] < read["end"]]
+        if not changes or not (response.get("type") == "read_ok" or response.get("code") == 20):
+            continue
+        last = changes[-1]
+        is_confirmed = (last["response"] or {}).get("type") == "write_ok" and last["end"] <= read["start"]
+        is_alone = all([op["response"] and op["response"].get("code") != 13 and op["end"] <= last["start"] for op in changes[:-1]])
+        is_known = len(run.operations) <= 40 and ops.index(last) < ops.index(read) and "seq" not in last["request"]
+        if is_confirmed and is_alone and is_known and response.get("value") != last["request"]["value"]:
+            text = f"{read['node']} has returned {response_text(response)} for {read['request']['key']}, "
+            text += f"but {last['node']} had confirmed {describe(last['request'])} at {last['end']:,.0f} ms."
+            return {**picture, "note": {"label": text, "tone": "bad"}, "changes": False}
+    return picture
+
+
+def with_diverged_stores(run: Run, picture: dict) -> dict:
+    """Adds a note if two nodes have applied the same number of entries, and hold different values."""
+    firsts: dict = {}
+    for name, state in running(run).items():
+        if "store" not in state or "last_applied" not in state:
+            continue
+        first = firsts.setdefault(state["last_applied"], name)
+        theirs = run.nodes[first]["store"]
+        for key in [key for key in {**theirs, **state["store"]} if theirs.get(key) != state["store"].get(key)]:
+            text = f"After {state['last_applied']} entries, {key} is {short(theirs.get(key, 'missing'))} on {first}, "
+            text += f"but {short(state['store'].get(key, 'missing'))} on {name}."
+            return {**picture, "note": {"label": text, "tone": "bad"}}
+    return picture
+
+
 def values(run: Run) -> dict:
     """Draws the first keys of each node's store."""
     states = having(run, "store")
@@ -62,7 +97,8 @@ def values(run: Run) -> dict:
 
 def logs(run: Run) -> dict:
     """Draws the logs, and the store that each node has reached by applying its entries."""
-    return {**raft_logs(run, describe, summary), "title": "Each node's store and log"}
+    picture = {**raft_logs(run, describe, summary), "title": "Each node's store and log"}
+    return with_stale_read(run, with_diverged_stores(run, picture))
 
 
 def pending(run: Run) -> dict:
@@ -73,7 +109,20 @@ def pending(run: Run) -> dict:
             sentences.append(
                 f"Requests at {name} wait under {', '.join([str(key) for key in list(state['waiting'])[:4]])}."
             )
-    return {**raft_logs(run, describe), "note": " ".join(sentences) or "No request is pending."}
+    note = false_confirmation(run) or " ".join(sentences) or "No request is pending."
+    return {**raft_logs(run, describe), "note": note}
+
+
+def false_confirmation(run: Run) -> dict | None:
+    """Returns a note if a node has confirmed a recent change that its log doesn't have."""
+    for op in run.operations[-8:]:
+        state = run.nodes.get(op["node"], {})
+        is_confirmed = op["response"] and op["response"].get("type") != "error"
+        if is_confirmed and op["request"].get("type") in ("write", "append") and "log" in state and not state.get("snapshot_index"):
+            if describe(op["request"]) not in [describe(entry["command"]) for entry in state["log"] if entry["command"]]:
+                text = f"{op['node']} has confirmed {describe(op['request'])}, but its log has no such entry."
+                return {"label": text, "tone": "bad"}
+    return None
 
 
 def message_label(message: dict) -> dict:
@@ -118,12 +167,12 @@ def last_request(run: Run, title: str, has_heartbeats: bool) -> dict:
 
 def forwarding(run: Run) -> dict:
     """Draws the path of the newest request, without Raft's messages."""
-    return last_request(run, "The path of the newest request", False)
+    return with_stale_read(run, last_request(run, "The path of the newest request", False))
 
 
 def confirmation(run: Run) -> dict:
     """Draws the newest request, and the heartbeats that confirm the leader for it."""
-    return last_request(run, "The newest request", True)
+    return with_stale_read(run, last_request(run, "The newest request", True))
 
 
 def numbered(command: dict) -> str:
@@ -139,7 +188,8 @@ def sessions(run: Run) -> dict:
         f"{client} at seq {found[client].get('seq')}" for client in sorted(found)[:4] if isinstance(found[client], dict)
     ]
     note = f"{leader}'s sessions: {', '.join(texts) or 'none'}." if leader else "No node leads."
-    return {**raft_logs(run, numbered, summary), "title": "Each node's store and log", "note": note}
+    picture = {**raft_logs(run, numbered, summary), "title": "Each node's store and log", "note": note}
+    return with_diverged_stores(run, picture)
 
 
 def snapshots(run: Run) -> dict:
@@ -192,7 +242,8 @@ def leases(run: Run) -> dict:
                 {"label": "transferred" if is_void else "lease", "from": end - 130, "to": end, "tone": tone, "id": name}
             ]
     note = "A dot is a read that was served at once."
-    return {"kind": "intervals", "title": "Lease and reads", "rows": {**rows, **reads(run, since)}, "note": note}
+    picture = {"kind": "intervals", "title": "Lease and reads", "rows": {**rows, **reads(run, since)}, "note": note}
+    return with_stale_read(run, picture)
 
 
 def staleness(run: Run) -> dict:

@@ -7,6 +7,9 @@ from lib.replica_pictures import having, recent, started_at
 from lib.run_queries import delivered, down, of_type, response_to, variables
 
 SHARDS, RING_SIZE = 12, 2**32
+# A ring with more points is a tangle, and a row has room for so many keys.
+POINTS_MAX = 24
+KEYS_MAX = 6
 
 
 def stable_hash(text: str) -> int:
@@ -45,37 +48,71 @@ def owners(run: Run) -> dict:
 def ring_of(points: list, keys: list[str], found: list[str], title: str) -> dict:
     """Draws points and keys on a ring. Each key has the colour of the owner that the program has named."""
     nodes = [{"label": name, "at": point, "color": name, "id": f"{name} {point}"} for point, name in points]
-    items = [
-        {"label": key.split(":")[-1], "at": stable_hash(key), "color": owner, "id": key}
-        for key, owner in zip(keys, found)
-    ]
-    return {
-        "kind": "ring",
-        "title": title,
-        "size": RING_SIZE,
-        "nodes": nodes,
-        "keys": items,
-        "note": "Each number is a photo, in its owner's colour.",
-    }
+    items = []
+    note: object = "Each number is a photo, in its owner's colour."
+    for key, owner in zip(keys, found):
+        items.append({"label": key.split(":")[-1], "at": stable_hash(key), "color": owner, "id": key})
+        following = [name for point, name in sorted(points) if point >= stable_hash(key)] + [name for _, name in sorted(points)]
+        if following and following[0] != owner:
+            items[-1]["tone"] = "bad"
+            note = {"label": f"{key} has gone to {owner}, but the next point is one of {following[0]}.", "tone": "bad"}
+    return {"kind": "ring", "title": title, "size": RING_SIZE, "nodes": nodes, "keys": items, "note": note}
+
+
+def owned_keys(run: Run, found: list[dict]) -> dict:
+    """Draws the keys by owner, and those that had another owner in the lookup before. Only a change of members moves keys."""
+    last = found[-1]
+    keys = last["request"]["keys"]
+    earlier = [op for op in found[:-1] if op["request"]["keys"] == keys][-1:]
+    old = earlier[0]["response"]["owners"] if earlier else last["response"]["owners"]
+    new = last["response"]["owners"]
+    changed = members_at(run, last) ^ members_at(run, earlier[0]) if earlier else set()
+    rows: dict = {name: [] for name in sorted(members_at(run, last))}
+    for key, before, after in zip(keys, old, new):
+        cell = {"label": key.split(":")[-1], "color": after, "id": key}
+        if before != after:
+            cell.update({"note": f"was {before}", "tone": "solid" if changed & {before, after} else "bad"})
+        rows.setdefault(str(after), []).append(cell)
+    shown = {name: sorted(cells, key=lambda cell: cell.get("tone", "z"))[:KEYS_MAX] for name, cells in rows.items()}
+    notes = {name: f"owns {len(cells)}" for name, cells in rows.items()}
+    title = f"Photos by owner, as {last['node']} names them"
+    if earlier and earlier[0]["node"] != last["node"] and not changed:
+        title += f" after {earlier[0]['node']}"
+    return {"kind": "cells", "title": title, "rows": shown, "notes": notes, "changes": False}
+
+
+def members_at(run: Run, lookup: dict) -> set[str]:
+    """Returns the members that a lookup's node was last told before that lookup."""
+    earlier = run.operations[:run.operations.index(lookup)]
+    lists = [op["request"] for op in earlier if op["node"] == lookup["node"] and op["request"].get("type") == "members"]
+    return set(max(lists, key=lambda request: request["version"])["nodes"]) if lists else set()
+
+
+def ring_shares(points: list, title: str) -> dict:
+    """Draws the percentage of the ring that lies before each node's points."""
+    arcs: dict = {}
+    for place, (point, name) in enumerate(points):
+        arcs[name] = arcs.get(name, 0) + (point - points[place - 1][0]) % RING_SIZE
+    bars = {name: {"value": round(100 * arcs[name] / RING_SIZE, 1), "color": name} for name in sorted(arcs)}
+    return {"kind": "chart", "title": title, "bars": bars, "unit": "%"}
 
 
 def ring(run: Run) -> dict | str:
-    """Draws n1's ring and the keys that were looked up last, or the ring that a request has brought."""
+    """Draws the ring that a request has brought, or else whom a node's own ring gives the keys. Its points are too many."""
     found = lookups(run, "owners")
     if found and "ring" in found[-1]["request"]:
-        keys = [key for op in found for key in op["request"]["keys"]]
-        return ring_of(
-            found[-1]["request"]["ring"],
-            keys,
-            [name for op in found for name in op["response"]["owners"]],
-            "Photos on the ring",
-        )
-    name = found[-1]["node"] if found else "n1"
-    if name in run.crashed:
-        return f"{name} is down."
-    points = variables(run, name).get("current_ring", [])
-    keys, names = (found[-1]["request"]["keys"][:20], found[-1]["response"]["owners"]) if found else ([], [])
-    return ring_of(points, keys, names, f"{name}'s ring has {len(points)} points")
+        own = [op for op in found if op["request"].get("ring") == found[-1]["request"]["ring"]]
+        keys = [key for op in own for key in op["request"]["keys"]]
+        names = [name for op in own for name in op["response"]["owners"]]
+        return ring_of(found[-1]["request"]["ring"], keys, names, "Photos on the ring")
+    if found:
+        return owned_keys(run, found)
+    if "n1" in run.crashed:
+        return "n1 is down."
+    points = variables(run).get("current_ring", [])
+    if len(points) > POINTS_MAX:
+        return ring_shares(points, f"Shares of n1's ring, which has {len(points)} points")
+    return ring_of(points, [], [], f"n1's ring has {len(points)} points")
 
 
 def rankings(run: Run) -> dict | str:

@@ -171,7 +171,10 @@ def handled_until(run: Run, get: dict) -> float:
 def shared_reads(run: Run) -> dict:
     """Draws which gets read the database, and which ones wait. A second read during the first is wrong."""
     reads, rows, notes, previous = calls(run, ["read"], 120), {}, {}, {}
-    for number, get in numbered(run, "get", 8):
+    gets = numbered(run, "get", 40)
+    # A check speaks of the get that has just failed, even if later ones have begun.
+    just_failed = [(number, get) for number, get in gets[:-8] if get["end"] == run.now and not is_ok(get)][-1:]
+    for number, get in just_failed + gets[len(just_failed) - 8:]:
         read = own_read(get, reads)
         label = "reads db" if read else "hit" if get["end"] == get["start"] else "waits"
         source, tone = (get["node"], get["request"]["key"]), "dashed"
@@ -186,6 +189,9 @@ def shared_reads(run: Run) -> dict:
                 label, tone = "db's response is lost", "bad" if tone == "bad" else "faded"
         if tone != "bad" and loss(run, get):
             tone = "faded"
+        if result(get, "type") == "error":
+            label += f", error {result(get, 'code')}"
+            tone = "bad" if tone == "bad" else "marked"
         item = bar(run, get, label)
         rows[f"get {number}"] = [{**item, "label": label if read and read["lost"] else item["label"], "tone": tone}]
         notes[f"get {number}"] = get["request"]["key"]

@@ -205,25 +205,53 @@ def sessions(run: Run) -> dict:
 
 
 def token_levels(run: Run) -> dict:
-    """Draws the tokens that the accepted requests leave in each bucket. A level below 0 means too many of them."""
+    """Draws the tokens that the rules give each bucket, or the last decisions for a key if one of them contradicts that."""
     series: dict = {}
+    decisions: dict = {}
     forwarded = {message["body"].get("id") for message in of_type(run, "work")}
     # A restart fills the buckets of a balancer.
     starts = {name: started_at(run, name) for name in run.nodes}
+    wrong = None
     for op in run.operations:
         key = op["request"].get("api_key")
-        if key is not None and op["node"] in starts and starts[op["node"]] <= op["start"] < run.now:
-            points = series.setdefault(key, [[op["start"], 5]])
+        has_arrived = op["response"] is not None or op["request"].get("id") in forwarded
+        if key is not None and has_arrived and op["node"] in starts and starts[op["node"]] <= op["start"]:
+            bucket = key if len(starts) == 1 else f"{key} at {op['node']}"
+            points = series.setdefault(bucket, [[op["start"], 5]])
             refill(points, op["start"])
-            has_arrived = op["response"] is not None or op["request"].get("id") in forwarded
-            if has_arrived and result(op, "code") != 429:
-                points.append([op["start"], round(points[-1][1] - 1, 2)])
+            decisions.setdefault(bucket, []).append((op, points[-1][1]))
+            wrong = decisions[bucket][-5:] if is_wrong_decision(op, points[-1][1]) else wrong
+            if result(op, "code") != 429:
+                points.append([op["start"], max(0, round(points[-1][1] - 1, 2))])
+    if wrong:
+        return decision_table(run, wrong)
     for points in series.values():
         refill(points, run.now)
-    is_overdrawn = any([level < 0 for points in series.values() for _, level in points])
-    note = {"label": "Below 0, a request was accepted without a token.", "tone": "bad"} if is_overdrawn else ""
-    title = "Tokens in each bucket, after the requests sent to the server"
-    return {"kind": "chart", "title": title, "series": series, "x_unit": "ms", "note": note}
+    kept = [f"{name} keeps {len(state['buckets'])}" for name, state in run.nodes.items() if "buckets" in state]
+    note = f"Entries in buckets: {', '.join(kept)}." if kept else None
+    return {"kind": "chart", "title": "Tokens that each bucket should hold", "series": series, "x_unit": "ms", "note": note}
+
+
+def is_wrong_decision(op: dict, tokens: float) -> bool:
+    """Returns whether a balancer's response contradicts the tokens that are due. The margins allow for whole ms."""
+    if result(op, "code") != 429:
+        return tokens < 0.98
+    wait_ms = result(op, "retry_after_ms")
+    return tokens > 1.02 or not isinstance(wait_ms, (int, float)) or abs(wait_ms - (1 - tokens) * 100) > 3
+
+
+def decision_table(run: Run, decisions: list[tuple]) -> dict:
+    """Draws requests with the tokens that were due, and what the balancer itself keeps for their key."""
+    rows = {}
+    for op, tokens in decisions:
+        label = f"refused, retry after {result(op, 'retry_after_ms')} ms" if result(op, "code") == 429 else "accepted"
+        response = {"label": label[:34], "tone": "bad" if is_wrong_decision(op, tokens) else None}
+        rows[f"{op['request']['id']} at {op['start']:,.0f} ms"] = {"tokens by the rules": f"{tokens:.2f}", "response": response}
+    last = decisions[-1][0]
+    key = last["request"]["api_key"]
+    kept = state_of(run, last["node"]).get("buckets", {}).get(key, "nothing")
+    note = f"For {key}, {last['node']} now has {str(kept)[:60]} in buckets."
+    return {"kind": "table", "title": f"Requests with the key {key}", "rows": rows, "note": note, "changes": False}
 
 
 def refill(points: list, until: float) -> None:

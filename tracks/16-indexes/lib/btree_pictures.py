@@ -81,30 +81,41 @@ def tree_and_slots(run: Run) -> list[dict | str]:
     return [tree(run), slots(run)]
 
 
-def searched(number: int, content: bytes, request: dict) -> dict:
-    """Returns a page that a request needs, with the children that it doesn't need folded."""
+def searched(number: int, content: bytes, request: dict, returned: list) -> dict:
+    """Returns a page that a request needs, with the other children folded. A key is wrong unless it was rightly `returned`."""
     page = page_at(content, number, SEARCH_PAGE_BYTES) or {}
     keys, children = page.get("keys", []), []
     start = request.get("key", request.get("start", ""))
     end = request.get("end", start + "\0")
     for at, child in enumerate(page.get("children", [])):
         is_needed = (at == 0 or keys[at - 1] < end) and (at == len(keys) or start < keys[at])
-        children.append(searched(child, content, request) if is_needed else {"id": f"page {child}", "label": "…", "tone": "faded"})
+        children.append(searched(child, content, request, returned) if is_needed else {"id": f"page {child}", "label": "…", "tone": "faded"})
     item = page_item(number, page)
     for key, cell in zip(keys, item.get("keys", [])):
-        if not children and start <= key < end:
-            cell["tone"] = "solid"
+        if not children and (start <= key < end or key in returned):
+            cell["tone"] = "solid" if start <= key < end and key in returned else "bad"
     return {**item, "children": children}
 
 
+def returned_keys(op: dict) -> list:
+    """Returns the keys whose values a get or a scan has found."""
+    if "key" in op["request"]:
+        return [] if op["response"].get("value") is None else [op["request"]["key"]]
+    entries = op["response"].get("entries")
+    return [entry[0] for entry in entries if isinstance(entry, list) and entry] if isinstance(entries, list) else []
+
+
 def search_path(run: Run) -> dict | str:
-    """Draws the pages that the latest get or scan needs."""
-    request = last_answered(run)["request"]
+    """Draws the pages that the latest get or scan needs, and which of their keys n1 has returned."""
+    op = last_answered(run)
+    request = op["request"]
     if request.get("type") not in ("get", "scan"):
         return "The tree appears with the first get or scan."
     goal = f"get {request['key']}" if "key" in request else f"a scan from {request['start']} to {request['end']}"
-    root = searched(0, run.files("n1").get("pages", b""), request)
-    return {"kind": "tree", "title": f"The pages that {goal} needs", "roots": [root]}
+    returned = returned_keys(op)
+    root = searched(0, run.files("n1").get("pages", b""), request, returned)
+    names = ", ".join([str(key) for key in returned[:8]]) + (", …" if len(returned) > 8 else "")
+    return {"kind": "tree", "title": f"The pages that {goal} needs", "roots": [root], "note": f"n1 has returned {names or 'nothing'}."}
 
 
 @unless_down("n1")

@@ -83,7 +83,9 @@ def bindings(run: Run) -> dict:
     rows: dict = {machine: [] for machine in record}
     for machine, instances in record.items():
         for name, cores in instances.items():
-            stack(rows[machine], {"id": f"{machine} {name}", "label": name, "color": name}, cores, 10)
+            is_doubled = len([other for other in record.values() if name in other]) > 1
+            look = {"tone": "bad"} if is_doubled else {"color": name}
+            stack(rows[machine], {"id": f"{machine} {name}", "label": name, **look}, cores, 10)
     for request in of_type(run, "bind"):
         machine, name = response_to(request).get("machine"), request["body"]["instance"]
         if machine in record and name not in record[machine]:

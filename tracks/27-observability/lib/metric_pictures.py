@@ -63,6 +63,8 @@ def merged_histogram(run: Run) -> dict | str:
     # The buckets after the first full one all have the same counts.
     columns = heads[:max(4, total.index(total[-1]) + 1)]
     rows = {name: dict(zip(columns, counts)) for name, counts in {**histograms, "sum": total}.items()}
+    for row in rows.values():
+        row.update({column: {"label": count, "tone": "bad"} for column, count in row.items() if count < 0})
     picture = {"kind": "table", "title": "Requests that took at most this many ms", "rows": rows, "columns": columns, "changes": False}
     for op in [op for op in answered(run, "quantile")[-1:] if op["start"] >= since and total[-1] > 0 and op["request"]["q"] <= 1]:
         q, value = op["request"]["q"], result(op, "value")
