@@ -3,10 +3,12 @@ from typing import Any
 
 from lib.drawing import Run
 from lib.operation_log import Finding, OperationLog, is_ok, is_whole, kind_of, list_field, precedes
-from lib.project_pictures import ROWS_MAX, Traffic, at, deliveries, note_of, picture_of, table
+from lib.project_pictures import ROWS_MAX, Traffic, at, note_of, picture_of, since, table
 from lib.run_queries import running_and_crashed
 
-COLUMNS_MAX = 5
+COLUMNS_MAX = 4
+# The column of senders takes the room of the values from this place on.
+SENDERS_PLACE = 2
 ONE_NODE_MS = 1000
 CALM_MS = 5000
 RECOVERY_MS = 10_000
@@ -86,7 +88,7 @@ def value_cell(name: str, value: int, op: dict) -> dict | None:
     if count:
         cell = {"label": "has it" if count == 1 else f"{count} times", "tone": "solid"}
     finding = op["finding"]
-    is_alike = finding and not count and value == finding.subject and read["start"] >= op["start"]
+    is_alike = finding and read and not count and value == finding.subject and read["start"] >= op["start"]
     is_subject = finding and read is op and value == finding.subject
     return {**cell, "tone": finding.tone} if is_subject or is_alike else cell
 
@@ -94,17 +96,27 @@ def value_cell(name: str, value: int, op: dict) -> dict | None:
 def draw_reads(run: Run, op: dict) -> dict:
     finding = op["finding"]
     values = list(confirmed)[-COLUMNS_MAX:]
-    if finding and finding.subject not in values:
-        values = [finding.subject] + values[1 - COLUMNS_MAX:]
+    if finding:
+        values = [finding.subject] + [value for value in values if value != finding.subject][1 - COLUMNS_MAX:]
     involved = [other["node"] for other in [op, *finding.causes]] if finding else []
     names = list(running_and_crashed(run))
     shown = sorted(names, key=lambda name: name not in involved)[:ROWS_MAX]
     rows = {name: [value_cell(name, value, op) for value in values] for name in names if name in shown}
     columns = [f"{value} via {confirmed[value]['node']}" if value in confirmed else str(value) for value in values]
-    note = note_of(run, op)
-    if finding and finding.causes and kind_of(finding.causes[0]) == "broadcast":
-        note["label"] += deliveries(run, op["node"], finding.causes[0]["start"])
-    return {**table("The values in the last read of each node", columns, rows), "note": note}
+    if finding and finding.causes and kind_of(finding.causes[0]) == "broadcast" and len(names) > 1:
+        messages = since(run, finding.causes[0]["start"])
+        rows = {name: [*cells[:SENDERS_PLACE], senders_of(name, messages)] for name, cells in rows.items()}
+        columns = [*columns[:SENDERS_PLACE], "messages since then from"]
+    return {**table("The values in the last read of each node", columns, rows), "note": note_of(run, op)}
+
+
+def senders_of(name: str, messages: list[dict]) -> str:
+    """Returns a text such as "n1, n4 (3 lost)"."""
+    own = [message for message in messages if message["dest"] == name]
+    senders = sorted({message["src"] for message in own if message["arrived"] is not None})
+    lost = len([message for message in own if message["lost"]])
+    listed = f"{len(senders)} nodes" if len(senders) > 4 else ", ".join(senders) or "nobody"
+    return f"{listed} ({lost} lost)" if lost else listed
 
 
 log = OperationLog(FORMS, judge)

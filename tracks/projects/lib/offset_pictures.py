@@ -7,7 +7,7 @@ from lib.kafka_log_passes import confirmed_and_polled
 from lib.operation_log import Field, Finding, OperationLog, is_ok, is_whole, kind_of, may_take_effect, precedes
 from lib.project_pictures import Traffic, at, failure_of, history, note_of, picture_of, short, waiting_note
 
-OFFSETS_MAX = 5
+OFFSETS_MAX = 4
 POLL_LAG_MS = 1000
 # Only the scenarios that count messages send more requests than this, and only those that count bytes longer messages.
 BUSY_REQUESTS = 100

@@ -107,7 +107,9 @@ def find_mixture(op: dict, reads: dict[int, Any]) -> Finding | None:
     """Finds a read of only a part of a transaction's writes. Whether a stage allows that depends on its level."""
     for key, value in reads.items():
         writer = index.writers.get((key, value))
-        for other_key in [other_key for other_key in (writer["writes"] if writer else []) if other_key in reads]:
+        if writer is None:
+            continue
+        for other_key in [other_key for other_key in writer["writes"] if other_key in reads]:
             other = index.writers.get((other_key, reads[other_key]))
             if other is None or (other is not writer and (key in other["writes"] or precedes(other, writer))):
                 source = f"from #{other['number']}" if other else "empty"
@@ -216,8 +218,8 @@ def draw(run: Run, op: dict) -> dict:
     shown = around(op, ranked)
     colors = {other["number"]: color for other, color in zip(shown, COLORS)}
     rows = {row_name(other): [key_cell(other, key, colors) for key in sorted(keys)] for other in shown}
-    if finding:
-        rows[row_name(op)][sorted(keys).index(keys[0])]["tone"] = finding.tone
+    if finding and (cell := rows[row_name(op)][sorted(keys).index(keys[0])]):
+        cell["tone"] = finding.tone
     notes = {row_name(other): other["node"] + ("" if is_ok(other) else f", {failure_of(other)}") for other in shown}
     picture = table("Transactions and their steps", [f"key {key}" for key in sorted(keys)], rows)
     return {**picture, "notes": notes, "note": note_of(run, op, waiting_note(run, op))}
