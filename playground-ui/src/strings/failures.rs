@@ -31,6 +31,7 @@ pub mod story {
     pub const STEPS: &str = "The steps that lead to the failure";
     pub const GUESS: &str = "The likely cause. This is a guess.";
     pub const FIRST_LINES: &str = "Read these lines first:";
+    pub const SIZE: &str = "The size of this run";
     pub const LINK: &str = "Link to this run";
     pub const LINK_HAS_PROGRAM: &str =
         "The link contains the program. Opening it doesn't change anybody's own program.";

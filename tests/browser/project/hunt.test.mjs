@@ -24,7 +24,7 @@ test("a hunt starts by itself, and its find is shrunk, kept in a backup and repe
   await runProgram(page, WRAPPING);
   await says(page, "verdict", "of the hunt fails");
   await expect(part(page, "verdict")).toHaveAttribute("data-tone", "failed");
-  await says(page, "shrink-status", "request");
+  await expect(part(page, "shrink-status")).toContainText("request");
   await expect(part(page, "run-button")).toBeFocused();
   await expect(part(page, "stages").locator("[data-passed=true]")).toHaveCount(2);
   await assertAccessible(page);

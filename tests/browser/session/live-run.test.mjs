@@ -72,7 +72,7 @@ test("a shrunk failure opens on its own page with the learner's actions", async 
   await setProgram(page, mistakes(task).find(({ slug }) => slug === "responds-before-sync").text);
   await run(page);
   await button(page, "Explain").first().click();
-  await says(page, "shrink-status", "found no shorter one");
+  await expect(part(page, "shrink-status")).toContainText("found no shorter one");
   await says(page, "story", "crashes");
   await keys(page, "1", "c");
   await crashed(page, "n1").waitFor();

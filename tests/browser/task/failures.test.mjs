@@ -34,7 +34,7 @@ test("a failure becomes a story, and the same faults judge each edit", async ({ 
   const wrong = mistake(VOTE, "responds-before-sync");
   await runProgram(page, open, VOTE, wrong);
   await explainFirstFailure(page);
-  await says(page, "shrink-status", "found no shorter one");
+  await expect(part(page, "shrink-status")).toContainText("found no shorter one");
   await says(page, "story", "crashes");
   await expect(page.locator(".is-suspect > .story-step")).toBeFocused();
   await expect(part(page.locator(".is-suspect"), "similar-mistakes")).toBeVisible();
@@ -180,7 +180,7 @@ test("a project's failure is drawn as bars, told without the reference, and repe
   await assertAccessible(page);
 
   await explainFirstFailure(page);
-  await says(page, "shrink-status", "shorter one with 1 node and 12 requests");
+  await expect(part(page, "shrink-status")).toContainText("shorter one with 1 node and 12 requests");
   await says(page, "story", "memory");
   await expect(part(page, "story-cause")).not.toContainText("reference solution");
   const gap = part(page, "story-gap").first();

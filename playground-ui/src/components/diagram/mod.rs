@@ -9,6 +9,7 @@ use crate::components::protect_code;
 use crate::describe::shape_sentence;
 use crate::hooks::{measured_text_scale, use_size};
 use crate::state::{IndexedRun, RunViewAction, RunViewState};
+use crate::strings::cluster::LEGEND;
 use crate::strings::task::view as texts;
 use input::{keys_callback, use_pointer, use_wheel};
 use picture::{RenderOptions, Scene, draw};
@@ -26,7 +27,7 @@ const PROJECTED_LANE_HEIGHT: f64 = 30.0;
 pub struct DiagramProps {
     pub run_view: RunViewState,
     pub on_action: Callback<RunViewAction>,
-    /// A live diagram fits into its box, and leaves out everything after the selected event, which could give away an answer.
+    /// A live diagram leaves out everything after the selected event, which could give away an answer.
     #[prop_or_default]
     pub is_live: bool,
     #[prop_or_default]
@@ -42,7 +43,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     let text_scale = measured_text_scale();
     let scale = lanes.map_or(text_scale, |lanes| projected_scale(room, lanes));
     let width = (room.0 / scale - GUTTER_WIDTH).max(120.0);
-    let scene = use_scene(run_view, width, if *is_live { room.1 / scale } else { f64::MAX });
+    let scene = use_scene(run_view, width, room.1 / scale);
     let future = is_live.then(|| width * past_share(run_view).unwrap_or(0.0));
     let hovered = use_state(|| None::<EventId>);
     use_wheel(&node, width, on_action);
@@ -74,8 +75,13 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                     <span class="quiet">{ texts::hidden(scene.hidden_count) }</span>
                 }
             </p>
-            { for run_view.run.as_ref().and_then(shape_note) }
-            <Legend key="legend" run={run_view.run.clone()} has_folds={has_folds(run_view)} />
+            <details key="legend" class="diagram-legend">
+                <summary>{ LEGEND }</summary>
+                <div>
+                    <Legend run={run_view.run.clone()} has_folds={has_folds(run_view)} />
+                    { for run_view.run.as_ref().and_then(shape_note) }
+                </div>
+            </details>
         </div>
     }
 }

@@ -11,7 +11,7 @@ use trace::EventId;
 use yew::prelude::*;
 
 /// The strip's height, in pixels.
-const HEIGHT: f64 = 34.0;
+const HEIGHT: f64 = 26.0;
 
 #[derive(Properties, PartialEq)]
 pub struct OverviewProps {

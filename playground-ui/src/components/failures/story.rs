@@ -11,7 +11,7 @@ use crate::state::{FailureAction, FileLines, StoryAction, StoryPhase, StoryState
 use crate::strings::failures::{DEBUG_STEP, comparison as comparison_texts, story as texts};
 use std::rc::Rc;
 use trace::{BrokenInvariant, EventId};
-use worker_api::failure::{Story, StoryStep};
+use worker_api::failure::{ShrinkProgress, Story, StoryStep};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -30,18 +30,14 @@ pub fn StoryView(props: &StoryViewProps) -> Html {
         dom::find_in_page(".comparison")
             .inspect(|comparison| dom::scroll_within(comparison, ".focus-pane", 0.03));
     });
-    let status = match (&state.phase, &state.shrunk) {
-        (StoryPhase::Shrinking, _) => texts::SHRINKING.to_owned(),
-        (StoryPhase::Explaining, _) => texts::EXPLAINING.to_owned(),
-        (_, Some(shrunk)) => {
-            let claim = if shrunk.is_minimal { texts::MINIMAL } else { texts::NOT_MINIMAL };
-            format!("{} {claim}", texts::shrunk(shrunk))
-        }
-        (_, None) => String::new(),
+    let status = match state.phase {
+        StoryPhase::Shrinking => texts::SHRINKING,
+        StoryPhase::Explaining => texts::EXPLAINING,
+        StoryPhase::Idle | StoryPhase::Comparing(_) => "",
     };
     html! {
         <>
-            <p class="quiet" role="status" data-test="shrink-status">{ status }</p>
+            <p class="quiet" role="status" data-test="story-status">if !status.is_empty() { { status } }</p>
             if state.phase == StoryPhase::Shrinking {
                 <progress aria-label={texts::SHRINKING} />
                 <p class="tool-row">
@@ -58,6 +54,7 @@ pub fn StoryView(props: &StoryViewProps) -> Html {
             { context.problem(state.problem.as_ref(), state.config.seed) }
             { state.comparison.as_ref().map(|(comparison, _)| comparison_view(comparison, context)).unwrap_or_default() }
             if state.story.is_some() { { repeat_row(props) } }
+            { state.shrunk.as_deref().filter(|_| status.is_empty()).map(size_view).unwrap_or_default() }
             { (*link).as_ref().map(|link| link_view(link, context)).unwrap_or_default() }
         </>
     }
@@ -145,7 +142,7 @@ pub fn StorySteps(props: &StoryStepsProps) -> Html {
                 if story.suspect == Some(index) {
                     <li class="is-suspect" data-breaks={breaks}>
                         <p class="story-guess">{ texts::GUESS }</p>
-                        { props.step(step) }{ values }{ advice.clone() }{ cause.clone() }
+                        { props.step(step) }{ values }{ cause.clone() }{ advice.clone() }
                     </li>
                 } else {
                     <li data-breaks={breaks}>{ props.step(step) }{ values }</li>
@@ -251,10 +248,20 @@ fn repeat_row(StoryViewProps { state, context }: &StoryViewProps) -> Html {
     html! { <p {class}>{ context.button(comparison_texts::RUN, "", action) }<span class="quiet">{ note }</span></p> }
 }
 
+fn size_view(shrunk: &ShrinkProgress) -> Html {
+    let claim = if shrunk.is_minimal { texts::MINIMAL } else { texts::NOT_MINIMAL };
+    html! {
+        <details class="story-fold">
+            <summary>{ texts::SIZE }</summary>
+            <p class="quiet" data-test="shrink-status">{ texts::shrunk(shrunk) }{ " " }{ claim }</p>
+        </details>
+    }
+}
+
 fn link_view((text, has_program): &(String, bool), context: &ToolContext) -> Html {
     let url = context.route.url(&format!("?failure={text}"));
     html! {
-        <details class="story-link" data-test="story-link">
+        <details class="story-fold" data-test="story-link">
             <summary>{ texts::LINK }</summary>
             <p class="quiet">{ if *has_program { texts::LINK_HAS_PROGRAM } else { texts::LINK_LACKS_PROGRAM } }</p>
             <p class="tool-row"><code>{ url.clone() }</code><CopyButton text={url} label={texts::COPY_LINK} /></p>

@@ -29,10 +29,10 @@ pub fn TraceTab(TraceTabProps { run, run_view, crashes, root, on_action }: &Trac
     let witness = run_view.marked_events();
     match run_view.tab {
         RunViewTab::Timeline => html! {
-            <>
+            <div class="timeline-tab">
                 <OverviewStrip run={run.clone()} viewport={run_view.viewport} {witness} {on_action} />
                 <Diagram run_view={run_view.clone()} {on_action} />
-            </>
+            </div>
         },
         RunViewTab::Events => html! {
             <EventTable run={run.clone()} filter={run_view.filter.clone()} selected={run_view.selected} {witness}
