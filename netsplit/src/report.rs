@@ -52,6 +52,16 @@ pub fn format_after_fault(report: &ScenarioReport, fault: EventId) -> String {
     out + &crate::invariant::format_results(report)
 }
 
+/// Formats a run whose error has been shown already, with the failed check that stands beside that error.
+#[must_use]
+pub fn format_beside_error(report: &ScenarioReport, check: &CheckReport) -> String {
+    let ScenarioReport { scenario, title, seed, trace, .. } = report;
+    let mut out = format!("{scenario}: {title}\n");
+    let _ = writeln!(out, "  error with seed {seed}, and a check fails too. Add --trace to see all checks.");
+    write_check(&mut out, trace, check);
+    out + &crate::invariant::format_results(report)
+}
+
 /// Formats a run that a limit has left undecided, and whose errors have been shown already.
 #[must_use]
 pub fn format_at_limit(report: &ScenarioReport, limit: &Diagnostic) -> String {

@@ -204,6 +204,9 @@ fn format_result(
         {
             report::format_after_fault(report, fault)
         }
+        (false, true) if let Some(check) = report.check_beside_error() => {
+            report::format_beside_error(report, check)
+        }
         (false, true) => format!(
             "{}: {}\n  error with seed {}. Fix it first, or add --trace to see the checks.\n{}",
             report.scenario,

@@ -79,6 +79,17 @@ fn a_syntax_error_fails_the_program_in_every_mode() {
 }
 
 #[test]
+fn the_first_failed_check_stands_beside_an_exception() {
+    let folder = UserFolder::empty("beside");
+    let raises =
+        "def put(key, value):\n    pass\ndef get(key):\n    return [][0]\ndef rebuild():\n    pass\n";
+    folder.write("mine.py", raises);
+    let text = folder.run("run hash-index mine.py --scenario few_keys --seed 1", 1);
+    let (exception, run) = text.split_once("few_keys:").unwrap();
+    assert!(exception.contains("IndexError") && run.contains("read 0 bytes (expected:"), "{text}");
+}
+
+#[test]
 fn an_exception_after_a_fault_is_shown_with_that_fault_and_the_checks() {
     let folder = UserFolder::empty("symptom");
     let raises = "from sim import node, now, reply\n\

@@ -87,7 +87,9 @@ impl SharedReport {
     pub fn exception(&self) -> Option<(&Diagnostic, Option<EventId>)> {
         let exception = self.leading_error()?;
         let line = OutputLine::all(self).find(|line| line.is_error && line.text == exception.message);
-        Some((exception, line.map(|line| line.event)))
+        // Most notes on a missing `await` are no events, but they know the step that made the call.
+        let step = exception.event.filter(|_| exception.is_missing_await());
+        Some((exception, line.map(|line| line.event).or(step)))
     }
 
     pub fn opening_event(&self) -> Option<EventId> {

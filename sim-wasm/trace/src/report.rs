@@ -1,6 +1,8 @@
 //! The report of a run: check outcomes, diagnostics, statistics and the trace.
 
-use crate::{BrokenInvariant, CheckReport, Digest, EventId, HeldInvariants, ProcessId, Time, Trace, Value};
+use crate::{
+    BrokenInvariant, CheckReport, Digest, EventId, HeldInvariants, Outcome, ProcessId, Time, Trace, Value,
+};
 use serde::{Deserialize, Serialize};
 
 /// A report has this check only if an uncaught programming error is the run's only problem.
@@ -95,21 +97,38 @@ impl ScenarioReport {
 
     /// Returns the error that explains a run that didn't pass, because the failed checks are usually its consequences.
     ///
-    /// An exception in given code is itself a consequence, so a check that has failed says more. And a loop that lacks an
-    /// `await` runs into a limit, whose message names the wrong line.
+    /// A call that lacks `await` comes first, because exceptions and limits then name the wrong line. An exception in given
+    /// code is itself a consequence, so a check that has failed says more.
     #[must_use]
     pub fn leading_error(&self) -> Option<&Diagnostic> {
         let mut own =
             self.diagnostics.iter().filter(|found| found.origin == Origin::Program && !self.passed());
-        let error = own.clone().find(|found| found.severity != Severity::Note)?;
-        let missing_await = own.find(|found| found.topic == Some(DiagnosticTopic::MissingAwait));
-        let is_in_given_code = !error.frames.is_empty() && error.own_frame().is_none();
-        let has_failed_check =
-            self.checks.iter().any(|check| check.outcome.is_fail() && check.name != UNCAUGHT_ERROR);
-        match missing_await {
-            Some(note) if error.is_limit() => Some(note),
-            _ => (!is_in_given_code || !has_failed_check).then_some(error),
-        }
+        let error = own.clone().find(|found| found.severity != Severity::Note);
+        let may_blame = self.verdict() == RunVerdict::Failed || error.is_some_and(Diagnostic::is_limit);
+        let missing_await = own.find(|found| found.is_missing_await() && may_blame);
+        let leads = |error: &&Diagnostic| {
+            let is_in_given_code = !error.frames.is_empty() && error.own_frame().is_none();
+            !is_in_given_code || self.failed_checks().next().is_none()
+        };
+        missing_await.or(error.filter(leads))
+    }
+
+    /// Returns the first failed check that the leading error can't simply explain, so that a verdict shows both.
+    ///
+    /// Its evidence begins before the exception, which can thus be a symptom of the same mistake. A missing `await`
+    /// raises nothing, so any failed check shows what came of it.
+    #[must_use]
+    pub fn check_beside_error(&self) -> Option<&CheckReport> {
+        let error = self.leading_error()?;
+        let begins_earlier = |check: &CheckReport| match (&check.outcome, error.event) {
+            (Outcome::Fail { witness, .. }, Some(raised)) => witness.iter().any(|event| *event <= raised),
+            _ => false,
+        };
+        self.failed_checks().find(|check| error.is_missing_await() || begins_earlier(check))
+    }
+
+    fn failed_checks(&self) -> impl Iterator<Item = &CheckReport> {
+        self.checks.iter().filter(|check| check.outcome.is_fail() && check.name != UNCAUGHT_ERROR)
     }
 
     #[must_use]
@@ -204,7 +223,7 @@ pub enum DiagnosticTopic {
     Limit,
     /// Messages had to wait for a free handler.
     Backlog,
-    /// A call that waits had no `await`.
+    /// A call that waits had no `await`, and nothing can await its result later.
     MissingAwait,
     /// An import has failed. That is a mistake here, but the user's own CPython may have the package.
     MissingModule,
@@ -256,6 +275,11 @@ impl Diagnostic {
     #[must_use]
     pub const fn is_limit(&self) -> bool {
         matches!(self.topic, Some(DiagnosticTopic::Limit | DiagnosticTopic::Refusal))
+    }
+
+    #[must_use]
+    pub const fn is_missing_await(&self) -> bool {
+        matches!(self.topic, Some(DiagnosticTopic::MissingAwait))
     }
 
     /// Returns whether this alone shows a mistake in the program.
