@@ -2,6 +2,7 @@
 
 mod contexts;
 mod missing;
+mod missing_awaits;
 mod table;
 mod tracebacks;
 

@@ -13,8 +13,7 @@ use crate::load::differences::notes_on_differences;
 use crate::load::given_code::{is_self_contained, omission_note};
 use crate::load::hidden_state::may_hide_state;
 use crate::load::imports::Imports;
-use crate::load::missing_awaits::MissingAwaits;
-use crate::load::missing_awaits::awaitable_names;
+use crate::load::missing_awaits::{LostCall, MissingAwaits, awaitable_names, find_lost_calls, index_without};
 use crate::load::own_files::OwnFiles;
 use crate::load::polyfill::{ProgramFacts, ProgramFeatures, is_for_maelstrom};
 use crate::load::script::PythonScript;
@@ -123,6 +122,10 @@ impl ProgramCode {
         self.line(None, 1).strip_prefix("#!").is_some_and(|command| command.split_whitespace().any(turns_off))
     }
 
+    pub(crate) fn has_lost_calls(&self) -> bool {
+        self.files.iter().any(|file| !file.lost_calls.is_empty())
+    }
+
     pub(crate) fn has_event_loop(&self) -> bool {
         self.files.iter().any(|file| file.polyfills.has_event_loop())
     }
@@ -155,10 +158,11 @@ impl ParsedFiles<'_> {
         let kinds = ProgramKinds::of(self.modules);
         let module_count = self.own.module_count();
         let shared_facts = facts.for_namespace(&self.modules[module_count..]);
-        let with_edits = imports.into_iter().enumerate().map(|(index, imports)| {
+        let files = imports.into_iter().zip(self.lost_calls(replaced, &local_names));
+        let with_edits = files.enumerate().map(|(index, (imports, mut lost_calls))| {
             let (source, module) = (self.sources[index], &self.modules[index]);
             let mut edits = imports.edits.clone();
-            edits.append(&mut MissingAwaits::collect(source, &module.body, &awaited));
+            edits.append(&mut MissingAwaits::collect(source, &module.body, &awaited, &mut lost_calls));
             if source.file.is_some() {
                 edits.append(&mut late_bind_timers(&module.body));
             }
@@ -170,12 +174,24 @@ impl ParsedFiles<'_> {
                 PythonScript::with_edits(source, module, &shared_facts, imports, edits, &overridden)
             };
             script.notes = notes_on_differences(source, module, &kinds);
+            script.lost_calls = lost_calls;
             if source.file.is_none() {
                 self.own.finish(index.min(module_count), &mut script, shared_facts.globals())?;
             }
             Ok(script)
         });
         with_edits.collect()
+    }
+
+    fn lost_calls(&self, replaced: &[String], local_names: &[(String, String)]) -> Vec<Vec<LostCall>> {
+        let module_count = self.own.module_count();
+        let indexed = |index: usize| {
+            let omitted =
+                if index < module_count { Vec::new() } else { self.overridden_functions(index, replaced) };
+            index_without(self.sources[index], &self.modules[index].body, &omitted)
+        };
+        let files: Vec<_> = (0..self.sources.len()).map(indexed).collect();
+        find_lost_calls(&files, module_count, local_names)
     }
 
     /// Returns the ranges of this file's functions that another file overrides.

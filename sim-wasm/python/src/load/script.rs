@@ -6,8 +6,7 @@ use crate::api::{self, Export};
 use crate::load::differences::ProgramKinds;
 use crate::load::differences::notes_on_differences;
 use crate::load::imports::Imports;
-use crate::load::missing_awaits::MissingAwaits;
-use crate::load::missing_awaits::awaitable_names;
+use crate::load::missing_awaits::{LostCall, MissingAwaits, awaitable_names};
 use crate::load::polyfill::{self, LibraryFiles, ProgramFacts, ProgramFeatures};
 use crate::syntax::edits::{TextEdit, apply, blank_out};
 use crate::syntax::outline::assigned_names;
@@ -36,6 +35,8 @@ pub struct PythonScript {
     pub(crate) polyfills: LibraryFiles,
     /// Notes on the lines that depend on a difference from CPython.
     pub(crate) notes: Vec<Diagnostic>,
+    /// A node reports each of these when it runs its statement.
+    pub(crate) lost_calls: Vec<LostCall>,
     pub(crate) origin: Origin,
 }
 
@@ -64,7 +65,7 @@ impl PythonScript {
         let mut edits = imports.edits.clone();
         if source.origin == Origin::Program {
             let awaitables = awaitable_names([module.body.as_slice()], &imports.local_names);
-            edits.append(&mut MissingAwaits::collect(source, &module.body, &awaitables));
+            edits.append(&mut MissingAwaits::collect(source, &module.body, &awaitables, &mut Vec::new()));
         }
         let facts = ProgramFacts::of(std::slice::from_ref(&module), features);
         let notes = notes_on_differences(source, &module, &ProgramKinds::of(std::slice::from_ref(&module)));
@@ -89,6 +90,7 @@ impl PythonScript {
             file: source.file.map(Into::into),
             polyfills: LibraryFiles::used_by(&without_comments(&text), facts),
             notes: Vec::new(),
+            lost_calls: Vec::new(),
             text: text.into(),
             original: source.text.into(),
             variables,

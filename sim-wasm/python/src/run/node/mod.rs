@@ -13,6 +13,7 @@
 
 mod failures;
 mod host;
+mod lost_calls;
 pub mod peeked;
 mod process;
 mod refusals;

@@ -2,6 +2,7 @@
 
 use super::NodeRules;
 use super::failures::{FailureExplainer, failure_effect};
+use super::lost_calls::LostCallReporter;
 use super::refusals::NodeRefusal;
 use super::runtime::NodeRuntime;
 use super::state::HandlerFailure;
@@ -41,6 +42,7 @@ pub struct ScriptProcess {
     program: Arc<NodeProgram>,
     rules: NodeRules,
     explainer: FailureExplainer,
+    lost_calls: LostCallReporter,
     refusal: Option<NodeRefusal>,
     runtime: Option<NodeRuntime>,
     /// The lines that have run since the engine last took them.
@@ -55,6 +57,7 @@ impl ScriptProcess {
             program,
             rules,
             explainer: FailureExplainer::default(),
+            lost_calls: LostCallReporter::default(),
             refusal: None,
             runtime: None,
             executed_lines: Vec::new(),
@@ -92,6 +95,7 @@ impl ScriptProcess {
                 self.executed_lines.push(line);
             }
         }
+        context.effects.extend(self.lost_calls.notes(&watcher, program, &runtime.state.script_names));
         self.explainer.add_lookups(watcher.lookups);
         result
     }
@@ -240,6 +244,7 @@ impl Process for ScriptProcess {
             program: Arc::clone(&self.program),
             rules: self.rules.clone(),
             explainer: self.explainer.clone(),
+            lost_calls: self.lost_calls.clone(),
             refusal: self.refusal.clone(),
             runtime,
             executed_lines: self.executed_lines.clone(),

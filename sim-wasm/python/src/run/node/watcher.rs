@@ -39,17 +39,24 @@ pub struct StepWatcher {
 impl StepWatcher {
     pub fn new(program: &NodeProgram) -> Self {
         Self {
-            wants_statements: program.reported_lines.is_some(),
+            wants_statements: program.reported_lines.is_some()
+                || (program.locates_errors && program.code.has_lost_calls()),
             wants_lookups: program.locates_errors,
             ..Self::default()
         }
     }
 
+    /// Returns the statements that have run, each as the name of a source and an offset.
+    pub fn statements(&self) -> impl Iterator<Item = (&str, u32)> {
+        self.statements.iter().map(|(source, offset)| (self.source_names[*source].as_str(), *offset))
+    }
+
     /// Returns the first lines of the learner's statements that have run.
     pub fn lines(&self, program: &NodeProgram, script_names: &[String]) -> impl Iterator<Item = u32> {
-        self.statements.iter().filter_map(move |(source, offset)| {
-            let (file, line) = place(program, script_names, &self.source_names[*source], *offset)?;
-            program.reported_lines.as_ref()?.first_line(file, *offset, line)
+        self.statements().filter_map(move |(source, offset)| {
+            let reported = program.reported_lines.as_ref()?;
+            let (file, line) = place(program, script_names, source, offset)?;
+            reported.first_line(file, offset, line)
         })
     }
 }

@@ -3,6 +3,7 @@
 use super::NodeHost;
 use crate::interpreter::host::{HostResponse, HostResult};
 use crate::interpreter::values::{self, describe_value, from_python, view_from_python};
+use crate::load::missing_awaits::plain_def_advice;
 use crate::run::arguments::Arguments;
 use crate::run::node::state::IncarnationState;
 use crate::run::node::state::{HandlerFailure, SourceLine};
@@ -68,18 +69,24 @@ impl NodeHost<'_> {
         HostResponse::none()
     }
 
-    /// Reports an awaitable whose result was discarded, once per source line.
+    /// Reports an awaitable whose result was discarded, once per source line. A keyword says that only the name
+    /// suggests an awaitable.
     pub(super) fn report_missing_await(&mut self, raw_args: &CallArgs) -> HostResponse {
         let name = raw_args.arg(0).map(|name| values::to_text(name, NAME_CHARS_MAX)).unwrap_or_default();
         let location =
             read_location(raw_args, 1).filter(|location| self.state.unawaited.insert(location.clone()));
         let Some(location) = location else { return HostResponse::none() };
         let message = format!("`{name}` was called without `await`, so your code doesn't wait for it");
-        let advice = Some(format!("Write `await {name}(...)`, in an `async def`."));
+        let is_proved = raw_args.kwargs().next().is_none();
+        let advice = match location.file {
+            _ if !is_proved => None,
+            Some(_) => Some(plain_def_advice(&name)),
+            None => Some(format!("Write `await {name}(...)`, in an `async def`.")),
+        };
         self.report(Severity::Note, message, advice);
         if let Some(Effect::ProgramError(note)) = self.effects.last_mut() {
             note.frames.push(location.frame());
-            note.topic = Some(DiagnosticTopic::MissingAwait);
+            note.topic = is_proved.then_some(DiagnosticTopic::MissingAwait);
         }
         HostResponse::none()
     }

@@ -1,0 +1,36 @@
+//! Reports a call that lacks `await` when a node first runs its statement. The note doesn't reach the trace.
+
+use super::watcher::{StepWatcher, place};
+use crate::run::node_program::NodeProgram;
+use engine::Effect;
+use std::collections::BTreeSet;
+
+#[derive(Debug, Clone, Default)]
+pub struct LostCallReporter {
+    /// The statements that have run before, each as the index of a file and an offset.
+    seen: BTreeSet<(usize, u32)>,
+}
+
+impl LostCallReporter {
+    /// Returns the notes for one step. `script_names` are the traceback names of the program's files.
+    pub fn notes(
+        &mut self,
+        watcher: &StepWatcher,
+        program: &NodeProgram,
+        script_names: &[String],
+    ) -> Vec<Effect> {
+        let mut notes = Vec::new();
+        for (source, offset) in watcher.statements() {
+            let Some(file) = script_names.iter().position(|name| name == source) else { continue };
+            let calls = &program.code.files[file].lost_calls;
+            if !calls.is_empty()
+                && self.seen.insert((file, offset))
+                && let Some((_, line)) = place(program, script_names, source, offset)
+            {
+                let reached = calls.iter().filter(|call| call.lines.contains(&line));
+                notes.extend(reached.map(|call| Effect::Note(Box::new(call.note.clone()))));
+            }
+        }
+        notes
+    }
+}
