@@ -62,6 +62,33 @@ fn mistakes_that_involve_given_code_are_marked_in_the_program() {
     }
 }
 
+#[test]
+fn an_exception_in_given_code_gets_no_advice_about_that_code() {
+    let given = "log = [1]\ndef drop():\n    log.pop()\n@node.on('a')\ndef a(msg):\n    request = build()\n    request['entries']\n    log[0]\n";
+    for (program, advice) in [
+        ("def build():\n    drop()\n    drop()\n", "The given `drop` failed during your call in line 3."),
+        ("def build():\n    pass\n", "The given `a` failed while it used what your `build` returned."),
+        (
+            "def build():\n    return {'entires': 1}\n",
+            "The dict has only the key `\"entires\"`. The given `a` failed while it used what your `build` returned.",
+        ),
+        (
+            "def build():\n    log.clear()\n    return {'entries': 1}\n",
+            "The given `a` failed, and none of your functions was running.",
+        ),
+    ] {
+        let error = &diagnostics(&task(&["a"], given), program)[0];
+        assert!(error.advice.as_ref().unwrap().starts_with(advice), "{error:?}");
+    }
+}
+
+#[test]
+fn a_key_that_comes_from_data_is_not_taken_for_a_misspelling() {
+    let program = "@node.on('a')\ndef a(msg):\n    name = 'alicia'\n    {'alicie': 1}[name]\n";
+    let error = &diagnostics(&task(&["a"], ""), program)[0];
+    assert!(!error.advice.as_ref().unwrap().contains("Did you mean"), "{error:?}");
+}
+
 /// Each row has the body of a function, the marked code and a part of the advice.
 const DIRECTOR_MISTAKES: [(&str, &str, &str); 6] = [
     ("count += 1", "count", "`global count`"),

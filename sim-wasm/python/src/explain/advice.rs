@@ -1,7 +1,10 @@
 //! Says what to do about an exception.
+//!
+//! An exception is often only the symptom of an earlier mistake, and a guard would hide that. So a guard comes with
+//! the condition under which it is right.
 
 use super::limits::TOO_MANY_EFFECTS_ADVICE;
-use super::{RaisedError, attributes, calls, missing, names};
+use super::{RaisedError, attributes, calls, in_given_code, missing, names};
 use crate::interpreter::error::CONNECTION_ERROR;
 use crate::syntax::index::CodeSpan;
 use monty_types::ExcType;
@@ -11,7 +14,15 @@ const AWAIT: &str = "Write `await` before the call. Without it you get a corouti
 
 const NONE: &str = "Find where the None comes from: often `d.get(key)` without a default, `x = items.sort()`, or a missing `return`.";
 
-const CONVERT: &str = "Convert one side: `str(number)` or `int(text)`.";
+const CONVERT: &str = "One side is text, and the other a number. If both are the values that you mean, convert one: `str(number)` or `int(text)`.";
+
+pub const EMPTY: &str =
+    "If it may be empty here, test for that first. Otherwise find out why it has no items.";
+
+const UNPACK: &str =
+    "The number of names differs from the number of values. Check where the values come from.";
+
+const SEND_LESS: &str = "Print the size of what you send, to see which field is so large.";
 
 const ENCODE: &str = "Convert between text and bytes with `text.encode()` and `data.decode()`.";
 
@@ -36,8 +47,8 @@ const MISUSES: &[(&str, &str)] = &[
     ),
     ("emit takes one line", "Turn the message into text first: `emit(json.dumps(message))`."),
     ("things at once", TOO_MANY_EFFECTS_ADVICE),
-    ("a message cannot hold more than", "Send only what the receiver doesn't have yet."),
-    ("a message cannot hold that much", "Send only what the receiver doesn't have yet."),
+    ("a message cannot hold more than", SEND_LESS),
+    ("a message cannot hold that much", SEND_LESS),
     ("`await` doesn't work at the top level", "Put it into an `async def` with `@node.start` above it."),
     ("unfinished tasks", "Look for a loop that creates tasks without end, or for tasks that wait forever."),
     (
@@ -93,15 +104,12 @@ const TYPE_MISTAKES: &[(&str, &str)] = &[
     ),
     (
         "not supported between",
-        "Compare values of the same type. For the size of a collection, use `len(...)`.",
+        "These types have no order. Check both values. If you mean the size of a collection, use `len(...)`.",
     ),
-    (
-        "unsupported operand",
-        "The operator doesn't work for these types. Check both values, and convert the wrong one.",
-    ),
+    ("unsupported operand", "The operator doesn't work for these types. Check where both values come from."),
     (
         "'int' object is not iterable",
-        "A number has no items. Write `range(n)` to count, or `[n]` for a list of one.",
+        "A number has no items. If you mean to count, write `range(n)`. Otherwise check where it comes from.",
     ),
     ("unhashable type", "Keys and set items must be immutable. Use an ID, a tuple or `json.dumps(value)`."),
     ("indices must be*float", "An index is a whole number. Divide with `//`, or use `int(...)`."),
@@ -109,29 +117,35 @@ const TYPE_MISTAKES: &[(&str, &str)] = &[
     ("as an integer", "This needs a whole number, such as `len(items)` or `int(text)`."),
     (
         "string indices must be",
-        "This value is text, not a dict. Parse JSON with `json.loads`. A loop over a dict gives only its keys.",
+        "This value is text, not a dict. If it is JSON, parse it with `json.loads`. If it comes from a loop over a dict, it is only the key.",
     ),
     (
         "indices must be",
-        "This value isn't a dict. Read its items by position, such as `[0]`, or loop over them.",
+        "This value isn't a dict, so its index must be a whole number. Check both the value and the index.",
     ),
     ("'node' object is not subscriptable", "The fields of `node` need a dot: `node.id`."),
     ("'set' object is not subscriptable", "A set has no positions. Make a list first: `sorted(...)`."),
     ("'dict_*not subscriptable", "Make a list first: `list(...)`."),
     ("not subscriptable", "The value before `[` isn't a list or dict. Check where it comes from."),
     ("item assignment", "You can't change this value in place. Build a new one, or use a list or dict."),
-    ("to unpack", "Write one name for each value. To loop over a dict's keys and values, use `.items()`."),
-    (
-        "cannot unpack",
-        "There are several names but only one value. In a loop, use `.items()` or `enumerate(...)`.",
-    ),
+    ("to unpack", UNPACK),
+    ("cannot unpack", UNPACK),
     ("is not an iterator", "Make an iterator first: `iter(...)`."),
     ("not iterable", "This needs a collection, such as a list. Check where the value comes from."),
     ("has no len()", "This needs a collection, such as a list. Check where the value comes from."),
     ("during iteration", "Loop over a copy: `for item in list(...):`."),
-    ("invalid literal for int", "`int` reads only digits. Cut off the rest first, as in `int(\"n1\"[1:])`."),
-    ("not in list", "Check with `if item in items:` first."),
-    ("argument is empty", "Pass `default=...`, or check that there are items first."),
+    (
+        "invalid literal for int",
+        "`int` reads only digits. If this is the text that you mean, cut off the rest first, as in `int(\"n1\"[1:])`.",
+    ),
+    (
+        "not in list",
+        "If the item may be missing, test for it with `in`. Otherwise find out why the list lacks it.",
+    ),
+    (
+        "argument is empty",
+        "If it may be empty here, pass `default=...`. Otherwise find out why it has no items.",
+    ),
     ("before global declaration", "Move `global` to the first line of the function."),
     ("prior to global declaration", "Move `global` to the first line of the function."),
     ("parameter and global", "Rename the parameter."),
@@ -151,6 +165,11 @@ pub fn advice(error: &RaisedError<'_>) -> Option<String> {
     let is_after_await =
         |span: CodeSpan<'_>| span.file.source.text[..span.range.start().to_usize()].ends_with("await ");
     match error.kind {
+        _ if in_given_code::applies(error) => in_given_code::advice(error),
+        _ if text.contains("unpack") && error.span().is_some_and(is_in_loop_over_variable) => Some(
+            "Each item needs one value for each name. If you loop over a dict, you get only its keys: use `.items()`."
+                .to_owned(),
+        ),
         _ if text.starts_with("'coroutine'") && error.span().is_some_and(is_after_await) => {
             Some("Put brackets around the awaited call: `(await f())[key]`.".to_owned())
         }
@@ -172,10 +191,13 @@ pub fn advice(error: &RaisedError<'_>) -> Option<String> {
                 .or_else(|| calls::usage_advice(error))
                 .or_else(|| look_up(TYPE_MISTAKES, text))
         }
-        // Given code is right, so a guard against its exception would only hide the cause.
-        _ if !error.spans.is_empty() && error.spans.iter().all(|span| span.frame().file.is_some()) => None,
         kind => general_advice(kind, text).map(str::to_owned),
     }
+}
+
+fn is_in_loop_over_variable(span: CodeSpan<'_>) -> bool {
+    let header = span.statements().next().and_then(|stmt| stmt.as_for_stmt());
+    header.is_some_and(|header| !header.iter.is_call_expr())
 }
 
 fn is_about_iterator(text: &str) -> bool {
@@ -201,31 +223,37 @@ fn look_up(table: &[(&str, &str)], text: &str) -> Option<String> {
 
 fn general_advice(kind: ExcType, text: &str) -> Option<&'static str> {
     Some(match kind {
-        ExcType::IndexError if text.contains("empty") => "Check with `if items:` first.",
-        ExcType::IndexError if text.contains("assignment") => "To make a list longer, use `.append(item)`.",
-        ExcType::IndexError => "Positions go from 0 to `len(items) - 1`. Check the length first.",
-        ExcType::ZeroDivisionError => "Check that the divisor isn't 0 first.",
-        // `str` puts the keys of a dict between single quotes.
-        ExcType::JsonDecodeError if text.contains("double quotes") => {
-            "If your program made this text, write it with `json.dumps`, not `str`. If the text comes from outside, catch `ValueError`."
+        ExcType::IndexError if text.contains("empty") => EMPTY,
+        ExcType::IndexError if text.contains("assignment") => {
+            "The list has no such position. If you mean to make it longer, use `.append(item)`."
+        }
+        ExcType::IndexError => {
+            "Positions go from 0 to `len(items) - 1`. Print the position and the length, to see which one is wrong."
+        }
+        ExcType::ZeroDivisionError => {
+            "If the divisor may be 0 here, test for that first. Otherwise find out why it is 0."
+        }
+        // `str` puts the keys of a dict between single quotes, so the parser stops at the first key.
+        ExcType::JsonDecodeError if text.contains("double quotes") && text.ends_with("(char 1)") => {
+            "JSON needs a double quote after `{`. If this text was made with `str`, make it with `json.dumps`."
         }
         ExcType::JsonDecodeError if text.starts_with("Extra data") => {
-            "This text goes on after its first JSON value. If your program writes one record after another, end each with a line break."
+            "This text goes on after its first JSON value. Print it, to see what else it holds."
         }
         ExcType::JsonDecodeError => {
-            "This text isn't JSON. If your program wrote it, mend the code that writes it. Catch `ValueError` only for text from outside, or for a record that a crash has cut off."
+            "This text isn't one whole JSON value. Print it, to see whether it is empty, cut off or something else."
         }
         ExcType::TimeoutError if text.starts_with("no answer") || text.contains("mailbox") => {
-            "Waiting can time out. Catch the error with `try:` ... `except TimeoutError:`."
+            "If that may happen here, catch it with `except TimeoutError:`. Otherwise find out why nothing came in time."
         }
         ExcType::RecursionError => {
             "Calls can nest about 200 deep, but only 100 deep if Python itself makes them, as with `__add__` or `__repr__`. If the recursion has no end, add one. Otherwise write a loop."
         }
         ExcType::FileNotFoundError => {
-            "Check with `disk.exists(name)` first. `disk.read_lines` returns [] if the file doesn't exist."
+            "If the file may be missing here, test with `disk.exists(name)` first. Otherwise check its name, and the code that creates it."
         }
         CONNECTION_ERROR => {
-            "Connections can break or be refused. Catch the error with `try:` ... `except ConnectionError:`. A client can then connect again."
+            "The connection has ended or was refused. If that may happen here, catch it with `except ConnectionError:`."
         }
         ExcType::PermissionError => {
             "Programs can't open files here. Use the node's own disk: `from sim import disk`."

@@ -156,33 +156,37 @@ pub fn key_advice(error: &RaisedError<'_>) -> String {
     let key = error.text.trim_matches('\'');
     let Some(span) = error.span() else { return general };
     let code = span.text().replace('\'', "\"");
-    let is_looked_up_in = |dict: &str| code.contains(&format!("{dict}[\"{key}\"]"));
+    let is_looked_up_in = |dict: &str| code.starts_with(&format!("{dict}[\"{key}\"]"));
     let handler =
         span.functions().find(|function| super::calls::registration(span.file, function) == Some("on"));
     let message = handler.and_then(|handler| handler.parameters.iter().next()).map(|msg| msg.name().as_str());
+    let is_reassigned = |msg: &str| {
+        let mut stores = span.file.names().filter(|used| used.id == msg && used.ctx.is_store());
+        stores.any(|used| handler.is_some_and(|handler| handler.range.contains_range(used.range)))
+    };
     let update = span.statements().next().and_then(|stmt| stmt.as_aug_assign_stmt());
     let is_updated = update.is_some_and(|update| update.target.range() == span.range);
-    match message {
+    match message.filter(|msg| !is_reassigned(msg)) {
         Some(msg) if is_looked_up_in(msg) => {
             let path = similar(key, &["src", "dest", "body"])
                 .map_or_else(|| format!("body\"][\"{key}"), str::to_owned);
             format!("A message has only `src`, `dest` and `body`. Did you mean `{msg}[\"{path}\"]`?")
         }
-        Some(msg) if matches!(key, "src" | "dest") => format!("Did you mean `{msg}[\"{key}\"]`?"),
+        Some(msg) if matches!(key, "src" | "dest") && code.contains("body") => {
+            format!("Did you mean `{msg}[\"{key}\"]`?")
+        }
         _ if key == "body" => {
             format!("{NO_SUCH_KEY} Is this value already a body? `rpc` returns the body of the response.")
         }
         _ if code.contains(".remove(") => {
-            "`discard(item)` removes an item from a set only if it's there.".to_owned()
+            "The set has no such item. If the item may be missing, use `discard(item)`.".to_owned()
         }
-        _ if key.contains("empty") && code.contains(".pop") => {
-            "Check that there is an item to pop.".to_owned()
-        }
+        _ if key.contains("empty") && code.contains(".pop") => super::advice::EMPTY.to_owned(),
         _ if code.contains(".pop(") || code.starts_with("del ") => {
-            format!("{NO_SUCH_KEY} Find out whether something has removed the key before.")
+            format!("{NO_SUCH_KEY} Either it was never added, or something has removed it before.")
         }
         _ if is_updated => {
-            format!("{NO_SUCH_KEY} Give the key a first value with `d.setdefault(key, 0)`.")
+            format!("{NO_SUCH_KEY} If the key may be new, give it a first value with `setdefault`.")
         }
         _ => general,
     }

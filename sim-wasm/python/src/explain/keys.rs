@@ -39,7 +39,9 @@ impl MissedLookup {
     /// Returns `None` if the error isn't that of a lookup in a dict.
     pub fn advice(&self, error: &Diagnostic) -> Option<String> {
         let general = error.advice.as_ref()?.strip_prefix(NO_SUCH_KEY)?.trim_start();
-        Some(format!("{} {}", self.content(), self.suggestion().as_deref().unwrap_or(general)))
+        let own_code = error.frames.last().filter(|frame| frame.file.is_none());
+        let suggestion = own_code.and_then(|frame| self.suggestion(&frame.code));
+        Some(format!("{} {}", self.content(), suggestion.as_deref().unwrap_or(general)))
     }
 
     fn content(&self) -> String {
@@ -54,12 +56,16 @@ impl MissedLookup {
         }
     }
 
-    fn suggestion(&self) -> Option<String> {
+    fn suggestion(&self, code: &str) -> Option<String> {
         let (key, bare) = (&self.key, self.key.trim_matches('"'));
         if let Some(twin) =
             self.first_keys.iter().find(|other| *other != key && other.trim_matches('"') == bare)
         {
             return Some(format!("`{key}` and `{twin}` are different keys, because one of them is text."));
+        }
+        // A key that the line doesn't spell out is data, so it can't be misspelled there.
+        if !code.replace('\'', "\"").contains(key) {
+            return None;
         }
         if let [.., holder, _] = &self.path[..] {
             return Some(format!("`{key}` is inside `{holder}`. Did you mean `[{}]`?", self.path.join("][")));

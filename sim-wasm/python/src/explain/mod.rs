@@ -2,6 +2,7 @@
 //!
 //! - `traceback` and `calls` find the code that raised an exception.
 //! - `advice` says what to do about it, with `names`, `attributes`, `keys`, `calls`, `missing` and `own_files`.
+//!   A remedy that depends on something untested names its condition. `in_given_code` replaces all of them there.
 //! - `limits` explains why the interpreter stopped a program, and `refusals` tells its gaps from mistakes.
 //!
 //! `tests/data/golden/errors` lists the mistakes with their lines and messages.
@@ -9,6 +10,7 @@
 mod advice;
 mod attributes;
 mod calls;
+mod in_given_code;
 mod keys;
 mod limits;
 mod message;
