@@ -23,6 +23,23 @@ pub(crate) fn format_times(count: usize) -> String {
     }
 }
 
+/// Returns a word up to `tenth`, and digits from `11th` on.
+pub(crate) fn ordinal(number: usize) -> String {
+    const WORDS: [&str; 10] =
+        ["first", "second", "third", "fourth", "fifth", "sixth", "seventh", "eighth", "ninth", "tenth"];
+    if let Some(word) = number.checked_sub(1).and_then(|index| WORDS.get(index)) {
+        return (*word).to_owned();
+    }
+    let suffix = match (number % 10, number % 100) {
+        (_, 11..=13) => "th",
+        (1, _) => "st",
+        (2, _) => "nd",
+        (3, _) => "rd",
+        _ => "th",
+    };
+    format!("{number}{suffix}")
+}
+
 impl History {
     /// Returns the name of the client that called an operation. After an unknown outcome, the client
     /// continues as a new process (`c1/2`), but users know it as `c1`.
@@ -40,10 +57,30 @@ impl History {
 
     /// Describes an operation for use in a sentence: `c2's read on n3 (510 to 520 ms)`.
     pub(crate) fn describe(&self, operation: &Operation) -> String {
-        self.describe_as(
-            operation,
-            if operation.function == "txn" { "transaction" } else { &operation.function },
-        )
+        match operation.function.as_str() {
+            "txn" => self.describe_apart(operation, "transaction"),
+            "generate" => self.describe_apart(operation, "`generate` request"),
+            noun => self.describe_apart(operation, noun),
+        }
+    }
+
+    /// Counts the client's calls of this function if the times don't tell two of them apart: `c1's third read`.
+    fn describe_apart(&self, operation: &Operation, noun: &str) -> String {
+        let description = self.describe_as(operation, noun);
+        let is_alike = |other: &&Operation| {
+            other.function == operation.function && self.client(other) == self.client(operation)
+        };
+        let alike = || self.operations.iter().filter(is_alike);
+        let is_twin = |other: &Operation| {
+            other.called != operation.called
+                && other.called_at == operation.called_at
+                && self.describe_as(other, noun) == description
+        };
+        if !self.has_times() || !alike().any(is_twin) {
+            return description;
+        }
+        let number = alike().filter(|other| other.called <= operation.called).count();
+        self.describe_as(operation, &format!("{} {noun}", ordinal(number)))
     }
 
     /// Describes an operation with `action` in place of its function:
@@ -121,6 +158,19 @@ mod tests {
                 "c1's write on n1 (sent at 5 ms, outcome unknown)",
                 "c2's transaction (at 9 ms)",
                 "c1's read (14 to 20 ms)"
+            ]
+        );
+    }
+
+    #[test]
+    fn two_operations_with_the_same_times_are_told_apart() {
+        let call = |client: &str| format!("@6 {client} calls generate on n1\n@6 {client} ok\n");
+        assert_eq!(
+            describe_all(&["c1", "c2", "c1"].map(call).concat()),
+            [
+                "c1's first `generate` request on n1 (at 6 ms)",
+                "c2's `generate` request on n1 (at 6 ms)",
+                "c1's second `generate` request on n1 (at 6 ms)"
             ]
         );
     }

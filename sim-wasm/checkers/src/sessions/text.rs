@@ -3,6 +3,7 @@
 use super::model::{SessionHistory, TxnId};
 use super::reads::{AnomalousRead, ReadAnomaly};
 use crate::history::{History, Operation};
+use crate::phrases::ordinal;
 use crate::verdict::Failure;
 use trace::Value;
 
@@ -150,21 +151,4 @@ impl SessionText<'_, '_> {
 fn describe_read(history: &History, reader: &Operation, value: &str) -> String {
     let verb = if reader.function == "txn" { "read" } else { "returned" };
     format!("{} {verb} {value}", history.describe(reader))
-}
-
-/// Returns a word up to `tenth`, and digits from `11th` on.
-fn ordinal(number: usize) -> String {
-    const WORDS: [&str; 10] =
-        ["first", "second", "third", "fourth", "fifth", "sixth", "seventh", "eighth", "ninth", "tenth"];
-    if let Some(word) = number.checked_sub(1).and_then(|index| WORDS.get(index)) {
-        return (*word).to_owned();
-    }
-    let suffix = match (number % 10, number % 100) {
-        (_, 11..=13) => "th",
-        (1, _) => "st",
-        (2, _) => "nd",
-        (3, _) => "rd",
-        _ => "th",
-    };
-    format!("{number}{suffix}")
 }
