@@ -9,7 +9,7 @@ const base = {
   "&": { height: "100%", color: "var(--ink)", backgroundColor: "var(--code-surface)", fontSize: "var(--code-size)" },
   "&.cm-focused": { outline: "none" },
   ".cm-scroller": { fontFamily: "var(--font-mono)", lineHeight: "1.5", overflow: "auto" },
-  ".cm-content": { padding: "12px 0 36px", caretColor: "var(--ink)" },
+  ".cm-content": { padding: "4px 0 36px", caretColor: "var(--ink)" },
   ".cm-line": { padding: "0 8px 0 calc(8px + var(--indent, 0px))", textIndent: "calc(-1 * var(--indent, 0px))" },
   ".cm-line *": { textIndent: "0" },
   ".cm-cursor, .cm-dropCursor": { borderLeftColor: "var(--ink)", borderLeftWidth: "2px" },

@@ -9,7 +9,7 @@ use super::report::SharedReport;
 use super::run_view::{Inspection, RunViewAction, RunViewState};
 use super::runs::{RunConfig, RunResults};
 use super::task_visits::{BugReplay, VisitAction};
-use super::workbench::{Column, Reading, Workbench, WorkbenchAction};
+use super::workbench::{Column, Workbench, WorkbenchAction};
 use crate::store::{BestResults, Draft, TaskProgress};
 use crate::supervisor::JobUpdate;
 use std::rc::Rc;
@@ -271,7 +271,7 @@ impl TaskState {
         (self.failures.focus, self.failures.search) = (None, None);
         (self.offer, self.bug_replay) = (None, None);
         self.hunt.reset();
-        self.workbench.reading = Reading::Lesson;
+        self.workbench.reading = self.workbench.first_reading;
         self.workbench.current = Column::Lesson;
     }
 

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::state::report::sample_report;
-use crate::state::{HuntPhase, ScenarioStatus, Screen};
+use crate::state::{HuntPhase, Reading, ScenarioStatus, Screen};
 use crate::supervisor::JobOutcome;
 use worker_api::ScenarioInfo;
 use worker_api::failure::{HUNT_EVENTS, HuntReport};

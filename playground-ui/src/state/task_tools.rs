@@ -60,7 +60,7 @@ impl TaskState {
             _ => false,
         };
         if is_closed {
-            self.workbench.reading = if has_story { Reading::Story } else { Reading::Lesson };
+            self.workbench.reading = if has_story { Reading::Story } else { self.workbench.first_reading };
         }
     }
 

@@ -9,9 +9,9 @@ pub struct Workbench {
     pub current: Column,
     /// The run or the code, if it has the whole height. The other one then shows only its head.
     pub larger: Option<Column>,
-    /// A bare embed begins without the left column.
-    pub is_lesson_hidden: bool,
     pub reading: Reading,
+    /// The tab at which the reading opens, and to which it returns when a story closes.
+    pub first_reading: Reading,
     /// Counts the requests to move the focus into the current part.
     pub entries: u32,
 }
@@ -79,7 +79,6 @@ pub enum WorkbenchAction {
     ShowReading(Reading),
     /// Shows a tab of the left column, and moves the focus into it.
     EnterReading(Reading),
-    HideLesson,
     SetLarger(Option<Column>),
 }
 
@@ -88,14 +87,24 @@ impl Default for Workbench {
         Self {
             current: Column::Lesson,
             larger: None,
-            is_lesson_hidden: false,
             reading: Reading::Lesson,
+            first_reading: Reading::Lesson,
             entries: 0,
         }
     }
 }
 
 impl Workbench {
+    /// A bare embed leaves the teaching to the article around it.
+    pub fn without_lesson() -> Self {
+        Self {
+            current: Column::Code,
+            reading: Reading::Results,
+            first_reading: Reading::Results,
+            ..Self::default()
+        }
+    }
+
     pub fn apply(&mut self, action: WorkbenchAction) {
         match action {
             WorkbenchAction::TurnTo(column) => self.current = column,
@@ -109,10 +118,6 @@ impl Workbench {
                 self.show_reading(reading);
                 self.entries += 1;
             }
-            WorkbenchAction::HideLesson => {
-                self.current = Column::Code;
-                self.is_lesson_hidden = true;
-            }
             WorkbenchAction::SetLarger(larger) => {
                 assert_ne!(larger, Some(Column::Lesson), "the lesson always has the whole height");
                 self.larger = larger;
@@ -123,8 +128,7 @@ impl Workbench {
 
     pub fn shows(self, column: Column, screen: Screen) -> bool {
         match screen {
-            Screen::Laptop if column == Column::Lesson => !self.is_lesson_hidden,
-            Screen::Laptop => self.larger.is_none_or(|larger| larger == column),
+            Screen::Laptop => column == Column::Lesson || self.larger.is_none_or(|larger| larger == column),
             // A step of a story plays in the picture, so even a phone needs both.
             Screen::Phone if self.is_reading(Reading::Story) => column != Column::Code,
             Screen::Phone => column == self.current,
@@ -147,9 +151,6 @@ impl Workbench {
 
     /// Brings a part into view on a laptop, and leaves a phone's tab alone.
     pub fn make_room_for(&mut self, column: Column) {
-        match column {
-            Column::Lesson => self.is_lesson_hidden = false,
-            Column::Code | Column::Run => self.larger = self.larger.filter(|larger| *larger == column),
-        }
+        self.larger = self.larger.filter(|larger| column == Column::Lesson || *larger == column);
     }
 }

@@ -50,7 +50,6 @@ pub mod lesson {
     pub const REFERENCE: &str = "Reference";
     /// The labels are in the order of `Reading::ALL`.
     pub const TABS: [&str; 7] = [TITLE, "Hints", REFERENCE, "Results", "Output", "Story", "Debugger"];
-    pub const HIDE: &str = "Hide the lesson";
     pub const HINT_FIRST: &str = "Show a hint";
     pub const HINT_NEXT: &str = "Show the next hint";
     pub const SOURCES: &str = "Sources";

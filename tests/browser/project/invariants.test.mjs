@@ -1,7 +1,7 @@
 // Tests invariants in a Run, in a hunt and in a live session.
 
 import { assertAccessible } from "../support/accessibility.mjs";
-import { openTask, run, setProgram, showAllResults, showColumn } from "../support/course.mjs";
+import { openTask, run, setProgram, showAllResults, showColumn, showReading } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { WHOLE_HUNT } from "../support/hunts.mjs";
 import { idProgram } from "../support/projects.mjs";
@@ -34,6 +34,7 @@ test("a broken invariant opens at its step, and is an open bug of a stage that p
   await openTask(page, open, "projects/unique-ids?stage=1");
   await runWith(page, "node.count < 2");
   await says(page, "verdict", "an invariant broke");
+  await showReading(page, "Story");
   await says(page, "value-table", "1 → 2");
   await expect(part(page, "value-table")).toBeInViewport();
   await expect(page.locator(".story-step[aria-current]")).toContainText("This step breaks the invariant.");

@@ -54,10 +54,10 @@ test("portrait paper gets the lesson, the results and the whole program, in ligh
   await page.setViewportSize({ width: 720, height: 1000 });
   await page.emulateMedia({ media: "print" });
   await expect(page.locator("[data-test=hint]")).toBeVisible();
-  const parts = ["[data-test=lesson]", ".printed-program", "[data-test=results]"];
+  const parts = ["[data-test=lesson]", ".printed-program", "[data-test=results]", "[data-test=run-view]"];
   await expect(async () => {
-    const [lesson, code, results] = await Promise.all(parts.map((part) => page.locator(part).boundingBox()));
-    assert.ok(lesson.y + lesson.height <= results.y && results.y + results.height <= code.y);
+    const [lesson, code, results, view] = await Promise.all(parts.map((part) => page.locator(part).boundingBox()));
+    assert.ok(lesson.y + lesson.height <= results.y && results.y + results.height <= view.y && view.y + view.height <= code.y);
     assert.ok(code.height > lines * 12, `the program is ${code.height} px high`);
   }).toPass();
   await page.evaluate(() => addEventListener("beforeprint", () => (window.printed = document.documentElement.dataset.theme)));

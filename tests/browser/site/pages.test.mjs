@@ -74,6 +74,18 @@ for (const [name, screen] of Object.entries({ laptop: LAPTOP, phone: PHONE })) {
   }, { ...STILLS, ...screen, colorScheme: "dark" });
 }
 
+test("the poster of a task stands in the run's place before the app starts, and stays there", async ({ page, open }) => {
+  const release = await holdWebAssembly(page);
+  await open(`${LESSON}/`);
+  const places = () => Promise.all([".run-at-rest > .drawing", ".editor-pane"].map((selector) => page.locator(selector).boundingBox()));
+  await expect(page.locator(".run-at-rest > .drawing")).toBeInViewport();
+  await page.evaluate(() => document.fonts.ready);
+  const before = await places();
+  release();
+  await handedOver(page);
+  expect(await places()).toEqual(before);
+}, { ...STILLS, ...LAPTOP });
+
 test("from a page's address, the app goes on with such addresses and no reload", async ({ page, serveSite }) => {
   const site = await serveSite({ base: "/some/sub%20path/" });
   await page.goto(`${site.url}demo/gossip/?step=2`);

@@ -24,7 +24,6 @@ test.always("an incident is reproduced, mended, and then told with its source", 
   await expect(page.locator("body")).not.toContainText("Kubernetes");
   await setProgram(page, incident.fix.reduce((text, edit) => text.replace(edit.old, edit.new), program(INCIDENT, "starter")));
   await run(page);
-  await button(page, "Read what happened").click();
   await expect(part(page, "real-story").locator("h2")).toBeInViewport();
   await link(part(page, "real-story"), "KEP-2340").waitFor();
   await open("#/incidents");

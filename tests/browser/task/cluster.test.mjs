@@ -130,7 +130,7 @@ test("a long run arrives whole and shows all messages under way", async ({ page,
   await expect.poll(async () => (await part(page, "statistics").innerText()).replace(/[\s,]/g, "")).toContain(`Events${events}M`);
 }, MOVING);
 
-test("the cluster fits from 390 to 1920 px, beside the program if there is room", async ({ page, open }) => {
+test("the cluster fits from 390 to 1920 px, above the program if there is room", async ({ page, open }) => {
   await watch({ page, open }, FLOOD, "solution");
   await toggleMenu(page);
   for (const width of [390, 820, 1024, 1280, 1920]) {
@@ -140,10 +140,9 @@ test("the cluster fits from 390 to 1920 px, beside the program if there is room"
       const speed = await page.getByLabel("Speed").boundingBox();
       expect(speed.x + speed.width).toBeLessThanOrEqual(width);
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
-      if (width < 1280) return;
+      if (width < 1024) return;
       const [editor, cluster] = [await part(page, "editor").boundingBox(), await part(page, "cluster").boundingBox()];
-      expect(cluster.x).toBeGreaterThan(editor.x + editor.width);
-      expect(cluster.y + cluster.height).toBeLessThanOrEqual(800);
+      expect(cluster.y + cluster.height).toBeLessThanOrEqual(editor.y);
     }, `at ${width} px`).toPass();
   }
 });

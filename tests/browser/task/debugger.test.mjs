@@ -53,7 +53,7 @@ test("a line lists its runs, and the debugger steps from one to the line that se
   assert.equal(await part(page, "results").textContent(), results);
 }, LAPTOP);
 
-test("a condition leads to the line that made it true, and solving the task closes the debugger", async ({ page, open }) => {
+test("a condition leads to the line that made it true, and a pass leaves the debugger open", async ({ page, open }) => {
   await runProgram(page, open, WRONG);
   await openDebugger(page);
   await expect(button(page, "Next line")).toBeFocused();
@@ -70,7 +70,8 @@ test("a condition leads to the line that made it true, and solving the task clos
   await setProgram(page, program(TASK, "solution"));
   await run(page);
   await part(page, "solved").waitFor();
-  await expect(part(page, "debugger")).toHaveCount(0);
+  await expect(part(page, "debugger")).toBeVisible();
+  await expect(part(page, "debugger")).not.toContainText("You have edited the code");
 }, { ...LAPTOP, colorScheme: "dark" });
 
 test("on a phone, an exception opens at its line with the local variables", async ({ page, open }) => {

@@ -82,8 +82,8 @@ test("five nodes stand beside their data, and neither a caption nor a crash move
   const scene = () => boxesOf(page, ["[data-test=stage]", "[data-test=run-picture]"]);
   const [stage, picture] = await scene();
   expect(picture.y).toBe(stage.y);
-  // The design has nodes of 61 px, and the smallest text of a picture has 11 px.
-  expect(await sizeOf(page, ".stage [data-process=n1] .glyph-body", "height")).toBeGreaterThanOrEqual(55);
+  // A body of 54 px makes a node of 61 px with its ring, and the smallest text of a picture has 11 px.
+  expect(await sizeOf(page, ".stage [data-process=n1] .glyph-body", "height")).toBeGreaterThanOrEqual(54);
   const smallest = (all) => Math.min(...all.map((text) => Number.parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM().a));
   expect(Math.round(await part(page, "cluster").locator("svg text").evaluateAll(smallest))).toBeGreaterThanOrEqual(11);
   await part(page, "caption").locator("p").evaluate((caption) => caption.append(" A long caption goes on.".repeat(20)));
@@ -94,7 +94,7 @@ test("five nodes stand beside their data, and neither a caption nor a crash move
   expect((await scene())[0]).toEqual(stage);
 }, SMALL_LAPTOP);
 
-for (const [width, height, lines] of [[1366, 650, 12], [1024, 768, 16], [1920, 950, 23]]) {
+for (const [width, height, lines] of [[1366, 650, 13], [1024, 768, 16], [1920, 950, 23]]) {
   test(`${width}x${height} show ${lines} lines of 72 columns under the run`, async ({ page, open }) => {
     await openTask(page, open, tasks[0]);
     await page.evaluate(() => document.fonts.ready);
@@ -237,6 +237,7 @@ test("each task remembers Larger, which no result changes and an embed ignores",
   await expect(inHeadOf(page, "code", "Show the code")).toBeVisible();
   await page.goto("about:blank");
   await openTask(page, open, `${tasks[0]}?view=embed`);
+  await expect(inHeadOf(page, "code", "Larger")).toBeVisible();
 }, SMALL_LAPTOP);
 
 test("Go to line shows the code, and Timeline the run, even if the other one is larger", async ({ page, open }) => {
@@ -282,15 +283,14 @@ test("on a phone, the button Run turns to the run, no result turns the tab, and 
   }
 }, PHONE);
 
-test("a bare embed has the verdict under the code, and shows the reading only on request", async ({ page, open }) => {
+test("a bare embed has the results in the lesson's place, also after a story", async ({ page, open }) => {
   await openTask(page, open, `${tasks[0]}?view=embed&controls=none`);
+  await expect(readingTab(page)).toHaveText("Results");
   await run(page);
-  await expect(page.locator(".lesson-pane")).toBeHidden();
   for (const name of ["stage", "editor", "verdict"]) await expect(part(page, name)).toBeInViewport(WHOLE);
   await button(part(page, "verdict"), "Explain").click();
-  await expect(part(page, "story")).toBeVisible();
-  await button(page, "Hide the lesson").click();
-  await expect(page.locator(".lesson-pane")).toBeHidden();
+  await button(part(page, "focus-pane"), "Close").click();
+  await expect(readingTab(page)).toHaveText("Results");
 }, LAPTOP);
 
 test("the options open by keyboard, count their changes, and stay open while the seed is invalid", async ({ page, open }) => {

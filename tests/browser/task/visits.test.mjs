@@ -41,7 +41,7 @@ test("Back and a reload return to the stage that has passed", async ({ page, ope
   await expectStage(page, 1);
 }, LAPTOP);
 
-test("Continue opens the stage of an open bug with its story, and a later stage leads there", async ({ page, open }) => {
+test("Continue opens the stage of an open bug, which has its story, and a later stage leads there", async ({ page, open }) => {
   await openTask(page, open, `${IDS}?stage=2`);
   await setProgram(page, WRAPPING);
   await run(page);

@@ -18,7 +18,7 @@ async function learn({ page, open }) {
   await showColumn(page, "code");
   await setProgram(page, mistakes(task).find(({ text }) => text.includes("fails: needs-majority")).text);
   await run(page);
-  await page.addStyleTag({ content: ".bar, .stage, .pane-head, [role=tablist], .tabs, .verdict-line :is(button, a) { display: none !important } .cluster-picture { width: 100% !important; height: 260px !important }" });
+  await page.addStyleTag({ content: ".bar, .stage, .pane-head, [role=tablist], .tabs, .verdict-line :is(button, a) { display: none !important } .cluster-picture { width: 100% !important; height: 260px !important } .verdict-dock { order: -1 !important }" });
   return page.locator(".verdict-line");
 }
 

@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { assertAccessible } from "../support/accessibility.mjs";
-import { openTask, program, run, setProgram, showAllResults } from "../support/course.mjs";
+import { openTask, program, run, setProgram, showAllResults, showReading } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { WHOLE_HUNT } from "../support/hunts.mjs";
 import { project } from "../support/projects.mjs";
@@ -26,9 +26,11 @@ test("a find stays open until a hunt is survived, and opens again if the bug ret
   await openTask(page, open, TASK);
   await runProgram(page, WRONG);
   await says(page, "verdict", "of the hunt fails");
+  await showReading(page, "Story");
   await says(page, "story-reason", "Expected: ");
   await assertAccessible(page);
   await page.reload();
+  await showReading(page, "Story");
   await says(page, "story-reason", "Expected: ");
   await says(page, "verdict", `Open bug. ${(await part(page, "story-reason").textContent()).slice(0, 40)}`);
   await assertAccessible(page);

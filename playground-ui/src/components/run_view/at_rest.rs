@@ -15,11 +15,17 @@ const HEIGHT_MAX: f64 = 250.0;
 
 /// A course of an earlier release has no posters, and then there is only the invitation.
 pub fn run_at_rest(task: &Task, is_running: bool, tools: Html) -> Html {
-    let origin = if task.is_incident() { poster::OF_FAULTY_PROGRAM } else { poster::OF_SOLUTION };
+    let title = match task.poster {
+        None => texts::TITLE,
+        Some(_) if task.is_incident() => poster::OF_FAULTY_PROGRAM,
+        // All stages share one poster, which can have more nodes than the first stage.
+        Some(_) if task.project.is_some() => texts::OF_WHOLE_PROJECT,
+        Some(_) => poster::OF_SOLUTION,
+    };
     html! {
         <section class="pane run-view is-empty" aria-label={texts::TITLE} data-test="run-view" tabindex="-1">
             <header class="pane-head has-tabs">
-                <h2 class="run-title"><span>{ if task.poster.is_some() { origin } else { texts::TITLE } }</span></h2>{ tools }
+                <h2 class="run-title"><span>{ title }</span></h2>{ tools }
             </header>
             <div class="run-at-rest">
                 if let Some(poster) = &task.poster {

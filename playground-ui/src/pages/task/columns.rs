@@ -21,7 +21,8 @@ impl Panes<'_> {
     pub fn column(&self, column: Column, node: NodeRef, content: Html) -> Html {
         let bench = self.controller.state.workbench;
         let is_folded = !bench.shows(column, Screen::Laptop);
-        let onclick = (is_folded && !self.shows(column)).then(|| self.arrange(WorkbenchAction::Show(column)));
+        let onclick =
+            (is_folded && self.screen == Screen::Laptop).then(|| self.arrange(WorkbenchAction::Show(column)));
         let class = classes!(
             "column",
             is_folded.then_some("is-folded"),

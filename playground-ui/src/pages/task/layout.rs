@@ -13,7 +13,7 @@ use crate::editor::EditorHandle;
 use crate::hooks::{use_media_query, use_page};
 use crate::pages::glossary::with_glossary;
 use crate::pages::itinerary::{breadcrumbs, use_itinerary};
-use crate::state::{Column, Reading, Screen, Workbench, WorkbenchAction};
+use crate::state::{Column, Reading, Screen, Workbench};
 use crate::store;
 use crate::strings::task::columns as texts;
 use crate::view::PageView;
@@ -80,11 +80,7 @@ fn use_columns(panes: &Panes<'_>) -> Html {
     // The menu must not offer the controls of a run that is behind another tab.
     let run_pane = with_menu(panes.menu.filter(|_| is_laptop || panes.shows(Column::Run)), panes.run_pane());
     let shows_heading = panes.shows(Column::Lesson) && bench.reading == Reading::Lesson;
-    let class = classes!(
-        "task-layout",
-        bench.is_lesson_hidden.then_some("has-no-lesson"),
-        bench.is_reading(Reading::Story).then_some("is-telling")
-    );
+    let class = classes!("task-layout", bench.is_reading(Reading::Story).then_some("is-telling"));
     html! {
         <main id="content" class="task-page">
             <h1 class="visually-hidden spare-title" hidden={shows_heading}>{ &task.card.title }</h1>
@@ -117,7 +113,7 @@ pub fn initial_workbench(task: &Task) -> Workbench {
     let view = PageView::current();
     let mut bench = Workbench::default();
     if view.is_bare() {
-        bench.apply(WorkbenchAction::HideLesson);
+        bench = Workbench::without_lesson();
     } else if !view.is_embed() {
         let saved = store::read_text(&larger_key(task));
         bench.larger =

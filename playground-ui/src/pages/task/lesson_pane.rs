@@ -2,13 +2,11 @@
 
 use super::panes::Panes;
 use crate::components::{
-    ApiReference, FigureContext, Hints, IconKind, InvariantButton, Lesson, OutputCount, PlainGroup,
-    icon_button, markdown, pane_tab,
+    ApiReference, FigureContext, Hints, InvariantButton, Lesson, OutputCount, PlainGroup, markdown, pane_tab,
 };
 use crate::pages::itinerary::next_links;
 use crate::state::{Reading, ScenarioStatus, WorkbenchAction};
 use crate::strings::task::lesson;
-use crate::view::PageView;
 use yew::prelude::*;
 
 impl Panes<'_> {
@@ -33,7 +31,6 @@ impl Panes<'_> {
         html! {
             <header class="pane-head has-tabs">
                 <div class="pane-tabs">{ for Reading::ALL.into_iter().zip(lesson::TABS).filter(is_offered).map(tab) }</div>
-                if PageView::current().is_bare() { { icon_button(IconKind::Close, lesson::HIDE, self.arrange(WorkbenchAction::HideLesson)) } }
             </header>
         }
     }

@@ -7,6 +7,7 @@ pub const TABS_LABEL: &str = "How to show the run";
 pub const WITNESS_REPLAY: &str = "Replay";
 pub const WITNESS_REPLAY_TITLE: &str = "Play the moments before this event";
 pub const EMPTY: &str = "Press Run to watch your own cluster here.";
+pub const OF_WHOLE_PROJECT: &str = "Recorded from a run of the finished project";
 pub const COMING: &str = "Your run will appear here in a moment.";
 pub const DIAGRAM: &str = "Space-time diagram with one line per process. Time goes to the right, and \
     each arrow is a message. Use the arrow keys to select events, plus and minus to zoom, comma and full \
