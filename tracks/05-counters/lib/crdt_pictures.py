@@ -93,10 +93,13 @@ def tags(run: Run) -> dict:
                 rows[name][column] = {"label": label, "tone": "bad" if is_removed else None}
             elif is_removed:
                 rows[name][column] = {"label": "tombstone", "tone": "faded"}
-    note = ""
+    note: object = ""
     for op in recent_operations(run, ["add", "remove", "put_in", "take_out"], 30)[-1:]:
         body = op["request"]
         note = f"Last request: {body['type']} {body.get('element', body.get('item'))}, at {op['node']}."
+        kept = states.get(op["node"], {}).get("adds", {}).values()
+        if body["type"] == "remove" and is_ok(op) and body.get("element") in list(kept):
+            note = {"label": f"{op['node']} has confirmed the remove of {body['element']}, and has a tag for it.", "tone": "marked"}
     title = "Tags at each replica"
     return {"kind": "table", "title": title, "rows": rows, "columns": list(columns), "note": note, "notes": down(run)}
 

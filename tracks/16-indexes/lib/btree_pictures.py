@@ -89,7 +89,8 @@ def searched(number: int, content: bytes, request: dict, returned: list) -> dict
     end = request.get("end", start + "\0")
     for at, child in enumerate(page.get("children", [])):
         is_needed = (at == 0 or keys[at - 1] < end) and (at == len(keys) or start < keys[at])
-        children.append(searched(child, content, request, returned) if is_needed else {"id": f"page {child}", "label": "…", "tone": "faded"})
+        folded = {"id": f"page {child}", "label": "…", "tone": "faded"}
+        children.append(searched(child, content, request, returned) if is_needed else folded)
     item = page_item(number, page)
     for key, cell in zip(keys, item.get("keys", [])):
         if not children and (start <= key < end or key in returned):

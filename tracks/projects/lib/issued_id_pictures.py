@@ -8,9 +8,10 @@ from lib.project_pictures import ROWS_MAX, at, note_of, picture_of, short
 from lib.run_queries import counted, running_and_crashed, started_at
 
 CELLS_MAX = 4
-# Only two IDs fit into a row if they are longer than the first length, and beyond the second they lose their middle.
-SHORT_LABEL_MAX = 10
-LABEL_MAX = 20
+# A longer ID loses its middle. Beside a finding, where every digit counts, a row has fewer and wider cells instead.
+LABEL_MAX = 12
+WIDE_CELLS_MAX = 2
+WIDE_LABEL_MAX = 20
 CLUSTER_ORDER_MS = 1000
 # Clocks that differ by more than this have jumped, and then the order in the cluster isn't required.
 SKEW_MAX_MS = 100
@@ -69,8 +70,8 @@ def last_before(issued: list[dict], op: dict, gap_ms: float) -> dict | None:
     return issued[low - 1] if low else None
 
 
-def label_of(op: dict) -> str:
-    return short(id_of(op), LABEL_MAX).strip('"') if is_ok(op) else ""
+def label_of(op: dict, length: int) -> str:
+    return short(id_of(op), length).strip('"')
 
 
 def id_row(run: Run, name: str, op: dict) -> list[dict]:
@@ -79,14 +80,16 @@ def id_row(run: Run, name: str, op: dict) -> list[dict]:
     suspects = [other for other in [op, *finding.causes] if other["node"] == name] if finding else []
     issued = by_node.get(name, [])
     start = started_at(run, name)
-    count = CELLS_MAX if len(label_of(issued[-1] if issued else op)) <= SHORT_LABEL_MAX else CELLS_MAX - 2
+    is_wide = finding is not None and len(json.dumps(id_of(op))) > LABEL_MAX
+    count = WIDE_CELLS_MAX if is_wide else CELLS_MAX
+    length = WIDE_LABEL_MAX if is_wide else LABEL_MAX
     numbers = [other["number"] for other in suspects]
     fillers = [other for other in issued[-40:] if other["number"] not in numbers and other["end"] <= op["end"]]
     shown = sorted(suspects + fillers[::-1][:count - len(suspects)], key=lambda other: (other["end"], other["number"]))
     cells = []
     for other in shown:
         is_suspect = any([other is suspect for suspect in suspects])
-        cell = {"label": label_of(other), "note": at(other["end"]), "id": other["number"]}
+        cell = {"label": label_of(other, length), "note": at(other["end"]), "id": other["number"]}
         cells.append({**cell, "tone": finding.tone} if is_suspect else cell)
     before = len([other for other in shown if other["end"] < start])
     if before:

@@ -45,7 +45,7 @@ def judge_lock(run: Run, op: dict) -> Finding | None:
     if not grants:
         is_first = not any([kind_of(other) == "acquire" for other in others])
         if is_first and is_ok(op) != (kind_of(op) == "acquire"):
-            return Finding("Nobody has acquired this lock before.", [])
+            return Finding("No owner has acquired this lock before.", [])
         return None
     grant = grants[-1]
     # A request that overlaps the grant or this operation can have changed the holder.
@@ -74,7 +74,7 @@ def judge_while_held(run: Run, op: dict, grant: dict) -> Finding | None:
     deadline = grant["end"] + 1.25 * lease_ms + 300
     needs_holder = is_ok(op) or (kind_of(op) == "acquire" and not is_holder)
     if needs_holder and op["start"] >= deadline - 1:
-        text = f"Nobody has renewed the lease of {owner_of(grant)}, which was due to end by {at(deadline)}."
+        text = f"{owner_of(grant)} hasn't renewed its lease, which was due to end by {at(deadline)}."
         # A new leader may count the lease from its beginning.
         return Finding(text, [grant], len(run.nodes) == 1 and log.last_fault(run) is None)
     return None

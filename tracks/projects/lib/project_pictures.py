@@ -45,8 +45,7 @@ def picture_of(run: Run, log: OperationLog, draw: Callable[[Run, dict], Any], mu
     log.update(run)
     op = log.focus()
     if log.storm_number is not None:
-        note = f"The nodes have sent over {STORM_MESSAGES:,} messages within {STORM_MS} ms. These are the first."
-        return message_sample(run, run.messages[log.storm_number - STORM_MESSAGES:][:100][::-1], note)
+        return storm(run, log.storm_number)
     if op is None:
         return "No request has ended yet."
     if op["is_malformed"]:
@@ -74,7 +73,7 @@ def malformed_response(log: OperationLog, op: dict) -> dict:
         found = short(response[name], CELL_MAX) if name in response else "missing"
         rows[name] = [{"label": found, "tone": "bad" if name in wrong else None}, expected.get(name)]
     title = f"The response of {op['node']} to {op['client']}'s {kind_of(op)}"
-    request = described(op["request"], 90)
+    request = described(op["request"], 160)
     notes = [f"The request was {request}."] if request != kind_of(op) else []
     cut_off = [name for name in wrong if len(json.dumps(response.get(name))) > CELL_MAX]
     note = " ".join(notes + [f"The response has {short(response[name], 90)}." for name in cut_off[:1]])
@@ -122,6 +121,15 @@ def message_sample(run: Run, messages: list[dict], note: str) -> dict:
     """Draws the last of these messages that have reached a node or were lost."""
     over = [message for message in inner_messages(run, messages) if message["arrived"] is not None or message["lost"]]
     return arrows_of(run, over[-ARROWS_MAX:], "Messages between the nodes", {"label": note, "tone": "marked"})
+
+
+def storm(run: Run, number: int) -> dict:
+    """Draws the messages between one pair of nodes, shortly before the message with this number."""
+    inner = inner_messages(run, run.messages[number - STORM_MESSAGES:number])
+    pair = [{message["src"], message["dest"]} for message in inner if message["src"] != message["dest"]][:1]
+    own = [message for message in inner if {message["src"], message["dest"]} in pair]
+    note = f"The nodes have sent over {STORM_MESSAGES:,} messages within {STORM_MS} ms. These two have exchanged {len(own):,}."
+    return message_sample(run, own[:ARROWS_MAX], note)
 
 
 def since(run: Run, start: float) -> list[dict]:

@@ -9,6 +9,7 @@ from lib.operation_queries import error_code
 from lib.project_pictures import ROWS_MAX, Traffic, failure_of, history, picture_of, short, table
 
 VALUE_MAX = 12
+SHARDS = 12
 NO_SUCH_KEY = 20
 PRECONDITION_FAILED = 22
 # No JSON text equals this one, which stands for the state of a key that nobody has written.
@@ -141,25 +142,29 @@ def draw_owners(run: Run, op: dict) -> dict:
     if kind_of(op) != "query" or not is_ok(op):
         return history(run, "Changes of the members", op, changes, change_texts)
     older = [other for other in queries if changes and precedes(other, changes[-1])]
-    rows = {"before": owner_cells(older[-1], None)} if older else {}
+    before = older[-1]["response"]["owners"] if older else None
+    groups = {other["request"]["group"] for other in changes if older and not precedes(other, older[-1])}
+    rows = {"before": owner_cells(before, None, groups)} if before else {}
     for query in queries[len(older):][1 - ROWS_MAX:]:
-        rows[query["node"]] = owner_cells(query, older[-1] if older else None)
+        rows[query["node"]] = owner_cells(query["response"]["owners"], before, groups)
     owners = op["response"]["owners"]
     note = ", ".join([f"{group} has {owners.count(group)}" for group in sorted(set(owners))[:ROWS_MAX]])
     title = f"The owner of each shard after {texts(changes[-1])[0]}" if changes else "The owner of each shard"
-    moved = " Solid shards have moved." if older else ""
-    return {**table(title, list(range(12)), rows), "note": f"As {op['node']} sees it, {note or 'no group has any'}.{moved}"}
+    moved = " Solid and marked shards have moved." if before else ""
+    return {**table(title, list(range(SHARDS)), rows), "note": f"As {op['node']} sees it, {note or 'no group has any'}.{moved}"}
 
 
 def change_texts(op: dict) -> list[str]:
     return ["query", failure_of(op)] if kind_of(op) == "query" else texts(op)
 
 
-def owner_cells(query: dict, before: dict | None) -> list[dict]:
-    owners = query["response"]["owners"][:12]
-    old = before["response"]["owners"] if before else owners
-    has_moved = [old[shard:shard + 1] != [owner] for shard, owner in enumerate(owners)]
-    return [{"label": owner, "color": owner, "tone": "solid" if moved else None} for owner, moved in zip(owners, has_moved)]
+def owner_cells(owners: list[str], before: list[str] | None, groups: set[str]) -> list[dict]:
+    """Marks a shard that has moved although neither of its owners is one of the `groups` that have joined or left."""
+    cells = [{"label": owner, "color": owner} for owner in owners[:SHARDS]]
+    for cell, old in zip(cells, before or []):
+        if old != cell["label"]:
+            cell["tone"] = "solid" if groups & {old, cell["label"]} else "marked"
+    return cells
 
 
 def draw(run: Run, op: dict) -> dict:

@@ -196,15 +196,15 @@ def step_text(step: list, has_result: bool) -> str:
     return f"read [{'…' if len(value) > NUMBERS_MAX else ''}{', '.join(shown)}]"
 
 
-def key_cell(op: dict, key: int, colors: dict[int, str]) -> dict | None:
-    """Draws the last steps of a transaction on a key, or those up to a read that misses its own writes."""
+def key_cell(op: dict, key: int, colors: dict[int, str], count: int) -> dict | None:
+    """Draws the last `count` steps of a transaction on a key, or those up to a read that misses its own writes."""
     all_steps = op["response" if is_ok(op) else "request"]["txn"]
     steps = [step for step in all_steps[:op.get("steps_shown", len(all_steps))] if step[1] == key]
     if not steps:
         return None
     value = steps[-1][2][-1] if isinstance(steps[-1][2], list) and steps[-1][2] else steps[-1][2]
     writer = op if key in op["writes"] else index.writers.get((key, value)) if is_whole(value) else None
-    text = ("…, " if len(steps) > STEPS_MAX else "") + ", ".join([step_text(step, is_ok(op)) for step in steps[-STEPS_MAX:]])
+    text = ("…, " if len(steps) > count else "") + ", ".join([step_text(step, is_ok(op)) for step in steps[-count:]])
     tone = None if is_ok(op) else "dashed" if may_take_effect(op) else "faded"
     return {"label": text, "color": colors.get(writer["number"]) if writer else None, "tone": tone}
 
@@ -217,7 +217,8 @@ def draw(run: Run, op: dict) -> dict:
     ranked = sorted(related.values(), key=lambda other: (any([key in other["writes"] for key in keys]), other["number"]))
     shown = around(op, ranked)
     colors = {other["number"]: color for other, color in zip(shown, COLORS)}
-    rows = {row_name(other): [key_cell(other, key, colors) for key in sorted(keys)] for other in shown}
+    count = STEPS_MAX if len(keys) == 1 else 1
+    rows = {row_name(other): [key_cell(other, key, colors, count) for key in sorted(keys)] for other in shown}
     if finding and (cell := rows[row_name(op)][sorted(keys).index(keys[0])]):
         cell["tone"] = finding.tone
     notes = {row_name(other): other["node"] + ("" if is_ok(other) else f", {failure_of(other)}") for other in shown}
