@@ -90,7 +90,7 @@ def id_row(run: Run, name: str, op: dict) -> list[dict]:
     for other in shown:
         is_suspect = any([other is suspect for suspect in suspects])
         cell = {"label": label_of(other, length), "note": at(other["end"]), "id": other["number"]}
-        cells.append({**cell, "tone": finding.tone} if is_suspect else cell)
+        cells.append({**cell, "tone": finding.tone} if finding and is_suspect else cell)
     before = len([other for other in shown if other["end"] < start])
     if before:
         cells.insert(before, {"label": "restart", "note": at(start), "tone": "faded", "id": f"restart {name}"})

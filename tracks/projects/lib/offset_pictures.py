@@ -46,7 +46,9 @@ class KeyLog:
     def report(self, op: dict, key: str, offset: int, message: Any) -> Finding | None:
         known, first = self.reports.setdefault(offset, (message, op))
         if known != message:
-            return Finding(f"Offset {offset} holds both {label(known)} and {label(message)}.", [first], subject=(key, offset))
+            sends = [send for send in self.sends if send is not op and send["request"]["msg"] == message]
+            text = f"Offset {offset} holds both {label(known)} and {label(message)}."
+            return Finding(text, [first, *sends[:1]], subject=(key, offset))
         other = self.offsets.setdefault(json.dumps(message), offset) if first is op else offset
         if other != offset:
             text = f"The message {label(message)} is at offset {other} and at offset {offset}."
