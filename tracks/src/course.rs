@@ -213,7 +213,7 @@ pub struct Mistake {
     pub slug: String,
     /// The name of the check that this program must fail.
     pub failing_check: String,
-    /// The page shows this text to a learner whose program fails in the same way.
+    /// A learner whose program fails in the same way can ask for this text: see [`Self::note`].
     pub explanation: String,
     /// Only the functions that differ from the solution. They replace the functions of the same name. In a project, this
     /// is a whole program.

@@ -15,6 +15,7 @@ mod figure;
 pub mod glossary;
 pub mod manual;
 pub mod markdown;
+mod mistake_note;
 mod number_ranges;
 mod pack;
 mod pass;
@@ -67,6 +68,7 @@ pub use folder::{
 pub use format::Replacement;
 #[cfg(not(target_arch = "wasm32"))]
 pub use lint::{ACTIVITY, HINT_COUNT, LESSON_WORDS_MAX, MISTAKES_MIN, PLACEHOLDER, is_slug, is_track_slug};
+pub use mistake_note::MistakeNote;
 pub use pack::{INDEX_NAME, PACKS_FOLDER, PackError, decode, encode, pack_name, pack_path};
 pub use pass::{PassPlan, PassTable, PosterMatch};
 pub use path::{DEMO_MINUTES, LearningPath, PathEnding, PathNotes};

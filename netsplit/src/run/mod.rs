@@ -6,6 +6,7 @@
 pub mod failures;
 mod finds;
 mod hunt;
+mod nudge;
 mod options;
 pub(crate) mod page;
 mod recording;

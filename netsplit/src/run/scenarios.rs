@@ -1,6 +1,6 @@
 //! The ordinary run: every scenario on the seeds of the page, until one of them fails.
 
-use super::{RunError, RunJob, RunResult, stages};
+use super::{RunError, RunJob, RunResult, nudge, stages};
 use crate::course::did_you_mean;
 use crate::external::{self, ChildCommand};
 use crate::judging::{self, with_progress_on};
@@ -26,6 +26,7 @@ pub(super) fn run(job: &RunJob<'_>) -> Result<RunResult, RunError> {
     results.extend(run_all(job, &spec, &names)?);
     let mut result = summarize(job, &results);
     let passed = results.iter().filter(|result| result.report.passed()).count();
+    result.text += &nudge::format_nudge(job, &results);
     result.text += &stages::overview(job.task, &results);
     let failed = names_with(RunVerdict::Failed, &results);
     result.text += &list_failed(failed.iter().copied());

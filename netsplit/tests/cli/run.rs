@@ -209,3 +209,28 @@ fn a_failed_scenario_with_a_flood_ends_the_run() {
     folder.write("mine.py", "");
     assert!(!folder.run("run projects/broadcast mine.py --stage 2", 1).contains("Stopped after"));
 }
+
+#[test]
+fn a_known_mistake_is_named_with_its_cure_after_the_evidence() {
+    let folder = UserFolder::empty("nudge");
+    folder.write(
+        "mistakes/mine.py",
+        checkout_file("tracks/07-consensus/commit-index/mistakes/half-is-enough.py"),
+    );
+    let text = folder.run("run commit-index mistakes/mine.py", 1);
+    let (evidence, nudge) =
+        text.split_once("A known mistake fails the same way. Is it yours?\n").expect(&text);
+    assert!(evidence.contains("only 2 of 4 nodes store"), "{text}");
+    assert!(nudge.contains("half of the nodes store.\n  The fix: A majority is more than half"), "{text}");
+    let text = folder.run("run commit-index mistakes/mine.py --scenario four_nodes", 1);
+    assert!(!text.contains("known mistake"), "{text}");
+}
+
+#[test]
+fn the_note_of_every_mistake_that_can_be_recognised_has_a_cure() {
+    let tasks = crate::COURSE.tracks.iter().flat_map(|track| &track.tasks);
+    let mistakes = tasks.flat_map(|task| &task.mistakes).filter(|mistake| !mistake.signatures.is_empty());
+    let (with_cure, without): (Vec<_>, Vec<_>) =
+        mistakes.map(tracks::Mistake::note).partition(|note| note.cure.is_some());
+    assert!(!with_cure.is_empty() && without.is_empty(), "{without:?}");
+}

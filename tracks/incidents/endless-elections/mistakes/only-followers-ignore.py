@@ -1,5 +1,5 @@
 # fails: steady
-# why: Your followers ignore candidates while they have a leader, but the leader doesn't. A server that can send to it, but can't hear it, still ends its term.
+# why: Your followers ignore candidates while they have a leader, but the leader doesn't. A server that can send to it, but can't hear it, still ends its term. Let the leader ignore candidates too.
 heard_at = 0  # when the last append of a leader arrived
 
 
