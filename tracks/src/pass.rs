@@ -3,7 +3,8 @@
 
 use crate::{Poster, Task};
 use serde::{Deserialize, Serialize};
-use trace::{EventId, ScenarioReport, Value};
+use trace::{EventId, EventKind, ScenarioReport, Value};
+use worker_api::failure::counted;
 use worker_api::{PassMoment, PictureSpec};
 
 /// The table `pass` of a task or a stage. Reading a task fills in the defaults.
@@ -54,19 +55,13 @@ impl Task {
     /// Takes the run of the scenario that [`PassTable::choose`] returns.
     #[must_use]
     pub fn pass_plan(&self, report: &ScenarioReport) -> PassPlan {
-        let is_declared = |name: &String| report.checks.iter().any(|check| check.name == *name);
-        let first_check = self.checks.iter().find(|(name, _)| is_declared(name));
-        let sentence = match self.claims(report).next().or(first_check.map(|(_, claim)| claim.as_str())) {
-            Some(claim) => format!("Your program has passed this check: {claim}"),
-            None => "Your program has passed every check of this run.".to_owned(),
-        };
         let last = EventId(report.trace.events.len().saturating_sub(1) as u32);
         let figure = self.poster_figure().filter(|figure| figure.scenario == report.scenario);
         PassPlan {
             sentence: self.pass.sentence.as_deref().and_then(|name| self.picture_spec(Some(name))),
             poster: self.poster.clone(),
             figure_event: figure.map(|figure| figure.event),
-            end: PassMoment { event: last, sentence },
+            end: PassMoment { event: last, sentence: plain_sentence(report) },
         }
     }
 
@@ -79,6 +74,22 @@ impl Task {
         let declared = self.checks.iter().filter(move |(name, _)| is_declared(name));
         declared.map(|(_, sentence)| sentence.as_str()).filter(move |sentence| !has_number(sentence))
     }
+}
+
+/// Counts what the program has come through. The sentence of a check can seem to contradict the picture, but these are facts of the run.
+fn plain_sentence(report: &ScenarioReport) -> String {
+    let kills = report.trace.events.iter().filter(|event| matches!(event.kind, EventKind::Kill { .. }));
+    let counts = [
+        (report.statistics.operations, "request", "requests"),
+        (kills.count() as u64, "crash", "crashes"),
+        (report.statistics.dropped, "lost message", "lost messages"),
+    ];
+    let happened = counts.into_iter().filter(|(count, ..)| *count > 0);
+    let parts = Vec::from_iter(happened.map(|(count, one, several)| counted(count, one, several)));
+    if parts.is_empty() {
+        return "Your program has passed every check.".to_owned();
+    }
+    format!("Your program has passed every check, in a run with {}.", trace::join_with_and(&parts))
 }
 
 impl PassPlan {
