@@ -9,6 +9,7 @@ part!(assign in grading);
 part!(grading in grading);
 part!(teach in grading);
 part!(assignment in assignment);
+part!(failure_text in run_tools);
 part!(finished_run in run_tools);
 part!(focus_pane in run_tools);
 part!(trace_tab in run_tools);
@@ -31,6 +32,7 @@ async fn load(part: AppPart) -> LoadedPart {
         AppPart::DemoEditor => demo_editor().await,
         // Lessons need the same code, so a file of its own would save nothing.
         AppPart::DemoText => Ok(lazy::demo_text()),
+        AppPart::FailureText => failure_text().await,
         AppPart::FinishedRun => finished_run().await,
         AppPart::FocusPane => focus_pane().await,
         AppPart::FolderForm => folder_form().await,

@@ -31,6 +31,7 @@ pub enum AppPart {
     DirectedRun,
     /// The Embed dialog has the encoder of animations.
     EmbedForm,
+    FailureText,
     FinishedRun,
     FocusPane,
     /// The folder to keep has the package `sim`, and needs the writer of zip files.

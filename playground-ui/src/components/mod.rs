@@ -21,7 +21,7 @@ mod standing;
 
 pub use cluster::{ClusterLegend, ClusterPick, ClusterStill, ClusterText};
 pub use controls::code::CodeBlock;
-pub use controls::copy::CopyButton;
+pub use controls::copy::{CopyButton, copy};
 pub use controls::dialog::Dialog;
 pub use controls::download::{file_stem, save_bytes, save_or_alert};
 pub use controls::file_button::FileButton;
@@ -48,8 +48,8 @@ pub use editor::widgets::{ApiReference, SolutionDiff};
 pub use embed::poster::RunPoster;
 pub use embed::{EmbedForm, EmbedMenu, EmbedStart, PictureButtons, link_box};
 pub use failures::{
-    FocusPane, FocusPaneProps, InvariantButton, InvariantOffer, SearchList, SimilarMistakes, StorySteps,
-    ToolContext, hunt_progress, hunt_status, recognised_mistakes,
+    FocusPane, FocusPaneProps, InvariantButton, InvariantOffer, SearchList, StorySteps, ToolContext,
+    hunt_news, hunt_progress,
 };
 pub use header::backup::{BackupForm, lost_task_links};
 pub use header::footer::Footer;
@@ -57,23 +57,24 @@ pub use header::hunts::{HuntEntry, HuntNews};
 pub use header::{Header, player_header};
 pub use lesson::Lesson;
 pub use lesson::figure::FigureContext;
-pub use lesson::hints::Hints;
+pub use lesson::hints::{Hints, hints_of};
 pub use lesson::solution::SolutionDialogs;
 pub use lesson::sources::SourceList;
 pub use lesson::stages::break_link;
 pub use lesson::terms::{GlossaryContext, TextWithTerms};
 pub use results::Results;
-pub use results::check::{has_story, outcome_look};
+pub use results::check::{check_description, has_story, outcome_look};
 pub use results::diagnostics::{Diagnostics, capitalized};
 pub use results::earlier_code::EarlierCodeSwitch;
 pub use results::figure_table::FigureTable;
 pub use results::node_programs::NodeProgramsSelect;
 pub use results::notices::{EarlyEnd, assisted_pass_message, early_end, load_error_title};
+pub use results::nudge::NudgeOffer;
 pub use results::output::{Output, OutputCount};
 pub use results::run_bar::{RunBar, SeedField};
 pub use results::run_options::RunOptions;
 pub use results::scenario::ScenarioRow;
-pub use results::verdict::{TaskVerdict, VerdictLine, VerdictTone};
+pub use results::verdict::{TaskVerdict, VerdictLine, VerdictTone, verdict_message, verdict_note};
 pub use run_view::RunView;
 pub use run_view::at_rest::run_at_rest;
 pub use run_view::trace_tab::TraceTab;

@@ -6,7 +6,7 @@ pub use crate::components::lazy::{AppPart, LOADER, LoadedPart, PartLoader, PartV
 
 use super::demo::{DemoExplanation, SharedDemoPage};
 use super::puzzle::PuzzlePage;
-use super::task::{FolderForm, LanguageStarts};
+use super::task::{FailureText, FolderForm, LanguageStarts};
 use super::task_run::{DirectedRun, TaskRun};
 use super::{
     AssignPage, AssignmentPage, DemoList, FinishedRunPage, GradePage, LinearizablePage, MakeDemoPage,
@@ -47,6 +47,7 @@ views! {
     DemoText => demo_text: DemoExplanation,
     DirectedRun => directed_run: DirectedRun,
     EmbedForm => embed_form: EmbedForm,
+    FailureText => failure_text: FailureText,
     FinishedRun => finished_run: FinishedRunPage,
     FocusPane => focus_pane: FocusPane,
     FolderForm => folder_form: FolderForm,

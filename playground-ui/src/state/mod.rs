@@ -9,6 +9,7 @@ mod figure;
 mod files;
 mod hunt;
 mod invariant_example;
+mod nudges;
 mod report;
 mod run_effects;
 mod run_view;
@@ -35,6 +36,7 @@ pub use figure::{AwaitedFigure, FigurePlan};
 pub use files::{EditorFile, EditorFiles, FileLines, file_name, program_files};
 pub use hunt::{HuntAction, HuntPhase, HuntState};
 pub use invariant_example::invariant_example;
+pub use nudges::NudgeStep;
 pub use report::{OutputLine, SharedReport, with_whole_reports};
 pub use run_view::{
     EventFilter, IndexedRun, Inspection, RunViewAction, RunViewState, RunViewTab, ViewportChange,
@@ -44,6 +46,6 @@ pub use runs::{RunConfig, RunFigures, RunResults, RunStatus, ScenarioResult, Sce
 pub use standing::Standing;
 pub use task::{LineJump, SolutionVisibility, TaskAction, TaskState};
 pub use task_visits::{BugReplay, VisitAction};
-pub use verdict::{FailureCause, leading_sentences};
+pub use verdict::FailureCause;
 pub use versions::ProgramVersions;
 pub use workbench::{Column, Reading, Screen, Workbench, WorkbenchAction};

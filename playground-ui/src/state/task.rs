@@ -5,16 +5,18 @@ use super::debugger::{DebuggerAction, DebuggerState};
 use super::failures::{FailureAction, FailureTools, PlannedReport};
 use super::figure::{AwaitedFigure, FigurePlan};
 use super::hunt::{HuntAction, HuntState};
+use super::nudges::{NudgeStep, Nudges};
 use super::report::SharedReport;
 use super::run_view::{Inspection, RunViewAction, RunViewState};
 use super::runs::{RunConfig, RunResults};
 use super::task_visits::{BugReplay, VisitAction};
+use super::verdict::ToldPass;
 use super::workbench::{Column, Workbench, WorkbenchAction};
 use crate::store::{BestResults, Draft, TaskProgress};
 use crate::supervisor::JobUpdate;
 use std::rc::Rc;
 use trace::EventId;
-use tracks::{EarlierSolution, PassTable, Task};
+use tracks::{EarlierSolution, FailureSignature, PassTable, Task};
 use worker_api::debug::{CodeLine, RepeatedRun};
 use worker_api::failure::RunPlan;
 use worker_api::{ExternalFile, NodePrograms, Response};
@@ -48,6 +50,12 @@ pub struct TaskState {
     pub(super) loaded_figure: Option<(SharedReport, Rc<FigurePlan>)>,
     pub workbench: Workbench,
     pub hints_revealed: usize,
+    pub nudges: Nudges,
+    /// Whether the dialog of "Copy as text" is open.
+    pub shows_failure_text: bool,
+    /// The failures of the last Run before the latest one.
+    pub(super) earlier_failures: Vec<FailureSignature>,
+    pub(super) told_pass: Option<ToldPass>,
     pub solution: SolutionVisibility,
     /// Whether the editor says that the program was replaced with the starter code.
     pub was_reset: bool,
@@ -138,6 +146,10 @@ pub enum TaskAction {
     /// Shows another stage of the project, for which this progress is stored.
     OpenStage(usize, TaskProgress),
     RevealHint,
+    Nudge(NudgeStep),
+    ShowFailureText(bool),
+    /// The run in view has passed, and this is what it has achieved.
+    TellPass(String),
     SetSolution(SolutionVisibility),
 }
 
@@ -162,6 +174,10 @@ impl TaskState {
             loaded_figure: None,
             workbench: Workbench::default(),
             hints_revealed: 0,
+            nudges: Nudges::default(),
+            shows_failure_text: false,
+            earlier_failures: Vec::new(),
+            told_pass: None,
             solution: SolutionVisibility::default(),
             was_reset: false,
             stage: None,
@@ -205,6 +221,7 @@ impl TaskState {
 
     fn apply(&mut self, action: TaskAction) {
         self.route(action);
+        self.drop_outdated_nudge();
         self.stop_outdated_hunt();
         self.drop_shown_offer();
         self.update_debugger();
@@ -224,7 +241,10 @@ impl TaskState {
             TaskAction::Reset => self.was_reset = true,
             TaskAction::SetSeed(text) => self.seed_text = text,
             TaskAction::SetNodePrograms(node_programs) => self.node_programs = node_programs,
-            TaskAction::RunRequested(config) => self.start_run(config),
+            TaskAction::RunRequested(config) => {
+                self.remember_failures();
+                self.start_run(config);
+            }
             TaskAction::KeepWaiting => self.runs.is_slow = false,
             TaskAction::ListUpdate(update) => self.runs.handle_list_update(update),
             TaskAction::RunUpdate(update) => self.handle_run_update(update),
@@ -233,6 +253,9 @@ impl TaskState {
             TaskAction::Workbench(action) => self.workbench.apply(action),
             TaskAction::OpenStage(number, progress) => self.open_stage(number, progress),
             TaskAction::RevealHint => self.hints_revealed += 1,
+            TaskAction::Nudge(step) => self.nudge(step),
+            TaskAction::ShowFailureText(is_shown) => self.shows_failure_text = is_shown,
+            TaskAction::TellPass(sentence) => self.tell_pass(sentence),
             TaskAction::SetSolution(solution) => self.solution = solution,
             TaskAction::OpenFigure(name) => self.await_figure(name),
             TaskAction::FigureUpdate(plan, update) => self.handle_figure_update(plan, update),
@@ -266,6 +289,7 @@ impl TaskState {
     /// The editor and the options stay. All results go, because the stage has other scenarios.
     fn open_stage(&mut self, number: usize, progress: TaskProgress) {
         (self.stage, self.progress, self.hints_revealed) = (Some(number), progress, 0);
+        self.nudges = Nudges::default();
         self.debugger.apply(DebuggerAction::Close, &mut self.run_view);
         (self.runs, self.run_view, self.planned, self.awaited_figure) = Default::default();
         (self.failures.focus, self.failures.search) = (None, None);

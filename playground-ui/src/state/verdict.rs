@@ -1,4 +1,4 @@
-//! Chooses the failure that the verdict tells, and cuts its message to the length of a line.
+//! Chooses the failure that the verdict tells, and keeps the sentence of a pass.
 
 use super::{SharedReport, TaskState};
 use trace::{CheckReport, Diagnostic, EventId, Outcome};
@@ -9,6 +9,12 @@ pub enum FailureCause {
     Error(Diagnostic, Option<EventId>),
     /// The check has failed, or has no verdict.
     Check(CheckReport),
+}
+
+#[derive(Debug, Clone, PartialEq)]
+pub struct ToldPass {
+    report: SharedReport,
+    sentence: String,
 }
 
 impl TaskState {
@@ -26,7 +32,7 @@ impl TaskState {
         shown.into_iter().chain(urgent).find(|report| !report.is_flawless())
     }
 
-    /// A check that the learner has opened comes first.
+    /// A check that the learner has opened comes first. Then comes a missing `await`, and then whatever began earlier.
     pub fn cause_in(&self, report: &SharedReport) -> Option<FailureCause> {
         let is_shown = self.run_view.judged.as_ref() == Some(report);
         let witnessed = self.run_view.witness.as_ref().map(|opened| opened.check.as_str());
@@ -36,39 +42,47 @@ impl TaskState {
         let find = |is_it: &dyn Fn(&CheckReport) -> bool| {
             checks.iter().find(|check| is_it(check)).cloned().map(FailureCause::Check)
         };
+        let may_be_symptom = report.leading_error().is_some_and(|error| !error.is_missing_await());
         find(&|check| Some(check.name.as_str()) == opened && check.outcome.is_fail())
+            .or_else(|| {
+                report.check_beside_error().filter(|_| may_be_symptom).cloned().map(FailureCause::Check)
+            })
             .or_else(|| report.exception().map(|(error, event)| FailureCause::Error(error.clone(), event)))
             .or_else(|| find(&|check| check.outcome.is_fail()))
             .or_else(|| find(&|check| matches!(check.outcome, Outcome::Unknown { .. })))
     }
-}
 
-/// Returns the first sentence, and further ones as long as all fit into `chars_max`. Nothing in backticks ends a sentence.
-pub fn leading_sentences(text: &str, chars_max: usize) -> &str {
-    let (text, mut is_code, mut end) = (text.trim(), false, None);
-    for (count, (index, letter)) in text.char_indices().enumerate() {
-        is_code ^= letter == '`';
-        if let Some(end) = end.filter(|_| count >= chars_max) {
-            return &text[..end];
-        }
-        let rest = &text[index + letter.len_utf8()..];
-        if !is_code && (rest.starts_with('\n') || (letter == '.' && rest.starts_with(' '))) {
-            end = Some(index + letter.len_utf8());
+    /// A program that couldn't be loaded has shown nothing, so the failures before it stay.
+    pub(super) fn remember_failures(&mut self) {
+        if self.runs.load_errors.is_empty() {
+            self.earlier_failures = self.runs.failures();
         }
     }
-    text
-}
 
-#[cfg(test)]
-mod tests {
-    use super::leading_sentences;
+    /// Returns the checks that failed in the Run before, and that now pass in every scenario.
+    pub fn mended_checks(&self) -> Vec<&str> {
+        let reports = self.runs.scenarios.iter().filter_map(|result| result.report.as_ref());
+        let checks = reports.flat_map(|report| &report.checks);
+        let mut mended = Vec::new();
+        for name in self.earlier_failures.iter().map(|failure| failure.check.as_str()) {
+            let mut outcomes = checks.clone().filter(|check| check.name == name).peekable();
+            if !mended.contains(&name)
+                && outcomes.peek().is_some()
+                && outcomes.all(|check| check.outcome.is_pass())
+            {
+                mended.push(name);
+            }
+        }
+        mended
+    }
 
-    #[test]
-    fn a_message_is_cut_only_between_sentences() {
-        let text = "n1 read `a. b` at 1.5 ms. It lost. Why?";
-        assert_eq!(leading_sentences(text, 0), "n1 read `a. b` at 1.5 ms.");
-        assert_eq!(leading_sentences(text, 36), "n1 read `a. b` at 1.5 ms. It lost.");
-        assert_eq!(leading_sentences(text, 99), text);
-        assert_eq!(leading_sentences("One line:\n1. é", 0), "One line:");
+    pub(super) fn tell_pass(&mut self, sentence: String) {
+        self.told_pass = self.run_view.judged.clone().map(|report| ToldPass { report, sentence });
+    }
+
+    /// Returns what the latest Run has achieved, once a worker has drawn its run.
+    pub fn pass_sentence(&self) -> Option<&str> {
+        let told = self.told_pass.as_ref().filter(|told| Some(&told.report) == self.passed_run())?;
+        Some(&told.sentence)
     }
 }

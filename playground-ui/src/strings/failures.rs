@@ -180,6 +180,10 @@ pub mod hunt {
         count(runs, "run")
     }
 
+    pub fn nothing_in(runs: u64) -> String {
+        format!("The hunt for rare bugs found no failure in {}.", count(runs, "more run"))
+    }
+
     pub fn found(runs: u64) -> String {
         format!("You keep your pass, but run {runs} of the hunt fails.")
     }

@@ -267,15 +267,6 @@ pub mod output {
 }
 
 /// The offer to explain a common mistake, after a run that failed in the same way.
-pub mod similar_mistakes {
-    pub fn heading(count: usize) -> &'static str {
-        match count {
-            1 => "Your program fails like this common mistake:",
-            _ => "Your program fails like these common mistakes:",
-        }
-    }
-}
-
 /// The choice of the program that the nodes run.
 pub mod node_programs {
     pub const LABEL: &str = "Nodes run";

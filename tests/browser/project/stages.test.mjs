@@ -50,7 +50,8 @@ test.always("a program passes one stage, fails the next, and the progress surviv
   await part(page, "solved").getByRole("link", { name: "Next stage" }).click();
   await expect(part(page, "stage-brief")).toBeInViewport();
   await expectStage(page, 2);
-  await expect(part(page, "verdict")).toContainText("Stage 2:");
+  await says(page, "stage-brief", "Stage 2:");
+  await expect(part(page, "verdict")).toContainText("Press Run to test your program");
   await run(page);
   await showAllResults(page);
   await expect(stageResults(page, 2).locator("[data-scenario][data-outcome=fail]").first()).toBeVisible();
@@ -99,7 +100,8 @@ test("another stage ends the run, and keeps the editor with its undo", async ({ 
   await expect(part(page, "verdict")).toContainText("Running");
   await link(page, /^Previous/).click();
   await expectStage(page, 4);
-  await expect(part(page, "verdict")).toContainText("Stage 4:");
+  await says(page, "stage-brief", "Stage 4:");
+  await expect(part(page, "verdict")).toContainText("Press Run to test your program");
   await part(page, "editor").locator(".cm-content").press("Control+z");
   await expect(part(page, "empty-program")).toBeVisible();
 }, LAPTOP);

@@ -40,7 +40,6 @@ test("a task's verdict, caption and debugger have nothing that a screen reader w
   await openTask(page, open, ECHO);
   await run(page);
   await expect(part(page, "verdict").getByRole("status")).toContainText("got no response");
-  await expect(part(page, "verdict-sentence"), "a mouse still gets the whole text").toHaveAttribute("title", /got no response/);
   await says(page, "caption", "The failed check points to this moment");
   await expectNoRepeats(page);
   await expect(part(page, "verdict").getByRole("status")).toHaveAttribute("aria-atomic", "false");
@@ -51,6 +50,20 @@ test("a task's verdict, caption and debugger have nothing that a screen reader w
   await openDebugger(page);
   await part(page, "debugger-line").locator("code").first().waitFor();
   await expectNoRepeats(page);
+});
+
+test("a screen reader hears a nudge once, also beside the open hints", async ({ page, open }) => {
+  await openTask(page, open, ECHO);
+  await run(page);
+  await showReading(page, "Hints");
+  await expect(part(page, "verdict").locator("[aria-live=polite]"), "the region is there before its text").toHaveText("");
+  await part(page, "nudge").click();
+  await part(page, "nudge").click();
+  await part(page, "nudge-text").locator("code").first().waitFor();
+  await expect(page.locator(LIVE).filter({ hasText: "Hint 2 of" })).toHaveClass(["nudge"]);
+  await expectNoRepeats(page);
+  await part(page, "hint-button").click();
+  await expect(page.locator(LIVE).filter({ hasText: "Hint 3 of" })).toHaveClass(["hints"]);
 });
 
 test("only the verdict announces a syntax error, though the editor and the results show it too", async ({ page, open }) => {

@@ -26,7 +26,8 @@ async function translateInIsolation(page) {
 
 const STEPS = [
   run,
-  (page) => page.locator(".verdict-button > button").click(),
+  (page) => page.locator("[data-test=nudge]").click(),
+  (page) => page.locator("[data-test=nudge] + button").click(),
   (page) => page.locator("[data-test=story]").waitFor(),
   (page) => showColumn(page, "lesson"),
   (page) => page.getByRole("button", { name: "Hints" }).click(),

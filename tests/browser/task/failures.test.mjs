@@ -37,7 +37,6 @@ test("a failure becomes a story, and the same faults judge each edit", async ({ 
   await expect(part(page, "shrink-status")).toContainText("found no shorter one");
   await says(page, "story", "crashes");
   await expect(page.locator(".is-suspect > .story-step")).toBeFocused();
-  await expect(part(page.locator(".is-suspect"), "similar-mistakes")).toBeVisible();
   await expect(part(page, "first-lines").getByRole("button")).toHaveCount(3);
   await page.locator(".story-step").first().click();
   await repeatWith(page, `${wrong}\n# Only a comment.\n`, "Still fails");
@@ -63,10 +62,10 @@ test("a story opens at its marked step, and the arrow keys lead the debugger thr
   await expect(page.locator(".cm-traced-current")).toContainText("disk.sync");
 }, SMALL_LAPTOP);
 
-test("a failure has one button, and Why? then opens in the learner's code", async ({ page, open }) => {
+test("a failure has one way into its story, and Why? then opens in the learner's code", async ({ page, open }) => {
   await openTask(page, open, "06-elections/request-vote");
   await run(page);
-  await expect(page.locator(".verdict-button > *, .check-reason button:visible, .debug-button:visible")).toHaveText(["Explain"]);
+  await expect(page.locator(".verdict-buttons > *, .check-reason button:visible, .debug-button:visible")).toHaveText(["Give me a nudge", "Explain", "Copy as text"]);
   await explainFirstFailure(page);
   const blamed = (await part(page, "story-reason").innerText()).match(/n\d/)[0];
   await button(page, "Why?").click();

@@ -55,7 +55,6 @@ test("an untouched starter is no common mistake", async ({ page, open }) => {
   await openTask(page, open, "03-gossip/flood");
   await run(page);
   await says(page, "verdict", "Failed.");
-  await page.getByRole("button", { name: "Explain" }).click();
-  await part(page, "story").waitFor();
-  await expect(part(page, "similar-mistakes")).toHaveCount(0);
+  await part(page, "nudge").click();
+  await says(page, "nudge-text", "Hint 1 of");
 });

@@ -42,7 +42,7 @@ test("a figure opens the solution's run at its moment, and gives away neither co
   await expect.poll(() => words(runPicture(page))).toEqual(drawn);
   await expect(part(page, "cluster")).toHaveAttribute("data-playing", "false");
   await expect(part(page, "debug-button")).toHaveCount(0);
-  await expect(part(page, "verdict")).toContainText("Your goal:");
+  await expect(part(page, "verdict")).toContainText("Press Run to test your program");
   assert.deepEqual(await stored(), before);
   await run(page);
   await expect(part(page, "run-view")).not.toContainText("The solution's run");

@@ -1,10 +1,10 @@
 // Tests each sampled task from end to end in one visit, because loading the simulator costs more than most runs.
 // NETSPLIT_EVERY_MISTAKE selects all tasks and all their mistakes, instead of one mistake per sampled task.
 
-import { checks, mistakes, nativeDigests, openTask, program, run, sampledTasks, setProgram, showAllResults } from "../support/course.mjs";
+import { checks, mistakes, nativeDigests, openTask, program, run, sampledTasks, setProgram } from "../support/course.mjs";
 import { showOptions, tasks, toml, waitUntilAllPass, waitUntilIdle } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
-import { part } from "../support/session.mjs";
+import { button, part } from "../support/session.mjs";
 
 // The sample has at least 100 digests, which cover every scenario of its tasks.
 const DIGESTS_PER_TASK = 9;
@@ -22,11 +22,10 @@ async function starterFailsWithReasons(page) {
 async function mistakeIsExplained(page, { slug, explanation, text }) {
   await setProgram(page, text);
   await run(page);
-  const offer = part(page, "similar-mistakes");
-  await showAllResults(page);
-  const item = offer.locator("li").filter({ hasText: explanation.replaceAll("`", "") }).first();
-  await expect(item, `the page offers the explanation of ${slug}`).toHaveText(explanation.replaceAll("`", ""));
-  await expect(item).toBeVisible();
+  await part(page, "nudge").click();
+  await button(page, "Tell me the fix").click();
+  const notes = async () => (await part(page, "nudge-text").locator("li").allTextContents()).map((note) => note.replace("The fix:", ""));
+  await expect.poll(notes, `two presses give the explanation of ${slug}`).toContain(explanation.replaceAll("`", ""));
 }
 
 async function solutionPasses(page, task) {
@@ -72,7 +71,7 @@ async function progressIsSaved({ page, open }, task) {
 for (const task of testsAllMistakes ? tasks : sampledTasks) {
   test.always(`${task}: the starter fails, mistakes are explained, the solution passes, and determinism holds`, async ({ page, open }) => {
     await openTask(page, open, task);
-    await expect(part(page, "similar-mistakes"), "nothing is offered before a run").toHaveCount(0);
+    await expect(part(page, "nudge"), "nothing is offered before a run").toHaveCount(0);
     await starterFailsWithReasons(page);
     for (const mistake of mistakes(task).slice(0, testsAllMistakes ? Infinity : 1)) await mistakeIsExplained(page, mistake);
     await solutionPasses(page, task);

@@ -1,11 +1,13 @@
-// Tests the verdict's line, the show after a pass, and the list of steps.
+// Tests the verdict's card, the show after a pass, and the list of steps.
 
 import { assertAccessible } from "../support/accessibility.mjs";
-import { mistakes, openTask, program, run, setProgram, showColumn } from "../support/course.mjs";
+import { openTask, program, run, setProgram, showColumn } from "../support/course.mjs";
 import { workerDelays } from "../support/delays.mjs";
 import { MOVING } from "../support/frames.mjs";
 import { expect, test } from "../support/harness.mjs";
+import { WHOLE_HUNT } from "../support/hunts.mjs";
 import { PHONE, SMALL_LAPTOP, WHOLE, button, clock, link, part, says } from "../support/session.mjs";
+import { LONG_WAIT } from "../support/waits.mjs";
 import { ECHO, storeRecords } from "../support/work.mjs";
 
 const COMMIT = "07-consensus/commit-index";
@@ -24,21 +26,48 @@ test("the story of a failure keeps the five nodes of its run", async ({ page, op
   await expect(page.locator(".stage [data-process^=n]"), "the story has the nodes that its message counts").toHaveCount(5);
 }, SMALL_LAPTOP);
 
-test("the verdict holds the goal, and then a recognised mistake, whichever columns are open", async ({ page, open }) => {
-  const task = "14-logs/write-ahead-log";
-  await openTask(page, open, task);
-  await says(page, "verdict", /Your goal: You give a key-value store a write-ahead log/);
-  const before = await part(page, "verdict").boundingBox();
-  const { text, explanation } = mistakes(task).find((mistake) => mistake.explanation.includes("changes `data` before"));
-  await setProgram(page, text);
+test("the verdict invites to a Run, and keeps its evidence while the learner edits", async ({ page, open }) => {
+  await openTask(page, open, COMMIT);
+  await says(page, "verdict-label", "Press Run to test your program");
   await run(page);
-  await showColumn(page, "lesson");
-  await button(page, "Hints").click();
-  await says(page, "verdict-sentence", explanation.replaceAll("`", "").slice(0, 60));
-  expect(await part(page, "verdict").boundingBox()).toEqual(before);
-  await setProgram(page, `${text}# Mending.\n`);
-  await says(page, "verdict", /known mistake.*Press Run to test your changes/);
+  await setProgram(page, "# Mending.\n");
+  await says(page, "all-results", "Press Run to test your changes");
+  await says(page, "verdict-sentence", "n1 committed index 5");
   await assertAccessible(page);
+}, SMALL_LAPTOP);
+
+test("a half-done program sees what it has mended", async ({ page, open }) => {
+  await openTask(page, open, COMMIT);
+  await run(page);
+  await says(page, "all-results", "1 of 6 passed");
+  await setProgram(page, `${program(COMMIT, "solution")}\n\ndef learn_commit(leader_commit, match):\n    pass\n`);
+  await run(page);
+  await says(page, "all-results", "2 of 6 passed");
+  await expect(page.locator(".verdict-dots > .is-pass")).toHaveCount(2);
+  await says(page, "verdict", "The checks needs-majority and raft-safety pass now.");
+}, SMALL_LAPTOP);
+
+test("a hunt speaks in the verdict only when it has a result", async ({ page, open }) => {
+  await runProgram({ page, open }, COMMIT, program(COMMIT, "solution"));
+  await says(page, "verdict-sentence", "Your leader has committed");
+  await expect(part(page, "hunt")).toContainText("A hunt is now trying more runs");
+  await expect(part(page, "verdict")).not.toContainText("hunt");
+  await part(page, "verdict").filter({ hasText: /found no failure in [\d,]+ more runs/ }).waitFor(LONG_WAIT);
+}, { ...SMALL_LAPTOP, ...WHOLE_HUNT });
+
+test("without a sentence of its own, a pass counts what the program has come through", async ({ page, open }) => {
+  const task = "18-orchestration/sidecar-proxy";
+  await runProgram({ page, open }, task, program(task, "solution").replace("enumerate(shuffled)", "enumerate(shuffled[::-1])"));
+  await says(page, "verdict-sentence", /^Your program has passed every check, in a run with \d+ requests/);
+  await expect(link(part(page, "verdict"), "Next task")).toBeVisible();
+}, SMALL_LAPTOP);
+
+test("a failed check stands before the exception that follows it", async ({ page, open }) => {
+  const task = "16-indexes/hash-index";
+  await runProgram({ page, open }, task, program(task, "solution").replace("len(line.encode())", "len(line)"));
+  await says(page, "verdict-sentence", /read \d+ bytes/);
+  await says(page, "second-failure", /Error in line \d+\. .*JSONDecodeError/);
+  await expect(page.locator(".verdict-buttons > *")).toHaveText(["Give me a nudge", "Explain", "Debug this step", "Copy as text"]);
 }, SMALL_LAPTOP);
 
 test("a missing await comes before the limit that it causes", async ({ page, open }) => {
@@ -50,20 +79,21 @@ test("a missing await comes before the limit that it causes", async ({ page, ope
 test("a pass plays to its moment", async ({ page, open }) => {
   await runProgram({ page, open }, COMMIT, program(COMMIT, "solution"));
   await expect(part(page, "cluster")).toHaveAttribute("data-playing", "true");
-  await says(page, "caption", /Your leader has committed 4 entries.*only 2 of 5 nodes/);
+  await says(page, "verdict-sentence", /Your leader has committed 4 entries.*only 2 of 5 nodes/);
+  await says(page, "caption", "Now try to break it");
   await expect(part(page, "cluster")).toHaveAttribute("data-playing", "false");
   await assertAccessible(page);
 }, { ...SMALL_LAPTOP, ...MOVING });
 
 test("with reduced motion, a pass is the still of the lesson's figure", async ({ page, open }) => {
   await runProgram({ page, open }, "10-caches/lru-cache", program("10-caches/lru-cache", "solution"));
-  await says(page, "caption", "milk has replaced rice");
+  await says(page, "verdict-sentence", "milk has replaced rice");
   await expect(part(page, "cluster")).toHaveAttribute("data-playing", "false");
 }, { ...SMALL_LAPTOP, reducedMotion: "reduce" });
 
 test("the sentence of a pass shows its names as code", async ({ page, open }) => {
   await runProgram({ page, open }, ECHO, program(ECHO, "solution"));
-  await expect(part(page, "caption").locator("code")).toHaveText(["msg_id", "in_reply_to"]);
+  await expect(part(page, "verdict-sentence").locator("code")).toHaveText(["msg_id", "in_reply_to"]);
 });
 
 test("on a phone, the tooltip of an error in the first line stays below the editor's tabs", async ({ page, open }) => {

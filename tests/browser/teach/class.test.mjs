@@ -55,10 +55,13 @@ test.always("an assignment is made, solved without help, handed in and graded", 
   await page.getByText("offers no hints").waitFor();
   await showOptions(page);
   await expect(page.getByRole("button", { name: /solution|a hint/ }).or(page.locator("option", { hasText: "solution" }))).toHaveCount(0);
+  await setProgram(page, mistakes(ECHO)[0].text);
+  await run(page);
+  await expect(page.locator(".verdict-buttons > *"), "there is no nudge").toHaveText([/Explain|Debug/, "Copy as text"]);
   await setProgram(page, program(ECHO, "solution"));
   await run(page);
   await expect(part(page, "solved").getByRole("link")).toHaveAttribute("href", "#/projects/broadcast?stage=2");
-  await expect(part(page, "passed-box").locator("button", { hasText: "solution" })).toHaveAttribute("hidden");
+  await expect(part(page, "solved").locator("button", { hasText: "solution" })).toHaveCount(0);
   await part(page, "steps-button").click();
   await link(page, "Lab</b> 1").click();
   await page.locator('[data-solved-count="1"]').waitFor();

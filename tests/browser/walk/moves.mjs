@@ -13,7 +13,7 @@ const LARGER = /^(Larger|Smaller|Show the (code|run))/;
 const WORDS = ["2", "7", "5", "log", "len(seen) > 1"];
 const FIELD_TEXTS = { number: ["0", "1", "2", "7"], text: WORDS, search: WORDS };
 // These open further controls.
-const OPENERS = /^(Debug|Explain|Why|Present|Replay|Timeline|Menu)/;
+const OPENERS = /^(Debug|Explain|Give me a|Tell me the fix|Why|Present|Replay|Timeline|Menu)/;
 // These lead away from the place, or take long.
 const DETOURS = /^(link$|Embed|Save as|Remove my work)/;
 const STOP_LONG_JOB = /^(Stop the hunt|Use the shortest run so far)$/;

@@ -1,7 +1,7 @@
 // Tests that a replaced program is kept and can be got back, and that a shared computer can be cleared.
 
 import { assertAccessible } from "../support/accessibility.mjs";
-import { fromMenu, openTask, program, run, setProgram, showAllResults, showColumn } from "../support/course.mjs";
+import { fromMenu, openTask, program, run, setProgram, showColumn } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { CLIPBOARD, LAPTOP, PHONE, SANDBOX, WHOLE, button, openSession, part } from "../support/session.mjs";
 import { ECHO, openTab, press, saveBackup, storeRecords } from "../support/work.mjs";
@@ -19,7 +19,6 @@ async function pasteOver(field, text) {
 
 async function takeSolution(page) {
   await run(page);
-  await showAllResults(page);
   await press(page, "Compare with our solution");
   await part(page, "solution-take").click();
 }

@@ -1,7 +1,7 @@
 //! The sentence under the stage. It explains a key moment, or describes the event at which the clock stands.
 
 use super::{ClusterViewProps, marked_text};
-use crate::components::{protect_code, render_message};
+use crate::components::protect_code;
 use crate::describe;
 use crate::hooks::use_player;
 use crate::player::{MomentTone, Player};
@@ -23,9 +23,8 @@ pub fn ClusterCaption(props: &ClusterViewProps) -> Html {
         (Some(_), Some(Some(event))) if props.told_failure == Some(event) => html! {
             <p><strong role="none">{ texts::AT_FAILURE }</strong>{ " " }{ texts::BEFORE_FAILURE }</p>
         },
-        (Some(moment), _) if moment.tone == MomentTone::Pass => {
-            html! { <p>{ render_message(&moment.text) }</p> }
-        }
+        // The verdict has the sentence of a pass.
+        (Some(moment), _) if moment.tone == MomentTone::Pass => html! { <p>{ texts::AT_PASS }</p> },
         (Some(moment), _) => html! {
             <p>
                 // In a live session, a caption stays until the next one, so it can be about the past.

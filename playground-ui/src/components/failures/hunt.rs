@@ -6,8 +6,19 @@ use crate::state::{HuntAction, HuntPhase, HuntState, RunConfig};
 use crate::strings::failures::hunt as texts;
 use yew::prelude::*;
 
+/// The verdict tells only a hunt's result. While a bug is open, it also says what the learner is waiting for.
+pub fn hunt_news(hunt: &HuntState, has_open_bug: bool, is_edited: bool) -> Option<String> {
+    match hunt.phase {
+        HuntPhase::Ended if hunt.has_survived() && hunt.rechecked().next().is_none() => {
+            Some(texts::nothing_in(hunt.runs.total.judged_runs()))
+        }
+        HuntPhase::Idle | HuntPhase::Running | HuntPhase::Stopped if !has_open_bug => None,
+        _ => hunt_status(hunt, has_open_bug, is_edited),
+    }
+}
+
 /// Says in a sentence or two how the hunt stands, or nothing if there is none.
-pub fn hunt_status(hunt: &HuntState, has_open_bug: bool, is_edited: bool) -> Option<String> {
+fn hunt_status(hunt: &HuntState, has_open_bug: bool, is_edited: bool) -> Option<String> {
     let status = match &hunt.phase {
         HuntPhase::Idle => return None,
         HuntPhase::Broken(_) => texts::BROKEN,

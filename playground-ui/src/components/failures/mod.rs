@@ -6,15 +6,13 @@ mod invariant;
 mod operations;
 mod play;
 mod search;
-mod similar_mistakes;
 mod story;
 mod story_keys;
 
-pub use hunt::{hunt_progress, hunt_status};
+pub use hunt::{hunt_news, hunt_progress};
 pub use invariant::{InvariantButton, InvariantOffer, value_table};
 pub use operations::OperationBars;
 pub use search::SearchList;
-pub use similar_mistakes::{SimilarMistakes, recognised_mistakes};
 pub use story::StorySteps;
 
 use super::controls::dom;
@@ -43,8 +41,6 @@ pub struct ToolContext {
     pub on_action: Callback<FailureAction>,
     /// Opens the debugger at the selected step. It is `None` if the program has no lines.
     pub on_debug: Option<Callback<MouseEvent>>,
-    /// The known mistakes that fail like the program of the story.
-    pub mistakes: Html,
 }
 
 impl ToolContext {

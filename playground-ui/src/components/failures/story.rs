@@ -45,7 +45,6 @@ pub fn StoryView(props: &StoryViewProps) -> Html {
                     <span class="quiet">{ state.shrunk.as_ref().map(|shrunk| texts::progress(shrunk.runs, shrunk.size)) }</span>
                 </p>
             }
-            if state.story.is_none() { { context.mistakes.clone() } }
             if let Some((story, planned)) = &state.story {
                 { story_view(story, props) }
                 <OperationBars report={planned.report.clone()} check={state.run.check.clone()}
@@ -69,7 +68,6 @@ fn story_view(story: &Rc<Story>, props: &StoryViewProps) -> Html {
     let rows: Vec<_> = first_lines.into_iter().map(|(line, text, _)| (line, text.to_owned())).collect();
     let advice = html! {
         <>
-            { props.context.mistakes.clone() }
             if story.suspect.is_none() {
                 <InvariantButton tells_purpose=true />
             } else if !rows.is_empty() {

@@ -53,10 +53,12 @@ pub fn HuntMenu() -> Html {
     let is_open = *popup;
     let Some(news) = entries.iter().map(|entry| entry.news).min() else { return Html::default() };
     let class = classes!("button", "is-quiet", "is-small", (news == HuntNews::Found).then_some("has-find"));
+    // A hunt speaks only when it has a result.
+    let label_class = (news == HuntNews::Running).then_some("visually-hidden");
     html! {
         <div ref={node} class="background-hunts">
             <button type="button" {class} data-test="background-hunt" title={news.text()} aria-expanded={is_open.to_string()}
-                onclick={move |_| popup.set(!is_open)}><Icon icon={news.icon()} /><span>{ news.text() }</span></button>
+                onclick={move |_| popup.set(!is_open)}><Icon icon={news.icon()} /><span class={label_class}>{ news.text() }</span></button>
             <div class="hunt-panel" hidden={!is_open}>{ for entries.iter().map(row) }</div>
         </div>
     }

@@ -16,15 +16,22 @@ use yew::prelude::*;
 pub struct HintsProps {
     pub task: Rc<Task>,
     pub revealed: usize,
+    /// The verdict has the latest hint too, and tells it to a screen reader.
+    pub is_told: bool,
     pub is_solved: bool,
     /// Hidden hints are still printed.
     pub is_shown: bool,
     pub on_action: Callback<TaskAction>,
 }
 
+/// The recipe is the last hint.
+pub fn hints_of(task: &Task) -> Vec<&str> {
+    task.hints.iter().map(String::as_str).chain(task.recipe()).collect()
+}
+
 #[component]
 pub fn Hints(props: &HintsProps) -> Html {
-    let hints: Vec<&str> = props.task.hints.iter().map(String::as_str).chain(props.task.recipe()).collect();
+    let hints = hints_of(&props.task);
     let (revealed, body) = (props.revealed, use_node_ref());
     use_effect_with((body.clone(), revealed), |(body, _)| {
         body.cast::<Element>().inspect(|body| body.set_scroll_top(body.scroll_height()));
@@ -47,7 +54,7 @@ pub fn Hints(props: &HintsProps) -> Html {
     html! {
         <div ref={body} class="results-body lesson-hints" hidden={!props.is_shown}>
             <p class="quiet" hidden={revealed > 0}>{ if has_hints { introduction(hints.len()) } else { NO_HINTS.to_owned() } }</p>
-            <ol class="hints" aria-live="polite">{ for hints.iter().enumerate().take(revealed).map(hint) }</ol>
+            <ol class="hints" aria-live={if props.is_told { "off" } else { "polite" }}>{ for hints.iter().enumerate().take(revealed).map(hint) }</ol>
             <p class="tool-row">
                 <button type="button" class="button" data-test="hint-button" hidden={!has_hints} aria-disabled={(revealed >= hints.len()).to_string()}
                     onclick={props.on_action.reform(|_| TaskAction::RevealHint)}>

@@ -64,7 +64,7 @@ pub const fn outcome_look(outcome: &Outcome) -> (IconKind, &'static str, &'stati
 }
 
 /// Returns the task's description of a check. Tasks don't list the checks that all of them have.
-fn check_description(task: &Task, name: &str) -> String {
+pub fn check_description(task: &Task, name: &str) -> String {
     let listed =
         task.checks.iter().find(|(check, _)| check == name).map(|(_, description)| description.clone());
     let built_in = match name {

@@ -7,6 +7,7 @@ pub mod earlier_code;
 pub mod figure_table;
 pub mod node_programs;
 pub mod notices;
+pub mod nudge;
 pub mod output;
 mod passed;
 pub mod run_bar;

@@ -8,7 +8,6 @@ use super::node_programs::SwappedPrograms;
 use super::passed::passed_notice;
 use crate::components::controls::icon::{Icon, IconKind};
 use crate::components::controls::notice::{BugReport, Notice, NoticeLevel};
-use crate::components::failures::SimilarMistakes;
 use crate::state::{OutputLine, RunConfig, RunStatus, TaskAction};
 use crate::strings::common;
 use crate::strings::failures::{DEBUG_STEP, invariant};
@@ -31,9 +30,6 @@ pub fn RunNotices(props: &ResultsProps) -> Html {
             { earlier_fault(props).unwrap_or_default() }
             { exception_notice(props).unwrap_or_default() }
             { unchecked_notice(props).filter(|_| passed).unwrap_or_default() }
-            if props.stage.is_none() {
-                <SimilarMistakes key="similar-mistakes" task={&props.task} runs={runs.clone()} />
-            }
             if passed && !is_unassisted {
                 <Notice key="assisted" level={NoticeLevel::Info}
                     title={assisted_pass_message(runs.config.as_ref())} test_id="assisted-pass" is_told=true />

@@ -4,28 +4,24 @@ use super::ResultsProps;
 use super::earlier_code::EarlierCodeCredit;
 use crate::components::achievement;
 use crate::components::lesson::stages::break_link;
-use crate::state::{SolutionVisibility, Standing, TaskAction};
-use crate::store::assignment;
+use crate::state::Standing;
 use crate::strings::project;
-use crate::strings::task::lesson;
+use crate::strings::task::verdict::ALL_HELD;
 use yew::prelude::*;
 
 pub fn passed_notice(props: &ResultsProps) -> Html {
-    let ResultsProps { task, stage, standing, on_action, .. } = props;
+    let ResultsProps { task, stage, standing, .. } = props;
     let is_whole = stage.is_none_or(|number| number == task.card.last_stage());
     let tone = if *standing == Standing::OpenBug { "is-warning" } else { "is-solved" };
     let has_claim = is_whole && (*standing == Standing::Survived || !task.card.has_hunt);
-    let on_solution = on_action.reform(|_| TaskAction::SetSolution(SolutionVisibility::Shown));
     html! {
         <div key="solved" class={classes!("notice", "passed-box", tone)} data-test="passed-box">
+            <p>{ ALL_HELD }</p>
             <p class="notice-buttons">
                 if is_whole && stage.is_some() { { break_link(task, "button") } }
                 { for props.projects.iter().map(|next| html! {
                     <a href={&next.href} class="button">{ format!("{}: {}", project::PROJECT, next.title) }</a>
                 }) }
-                <button type="button" class="button" hidden={!is_whole || !assignment::offers_solution(&task.id)} onclick={on_solution}>
-                    { if stage.is_some() { project::SOLUTION_READ } else { lesson::SOLUTION_COMPARE } }
-                </button>
                 { props.search.clone() }
                 if is_whole { { props.folder.clone() } }
             </p>

@@ -51,6 +51,9 @@ pub struct RunViewProps {
     /// The controls at the end of the head, and the commands that this run adds to the menu.
     #[prop_or_default]
     pub tools: Html,
+    /// Receives the sentence of a pass, once a worker has drawn its run.
+    #[prop_or_default]
+    pub on_pass: Callback<String>,
     /// The event of the failure whose reason stands above this view.
     #[prop_or_default]
     pub told_failure: Option<EventId>,

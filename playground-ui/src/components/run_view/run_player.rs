@@ -69,14 +69,19 @@ fn use_shared_selection(session: &LiveSession, view: &RunViewProps) {
     });
 }
 
-/// Goes to the moment of a pass, unless the viewer has used the run since it opened.
+/// Reports the sentence of a pass. Goes to its moment, unless the viewer has used the run since it opened.
 #[hook]
 fn use_pass(session: &Rc<LiveSession>, view: &RunViewProps) {
     use_session(session, false);
-    let moment = session.state().judged.as_ref().and_then(|judged| Some(judged.pass.as_ref()?.cursor));
+    let pass = session.state().judged.as_ref().and_then(|judged| judged.pass.clone());
+    let moment = pass.as_ref().map(|pass| pass.cursor);
+    let on_pass = view.on_pass.clone();
     let is_untouched = view.run_view.seeks == 0 && session.state().is_waiting();
     let is_shown = view.run_view.tab == RunViewTab::Cluster;
     use_effect_with((session.player.clone(), moment), move |(player, moment)| {
+        if let Some(pass) = pass {
+            on_pass.emit(pass.text);
+        }
         let Some(moment) = moment.filter(|_| is_untouched && PageView::current() != PageView::Presenter)
         else {
             return;

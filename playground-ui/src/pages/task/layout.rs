@@ -88,7 +88,7 @@ fn use_columns(panes: &Panes<'_>) -> Html {
                 { panes.tabs() }
                 <div ref={&side} class="task-side">
                     { panes.column(Column::Lesson, NodeRef::default(), lesson) }
-                    <div class="verdict-dock">{ panes.verdict() }{ panes.note_after_pass() }</div>
+                    <div class="verdict-dock">{ panes.verdict() }</div>
                 </div>
                 <Splitter name="lesson-width" label={texts::LESSON_WIDTH} pane={side} edge={PaneEdge::Right}
                     is_offered={is_laptop} />

@@ -45,15 +45,6 @@ impl Panes<'_> {
         }
     }
 
-    /// A path can add a note to a pass, such as what to answer in an interview.
-    pub fn note_after_pass(&self) -> Html {
-        let after = &self.itinerary.notes.after;
-        let is_pass = self.controller.source.as_ref().is_some_and(|source| source.pass.is_some());
-        html! {
-            if is_pass && !after.is_empty() { <div class="path-note" data-test="path-note">{ markdown::render(after) }</div> }
-        }
-    }
-
     pub fn lesson(&self, figures: FigureContext) -> Html {
         let state = &self.controller.state;
         let selected = state.workbench.reading;
@@ -72,7 +63,7 @@ impl Panes<'_> {
                         { next_links(self.itinerary).unwrap_or_default() }
                     </div>
                     <Hints task={self.task} revealed={state.hints_revealed} is_solved={stages.iter().all(|stage| stage.is_passed())}
-                        is_shown={selected == Reading::Hints} on_action={&self.controller.on_action} />
+                        is_told={state.is_last_hint_a_nudge()} is_shown={selected == Reading::Hints} on_action={&self.controller.on_action} />
                     { self.run_texts() }
                     if selected == Reading::Reference {
                         <div class="lesson-reference">

@@ -8,6 +8,7 @@ mod controller;
 mod debugger_jobs;
 mod embed_starts;
 mod failure_jobs;
+mod failure_text;
 mod figures;
 mod folder;
 mod hunt_jobs;
@@ -28,8 +29,10 @@ mod stages;
 mod starts;
 mod verdict;
 mod verdict_failure;
+mod verdict_pass;
 mod visits;
 
+pub use failure_text::FailureText;
 pub use folder::FolderForm;
 pub use starts::LanguageStarts;
 

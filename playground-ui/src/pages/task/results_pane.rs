@@ -5,8 +5,8 @@ use super::figures::ProjectFigures;
 use super::panes::Panes;
 use crate::components::lazy::lazy;
 use crate::components::{
-    DebuggerProps, FocusPaneProps, IconKind, Output, Results, SearchList, SimilarMistakes, ToolContext,
-    hunt_progress, icon_button,
+    DebuggerProps, FocusPaneProps, IconKind, Output, Results, SearchList, ToolContext, hunt_progress,
+    icon_button,
 };
 use crate::pages::AppPart;
 use crate::route::Route;
@@ -77,13 +77,6 @@ impl Panes<'_> {
         }
     }
 
-    /// The known mistakes are recognised in the last Run, and a story can be about another program.
-    fn similar_mistakes(&self) -> Html {
-        let state = &self.controller.state;
-        let is_of_run = matches!(&state.failures.focus, Some(FailureFocus::Story(story)) if Some(&story.config) == state.runs.config.as_ref());
-        html! { if is_of_run && state.stage.is_none() { <SimilarMistakes task={self.task} runs={state.runs.clone()} /> } }
-    }
-
     /// The mark of an earlier program says nothing about this one.
     pub fn standing_of_run(&self) -> Standing {
         let state = &self.controller.state;
@@ -137,7 +130,6 @@ impl Panes<'_> {
             on_debug: state
                 .can_debug()
                 .then(|| on_action.reform(|_| TaskAction::Debugger(DebuggerAction::Open))),
-            mistakes: self.similar_mistakes(),
         }
     }
 

@@ -29,7 +29,7 @@ impl Panes<'_> {
             <div class="pane run-pane">
                 if state.run_view.run.is_some() {
                     <RunView run_view={state.run_view.clone()} {has_seed} on_action={on_view_action} {on_inspect} {origin}
-                        source={source.clone()} told_failure={self.told_failure()} {tools} />
+                        source={source.clone()} told_failure={self.told_failure()} {tools} on_pass={on_action.reform(TaskAction::TellPass)} />
                 } else {
                     { run_at_rest(self.task, state.runs.is_busy(), self.larger_button(Column::Run)) }
                 }

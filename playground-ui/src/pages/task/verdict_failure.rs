@@ -1,13 +1,16 @@
-//! The verdict of a program that fails. Its sentence is the most helpful one that there is: a recognised mistake, or else an
-//! error in the learner's code, or else the message of a check.
+//! The verdict of a program that fails. It states the evidence: the message of a check, or an error in the learner's code.
+//!
+//! Architecture Invariant: it names no known mistake and gives no hint until the learner asks.
 
 use super::panes::Panes;
 use crate::components::{
-    TaskVerdict, VerdictTone, capitalized, has_story, load_error_title, recognised_mistakes, why_button,
+    IconKind, NudgeOffer, TaskVerdict, VerdictTone, capitalized, has_story, hints_of, load_error_title,
+    verdict_message, verdict_note, why_button,
 };
 use crate::state::{
     BugReplay, Column, FailureCause, FailureFocus, Reading, SharedReport, TaskAction, WorkbenchAction,
 };
+use crate::store::assignment;
 use crate::strings::failures::{DEBUG_STEP, EXPLAIN, hunt, invariant};
 use crate::strings::task::{results, verdict as texts};
 use trace::{CheckReport, Diagnostic, EventId, Origin, Outcome, RunVerdict};
@@ -23,7 +26,8 @@ impl Panes<'_> {
             Some(line) => self.verdict_button(texts::GO_TO_LINE, TaskAction::ShowLine(None, line)),
             None => self.details_button(),
         };
-        Some(TaskVerdict::new(VerdictTone::Failed, label, with_advice(error)).with_button(button))
+        let buttons = html! { <>{ button }{ self.failure_text_button() }</> };
+        Some(TaskVerdict::new(VerdictTone::Failed, label, with_advice(error)).with_button(buttons))
     }
 
     pub fn failure(&self) -> Option<TaskVerdict> {
@@ -35,37 +39,49 @@ impl Panes<'_> {
         };
         let mut verdict = match state.cause_in(report) {
             Some(FailureCause::Error(error, event)) => self.error(report, &error, event),
-            Some(FailureCause::Check(check)) => self.check(report, &check),
+            Some(FailureCause::Check(check)) => self.with_error(report, self.check(report, &check)),
             None => {
                 TaskVerdict::new(VerdictTone::Open, texts::UNDECIDED, "").with_button(self.details_button())
             }
         };
-        if let Some(mistake) = self.mistake_in(report) {
-            (verdict.label, verdict.sentence) = (texts::LIKE_MISTAKE.to_owned(), mistake.to_owned());
-        }
         verdict.label = self.label_of_find().unwrap_or(verdict.label);
-        Some(verdict)
+        let mended = state.mended_checks();
+        verdict.notes = html! {
+            <>
+                { verdict.notes }
+                if !mended.is_empty() { { verdict_note(IconKind::Pass, verdict_message(&texts::mended(&mended))) } }
+            </>
+        };
+        Some(self.with_help(verdict))
+    }
+
+    /// An assignment without hints has no nudges either.
+    fn with_help(&self, verdict: TaskVerdict) -> TaskVerdict {
+        let state = &self.controller.state;
+        let offer = NudgeOffer {
+            mistakes: state.runs.recognised_mistakes(self.task),
+            hints: hints_of(self.task),
+            shown: state.nudges.shown,
+        };
+        let has_nudges =
+            assignment::offers_hints(&self.task.id) && !(offer.mistakes.is_empty() && offer.hints.is_empty());
+        let next = state.next_nudge(&offer.mistakes);
+        let on_press = self.controller.on_action.reform(move |_| TaskAction::Nudge(next));
+        let buttons = html! {
+            <>if has_nudges { { offer.button(next, on_press) } }{ verdict.buttons }{ self.failure_text_button() }</>
+        };
+        TaskVerdict { aside: html! { if has_nudges { { offer.text() } } }, buttons, ..verdict }
     }
 
     /// Returns the moment of the failed check whose message stands in the verdict, so that the caption doesn't repeat it.
     pub fn told_failure(&self) -> Option<EventId> {
         let state = &self.controller.state;
-        let is_told = |report: &&SharedReport| {
-            Some(*report) == state.run_view.judged.as_ref() && self.mistake_in(report).is_none()
-        };
+        let is_told = |report: &&SharedReport| Some(*report) == state.run_view.judged.as_ref();
         // The last failure stays told during the next Run. Otherwise the caption would announce it again.
         let report = if state.runs.is_busy() { state.run_view.judged.as_ref() } else { state.flawed_run() };
         let report = report.filter(is_told)?;
         let FailureCause::Check(check) = state.cause_in(report)? else { return None };
         check.outcome.moment(&report.trace)
-    }
-
-    /// If several mistakes fail alike, the line has no room for them, and choosing one would be a guess.
-    fn mistake_in(&self, report: &SharedReport) -> Option<&str> {
-        let state = &self.controller.state;
-        let is_of_run = state.stage.is_none() && report.config() == state.runs.config.as_ref();
-        let [mistake] = recognised_mistakes(self.task, &state.runs)[..] else { return None };
-        is_of_run.then_some(mistake)
     }
 
     /// A failure outside the scenarios says where it comes from.
@@ -94,17 +110,35 @@ impl Panes<'_> {
     }
 
     fn error(&self, report: &SharedReport, error: &Diagnostic, event: Option<EventId>) -> TaskVerdict {
-        let has_lines = report.config().is_some_and(|config| !config.is_external());
-        let button = match event.filter(|_| has_lines) {
-            Some(event) => self.verdict_button(DEBUG_STEP, TaskAction::DebugEvent(report.clone(), event)),
-            None => self.details_button(),
-        };
+        let button = self.debug_button(report, event).unwrap_or_else(|| self.details_button());
         let (tone, label) = match report.verdict() {
             RunVerdict::Undecided if error.is_limit() => (VerdictTone::Open, None),
             _ => (VerdictTone::Failed, self.place_of(error)),
         };
         let plain = if tone == VerdictTone::Open { texts::UNDECIDED } else { texts::FAILED };
-        TaskVerdict::new(tone, label.unwrap_or(plain.to_owned()), with_advice(error)).with_button(button)
+        let verdict = TaskVerdict::new(tone, label.unwrap_or(plain.to_owned()), with_advice(error));
+        let notes = match report.check_beside_error().map(|check| &check.outcome) {
+            Some(Outcome::Fail { reason, .. }) => second_failure(texts::CHECK_TOO, reason),
+            _ => Html::default(),
+        };
+        TaskVerdict { notes, ..verdict.with_button(button) }
+    }
+
+    fn debug_button(&self, report: &SharedReport, event: Option<EventId>) -> Option<Html> {
+        let has_lines = report.config().is_some_and(|config| !config.is_external());
+        let event = event.filter(|_| has_lines)?;
+        Some(self.verdict_button(DEBUG_STEP, TaskAction::DebugEvent(report.clone(), event)))
+    }
+
+    /// The exception keeps its explanation and its button, below the check that began to fail before it.
+    fn with_error(&self, report: &SharedReport, verdict: TaskVerdict) -> TaskVerdict {
+        let Some((error, event)) = report.exception().filter(|_| report.check_beside_error().is_some())
+        else {
+            return verdict;
+        };
+        let label = self.place_of(error).unwrap_or(texts::ERROR.to_owned());
+        let buttons = html! { <>{ verdict.buttons }{ self.debug_button(report, event) }</> };
+        TaskVerdict { notes: second_failure(&label, &with_advice(error)), buttons, ..verdict }
     }
 
     fn check(&self, report: &SharedReport, check: &CheckReport) -> TaskVerdict {
@@ -156,7 +190,15 @@ impl Panes<'_> {
     }
 }
 
-fn with_advice(error: &Diagnostic) -> String {
+fn second_failure(label: &str, message: &str) -> Html {
+    html! {
+        <p role="none" class="verdict-note" data-test="second-failure">
+            { " " }<strong role="none">{ label }</strong>{ " " }{ verdict_message(message) }
+        </p>
+    }
+}
+
+pub fn with_advice(error: &Diagnostic) -> String {
     let message = capitalized(&error.message);
     error
         .advice
