@@ -70,14 +70,17 @@ fn evidence(id: &str, task: &TaskCard) -> String {
 
 /// No test can prove the claim of an achievement. So it stays a goal, and the page says what was tested.
 pub fn achievement(id: &str, task: &TaskCard, standing: Standing) -> Option<Html> {
-    let claim = render_code_spans(task.achievement.as_ref()?);
+    let text = task.achievement.as_ref()?;
+    let named = text.strip_prefix("**").and_then(|rest| rest.split_once(".** "));
+    let (name, claim) = named.unwrap_or((&task.title, text));
+    let claim = render_code_spans(claim);
     let is_earned = standing == Standing::Survived || (standing == Standing::Passed && !task.has_hunt);
     let text = match standing {
         _ if is_earned => {
-            html! { <><strong>{ texts::EARNED }</strong>{ " " }{ evidence(id, task) }{ " " }{ texts::TESTED }{ " " }<q>{ claim }</q></> }
+            html! { <><strong>{ texts::earned(name) }</strong>{ " " }{ evidence(id, task) }{ " " }{ texts::TESTED }{ " " }<q>{ claim }</q></> }
         }
         Standing::NotPassed => html! { <><strong>{ texts::goal(&task.title) }</strong>{ " " }{ claim }</> },
-        _ => texts::waiting(&task.title).into(),
+        _ => texts::waiting(name, &task.title).into(),
     };
     Some(html! {
         <p class="achievement" data-test="achievement" data-earned={is_earned.to_string()}>

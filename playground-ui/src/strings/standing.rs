@@ -9,8 +9,7 @@ pub const OPEN_BUGS: &str = "Open bugs:";
 pub const BUG_TITLE: &str = "A bug that was found earlier is still open.";
 pub const BUG_ADVICE: &str =
     "It closes when your program passes a Run with no broken invariant, and survives any hunt that follows.";
-pub const EARNED: &str = "Achievement earned.";
-pub const TESTED: &str = "That tests this goal, but can't prove it:";
+pub const TESTED: &str = "The goal was:";
 pub const SURVIVED_EARLIER: &str = "One of your programs survived the hunt.";
 pub const PASSED_SCENARIOS: &str = "One of your programs passed all scenarios.";
 
@@ -31,8 +30,10 @@ pub fn goal(task: &str) -> String {
     format!("After “{task}”:")
 }
 
-pub fn waiting(task: &str) -> String {
-    format!(
-        "“{task}” has an achievement. To earn it, pass the task and let its hunt for rare bugs finish without a find."
-    )
+pub fn earned(name: &str) -> String {
+    format!("Achievement: {name}.")
+}
+
+pub fn waiting(name: &str, task: &str) -> String {
+    format!("To earn “{name}”, pass “{task}” and let its hunt for rare bugs finish without a find.")
 }

@@ -100,11 +100,11 @@ test("no page makes a project's claim before the hunt, or while a bug is open", 
     for (const [route, content] of [["course", "projects"], [id, "stages"]]) {
       await open(`#/${route}`);
       await part(page, content).waitFor();
-      await expect(page.getByText(project("primary-backup").achievement)).toHaveCount(standing === "survived" ? 1 : 0);
+      await expect(page.getByText(project("primary-backup").achievement.split("** ")[1])).toHaveCount(standing === "survived" ? 1 : 0);
     }
     await expectStanding(part(page, "stages").locator("[aria-current]"), standing);
   }
-  await says(page, "achievement", "survived the hunt. That tests this goal, but can't prove it");
+  await says(page, "achievement", "Achievement: No split brain. One of your programs survived the hunt.");
 });
 
 // Commit 120376f2 wrote this storage and this backup. In `TASK`, a find came before a hunt that was survived.
