@@ -56,6 +56,9 @@ impl LinkTargets<'_> {
             Route::Chapter { slug } => {
                 require(tracks::manual::chapter_slugs(MANUAL_CONTENTS).contains(&slug), "chapter")
             }
+            Route::Path { slug } => {
+                require(self.courses().any(|files| files.is_file(&format!("paths/{slug}.toml"))), "path")
+            }
             Route::Track { track } => require(self.has(&track), "page"),
             Route::Task { track, task } => {
                 let id = format!("{track}/{task}");

@@ -3,8 +3,8 @@
 use crate::hooks::{Theme, use_restart_after_removal, use_theme_root, use_unload_warning};
 use crate::pages::task::BackgroundHunts;
 use crate::pages::{
-    AppPart, CasesPage, CoursePage, DemoPage, DemosPage, FileDemoPage, GlossaryPage, Home, Lazy, NotFound,
-    NotFoundProps, PartProps, PathDemo, ProjectsPage, PuzzleList, SlugProps, TaskOrRunPage, TrackPage, lazy,
+    AppPart, CasesPage, DemoPage, DemosPage, FileDemoPage, GlossaryPage, Home, Lazy, NotFound, NotFoundProps,
+    PartProps, PathDemo, ProjectsPage, PuzzleList, SearchPage, SlugProps, TaskOrRunPage, TrackPage, lazy,
 };
 use crate::route::{CurrentFragment, Route};
 use crate::services::AppServices;
@@ -113,7 +113,9 @@ fn routed_page(route: Route) -> Html {
         Route::Demo { .. } if crate::prerender::IS_ACTIVE => player_page(route),
         Route::Demo { slug } => html! { <PathDemo key={slug.clone()} slug={slug.clone()} /> },
         Route::Home => html! { <Home key="home" /> },
-        Route::Course => html! { <CoursePage key="course" /> },
+        Route::Course => course(String::new()),
+        Route::Path { slug } => course(slug),
+        Route::Search => html! { <SearchPage key="search" /> },
         Route::Projects => html! { <ProjectsPage key="projects" /> },
         Route::Demos => html! { <DemosPage key="demos" /> },
         Route::Puzzles => html! { <PuzzleList key="puzzles" /> },
@@ -138,6 +140,11 @@ fn routed_page(route: Route) -> Html {
         }
         Route::NotFound => html! { <NotFound key="not-found" /> },
     }
+}
+
+fn course(slug: String) -> Html {
+    let key = format!("course/{slug}");
+    html! { <Lazy {key} part={AppPart::Course} props={PartProps::new(yew::props!(SlugProps { slug }))} /> }
 }
 
 fn manual(slug: String) -> Html {

@@ -10,6 +10,8 @@ use yew::prelude::*;
 pub enum Route {
     Home,
     Course,
+    Path { slug: String },
+    Search,
     Projects,
     Demos,
     Puzzles,
@@ -32,9 +34,10 @@ pub enum Route {
 }
 
 /// These paths can't be the names of tracks.
-pub const FIXED_ROUTES: [(&str, Route); 17] = [
+pub const FIXED_ROUTES: [(&str, Route); 18] = [
     ("", Route::Home),
     ("course", Route::Course),
+    ("search", Route::Search),
     ("projects", Route::Projects),
     ("demos", Route::Demos),
     ("puzzles", Route::Puzzles),
@@ -99,6 +102,7 @@ impl Route {
         let fixed = FIXED_ROUTES.into_iter().find_map(|(name, route)| (name == path).then_some(route));
         let parts: Vec<String> = path.split('/').map(percent_decoded).collect();
         fixed.unwrap_or_else(|| match parts.iter().map(String::as_str).collect::<Vec<_>>()[..] {
+            ["course", slug] => Self::path(slug),
             ["demo", slug] => Self::demo(slug),
             ["manual", slug] => Self::Chapter { slug: slug.to_owned() },
             [track] => Self::track(track),
@@ -109,6 +113,7 @@ impl Route {
 
     pub fn to_path(&self) -> String {
         match self {
+            Self::Path { slug } => format!("/course/{slug}"),
             Self::Demo { slug } => format!("/demo/{slug}"),
             Self::Chapter { slug } => format!("/manual/{slug}"),
             Self::Track { track } => format!("/{track}"),
@@ -136,6 +141,11 @@ impl Route {
         format!("#{}{}", self.to_path(), query.unwrap_or_default())
     }
 
+    /// The road of the short path, whose slug is empty, is on the page of the course.
+    pub fn path(slug: &str) -> Self {
+        if slug.is_empty() { Self::Course } else { Self::Path { slug: slug.to_owned() } }
+    }
+
     pub fn demo(slug: &str) -> Self {
         Self::Demo { slug: slug.to_owned() }
     }
@@ -160,7 +170,12 @@ mod tests {
 
     #[test]
     fn a_route_is_read_from_its_path_with_or_without_a_slash_and_parameters() {
-        let named = [Route::demo("gossip"), Route::track("bugs"), Route::task("projects", "broadcast")];
+        let named = [
+            Route::demo("gossip"),
+            Route::path("kafka"),
+            Route::track("bugs"),
+            Route::task("projects", "broadcast"),
+        ];
         for route in FIXED_ROUTES.map(|(_, route)| route).into_iter().chain(named) {
             for rest in ["", "/", "?from=a/b"] {
                 assert_eq!(Route::parse(&format!("#{}{rest}", route.to_path())), route);

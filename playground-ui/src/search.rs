@@ -3,7 +3,9 @@
 use crate::strings::linearizable;
 use crate::strings::session::sandbox;
 use tracks::manual::Manual;
-use tracks::search::{EntryKind, FailureIndex, MessageHit, Ranking, SearchEntry, SearchIndex};
+use tracks::search::{
+    EntryKind, FailureIndex, MessageHit, Ranking, SearchEntry, SearchIndex, WordCorrection,
+};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 
@@ -53,6 +55,7 @@ pub struct SearchResults<'a> {
     pub hits: Vec<SearchHit<'a>>,
     /// No hit has all words of the query.
     pub are_only_near: bool,
+    pub corrections: Vec<WordCorrection>,
 }
 
 impl SiteSearch {
@@ -74,6 +77,7 @@ impl SiteSearch {
         let ranking = self.rank(query, preferred);
         let of_message = if ranking.is_name { Vec::new() } else { self.messages.search(query) };
         let are_only_near = of_message.is_empty() && !ranking.has_all_words;
+        let corrections = if of_message.is_empty() { ranking.corrections } else { Vec::new() };
         let is_new = |position: &usize| of_message.iter().all(|hit| hit.task != *position);
         let by_words: Vec<usize> = ranking.positions.into_iter().filter(is_new).collect();
         let of_message = of_message
@@ -81,7 +85,7 @@ impl SiteSearch {
             .map(|hit| SearchHit { entry: &self.entries[hit.task], message: Some(hit) });
         let by_words =
             by_words.into_iter().map(|position| SearchHit { entry: &self.entries[position], message: None });
-        SearchResults { hits: of_message.chain(by_words).collect(), are_only_near }
+        SearchResults { hits: of_message.chain(by_words).collect(), are_only_near, corrections }
     }
 
     fn rank(&self, query: &str, preferred: EntryKind) -> Ranking {

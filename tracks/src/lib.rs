@@ -24,6 +24,7 @@ mod poster;
 mod program_name;
 mod project;
 mod renumbering;
+mod road;
 mod run_address;
 mod run_names;
 pub mod search;
@@ -71,13 +72,14 @@ pub use lint::{ACTIVITY, HINT_COUNT, LESSON_WORDS_MAX, MISTAKES_MIN, PLACEHOLDER
 pub use mistake_note::MistakeNote;
 pub use pack::{INDEX_NAME, PACKS_FOLDER, PackError, decode, encode, pack_name, pack_path};
 pub use pass::{PassPlan, PassTable, PosterMatch};
-pub use path::{DEMO_MINUTES, LearningPath, PathEnding, PathNotes};
+pub use path::{DEMO_MINUTES, LearningPath, PATH_END, PathEnding, PathNotes};
 pub use poster::{POSTER_FILE, Poster};
 pub use program_name::{
     MistakePrograms, ProgramName, has_mistakes_pack, mistakes_pack_name, track_pack_names,
 };
 pub use project::{PROJECTS, Project, ProjectCard, ProjectSession, Stage, split_stage, stage_id};
 pub use renumbering::{follow_renumbering, is_task_id, renumbered};
+pub use road::{ROADS_NAME, Road, RoadTexts, Roads};
 pub use run_address::{RunAddress, parameter, split_address};
 pub use signature::{FailureSignature, MUTANTS_FILE, SIGNATURES_FILE, likely_mistakes};
 #[cfg(not(target_arch = "wasm32"))]

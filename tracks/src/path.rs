@@ -1,10 +1,13 @@
 //! A path is a selection of tasks, demos, cases and stages that leads to one goal.
 
-use serde::{Deserialize, Serialize};
+use crate::RoadTexts;
+use serde::{Deserialize, Deserializer, Serialize};
 use std::collections::BTreeMap;
 
 /// A path counts this time for each demo.
 pub const DEMO_MINUTES: u16 = 5;
+/// Among the notes and the labels of a path, this key stands for its end.
+pub const PATH_END: &str = "ending";
 
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -22,9 +25,16 @@ pub struct LearningPath {
     /// The page after the last task, which runs the system that this task completes.
     #[serde(default)]
     pub ending: Option<PathEnding>,
-    /// The keys are IDs from `tasks`.
+    /// The keys are IDs from `tasks`. The title of a chapter and [`PATH_END`] can have `after` too.
     #[serde(default)]
     pub notes: BTreeMap<String, PathNotes>,
+    /// Every task's page loads the course's index, so that pack leaves this out. [`crate::Road`] has it.
+    #[serde(default, skip_serializing, deserialize_with = "unless_packed")]
+    pub road: RoadTexts,
+}
+
+fn unless_packed<'de, D: Deserializer<'de>>(source: D) -> Result<RoadTexts, D::Error> {
+    if source.is_human_readable() { RoadTexts::deserialize(source) } else { Ok(RoadTexts::default()) }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -1,5 +1,5 @@
 //! Makes the files that the page fetches: one pack per track, a few for the demos, an index of each kind, the search index,
-//! the glossary and the syllabi.
+//! the glossary, the roads and the syllabi.
 //!
 //! Errors in the course don't stop packing, so an author can preview incomplete work.
 //!
@@ -8,6 +8,7 @@
 
 use crate::demo::{DEMO_INDEX_NAME, Demo, DemoPack, demo_pack_name};
 use crate::glossary::GLOSSARY_NAME;
+use crate::road::{ROADS_NAME, collect_roads};
 use crate::search::{SEARCH_INDEX_NAME, SearchIndex};
 use crate::syllabus::SYLLABI_NAME;
 use crate::{
@@ -69,6 +70,7 @@ impl CourseContent {
         let Self { mut scan, mut demos } = self;
         scan.tracks.iter_mut().for_each(Track::note_versions);
         let list = encode(&demos.iter().map(|demo| &demo.card).collect::<Vec<_>>());
+        let roads = encode(&collect_roads(&scan, &demos));
         demos.iter_mut().for_each(|demo| demo.card.thumbnail = None);
         let search = encode(&SearchIndex::new(&scan, &demos));
         let course = Course {
@@ -79,6 +81,7 @@ impl CourseContent {
         let mut packs = vec![
             (INDEX_NAME.to_owned(), encode(&course)),
             (SEARCH_INDEX_NAME.to_owned(), search),
+            (ROADS_NAME.to_owned(), roads),
             (SYLLABI_NAME.to_owned(), encode(&scan.syllabi)),
             (GLOSSARY_NAME.to_owned(), encode(&scan.glossary)),
             (DEMO_INDEX_NAME.to_owned(), list),

@@ -81,7 +81,7 @@ function bestStillIn(page) {
 function insert(page) {
   var text = page.indexOf(build) >= 0 && bestStillIn(page);
   if (!text) return;
-  document.body.insertAdjacentHTML("beforeend", text.replace(/(<a [^>]*href=")[./]+/g, function (_, start) { return start + root; }));
+  document.body.insertAdjacentHTML("beforeend", text.replace(/(<(?:a|link) [^>]*href=")[./]+/g, function (_, start) { return start + root; }));
   var still = document.getElementById("still");
   removeOtherParts(still);
   still.setAttribute("data-level", levelOf(still));

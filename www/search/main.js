@@ -14,6 +14,7 @@ const EXACT_WEIGHT = 2;
 // An entry far behind the best one shares only a common word with the query.
 const SCORE_SHARE_MIN = 0.07;
 const QUERY_WORDS_MAX = 12;
+const TWO_ERRORS_LETTERS_MIN = 8;
 // An entry whose title is the query has at most so many others before it, such as the task that teaches a term.
 const BEFORE_TITLE_MAX = 2;
 // A single word, such as "Raft", more often means a topic than a title.
@@ -26,16 +27,39 @@ const STOP_WORDS = new Set(
 const withoutStopWords = (words) => words.filter((word) => !STOP_WORDS.has(word));
 const stemsOf = (text) => withoutStopWords(queryWords(text)).map(stemmer).join(" ");
 
-/** Returns each entry's score for one word. A word that no entry has may be misspelled. */
+// By default, MiniSearch would split the word again, and drop "on", which is the stem of "one".
+const EXACT = { tokenize: (term) => [term], processTerm: (term) => term, boost: FIELD_WEIGHTS };
+
+/** The last word may be unfinished. Another word counts as a beginning only if no entry has it, as with "postgres". */
+function hitsOf(index, word, isLast) {
+  const found = index.search(stemmer(word), EXACT);
+  const isBeginning = word.length >= 3 && (isLast || found.length === 0);
+  return isBeginning ? [...found, ...index.search(word, { ...EXACT, prefix: true })] : found;
+}
+
+/** Returns each entry's score for one word. */
 function scoresOf(index, word, isLast) {
-  // By default, MiniSearch would split the word again, and drop "on", which is the stem of "one".
-  const exact = { tokenize: (term) => [term], processTerm: (term) => term, boost: FIELD_WEIGHTS };
-  let found = index.search(stemmer(word), exact);
-  if (isLast && word.length >= 3) found.push(...index.search(word, { ...exact, prefix: true }));
-  if (found.length === 0 && word.length >= 4) found = index.search(word, { ...exact, fuzzy: 0.25 });
   const scores = new Map();
-  for (const { id, score } of found) scores.set(id, Math.max(score, scores.get(id) ?? 0));
+  for (const { id, score } of hitsOf(index, word, isLast)) scores.set(id, Math.max(score, scores.get(id) ?? 0));
   return scores;
+}
+
+const sortedLetters = (word) => [...word].sort().join("");
+
+/** Returns the word that was probably meant, or the word itself. Two errors turn a short word into another, as "celery" into "every". */
+function spelledRight({ index, wordCounts }, word) {
+  if (word.length < 4 || STOP_WORDS.has(word) || hitsOf(index, word, true).length > 0) return word;
+  const within = (fuzzy) => index.search(word, { ...EXACT, fuzzy }).flatMap(({ terms }) => terms).filter((term) => wordCounts.has(term));
+  const hasSwappedLetters = (other) => sortedLetters(other) === sortedLetters(word);
+  const far = within(2).filter((other) => word.length >= TWO_ERRORS_LETTERS_MIN || hasSwappedLetters(other));
+  const candidates = [within(1), far].find((words) => words.length > 0) ?? [word];
+  return candidates.reduce((best, other) => (wordCounts.get(other) > wordCounts.get(best) ? other : best));
+}
+
+/** Returns the words of the query that are misspelled, each with the word that was probably meant. */
+function correctionsOf(search, query) {
+  const words = [...new Set(queryWords(query).slice(0, QUERY_WORDS_MAX))];
+  return words.map((typed) => ({ typed, meant: spelledRight(search, typed) })).filter(({ typed, meant }) => typed !== meant);
 }
 
 /** Returns the glossary's term if the query is one of its other names, such as "2PC". */
@@ -63,7 +87,8 @@ function matches(index, entries, query, preferredKind) {
     if (titleStems === stems || nameStems.includes(stems)) total.score *= EXACT_WEIGHT;
   }
   const ranked = [...totals.values()].sort((a, b) => b.score - a.score || a.id - b.id);
-  const kept = ranked.filter(({ score }) => score >= SCORE_SHARE_MIN * ranked[0].score);
+  const hasWholePhrase = (wordCount) => wordCount > 1 && wordCount === words.length;
+  const kept = ranked.filter(({ score, wordCount }) => score >= SCORE_SHARE_MIN * ranked[0].score || hasWholePhrase(wordCount));
   return kept.map(({ id, wordCount }) => ({ id, hasAllWords: wordCount === words.length }));
 }
 
@@ -83,9 +108,13 @@ function titled(entries, query) {
   return entries.filter(isTitled).map(({ id }) => id);
 }
 
-function rank({ index, entries, findCode }, query, preferredKind) {
-  const found = [...matches(index, entries, query, preferredKind), ...matchesOfStopWords(entries, query)];
-  const term = spelledOut(entries, query);
+function rank(search, query, preferredKind) {
+  const { index, entries, findCode } = search;
+  const corrections = correctionsOf(search, query);
+  const meantBy = (word) => corrections.find(({ typed }) => typed === word)?.meant ?? word;
+  const corrected = corrections.length > 0 ? queryWords(query).map(meantBy).join(" ") : query;
+  const found = [...matches(index, entries, corrected, preferredKind), ...matchesOfStopWords(entries, query)];
+  const term = spelledOut(entries, corrected);
   if (term) found.push(...matches(index, entries, term, preferredKind));
   const byWords = found.map(({ id }) => id);
   const byCode = findCode(query, preferredKind === "Manual", byWords);
@@ -97,6 +126,7 @@ function rank({ index, entries, findCode }, query, preferredKind) {
     positions: [...new Set([...ranked.slice(0, beforeTitle), ...byTitle, ...ranked])],
     has_all_words: isName || found.some(({ hasAllWords }) => hasAllWords),
     is_name: isName,
+    corrections: isName ? [] : corrections,
   };
 }
 
@@ -107,13 +137,18 @@ function prepared(entry, id) {
 /** Returns a function from a query and a kind to a `tracks::search::Ranking`. All three are text, the last as JSON. */
 globalThis.netsplitRanker = (json) => {
   const entries = JSON.parse(json).map(prepared);
+  // A correction is a whole word that names a topic. With all words of the lessons, "mongo" would become "mango".
+  const wordCounts = new Map();
   const index = new MiniSearch({
     fields: Object.keys(FIELD_WEIGHTS),
     tokenize: (text) => withoutStopWords(textWords(text)),
     // The word itself stays beside its stem, so that its beginning and its misspellings match too.
-    processTerm: (word) => [...new Set([word, stemmer(word)])],
+    processTerm: (word, field) => {
+      if (field !== "text") wordCounts.set(word, (wordCounts.get(word) ?? 0) + 1);
+      return [...new Set([word, stemmer(word)])];
+    },
   });
   index.addAll(entries);
-  const search = { index, entries, findCode: codeFinder(entries) };
+  const search = { index, entries, wordCounts, findCode: codeFinder(entries) };
   return (query, preferredKind) => JSON.stringify(rank(search, query, preferredKind));
 };

@@ -8,6 +8,7 @@ import { fileURLToPath } from "node:url";
 import { buildSync } from "esbuild";
 
 const SCRIPTS = ["generated/browser.js", "generated/editor.js", "generated/search.js"];
+const STYLES = ["generated/main.css", "generated/course.css"];
 // Ruff would make the file 5 MB larger. Without it, the editor marks only syntax errors and doesn't format.
 const LEFT_OUT = ["generated/ruff.js", "generated/ruff.bin"];
 const ONLY_HOSTED = ["generated/start.js", "generated/export.js", "generated/warm-up.bin", "embed.js"];
@@ -56,7 +57,7 @@ export function singleFileTemplate(site) {
   const alias = { "page-glue": resolve(site, glue) };
   const start = bundle(source("start.js"), { format: "esm", alias, logOverride: { "duplicate-object-key": "silent" } });
   const [boot, ...modules] = [...["generated/boot.js", ...SCRIPTS].map((path) => read(path, "utf8")), start].map(inlineScript);
-  const styles = bundle(resolve(site, "generated/main.css"), { loader: { ".woff2": "dataurl" } }) + NO_EMBED;
+  const styles = STYLES.map((path) => bundle(resolve(site, path), { loader: { ".woff2": "dataurl" } })).join("") + NO_EMBED;
   const icon = `<link rel="icon" href="data:image/svg+xml;base64,${read("icons/netsplit.svg", "base64")}">`;
   const [head, body] = page
     .replace(/\s*(<link [^>]*>|<script .*?<\/script>|<!--.*?-->|<div id="boot-missing".*?<\/div>)/gs, "")

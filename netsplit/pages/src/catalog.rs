@@ -12,7 +12,7 @@ use tracks::glossary::{GLOSSARY_NAME, Glossary};
 use tracks::manual::{MANUAL_NAME, Manual};
 use tracks::search::{SEARCH_INDEX_NAME, SearchIndex};
 use tracks::syllabus::{SYLLABI_NAME, Syllabus};
-use tracks::{Course, INDEX_NAME, PackError, Task, TrackPack, pack_name, pack_path};
+use tracks::{Course, INDEX_NAME, PackError, ROADS_NAME, Roads, Task, TrackPack, pack_name, pack_path};
 
 #[derive(Default)]
 pub struct PageCard {
@@ -71,6 +71,7 @@ fn demo(files: &BTreeMap<String, Vec<u8>>, slug: &str) -> Result<Demo, String> {
 pub fn read(files: &BTreeMap<String, Vec<u8>>) -> Result<BTreeMap<String, PageCard>, String> {
     // These packs add no route, but the app would render an error in place of their content.
     pack::<Glossary>(files, GLOSSARY_NAME)?;
+    pack::<Roads>(files, ROADS_NAME)?;
     pack::<Vec<Syllabus>>(files, SYLLABI_NAME)?;
     pack::<SearchIndex>(files, SEARCH_INDEX_NAME)?;
     let demos = pack::<Vec<DemoCard>>(files, DEMO_INDEX_NAME)?;
@@ -98,7 +99,13 @@ fn course_cards(
     demos: &[DemoCard],
 ) -> Result<BTreeMap<String, PageCard>, String> {
     let mut pages = BTreeMap::new();
-    for card in pack::<Course>(files, INDEX_NAME)?.tracks {
+    let course: Course = pack(files, INDEX_NAME)?;
+    // A path whose file has another name can only be opened by the app.
+    for path in course.paths.into_iter().filter(|path| tracks::is_slug(&path.slug)) {
+        let card = PageCard { summary: Some(path.summary), ..PageCard::default() };
+        pages.insert(format!("course/{}", path.slug), card);
+    }
+    for card in course.tracks {
         let name = pack_name(&card.slug);
         let track = pack::<TrackPack>(files, &name)?.into_track();
         let track = track.map_err(|error| pack_error(&pack_path(&name), &error))?;

@@ -259,6 +259,13 @@ impl SitePages {
         stills_template("poster", &root, poster.as_slice()) + &stills_template("embeds", &root, &stages)
     }
 
+    /// Returns the links to the style sheets that only this page has. They stand inside the still, because the start page can borrow it.
+    fn own_styles(&self, page: &RenderedPage, root: &str) -> String {
+        let build = &self.manifest.build;
+        let link = |file| format!("<link rel=\"stylesheet\" href=\"{root}{file}?v={build}\">");
+        page.files.iter().filter(|file| file.ends_with(".css")).map(link).collect()
+    }
+
     /// The home page and the tools keep the title and the description of the template.
     fn page(&self, route: &str, card: &PageCard) -> String {
         let root = &root_of(route);
@@ -269,7 +276,8 @@ impl SitePages {
             let page = embeds.and_then(|embeds| embeds.page.clone()).unwrap_or_else(|| self.render(route));
             let words = embeds.map(|embeds| demo_in_words(embeds, root, card)).unwrap_or_default();
             let still = markup::as_still(&page.html, root, &words);
-            body = still_element(&page, &still.html) + &self.task_stills(route, card);
+            let content = self.own_styles(&page, root) + &still.html;
+            body = still_element(&page, &content) + &self.task_stills(route, card);
             body.extend(embeds.map(|embeds| embeds.content.stills.as_str()));
             if !route.is_empty() {
                 title = format!("{}, Netsplit", escape(&page.title));

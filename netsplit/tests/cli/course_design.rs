@@ -25,7 +25,19 @@ fn each_chapter_of_the_short_path_takes_about_an_hour_and_names_its_result() {
     let path = &COURSE.paths[0];
     for chapter in path.chapters() {
         assert!((45..=80).contains(&minutes(chapter)), "{chapter:?} takes {} minutes", minutes(chapter));
-        assert!(!path.notes[chapter.last().unwrap()].after.is_empty(), "{chapter:?}");
+        let is_last = chapter.last() == path.tasks.last();
+        let key = if is_last { tracks::PATH_END } else { path.chapter_at(&chapter[0]).unwrap() };
+        assert!(!path.notes[key].after.is_empty(), "{chapter:?}");
+    }
+}
+
+#[test]
+fn each_step_of_a_path_has_a_label_that_fits_its_road() {
+    for path in &COURSE.paths {
+        for id in &path.tasks {
+            let label = path.road.labels.get(id).unwrap_or_else(|| panic!("{id} has no label"));
+            assert!(label.len() <= 22, "{label} needs more than two lines");
+        }
     }
 }
 

@@ -9,6 +9,8 @@ part!(assign in grading);
 part!(grading in grading);
 part!(teach in grading);
 part!(assignment in assignment);
+part!(course in course);
+part!(course_library in course);
 part!(failure_text in run_tools);
 part!(finished_run in run_tools);
 part!(focus_pane in run_tools);
@@ -28,6 +30,8 @@ async fn load(part: AppPart) -> LoadedPart {
         AppPart::Assignment => assignment().await,
         // Saving your work must not depend on the network.
         AppPart::BackupForm => Ok(lazy::backup_form()),
+        AppPart::Course => course().await,
+        AppPart::CourseLibrary => course_library().await,
         AppPart::Debugger => debugger().await,
         AppPart::DemoEditor => demo_editor().await,
         // Lessons need the same code, so a file of its own would save nothing.

@@ -21,6 +21,9 @@ pub enum AppPart {
     BackupForm,
     ClusterLegend,
     ClusterText,
+    Course,
+    /// The home page shows all tracks if the course has no path.
+    CourseLibrary,
     Debugger,
     DemoEditor,
     /// The player shows this list only if a demo is missing.
@@ -64,6 +67,7 @@ impl AppPart {
             self,
             Self::Assign
                 | Self::Assignment
+                | Self::Course
                 | Self::DemoEditor
                 | Self::DemoList
                 | Self::FinishedRun

@@ -25,7 +25,7 @@ pub use controls::copy::{CopyButton, copy};
 pub use controls::dialog::Dialog;
 pub use controls::download::{file_stem, save_bytes, save_or_alert};
 pub use controls::file_button::FileButton;
-pub use controls::icon::{Icon, IconKind, icon_button};
+pub use controls::icon::{Icon, IconKind, MAGNIFIER, icon_button};
 pub use controls::markdown::render_code_spans;
 pub use controls::message::{protect_code, render_message};
 pub use controls::more::{InMenu, MenuGroup, with_menu};

@@ -9,7 +9,8 @@ use crate::store;
 use crate::strings::{classroom, course, project, task as texts};
 use crate::view::{PageView, fragment, parameter};
 use links::Assignment;
-use tracks::{LearningPath, PathNotes, Task, TrackCard, stage_id};
+use std::ops::Range;
+use tracks::{LearningPath, PATH_END, PathNotes, Task, TrackCard, stage_id};
 use yew::prelude::*;
 
 /// The place of a task in the list that the learner follows, or of a stage in its project. All links to other tasks
@@ -23,8 +24,10 @@ pub struct Itinerary {
     position: usize,
     /// The chapters of a path, each with the position of its first step.
     chapters: Vec<(usize, String)>,
-    is_path: bool,
+    milestones: PathMilestones,
     previous: Option<Destination>,
+    /// The next step of a path. It differs from `next` if this step is the last open one.
+    following: Option<Destination>,
     pub next: Option<Destination>,
     next_label: &'static str,
     /// The projects that follow the last task of a track.
@@ -33,14 +36,56 @@ pub struct Itinerary {
 }
 
 impl Itinerary {
-    pub fn ends_path(&self) -> bool {
-        self.is_path && self.position + 1 == self.steps.len()
+    /// Returns whether a pass of this step leaves no step of the path open.
+    pub const fn ends_path(&self) -> bool {
+        self.milestones.ends_path
     }
 
-    /// Returns the number of the chapter whose last step this is, from 1.
-    pub fn finished_chapter(&self) -> Option<usize> {
-        self.chapters.iter().position(|(start, _)| *start == self.position + 1).filter(|number| *number > 0)
+    /// Returns the number of the chapter in which a pass of this step leaves no step open, from 1.
+    pub const fn finished_chapter(&self) -> Option<usize> {
+        self.milestones.chapter
     }
+}
+
+/// The parts of a path that a pass of one step completes.
+#[derive(Default)]
+struct PathMilestones {
+    chapter: Option<usize>,
+    ends_path: bool,
+}
+
+impl PathMilestones {
+    /// `open` has the positions of the other open steps. A step that was done before completes only what ends with it,
+    /// so that a learner who repeats a chapter isn't praised at each step.
+    fn of(path: &LearningPath, position: usize, open: &[usize], was_open: bool) -> Self {
+        let completes = |steps: Range<usize>| {
+            (was_open || steps.end == position + 1) && !open.iter().any(|other| steps.contains(other))
+        };
+        let begins_chapter = |index: &usize| path.chapter_at(&path.tasks[*index]).is_some();
+        let start = (0..=position).rfind(begins_chapter);
+        let end = (position + 1..path.tasks.len()).find(begins_chapter).unwrap_or(path.tasks.len());
+        let is_done = start.is_some_and(|start| completes(start..end));
+        Self {
+            chapter: is_done.then(|| (1..=position).filter(begins_chapter).count() + 1),
+            ends_path: completes(0..path.tasks.len()),
+        }
+    }
+
+    /// Returns the key of the path's note that praises the learner.
+    fn note_key<'a>(&self, path: &'a LearningPath) -> Option<&'a str> {
+        if self.ends_path && path.notes.contains_key(PATH_END) {
+            return Some(PATH_END);
+        }
+        path.chapter_at(&path.chapters().nth(self.chapter? - 1)?[0])
+    }
+}
+
+/// Returns whether the step was still open when the learner came to it.
+#[hook]
+pub fn use_was_open(progress: Option<&CourseProgress>, id: &str) -> bool {
+    let is_open =
+        |progress: &CourseProgress| progress.find_on_path(id).is_some_and(|step| !step.progress.is_solved());
+    *use_memo((id.to_owned(), progress.is_some()), |_| progress.is_some_and(is_open))
 }
 
 /// The neighbours of a task are missing until the course has loaded.
@@ -49,12 +94,13 @@ pub fn use_itinerary(track: &TrackCard, task: &Task, stage: Option<usize>) -> It
     let progress = use_course_progress().0.ready();
     let id = stage.map_or_else(|| task.id.clone(), |number| stage_id(&task.id, number));
     use_memo(progress.is_some(), |_| progress.as_deref().map(enter_course));
+    let was_open = use_was_open(progress.as_deref(), &id);
     let usual = stage
         .map_or_else(|| along_tasks(track, task, progress.as_deref()), |number| along_stages(task, number));
     let Some(progress) = progress else { return usual };
     match store::assignment::with_task(&task.id) {
         Some(assignment) => along_assignment(&assignment, &progress, &id, usual),
-        None => along_path(&progress, &id, &usual.title).unwrap_or(usual),
+        None => along_path(&progress, &id, &usual.title, was_open).unwrap_or(usual),
     }
 }
 
@@ -70,14 +116,23 @@ pub fn enter_course(progress: &CourseProgress) {
 }
 
 /// Returns `None` unless the learner follows a path that lists this ID.
-pub fn along_path(progress: &CourseProgress, id: &str, title: &str) -> Option<Itinerary> {
+pub fn along_path(progress: &CourseProgress, id: &str, title: &str, was_open: bool) -> Option<Itinerary> {
     let path = progress.path(&store::followed_path()?).filter(|_| !PageView::current().is_embed())?;
     let position = path.tasks.iter().position(|other| other == id)?;
-    let destination = |id: &String| progress.find_on_path(id).as_ref().map(destination_of);
-    let (route, name) =
-        if path.slug.is_empty() { (Route::Home, course::PATH_NAME) } else { (Route::Course, &*path.title) };
+    let step = |index: usize| progress.find_on_path(path.tasks.get(index)?).as_ref().map(destination_of);
+    let open = progress.open_steps_after(path, id);
+    let milestones = PathMilestones::of(path, position, &open, was_open);
+    let following = step(position + 1);
+    let onward = following.clone().filter(|_| !milestones.ends_path).or_else(|| step(*open.first()?));
+    let mut notes = path.notes.get(id).cloned().unwrap_or_default();
+    if let Some(praise) = milestones.note_key(path).and_then(|key| path.notes.get(key)) {
+        notes.after = format!("{}\n\n{}", praise.after, notes.after);
+    } else if following.is_none() && !open.is_empty() {
+        notes.after = format!("{}\n\n{}", notes.after, course::still_open(open.len()));
+    }
+    let name = if path.slug.is_empty() { course::PATH_NAME } else { &path.title };
     Some(Itinerary {
-        list: Destination::new(&route, name),
+        list: Destination::new(&Route::path(&path.slug), name),
         title: title.to_owned(),
         position,
         steps: path.tasks.clone(),
@@ -87,16 +142,18 @@ pub fn along_path(progress: &CourseProgress, id: &str, title: &str) -> Option<It
             .enumerate()
             .filter_map(|(index, id)| Some((index, path.chapter_at(id)?.to_owned())))
             .collect(),
-        is_path: true,
-        previous: path.tasks[..position].last().and_then(destination),
-        next: path.tasks.get(position + 1).map_or_else(|| after_path(progress, path), destination),
+        milestones,
+        previous: position.checked_sub(1).and_then(step),
+        following,
+        next: onward.or_else(|| after_path(progress, path)),
         next_label: texts::NEXT,
         projects: Vec::new(),
-        notes: path.notes.get(id).cloned().unwrap_or_default(),
+        notes,
     })
 }
 
-fn after_path(progress: &CourseProgress, path: &LearningPath) -> Option<Destination> {
+/// Returns the path's last page, or else the one thing to do after it.
+pub fn after_path(progress: &CourseProgress, path: &LearningPath) -> Option<Destination> {
     let ending = path.ending.as_ref().map(|ending| Destination {
         href: super::sandbox::ending_href(&path.slug).into(),
         title: ending.title.clone().into(),
@@ -151,7 +208,8 @@ fn along_tasks(track: &TrackCard, task: &Task, progress: Option<&CourseProgress>
         position,
         steps: track.tasks.iter().map(|card| format!("{}/{}", track.slug, card.slug)).collect(),
         chapters: Vec::new(),
-        is_path: false,
+        milestones: PathMilestones::default(),
+        following: None,
         previous: previous.copied().map(destination_of),
         next: next.copied().map(destination_of),
         next_label: texts::UP_NEXT,
@@ -173,7 +231,8 @@ fn along_stages(task: &Task, number: usize) -> Itinerary {
         position: number - 1,
         steps: (1..=task.stages().len()).map(|number| stage_id(&task.id, number)).collect(),
         chapters: Vec::new(),
-        is_path: false,
+        milestones: PathMilestones::default(),
+        following: None,
         previous: destination(number - 1),
         next: destination(number + 1),
         next_label: project::NEXT_STAGE,
@@ -184,7 +243,7 @@ fn along_stages(task: &Task, number: usize) -> Itinerary {
 
 /// Links to the previous and the next task, and opens the list of all. An arrow without a target keeps its place.
 pub fn breadcrumbs(itinerary: &Itinerary) -> Html {
-    let Itinerary { list, title, steps, position, chapters, previous, next, .. } = itinerary;
+    let Itinerary { list, title, steps, position, chapters, previous, following, next, .. } = itinerary;
     let neighbour = |destination: &Option<Destination>, name: &'static str, icon| match destination.clone() {
         Some(Destination { href, title }) => {
             let label = format!("{name}: {title}");
@@ -196,7 +255,7 @@ pub fn breadcrumbs(itinerary: &Itinerary) -> Html {
         <nav class="crumbs" aria-label={&list.title}>
             { neighbour(previous, texts::PREVIOUS, IconKind::Left) }
             <StepMenu list={list.clone()} title={title.clone()} steps={steps.clone()} position={*position} chapters={chapters.clone()} />
-            { neighbour(next, texts::NEXT, IconKind::Right) }
+            { neighbour(if following.is_some() { following } else { next }, texts::NEXT, IconKind::Right) }
         </nav>
     }
 }
@@ -218,4 +277,30 @@ pub fn next_links(Itinerary { next, next_label, projects, .. }: &Itinerary) -> O
             </nav>
         }
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_chapter_and_a_path_are_done_with_their_last_open_step() {
+        let chapter =
+            |id: &str| (id.to_owned(), PathNotes { chapter: id.to_uppercase(), ..PathNotes::default() });
+        let tasks = ["a", "b", "c", "d"].map(str::to_owned).into();
+        let path = LearningPath { tasks, notes: ["a", "c"].map(chapter).into(), ..LearningPath::default() };
+        for (position, open, was_open, expected) in [
+            (1, &[0, 2, 3][..], true, (None, false)),
+            (1, &[2, 3], true, (Some(1), false)),
+            (0, &[3], true, (Some(1), false)),
+            (3, &[0], true, (Some(2), false)),
+            (3, &[2], true, (None, false)),
+            (0, &[], true, (Some(1), true)),
+            (0, &[], false, (None, false)),
+            (3, &[], false, (Some(2), true)),
+        ] {
+            let found = PathMilestones::of(&path, position, open, was_open);
+            assert_eq!((found.chapter, found.ends_path), expected, "step {position} with {open:?} open");
+        }
+    }
 }

@@ -6,6 +6,7 @@ pub use crate::components::lazy::{AppPart, LOADER, LoadedPart, PartLoader, PartV
 
 use super::demo::{DemoExplanation, SharedDemoPage};
 use super::puzzle::PuzzlePage;
+use super::roads::{CourseLibrary, CoursePage};
 use super::task::{FailureText, FolderForm, LanguageStarts};
 use super::task_run::{DirectedRun, TaskRun};
 use super::{
@@ -41,6 +42,8 @@ views! {
     BackupForm => backup_form: BackupForm,
     ClusterLegend => cluster_legend: ClusterLegend,
     ClusterText => cluster_text: ClusterText,
+    Course => course: CoursePage,
+    CourseLibrary => course_library: CourseLibrary,
     Debugger => debugger: Debugger,
     DemoEditor => demo_editor: MakeDemoPage,
     DemoList => demo_list: DemoList,

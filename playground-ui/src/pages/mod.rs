@@ -21,6 +21,7 @@ mod path_demo;
 mod puzzle;
 mod puzzle_list;
 pub mod recorder;
+mod roads;
 mod run_list;
 mod sandbox;
 mod search_query;
@@ -32,9 +33,9 @@ mod track;
 
 pub use crate::components::lazy::{AppPart, Lazy, PartProps};
 pub use classroom::{AssignPage, AssignmentPage, GradePage, TeachPage};
-pub use course::CoursePage;
 pub use course::cases::CasesPage;
 pub use course::projects::ProjectsPage;
+pub use course::search::SearchPage;
 pub use demo::{DemoPage, FileDemoPage};
 pub use demo_list::DemoList;
 pub use finished_run::FinishedRunPage;

@@ -2,7 +2,7 @@
 
 use super::demo::DemoPage;
 use super::frame::SlugProps;
-use super::itinerary::{along_path, breadcrumbs, enter_course};
+use super::itinerary::{along_path, breadcrumbs, enter_course, use_was_open};
 use crate::components::{DemoOnPath, markdown};
 use crate::hooks::use_course_progress;
 use crate::route::{Destination, Route};
@@ -16,7 +16,8 @@ pub fn PathDemo(SlugProps { slug }: &SlugProps) -> Html {
     let (id, progress) = (format!("demo/{slug}"), use_course_progress().0.ready());
     use_memo(progress.is_some(), |_| progress.as_deref().map(enter_course));
     let next = NextPuzzle(progress.as_ref().and_then(|progress| next_puzzle(&progress.course, slug)));
-    let itinerary = progress.and_then(|progress| along_path(&progress, &id, ""));
+    let was_open = use_was_open(progress.as_deref(), &id);
+    let itinerary = progress.and_then(|progress| along_path(&progress, &id, "", was_open));
     use_effect_with(itinerary.is_some().then(|| id.clone()), |id| {
         id.as_ref().inspect(|id| _ = store::write_text(store::LAST_TASK_KEY, id));
     });

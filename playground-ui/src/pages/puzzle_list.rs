@@ -35,8 +35,7 @@ pub fn PuzzleList() -> Html {
 }
 
 fn card(progress: &CourseProgress, number: usize, puzzle: &DemoCard) -> Html {
-    let steps = progress.on_path(&[format!("demo/{}", puzzle.slug)]);
-    let is_solved = steps.iter().any(|step| step.progress.is_solved());
+    let is_solved = progress.has_solved_demo(&puzzle.slug);
     html! {
         <li>
             <Link to={Route::demo(&puzzle.slug)} classes={classes!("demo-card", "puzzle-card", is_solved.then_some("is-done"))}>

@@ -20,6 +20,11 @@ const MINUTES_PARAMETER: &str = "minutes";
 const LEVEL_PARAMETER: &str = "level";
 const ROWS_PARAMETER: &str = "rows";
 
+/// Returns whether the address asks for a search.
+pub fn is_in_address() -> bool {
+    [TEXT_PARAMETER, MINUTES_PARAMETER, LEVEL_PARAMETER].iter().any(|name| !text_parameter(name).is_empty())
+}
+
 /// A limit of 0 accepts every task. With any other limit, only tasks are results.
 #[derive(Clone, Copy, PartialEq, Eq, Default)]
 pub struct TaskLimits {

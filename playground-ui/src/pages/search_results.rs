@@ -1,6 +1,6 @@
-//! The results of the site's search. The course, the demos and the manual each have a field for it.
+//! The results of the site's search. It has a page, and the demos and the manual each have a field for it.
 
-use super::course::tasks::{choose_list, task_row};
+use super::course::tasks::task_row;
 use super::search_query::{PageSearch, TaskLimits};
 use crate::components::{load_failure, markdown, render_code_spans};
 use crate::hooks::{FetchState, use_course_progress, use_search};
@@ -33,7 +33,8 @@ pub fn SearchResultList(props: &SearchResultListProps) -> Html {
             let rows: Vec<Html> = results.hits.iter().filter_map(|hit| row(hit, props, &progress)).collect();
             let status =
                 texts::found(rows.len(), results.are_only_near, query.limits != TaskLimits::default());
-            (status, paged_rows(rows, &props.search))
+            let correction = String::from_iter(results.corrections.iter().map(texts::corrected));
+            (correction + &status, paged_rows(rows, &props.search))
         }
         (FetchState::Failed(reason), _) | (_, FetchState::Failed(reason)) => {
             (String::new(), load_failure(texts::FAILED, &reason, &retry))
@@ -64,16 +65,9 @@ fn row(hit: &SearchHit<'_>, props: &SearchResultListProps, progress: &CourseProg
     let entry = hit.entry;
     let query = &props.search.query;
     if entry.kind != EntryKind::Task {
-        let path = progress
-            .course
-            .paths
-            .iter()
-            .find(|path| entry.kind == EntryKind::Path && path.title == entry.title);
-        let onclick = path.map(|path| choose_list(Some(path.slug.clone())));
         let label = texts::kind(entry.kind);
         let has_no_limit = query.limits == TaskLimits::default();
-        return has_no_limit
-            .then(|| link_row(entry, &entry.address, label, detail(entry, &query.text), onclick));
+        return has_no_limit.then(|| link_row(entry, &entry.address, label, detail(entry, &query.text)));
     }
     let task = progress
         .all()
@@ -82,22 +76,16 @@ fn row(hit: &SearchHit<'_>, props: &SearchResultListProps, progress: &CourseProg
     if props.preferred == EntryKind::Demo {
         // A round of "Find the bug" has the same solution as its task.
         let address = (task.track != tracks::BUG_ROUNDS).then(|| format!("{}?program=solution", task.id))?;
-        return Some(link_row(entry, &address, texts::LIVE_RUN, render_code_spans(&entry.detail), None));
+        return Some(link_row(entry, &address, texts::LIVE_RUN, render_code_spans(&entry.detail)));
     }
     let reason =
         hit.message.as_ref().map(|found| format!(" · {}: {}", texts::field(found.field), found.text));
     Some(task_row(task, &(entry.detail.clone() + &reason.unwrap_or_default())))
 }
 
-fn link_row(
-    entry: &SearchEntry,
-    address: &str,
-    label: &str,
-    detail: Html,
-    onclick: Option<Callback<MouseEvent>>,
-) -> Html {
+fn link_row(entry: &SearchEntry, address: &str, label: &str, detail: Html) -> Html {
     html! {
-        <li class="task" {onclick}>
+        <li class="task">
             <a href={format!("#/{address}")} class="task-link">
                 <span class="task-title">{ render_code_spans(&entry.title) }<small>{ detail }</small></span>
                 <span class="task-meta">{ label }</span>

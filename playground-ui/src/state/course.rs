@@ -140,12 +140,29 @@ impl CourseProgress {
         self.demos.iter().find(|demo| demo.id == id).cloned().or_else(|| self.find(id))
     }
 
+    pub fn has_solved_demo(&self, slug: &str) -> bool {
+        self.demos.iter().any(|demo| demo.card.slug == slug && demo.progress.is_solved())
+    }
+
     pub fn on_path(&self, ids: &[String]) -> Vec<CourseTask> {
         ids.iter().filter_map(|id| self.find_on_path(id)).collect()
     }
 
     pub fn path(&self, slug: &str) -> Option<&LearningPath> {
         self.course.paths.iter().find(|path| path.slug == slug)
+    }
+
+    /// Returns the positions of the steps that will still be open once the step `passed` has passed.
+    pub fn open_steps_after(&self, path: &LearningPath, passed: &str) -> Vec<usize> {
+        let (whole, stage) = split_stage(passed);
+        let last_stage = self.find(whole).map_or(1, |task| task.card.last_stage());
+        let passes_too = |id: &str| {
+            let (other, other_stage) = split_stage(id);
+            other == whole && other_stage.unwrap_or(last_stage) <= stage.unwrap_or(last_stage)
+        };
+        let is_open = |id: &str| self.find_on_path(id).is_some_and(|step| !step.progress.is_solved());
+        let positions = 0..path.tasks.len();
+        positions.filter(|index| !passes_too(&path.tasks[*index]) && is_open(&path.tasks[*index])).collect()
     }
 
     /// Prefers the task that was opened last.
@@ -180,7 +197,7 @@ impl CourseProgress {
     }
 
     /// After the end of a path come the tasks that the learner has skipped, and then the path's next step.
-    fn resume_path(&self, path: &LearningPath, last_opened: &str) -> Option<CourseTask> {
+    pub fn resume_path(&self, path: &LearningPath, last_opened: &str) -> Option<CourseTask> {
         let position = path.tasks.iter().position(|id| split_stage(id).0 == last_opened)?;
         let (earlier, later) = path.tasks.split_at(position);
         let ids = later.iter().chain(earlier).chain(&path.next);

@@ -1,8 +1,7 @@
-//! The texts of the course's overview, its path and its search.
+//! The texts of paths, and the limits of the search.
 
 use trace::pluralize;
 
-pub const TITLE: &str = "The course";
 pub const TIME: &str = "Time";
 pub const LEVEL: &str = "Level";
 pub const TIMES: [(u16, &str); 5] = [
@@ -15,17 +14,35 @@ pub const TIMES: [(u16, &str); 5] = [
 pub const LEVELS: [(u16, &str); 4] =
     [(0, "Any level"), (1, "1: for beginners"), (2, "2: some practice"), (3, "3: difficult")];
 pub const CLEAR: &str = "Clear";
-pub const WATCH_FIRST: &str = "Or watch a demo first:";
-pub const PATH_START: &str = "Start the path";
+pub const SEE_ROAD: &str = "See the whole road";
 pub const DEMO: &str = "Demo";
 pub const PATH_TASKS: &str = "All tasks of the path";
-pub const THEORY: &str = "Limits and guarantees";
-pub const THEORY_LEAD: &str =
-    "Play the results that every design has to live with. Each takes a few minutes, and needs no code.";
 pub const PATH_NAME: &str = "Short path";
 
-pub fn all_demos(demos: usize) -> String {
-    format!("See {}", pluralize(demos, "demo"))
+pub fn done_of(done: usize, total: usize) -> String {
+    format!("{done} of {total}")
+}
+
+/// If any step is done, this text follows [`done_of`]. `minutes` is the time of the open steps.
+pub fn steps_and_time(done: usize, total: usize, minutes: u32) -> String {
+    match done {
+        0 => format!("{}, about {}", pluralize(total, "step"), duration(minutes)),
+        _ if done == total => " steps done".to_owned(),
+        _ => format!(" steps done, about {} left", duration(minutes)),
+    }
+}
+
+fn duration(minutes: u32) -> String {
+    let half_hours = (minutes + 15) / 30;
+    match half_hours {
+        _ if minutes < 55 => pluralize(minutes, "minute"),
+        2 => "an hour".to_owned(),
+        _ => format!("{}{} hours", half_hours / 2, if half_hours % 2 == 1 { "½" } else { "" }),
+    }
+}
+
+pub fn still_open(steps: usize) -> String {
+    format!("This is the path's last step, but you still have {} to do.", pluralize(steps, "earlier step"))
 }
 
 pub fn progress(solved: usize, total: usize) -> String {

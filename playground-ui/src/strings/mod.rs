@@ -20,6 +20,7 @@ pub mod live_run;
 pub mod presenter;
 pub mod project;
 pub mod puzzle;
+pub mod roads;
 pub mod run_list;
 pub mod saving;
 pub mod search;
@@ -154,7 +155,6 @@ pub mod glossary {
 /// Incidents, and the rounds of "Find the bug".
 pub mod cases {
     pub const TITLE: &str = "Debug from a symptom";
-    pub const LEAD: &str = "Here, no lesson names the bug. You get a failing system, and you find the cause.";
     pub const OF_TRACK: &str = "Then debug from a symptom";
     pub const STORY: &str = "What really happened";
     pub const BUG: &str = "The bug that you found";
@@ -163,10 +163,6 @@ pub mod cases {
     pub const BY_HAND_NOTE: &str = "Once you have seen the failure, you can go on to step 2.";
     pub const SESSION: &str = "Every node runs the program of the report. Send requests, and cause faults until you see the failure.";
     pub const BACK: &str = "Back to the incident";
-
-    pub fn all(track: &str, count: usize) -> String {
-        format!("{track} ({count})")
-    }
 
     pub const REPRODUCED: &str = "Reproduced";
 }

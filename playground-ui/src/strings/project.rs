@@ -5,7 +5,6 @@ use trace::pluralize;
 pub const TITLE: &str = "Projects";
 pub const LEAD: &str = "Build a whole system from an empty file, stage by stage. You get the clients' messages and \
     the faults, and the design is yours.";
-pub const ALL: &str = "See all projects";
 pub const NONE: &str = "This copy of Netsplit contains no projects.";
 pub const OF_TRACK: &str = "Then build a whole system yourself";
 pub const PROJECT: &str = "Project";

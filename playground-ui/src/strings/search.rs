@@ -1,8 +1,10 @@
 //! The texts of the site's search.
 
 use trace::pluralize;
-use tracks::search::{EntryKind, SearchField};
+use tracks::search::{EntryKind, SearchField, WordCorrection};
 
+pub const TITLE: &str = "Search";
+pub const LEAD: &str = "Find a task, a demo, a puzzle, a term or a section of the manual.";
 pub const LABEL: &str = "Search the site";
 pub const EXAMPLE: &str = "A topic, a term or a failure message";
 pub const RESULTS: &str = "Results";
@@ -18,6 +20,10 @@ pub fn found(count: usize, are_only_near: bool, has_limits: bool) -> String {
         _ if are_only_near => "Nothing has all of these words. These results come nearest.".to_owned(),
         _ => format!("Found {}.", pluralize(count, if has_limits { "task" } else { "result" })),
     }
+}
+
+pub fn corrected(WordCorrection { typed, meant }: &WordCorrection) -> String {
+    format!("Searched for “{meant}” instead of “{typed}”. ")
 }
 
 pub const fn kind(kind: EntryKind) -> &'static str {

@@ -103,6 +103,7 @@ impl PlayerParts {
             ("netsplit-live-worker", self.has_modules),
             ("netsplit-home-worker", self.has_home_module),
             ("netsplit-runtime", false),
+            ("generated/course.css", false),
             ("generated/ruff.", false),
             ("generated/search.", false),
             ("pictures/", false),

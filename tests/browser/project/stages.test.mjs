@@ -132,7 +132,8 @@ test("the last stage earns the achievement, and compares the figures with the re
   await says(page, "solution", "BATCH_MS = 80");
   await expect(part(page, "solution-diff")).toHaveCount(0);
   await open("#/course");
-  await says(page, "achievement", project("broadcast").achievement);
+  await says(page, "achievement", project("broadcast").achievement.split("** ")[1]);
+  await open("#/projects");
   await expect(page.locator("[data-project=broadcast]")).toContainText("5 of 5 stages passed");
 }, { ...LAPTOP, huntEvents: 50_000 });
 
@@ -140,9 +141,10 @@ test("the home page, a track and its last task lead to projects, which the cours
   await open("#/");
   await expect(page.locator(".offers").first()).toContainText(`${tasks.length} tasks check your code`);
   await link(page, "See all tasks").click();
-  await expect(part(page, "projects").locator("[data-project]")).toHaveCount(projects.length);
+  await part(page, "library").waitFor();
   await storeRecords(page, { [`progress:${BROADCAST}?stage=3`]: PASSED });
-  await link(page, "See all projects").click();
+  await link(page, `${projects.length} projects`).click();
+  await expect(page.locator("[data-project]")).toHaveCount(projects.length);
   await expect(page.locator(".project-card[data-project=broadcast]")).toContainText("3 of 5 stages passed");
   await assertAccessible(page);
   await open("#/03-gossip");

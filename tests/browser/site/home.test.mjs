@@ -71,6 +71,8 @@ test("a chapter leads to its first open step on the path, and is marked when it 
   await storeRecords(page, Object.fromEntries(steps.slice(0, 7).map((id) => [`progress:${id}`, SOLVED])));
   await page.reload();
   await expect(page.locator(".chapter.is-done")).toHaveText([/6 of 6 steps done/]);
+  await says(page, "path-count", `7 of ${steps.length} steps done`);
+  await expect(link(page, "Try a puzzle")).toBeVisible();
   await link(page, /^1 of 3 steps done/).click();
   await expect(page.locator(".crumb-task .numeric")).toHaveText(`Short path, 8 of ${steps.length}`);
 }, LAPTOP);

@@ -6,7 +6,7 @@ import { failureReason, openTask, program, run, sampledTasks, setProgram, tasks,
 import { rendered } from "../support/frames.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { searchField as field } from "../support/search.mjs";
-import { PHONE, button, part, says } from "../support/session.mjs";
+import { PHONE, button, link, part, says } from "../support/session.mjs";
 import { storeRecords } from "../support/work.mjs";
 
 const SOLVED = { seeds: 3, tried: true };
@@ -18,8 +18,9 @@ const titleOf = (task) => toml(`${task}/task`).title;
 test.always("all tracks are listed, and only a search loads its index", async ({ page, open, site }) => {
   const downloads = () => site.requests.filter((path) => /search\.(pack|js)|\d\d-.*\.pack/.test(path)).length;
   await open("#/course");
-  await field(page).waitFor();
   await expect(page.locator("[data-track]")).toHaveCount(tracks.length);
+  await page.locator(".bar-search").click();
+  await expect(field(page)).toBeFocused();
   assert.equal(downloads(), 0);
   await field(page).pressSequentially("gossip rumor");
   await part(page, "search").getByRole("link", { name: "Gossip spreads a rumor" }).waitFor();
@@ -33,7 +34,7 @@ test("time and level select tasks, stay after a visit to one, and can be cleared
   const [solved, ...expected] = tasks.filter((task) => fits(toml(`${task}/task`)));
   await open("#/demos");
   await storeRecords(page, { [`progress:${solved}`]: SOLVED });
-  await open("#/course");
+  await open("#/search");
   await page.locator("[name=Time]").selectOption("30");
   await page.locator("[name=Level]").selectOption("2");
   await results(page).first().click();
@@ -51,7 +52,7 @@ test("time and level select tasks, stay after a visit to one, and can be cleared
 });
 
 test("the search knows stems, abbreviations and typing errors, and finds every kind of page", async ({ page, open }) => {
-  await open("#/course");
+  await open("#/search");
   const firstFive = () => part(page, "search").locator(".task-link").evaluateAll((links) => links.slice(0, 5).map((link) => link.hash));
   for (const [query, address] of [
     ["rate limiting", "12-balancers/token-bucket"],
@@ -63,11 +64,17 @@ test("the search knows stems, abbreviations and typing errors, and finds every k
     ["consistant hashng", "09-sharding/consistent-hashing"],
     ["linearizability", "linearizable"],
     ["tombstone", "glossary?term=tombstone"],
+    ["thundering herd", "10-caches/single-flight"],
+    ["inside kafka", "course/kafka"],
     ["gradescope", "manual/grading?at=gradescope"],
   ]) {
     await field(page).fill(query);
     await expect.poll(firstFive, { message: query }).toContain(`#/${address}`);
   }
+  await field(page).fill("gosspi rumor");
+  await says(page, "search", "Searched for “gossip” instead of “gosspi”");
+  await field(page).fill("celery");
+  await says(page, "search", "Nothing matches");
   await field(page).fill("circuit breaker zzyzx");
   await says(page, "search", "These results come nearest");
   await expect.poll(firstFive).toContain("#/12-balancers/circuit-breaker");
@@ -77,7 +84,7 @@ test("a pasted failure message finds its task", async ({ page, open }) => {
   await openTask(page, open, "03-gossip/resend");
   await run(page);
   const reason = await failureReason(page);
-  await open("#/course");
+  await open("#/search");
   await field(page).fill(reason);
   await expect(results(page).first()).toHaveAttribute("data-task", "03-gossip/resend");
 });
@@ -86,7 +93,7 @@ test("after a failed download and a retry, titles find their tasks", async ({ pa
   expectProblem(/search\.(pack|js)/);
   await page.route("**/search.pack*", (route) => route.abort(), { times: 1 });
   await page.route("**/search.js*", (route) => route.abort(), { times: 1 });
-  await open("#/course");
+  await open("#/search");
   await field(page).fill("retry");
   await Promise.all([page.waitForEvent("requestfailed", (request) => request.url().includes("search.js")), button(page, "Try again").click()]);
   await button(page, "Try again").click();
@@ -106,7 +113,7 @@ test("the home page continues with the last task, or after it once it is solved"
 });
 
 test("search results fit a phone, and axe finds nothing", async ({ page, open }) => {
-  await open("#/course");
+  await open("#/search");
   await field(page).fill("timeout");
   await results(page).first().waitFor();
   await expect(page.locator("html")).toHaveJSProperty("scrollWidth", PHONE.viewport.width);
@@ -118,7 +125,6 @@ test("every link to the next task stays on the list that the learner chose", asy
   const skip = path.findIndex((task, index) => [task, path[index + 1]].every((id) => tasks.includes(id)) && tasks[tasks.indexOf(task) + 1] !== path[index + 1]);
   const targets = () => page.locator(".neighbour:last-child, .next-link, [data-test~=solved] a").evaluateAll((all) => all.map((link) => link.hash));
   await open("#/course");
-  await part(page, "path").locator("summary").click();
   await expect.poll(() => idsOf(part(page, "path").locator("[data-task]"))).toEqual(path);
   await part(page, "path").locator(`[data-task="${path[skip]}"] a`).click();
   await part(page, "lesson").waitFor();
@@ -140,7 +146,8 @@ test("every link to the next task stays on the list that the learner chose", asy
 test("a further path keeps its own order, and a track marks its electives", async ({ page, open }) => {
   const { title, tasks: path } = toml("paths/cockroachdb");
   await open("#/course");
-  await part(page, "path-cockroachdb").locator("summary").click();
+  await link(part(page, "more-roads"), title).click();
+  await part(page, "path-cockroachdb").waitFor();
   await page.locator(`[data-task="${path[1]}"] a`).click();
   await expect(page.locator(".crumb-position")).toContainText(title);
   await expect(page.locator(".next-link")).toHaveAttribute("href", `#/${path[2]}`);
@@ -155,18 +162,8 @@ test("an achievement is a goal on its track until the task has survived its hunt
   await open(`#/${track}`);
   await page.locator("[data-earned=false]", { hasText: titleOf(task) }).waitFor();
   await storeRecords(page, { [`progress:${task}`]: SOLVED, [`hunts:${task}`]: { finds: [], survived: 1 } });
-  for (const [route, parent] of [["course", ".course"], [track, ".track-page"], [task, ".lesson"]]) {
+  for (const [route, parent] of [["course", ".course-page"], [track, ".track-page"], [task, ".lesson"]]) {
     await open(`#/${route}`);
     await page.locator(`${parent} [data-earned=true]`).waitFor();
-  }
-});
-
-test("the projects fill their card, in the same columns as the tracks", async ({ page, open }) => {
-  const columnsOf = (rows) => rows.evaluateAll((all) => [...new Set(all.map((row) => Math.round(row.getBoundingClientRect().x)))]);
-  await open("#/course");
-  await field(page).waitFor();
-  for (const width of [1366, 1024, 390]) {
-    await page.setViewportSize({ width, height: 700 });
-    expect(await columnsOf(part(page, "projects").locator("li")), `at ${width} px`).toEqual(await columnsOf(page.locator("[data-track]")));
   }
 });

@@ -15,6 +15,8 @@ const path = toml("path");
 const lessons = path.tasks.filter((id) => tasks.includes(id));
 const CONTROLS_MAX = 16;
 
+const solvedExcept = (...open) => Object.fromEntries(path.tasks.filter((id) => !open.includes(id)).map((id) => [`progress:${id}`, { seeds: 3, tried: true }]));
+
 async function follow({ page, open }, records = {}) {
   await open("#/glossary");
   await storeRecords(page, { "follows-path": true, ...records });
@@ -27,7 +29,7 @@ async function finishDemo(page) {
   }).toPass({ intervals: [200] });
 }
 
-test("on a phone, one link after another leads through the whole path to its last page", async ({ page, open }) => {
+test("on a phone, one link after another leads through the whole path, and then to its first open step", async ({ page, open }) => {
   await open();
   await expect(part(page, "start")).toBeInViewport({ ratio: 1 });
   await assertAccessible(page);
@@ -38,7 +40,8 @@ test("on a phone, one link after another leads through the whole path to its las
     else if (id.startsWith("demo/")) await finishDemo(page);
     await page.locator(".next-link, [data-test=proceed]").tap();
   }
-  await part(page, "no-program").waitFor();
+  const firstOpen = path.tasks.findIndex((id) => !id.startsWith("demo/"));
+  await expect(page.locator(".crumb-task .numeric")).toHaveText(`Short path, ${firstOpen + 1} of ${path.tasks.length}`);
   await open("#/course");
   await page.reload();
   await expect(part(page, "path").locator("[data-solved=true]")).toHaveCount(path.tasks.filter((id) => id.startsWith("demo/")).length);
@@ -73,7 +76,7 @@ test("a learner states one leader per term, and the starter breaks it", async ({
 test("the path ends with the learner's own Raft, which a link carries to another browser", async ({ page, open }) => {
   const last = lessons.at(-1);
   const records = (task) => [[`draft:${task}`, { text: program(task, "solution") }], [`progress:${task}`, { seeds: 3, tried: true }]];
-  await follow({ page, open }, Object.fromEntries(lessons.slice(0, -1).flatMap(records)));
+  await follow({ page, open }, { ...solvedExcept(last), ...Object.fromEntries(lessons.slice(0, -1).flatMap(records)) });
   await openTask(page, open, last);
   await setProgram(page, program(last, "solution"));
   await run(page);
@@ -98,6 +101,28 @@ test("the path ends with the learner's own Raft, which a link carries to another
   await crashed.waitFor();
   await page.getByText("Somebody has built this system").waitFor();
 }, { ...SMALL_LAPTOP, ...CLIPBOARD, ...MOVING, ...WHOLE_HUNT });
+
+test("a chapter and the path are done with their last open step, whichever that is", async ({ page, open }) => {
+  const [early, first, second, last] = ["01-messages/echo", "07-consensus/append-entries", "07-consensus/log-matching", lessons.at(-1)];
+  await follow({ page, open }, solvedExcept(early, first, second, last, "08-store/client-sessions"));
+  const pass = async (task) => {
+    await openTask(page, open, task);
+    await setProgram(page, program(task, "solution"));
+    await run(page);
+    return link(part(page, "verdict"), /^Next/);
+  };
+  await expect(await pass(second)).toBeVisible();
+  await expect(page.locator("main")).not.toContainText(/is done|You have built a replicated log/);
+  await pass(first);
+  await says(page, "verdict", "Chapter 5 is done");
+  await says(page, "path-note", "You have built a replicated log");
+  await expect(await pass(last)).toHaveAttribute("href", `#/${early}`);
+  await says(page, "path-note", "you still have 2 earlier steps");
+  await expect(page.locator("main")).not.toContainText(/finished the path|You have built Raft/);
+  await storeRecords(page, solvedExcept(early));
+  await expect(await pass(early)).toContainText(path.ending.title);
+  await says(page, "verdict", "You have finished the path");
+}, SMALL_LAPTOP);
 
 test("the address of the start button chooses the path without the app's help", async ({ page, open }) => {
   await open();

@@ -9,13 +9,13 @@ import { expect, test } from "../support/harness.mjs";
 import { SIMULATOR, WITH_COPY, waitUntilSaved } from "../support/offline.mjs";
 import { netsplit } from "../support/program.mjs";
 import { resultLinks, searchField } from "../support/search.mjs";
-import { SMALL_LAPTOP, button, link, part, says } from "../support/session.mjs";
+import { SMALL_LAPTOP, button, part, says } from "../support/session.mjs";
 import { openTab } from "../support/work.mjs";
 
 const historyLength = (page) => page.evaluate(() => history.length);
 const scrollTop = (page) => page.evaluate(() => Math.round(scrollY));
 
-for (const address of ["course/", "#/demos", "manual/", "#/manual/node?at=now"]) {
+for (const address of ["search/", "#/demos", "manual/", "#/manual/node?at=now"]) {
   test(`Back and a reload return to the same results in ${address}`, async ({ page, open }) => {
     await open(address);
     await searchField(page).waitFor();
@@ -42,7 +42,7 @@ for (const address of ["course/", "#/demos", "manual/", "#/manual/node?at=now"])
 }
 
 test("the place waits for results that arrive late", async ({ page, open }) => {
-  await open("course/#?q=leader&rows=20");
+  await open("search/#?q=leader&rows=20");
   await resultLinks(page).nth(19).hover();
   const place = await scrollTop(page);
   await expect.poll(() => page.evaluate(() => history.state?.place?.[0])).toBe(place);
@@ -58,7 +58,7 @@ test("the place waits for results that arrive late", async ({ page, open }) => {
 
 test("any query stays text in a link, and a link without one clears the field", async ({ page, open }) => {
   const query = '<b>a+b</b> 100% &view=embed #/x?theme=dark "合意"';
-  await open("#/course");
+  await open("#/search");
   await searchField(page).fill(query);
   await page.locator("[name=Level]").selectOption("2");
   await expect(page).toHaveURL(/&level=2$/);
@@ -68,8 +68,9 @@ test("any query stays text in a link, and a link without one clears the field", 
   await expect(searchField(page)).toHaveValue(query);
   await expect(page.locator("[name=Level]")).toHaveValue("2");
   await expect(page.locator("html")).toHaveAttribute("data-theme", "light");
-  await link(page, "Course").click();
+  await page.locator(".bar-search").click();
   await expect(searchField(page)).toHaveValue("");
+  // Earlier releases had the search on this page.
   await open("#/course?q=raft%20100%&level=9&rows=-1");
   await expect(searchField(page)).toHaveValue("raft 100%");
   await expect(resultLinks(page)).toHaveCount(10);

@@ -100,7 +100,7 @@ test("a long word and a pasted log are cut", async ({ page, open }) => {
   await openRanker({ page, open });
   const rankings = await rankAll(page, ["z".repeat(100_000), "\u{20000}".repeat(100_000), "(".repeat(100_000)], "Manual");
   expect(rankings.map(({ positions }) => positions)).toEqual([[], [], []]);
-  await open(`#/course?q=${"quorum+".repeat(20_000)}`);
+  await open(`#/search?q=${"quorum+".repeat(20_000)}`);
   await says(page, "search-results", "Found");
   await expect(searchField(page)).toHaveValue("quorum ".repeat(20_000).slice(0, 2_000));
   await searchField(page).fill("z".repeat(100_000));
@@ -139,7 +139,7 @@ test("lessons and terms in other languages are found", async ({ page, serveSite 
   const { status, stderr } = netsplit(cwd, "site", "public", "--alone");
   expect(status, stderr).toBe(0);
   const { url } = await serveSite({ root: join(cwd, "public") });
-  await page.goto(`${url}#/course`);
+  await page.goto(`${url}#/search`);
   for (const [name, { title, queries }] of Object.entries(LESSONS)) {
     for (const query of [title, ...queries]) {
       await searchField(page).fill("");

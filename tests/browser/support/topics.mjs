@@ -60,6 +60,7 @@ export const SOURCES = {
   "site/path": "pages/home pages/path_demo pages/itinerary tracks/src/path",
   "site/place": "browser/place pages/itinerary",
   "site/program": "finished_run finished-run site/serve",
+  "site/roads": "pages/roads/ strings/roads styles/course tracks/src/road",
   "site/run-list": "/run_list",
   "site/search": "www/search/ browser/search src/search pages/search_results",
   "site/search-address": "browser/search pages/search_query pages/search_results",

@@ -86,6 +86,7 @@ test("a course stands alone in place of an earlier site, and is graded there", a
   await page.goto(url);
   await settled(page);
   await expect(page.locator("[data-track]")).toHaveCount(1);
+  await link(part(page, "library"), /^\d+ demos?$/).click();
   await link(page, "Push-sum").click();
   await playStep(page);
   await says(page, "step-result", "estimates 30");

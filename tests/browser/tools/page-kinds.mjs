@@ -60,6 +60,8 @@ export const PAGE_KINDS = [
   { name: "puzzles", shows: "Route::Puzzles", address: "#/puzzles" },
   { name: "puzzle", shows: "Route::Demo", address: "#/demo/forgotten-vote" },
   { name: "course", shows: "Route::Course", address: "#/course" },
+  { name: "path", shows: "Route::Path", address: "#/course/system-design" },
+  { name: "search", shows: "Route::Search", address: "#/search?q=quorum" },
   { name: "track", shows: "Route::Track", address: "#/03-gossip" },
   { name: "projects", shows: "Route::Projects", address: "#/projects" },
   { name: "incidents", shows: "Route::Track", address: "#/incidents" },

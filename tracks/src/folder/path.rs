@@ -5,7 +5,7 @@ use super::CourseReader;
 use super::files::BASE_NAME;
 use super::syllabi::has_demo;
 use crate::error::{AuthorError, LintRule};
-use crate::{LearningPath, Task, Track};
+use crate::{LearningPath, PATH_END, Task, Track};
 
 pub const PATH_FILE: &str = "path.toml";
 pub const PATHS_FOLDER: &str = "paths";
@@ -39,11 +39,22 @@ impl CourseReader {
                 self.report(AuthorError::new(LintRule::TaskList, file, format!("{id:?} {problem}"), fix));
             }
         }
-        for id in path.notes.keys().filter(|id| !path.tasks.contains(id)) {
+        self.check_path_keys(file, &path);
+        Some(LearningPath { slug: slug.to_owned(), ..path })
+    }
+
+    fn check_path_keys(&mut self, file: &str, path: &LearningPath) {
+        let is_chapter = |key: &str| path.tasks.iter().any(|id| path.chapter_at(id) == Some(key));
+        let is_unknown = |key: &&String| *key != PATH_END && !path.tasks.contains(key);
+        for id in path.notes.keys().filter(is_unknown).filter(|key| !is_chapter(key)) {
             let message = format!("{id:?} has notes, but isn't in `tasks`");
             self.report(AuthorError::new(LintRule::TaskList, file, message, "list it, or remove its notes"));
         }
-        Some(LearningPath { slug: slug.to_owned(), ..path })
+        let cover = Some(&path.road.cover).filter(|id| !id.is_empty());
+        for id in path.road.labels.keys().chain(path.road.abilities.keys()).chain(cover).filter(is_unknown) {
+            let message = format!("{id:?} is in `road`, but isn't in `tasks`");
+            self.report(AuthorError::new(LintRule::TaskList, file, message, "list it, or remove it there"));
+        }
     }
 
     fn can_be_on_path(&self, id: &str, tracks: &[Track]) -> bool {

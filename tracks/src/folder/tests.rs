@@ -276,6 +276,8 @@ fn the_path_names_existing_tasks_once() {
         write(more);
         assert_eq!(course.errors(), single_error(LintRule::TaskList, "tracks/path.toml", Some(3)));
     }
+    write("]\nroad.labels.'01-messages/ohce' = 'Echo' # [");
+    assert_eq!(Vec::from_iter(course.errors().into_iter().map(|error| error.0)), [LintRule::TaskList]);
 }
 
 #[test]

@@ -18,7 +18,7 @@ impl SearchIndex {
         entries.extend(
             scan.tracks.iter().filter(|track| crate::is_lesson_track(&track.card.slug)).map(track_entry),
         );
-        entries.extend(scan.paths.iter().filter_map(path_entry));
+        entries.extend(scan.paths.iter().map(path_entry));
         for entry in &mut entries {
             add_other_names(entry, scan);
         }
@@ -78,10 +78,14 @@ fn track_entry(Track { card, .. }: &Track) -> SearchEntry {
     SearchEntry { kind: EntryKind::Page, address, title, detail, ..SearchEntry::default() }
 }
 
-/// A path has no page of its own, so its entry leads to its first step.
-fn path_entry(path: &LearningPath) -> Option<SearchEntry> {
-    let (address, title, detail) = (path.tasks.first()?.clone(), path.title.clone(), path.summary.clone());
-    Some(SearchEntry { kind: EntryKind::Path, address, title, detail, ..SearchEntry::default() })
+fn path_entry(path: &LearningPath) -> SearchEntry {
+    SearchEntry {
+        kind: EntryKind::Path,
+        address: if path.slug.is_empty() { "course".to_owned() } else { format!("course/{}", path.slug) },
+        title: path.title.clone(),
+        detail: path.summary.clone(),
+        ..SearchEntry::default()
+    }
 }
 
 fn term_entry(term: &GlossaryTerm) -> SearchEntry {

@@ -60,4 +60,12 @@ pub struct Ranking {
     pub has_all_words: bool,
     /// Whether the query is the title of an entry or a name from code, and so no pasted message.
     pub is_name: bool,
+    pub corrections: Vec<WordCorrection>,
+}
+
+/// A word of the query that no entry has, and the similar one that was searched for.
+#[derive(Debug, PartialEq, Eq, Deserialize)]
+pub struct WordCorrection {
+    pub typed: String,
+    pub meant: String,
 }

@@ -6,7 +6,7 @@ pub mod help;
 pub mod hunts;
 
 use super::controls::dom::{find_in_page, focus, targets};
-use super::controls::icon::{Icon, IconKind};
+use super::controls::icon::{Icon, IconKind, MAGNIFIER};
 use super::controls::more::{InMenu, MenuGroup, MoreMenu, with_menu};
 use crate::components::controls::keys::shortcut;
 use crate::components::lazy::{AppPart, lazy};
@@ -64,13 +64,14 @@ pub fn Header(props: &HeaderProps) -> Html {
                     { props.children.clone() }
                 }
             </div>
+            if props.children.is_empty() { { search_link() } }
             <HuntMenu />
             { props.tools.clone() }
             <MoreMenu node={menu.clone()} />
             <BackupMenu />
             <InMenu group={MenuGroup::Site}>
                 <button type="button" class="button" onclick={set_help.reform(|_| true)}>{ common::HELP }</button>
-                <div class="more-sections"><SectionLinks /></div>
+                <div class="more-sections"><SectionLinks /><Link to={Route::Search}>{ strings::search::TITLE }</Link></div>
                 <ThemeSwitch />
             </InMenu>
             <Help open={*help} on_close={set_help.reform(|()| false)} />
@@ -110,13 +111,23 @@ fn embed_bar(content: Html) -> Html {
     }
 }
 
+/// As a link, the search works before the app has started. Its page puts the focus into the field.
+fn search_link() -> Html {
+    html! {
+        <Link to={Route::Search} classes="bar-search">
+            <svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><path d={MAGNIFIER} /></svg>
+            <span>{ strings::search::TITLE }</span>
+        </Link>
+    }
+}
+
 #[component]
 fn SectionLinks() -> Html {
     let section = match Route::parse(&use_fragment()) {
-        Route::Demo { .. } | Route::MakeDemo | Route::Puzzles => Route::Demos,
+        Route::Demo { .. } | Route::MakeDemo => Route::Demos,
         Route::Assign | Route::Grade => Route::Teach,
         Route::Chapter { .. } => Route::Manual,
-        Route::Track { .. } | Route::Task { .. } => Route::Course,
+        Route::Path { .. } | Route::Track { .. } | Route::Task { .. } => Route::Course,
         other => other,
     };
     let link = |(route, label): (Route, &str)| {
@@ -125,6 +136,7 @@ fn SectionLinks() -> Html {
     };
     let sections = [
         (Route::Course, common::COURSE),
+        (Route::Puzzles, strings::puzzle::TITLE),
         (Route::Projects, strings::project::TITLE),
         (Route::Demos, demos::TITLE),
         (Route::Sandbox, sandbox::TITLE),

@@ -1,4 +1,4 @@
-//! The lists of incidents and of the rounds of "Find the bug": on their own pages, on a track's page, and in the overview.
+//! The lists of incidents and of the rounds of "Find the bug": on their own pages, and on a track's page.
 
 use super::projects::{card_section, preparation};
 use super::tasks::{level, link, task_route};
@@ -7,7 +7,6 @@ use crate::hooks::{use_course_progress, use_page};
 use crate::pages::NotFound;
 use crate::pages::frame::{page_frame, when_loaded};
 use crate::pages::track::TrackPageProps;
-use crate::route::Route;
 use crate::state::{CourseProgress, CourseTask};
 use crate::strings::{cases as texts, home};
 use tracks::REPRODUCE_SUFFIX;
@@ -32,26 +31,13 @@ pub fn CasesPage(TrackPageProps { track }: &TrackPageProps) -> Html {
     page_frame(title, lead, list)
 }
 
-pub fn case_overview(progress: &CourseProgress) -> Option<Html> {
-    let button = |tasks: &[CourseTask]| {
-        let count = cases(progress).filter(|steps| steps[0].track == tasks[0].track).count();
-        link(Route::track(&tasks[0].track), "button", &texts::all(&tasks[0].track_title, count))
-    };
-    (!progress.cases.is_empty()).then(|| html! {
-            <section class="path" data-test="cases">
-                <div><h2>{ texts::TITLE }</h2><p>{ texts::LEAD }</p></div>
-                <p class="link-row">{ for progress.cases.chunk_by(|a, b| a.track == b.track).rev().map(button) }</p>
-            </section>
-    })
-}
-
 pub fn track_cases(progress: &CourseProgress, track: &str) -> Option<Html> {
     let of_track = cases(progress).filter(|steps| steps[0].follows(track));
     card_section("track-cases", texts::OF_TRACK, of_track.map(|steps| card(steps, "h3", None)).collect())
 }
 
 /// Returns the steps of each case.
-fn cases(progress: &CourseProgress) -> impl Iterator<Item = &[CourseTask]> {
+pub fn cases(progress: &CourseProgress) -> impl Iterator<Item = &[CourseTask]> {
     progress.cases.chunk_by(|first, _| first.id.ends_with(REPRODUCE_SUFFIX))
 }
 

@@ -7,7 +7,7 @@ use crate::components::{
 use crate::hooks::{FetchState, use_course_progress, use_page};
 use crate::pages::demo::session_heading;
 use crate::pages::frame::loading_note;
-use crate::route::{Link, Route};
+use crate::route::Route;
 use crate::state::{CourseProgress, CourseTask};
 use crate::strings::{home, project as texts};
 use yew::prelude::*;
@@ -34,26 +34,6 @@ pub fn ProjectsPage() -> Html {
             </main>
         </>
     }
-}
-
-/// The section of the course's overview.
-pub fn project_overview(progress: &CourseProgress) -> Option<Html> {
-    let row = |project: &CourseTask| {
-        html! {
-            <li data-project={project.card.slug.clone()} title={summary(project).to_owned()}>
-                <Link to={task_route(project)}>{ stage_line(project, html! { <span>{ &project.card.title }</span> }) }</Link>
-            </li>
-        }
-    };
-    (!progress.projects.is_empty()).then(|| {
-        html! {
-            <section class="path project-overview" data-test="projects">
-                <div><h2>{ texts::TITLE }</h2><p>{ texts::LEAD }</p></div>
-                <p class="link-row">{ link(Route::Projects, "button", texts::ALL) }</p>
-                <ol>{ for progress.projects.iter().map(row) }</ol>
-            </section>
-        }
-    })
 }
 
 /// The projects that a track leads to.

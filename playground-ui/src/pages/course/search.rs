@@ -1,35 +1,46 @@
-//! The form of the course's search, which also finds tasks by time and level.
+//! The page of the site's search, which also finds tasks by time and level.
 
 use super::tasks::task_row;
-use crate::components::dom::{find, focus};
+use crate::components::dom::{find, find_in_page, focus};
 use crate::components::form::{FormValues, labelled, select_option};
+use crate::components::{Header, PlainGroup};
+use crate::hooks::{use_course_progress, use_page};
+use crate::pages::demo::session_heading;
+use crate::pages::frame::when_loaded;
 use crate::pages::search_query::{PageSearch, SearchForm, SearchQuery, TaskLimits, use_page_search};
 use crate::pages::search_results::{SearchResultList, paged_rows};
 use crate::state::CourseProgress;
 use crate::strings::{course as texts, search};
-use std::rc::Rc;
 use tracks::search::EntryKind;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
-#[derive(Properties, PartialEq)]
-pub struct TaskSearchProps {
-    pub progress: Rc<CourseProgress>,
-}
-
 #[component]
-pub fn TaskSearch(TaskSearchProps { progress }: &TaskSearchProps) -> Html {
+pub fn SearchPage() -> Html {
     let search = use_page_search(SearchForm::TextAndLimits);
+    let progress = use_course_progress();
     let form = use_search_form(&search);
+    use_page(search::TITLE);
+    // A visitor who comes back to results keeps their place.
+    let is_empty = search.query == SearchQuery::default();
+    use_effect_with((), move |()| focus(find_in_page(".search input").filter(|_| is_empty)));
     html! {
-        <div class="search" role="search" data-test="search">
-            { form }
-            if search.query.has_text() {
-                <SearchResultList search={search.clone()} preferred={EntryKind::Task} />
-            } else if search.query.limits != TaskLimits::default() {
-                { within_limits(progress, &search) }
-            }
-        </div>
+        <>
+            <Header />
+            <main class="home is-plain" id="content">
+                <PlainGroup>
+                    <div class="page-head">{ session_heading(search::TITLE) }<p class="lead">{ search::LEAD }</p></div>
+                    <div class="search" role="search" data-test="search">
+                        { form }
+                        if search.query.has_text() {
+                            <SearchResultList search={search.clone()} preferred={EntryKind::Task} />
+                        } else if search.query.limits != TaskLimits::default() {
+                            { when_loaded(&progress, |progress| within_limits(progress, &search)) }
+                        }
+                    </div>
+                </PlainGroup>
+            </main>
+        </>
     }
 }
 

@@ -1,4 +1,4 @@
-//! The parts of a list of tasks, which the search, the path and the track pages share.
+//! The parts of a list of tasks, which the search, assignments and the track pages share.
 
 use crate::components::dom::targets;
 use crate::components::{
@@ -17,7 +17,7 @@ pub fn task_route(task: &CourseTask) -> Route {
 /// Returns the click handler of a list. A learner who opens one of its tasks then follows that list.
 pub fn choose_list(path: Option<String>) -> Callback<MouseEvent> {
     Callback::from(move |event: MouseEvent| {
-        if targets(&event, "a.task-link, a.is-primary, .chapter a") {
+        if targets(&event, "a.task-link, a.is-primary, .chapter a, .road a") {
             store::follow_path(path.as_deref());
         }
     })
@@ -41,6 +41,18 @@ pub fn start_row(tasks: &[&CourseTask], start_label: &str) -> Html {
     });
     let minutes = tasks.iter().map(|task| u32::from(task.card.minutes)).sum();
     html! { <p class="link-row">{ button }<span>{ track::size(tasks.len(), minutes) }</span></p> }
+}
+
+/// Shows how many steps of a path are done, and how long the others take.
+pub fn path_count(steps: &[CourseTask]) -> Html {
+    let open = || steps.iter().filter(|step| !step.progress.is_solved());
+    let done = steps.len() - open().count();
+    let minutes = open().map(|step| u32::from(step.card.minutes)).sum();
+    html! {
+        <span class="path-count" data-test="path-count">
+            if done > 0 { <b>{ course::done_of(done, steps.len()) }</b> }{ course::steps_and_time(done, steps.len(), minutes) }
+        </span>
+    }
 }
 
 /// Shows a title with the number of solved tasks, in words and as a bar.

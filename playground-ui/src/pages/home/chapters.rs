@@ -1,6 +1,8 @@
 //! The chapters of the short path. Each leads to its first step that needs work.
 
-use crate::pages::course::tasks::choose_list;
+use crate::components::standing_bar;
+use crate::pages::course::tasks::{choose_list, link, path_count};
+use crate::route::Route;
 use crate::state::{CourseProgress, CourseTask};
 use crate::strings::{course, home as texts};
 use yew::prelude::*;
@@ -14,6 +16,7 @@ pub fn first_path(progress: &CourseProgress) -> Option<Html> {
         <section data-test="path" onclick={choose_list(Some(path.slug.clone()))}>
             <h2>{ &path.title }</h2>
             <p class="lead">{ &path.summary }</p>
+            <p class="link-row">{ path_count(&progress.on_path(&path.tasks)) }{ link(Route::Course, "", course::SEE_ROAD) }</p>
             <ol class="chapters">{ for (1..).zip(path.chapters()).filter_map(item) }</ol>
         </section>
     })
@@ -26,6 +29,7 @@ fn chapter(number: usize, title: &str, steps: &[CourseTask]) -> Option<Html> {
         <li class={classes!("chapter", next.is_none().then_some("is-done"))} data-solved-count={solved.to_string()}>
             <a href={format!("#/{}", next.or(steps.first())?.id)}>
                 <span class="chapter-disc" aria-hidden="true">{ number }</span>
+                { standing_bar(&Vec::from_iter(steps.iter().map(CourseTask::standing))) }
                 <small>{ texts::steps(solved, steps.len()) }</small>{ " " }{ title }
             </a>
         </li>

@@ -4,9 +4,10 @@ mod chapters;
 mod rumor;
 mod uses;
 
-use super::course::course_overview;
 use super::course::tasks::choose_list;
 use super::demo::loading;
+use super::frame::loading_note;
+use super::{AppPart, Lazy};
 use crate::components::{Footer, Header, HeroSession, Notice, NoticeLevel, load_failure};
 use crate::hooks::{FetchState, HEADING_ID, use_course_progress, use_demo, use_page};
 use crate::route::{Link, Route};
@@ -39,7 +40,7 @@ pub fn Home() -> Html {
                     if !*has_storage {
                         <Notice level={NoticeLevel::Warning} title={common::STORAGE_BLOCKED} test_id="storage-blocked" />
                     }
-                    { content.unwrap_or_else(|| course_overview(&progress, &retry)) }
+                    { content.unwrap_or_else(|| without_path(&progress, &retry)) }
                 </div>
             </main>
             <Footer key="footer" />
@@ -73,6 +74,22 @@ fn sections(progress: &CourseProgress) -> Option<Html> {
     })
 }
 
+fn without_path(progress: &FetchState<CourseProgress>, retry: &Callback<()>) -> Html {
+    match progress {
+        FetchState::Loading => loading_note(texts::LOADING),
+        FetchState::Failed(reason) => load_failure(texts::FAILED, reason, retry),
+        FetchState::Ready(_) | FetchState::NotFound => html! { <Lazy part={AppPart::CourseLibrary} /> },
+    }
+}
+
+/// Leads to the first puzzle that isn't solved, or else to the list.
+fn puzzle_link(progress: &CourseProgress) -> Option<Html> {
+    progress.course.puzzles().next()?;
+    let open = progress.course.puzzles().find(|puzzle| !progress.has_solved_demo(&puzzle.slug));
+    let to = open.map_or(Route::Puzzles, |puzzle| Route::demo(&puzzle.slug));
+    Some(html! { <Link {to} classes="button is-big">{ strings::puzzle::INVITATION }</Link> })
+}
+
 /// An open bug comes first, but doesn't keep the learner from going on.
 fn next_step(progress: &CourseProgress) -> Html {
     let last_opened = store::read_text(store::LAST_TASK_KEY);
@@ -102,11 +119,9 @@ fn next_step(progress: &CourseProgress) -> Html {
         <>
             <p class="next-step" {onclick}>
                 { for offers.into_iter().enumerate().map(button) }
-                if let Some(first) = progress.course.puzzles().next().filter(|_| is_newcomer) {
-                    <Link to={Route::demo(&first.slug)} classes="button is-big">{ strings::puzzle::INVITATION }</Link>
-                }
+                { puzzle_link(progress) }
             </p>
-            <p class="quiet">{ texts::NO_ACCOUNT }</p>
+            if is_newcomer { <p class="quiet">{ texts::NO_ACCOUNT }</p> }
         </>
     }
 }
