@@ -62,6 +62,21 @@ fn right_programs_pass_more_seeds_and_the_hunt() {
 }
 
 #[test]
+fn a_single_node_may_name_itself_as_the_leader_at_once() {
+    let naming = |leader: &str| {
+        let response = format!("{{'type': 'leader_ok', 'leader': {leader}, 'term': 1}}");
+        format!(
+            "from sim import node, reply\n\n@node.on('leader')\ndef leader(msg):\n    reply(msg, {response})\n"
+        )
+    };
+    let folder = UserFolder::empty("lone-leader");
+    folder.write("at_once.py", naming("node.id"));
+    folder.expect("run projects/raft-store at_once.py --scenario lone_leader", 0, " 0 failed");
+    folder.write("never.py", naming("None"));
+    folder.expect("run projects/raft-store never.py --scenario lone_leader", 1, "n1 names no leader");
+}
+
+#[test]
 fn the_edits_of_wrong_programs_change_their_solutions() {
     for (task, path, source) in wrong_programs() {
         assert_ne!(source, task.solution, "{path}");

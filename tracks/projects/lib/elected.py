@@ -46,7 +46,8 @@ class Cluster:
         check("responses", True)
         check("progress", True)
         self.judge()
-        happened(operations=1 if error else 4)
+        # A single node that names itself at once is asked only three times.
+        happened(operations=1 if error else 3)
         return True
 
     def judge(self) -> None:
