@@ -1,6 +1,8 @@
 //! Chooses the picture of the data. Nodes that have a log and draw nothing get a picture of their logs.
+//! A crashed node keeps its last log there, greyed out.
 
 use super::{ClusterIndex, LogCell, ProcessPicture};
+use crate::DowntimeReason;
 use trace::{Trace, Value};
 
 impl ClusterIndex {
@@ -22,19 +24,19 @@ impl ClusterIndex {
             return self.pictures.data(trace, events);
         }
         let state = self.state(trace, events);
-        let nodes =
-            Vec::from_iter(state.nodes().filter(|node| node.look.log.is_some() || node.status.is_some()));
+        // The state has no look for a crashed node, but the table still has its last one.
+        let last_log = |node: &ProcessPicture| self.looks.after(node.id, events)?.log.as_deref();
+        let logs = Vec::from_iter(state.nodes().filter_map(|node| Some((node, last_log(node)?))));
         let by_node = |field: &dyn Fn(&ProcessPicture, &[LogCell]) -> Value| {
-            Value::map(
-                nodes
-                    .iter()
-                    .map(|node| (&node.name, field(node, node.look.log.as_deref().unwrap_or_default()))),
-            )
+            Value::map(logs.iter().map(|(node, cells)| (&node.name, field(node, cells))))
         };
         Some(Value::map([
             ("kind", Value::text("logs")),
             ("title", Value::text("The terms in each log")),
-            ("rows", by_node(&|_, cells| Value::List(cells.iter().map(entry).collect()))),
+            (
+                "rows",
+                by_node(&|node, cells| Value::List(cells.iter().map(|cell| entry(node, cell)).collect())),
+            ),
             ("first", by_node(&|_, cells| Value::Int(cells.first().map_or(1, |cell| cell.index as i64)))),
             (
                 "notes",
@@ -45,8 +47,9 @@ impl ClusterIndex {
     }
 }
 
-fn entry(cell: &LogCell) -> Value {
+fn entry(node: &ProcessPicture, cell: &LogCell) -> Value {
     let term = cell.term.map_or(Value::Null, Value::Int);
     let tone = Value::text(if cell.is_committed { "solid" } else { "dashed" });
-    Value::map([("label", term.clone()), ("color", term), ("tone", tone)])
+    let is_down = Value::Bool(node.status.is_some_and(|reason| reason != DowntimeReason::Paused));
+    Value::map([("label", term.clone()), ("color", term), ("tone", tone), ("down", is_down)])
 }

@@ -99,6 +99,22 @@ fn a_view_gives_a_node_its_role_timer_votes_and_log_until_it_crashes() {
 }
 
 #[test]
+fn the_picture_of_the_logs_keeps_the_last_log_of_a_crashed_node() {
+    let kill = |ms, process| (ms, EventKind::Kill { process });
+    let trace = trace_of(vec![(100, EventKind::Timer { process: N1 }), kill(130, N1), kill(140, N2)]);
+    let mut index = indexed(&trace);
+    index.add_view(view(&trace, 0, N1, r#"{"commit": 2, "log": [1, 1]}"#));
+    let rows = |events| index.picture(&trace, events).unwrap().get("rows").unwrap().clone();
+    let only_n1 = |is_down: bool| {
+        let entry = format!(r#"{{"label": 1, "color": 1, "tone": "solid", "down": {is_down}}}"#);
+        Value::from_json(&format!(r#"{{"n1": [{entry}, {entry}]}}"#)).unwrap()
+    };
+    assert_eq!(rows(1), only_n1(false));
+    // Nothing is known of n2's log, so it gets no row that would call it empty.
+    assert_eq!(rows(3), only_n1(true));
+}
+
+#[test]
 fn a_connection_is_a_link_while_it_is_open_and_its_segments_travel() {
     let stream = |ms, detail| (ms, EventKind::Stream { connection: ConnectionId(0), detail });
     let mut trace = trace_of(vec![
