@@ -59,6 +59,7 @@ function stillRoute() {
 function reveal(level) {
   if (level === "files") return;
   html.setAttribute("data-still", level === "picture" ? "picture" : "exact");
+  if (parameter("from") === "start" || setting("follows-path") === "true") html.setAttribute("data-short-path", "");
   PANE_SIZES.forEach(function (name) {
     if (setting(name)) html.style.setProperty("--" + name, setting(name) + "px");
   });

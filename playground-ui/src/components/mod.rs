@@ -81,7 +81,7 @@ pub use run_view::trace_tab::TraceTab;
 pub use session::{
     ActionDialog, BesideRun, DemoOnPath, GuidePanel, HeroSession, LoopingScene, PrintedLines, ScenePair,
     SessionDebugger, SessionEditor, SessionPresenter, SessionProps, SessionTimeline, SessionView,
-    latency_fields,
+    StepMarksProps, latency_fields,
 };
 pub use standing::{
     achievement, open_bug_notice, standing_bar, standing_counts, standing_icon, standing_label,

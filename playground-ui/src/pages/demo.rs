@@ -31,7 +31,7 @@ use yew::prelude::*;
 pub fn DemoPage(SlugProps { slug }: &SlugProps) -> Html {
     let (demo, retry) = use_demo(slug);
     use_page(demo.ready().as_ref().map_or(texts::TITLE, |demo| &demo.card.title));
-    let breadcrumbs = use_context::<Option<DemoOnPath>>().flatten().map(|path| path.breadcrumbs);
+    let header = use_context::<Option<DemoOnPath>>().flatten().map(|path| path.header);
     let content = match demo {
         FetchState::Ready(demo) => any_demo(yew::props!(DemoProps { demo, route: Route::demo(slug) })),
         FetchState::NotFound => {
@@ -40,7 +40,7 @@ pub fn DemoPage(SlugProps { slug }: &SlugProps) -> Html {
         FetchState::Failed(reason) => load_failure(texts::FAILED, &reason, &retry),
         FetchState::Loading => loading(),
     };
-    page_under(breadcrumbs, content)
+    page_under(header, content)
 }
 
 /// Shows the demo in the address. A recording of that file saves the download of the parser of TOML.
@@ -169,8 +169,11 @@ pub fn session_page(content: Html) -> Html {
     page_under(None, content)
 }
 
-fn page_under(breadcrumbs: Option<Html>, content: Html) -> Html {
-    html! { <>{ player_header(breadcrumbs) }<main class="session-page" id="content">{ content }</main></> }
+/// A page of a path has a header of its own, whose menu takes the rare controls.
+pub fn page_under(path_header: Option<Html>, content: Html) -> Html {
+    let class = if path_header.is_some() { "session-page on-path" } else { "session-page" };
+    let header = path_header.unwrap_or_else(|| player_header(None));
+    html! { <>{ header }<main {class} id="content">{ content }</main></> }
 }
 
 pub fn session_heading(title: &str) -> Html {

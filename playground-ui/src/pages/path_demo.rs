@@ -1,12 +1,19 @@
-//! A demo on the site, where it can be part of the path that the learner follows.
+//! A demo on the site, where it can be part of the path that the learner follows. There it begins to play at
+//! once, and the page's menu takes the controls that its steps don't need.
 
 use super::demo::DemoPage;
 use super::frame::SlugProps;
 use super::itinerary::{along_path, breadcrumbs, enter_course, use_was_open};
-use crate::components::{DemoOnPath, markdown};
-use crate::hooks::use_course_progress;
+use crate::components::dom::find_in_page;
+use crate::components::{DemoOnPath, Header, InMenu, MenuGroup, StepMarksProps, markdown, with_menu};
+use crate::hooks::{prefers_reduced_motion, use_course_progress};
 use crate::route::{Destination, Route};
+use crate::session::{LiveSession, SessionCommand, SessionOptions, StepPhase};
 use crate::store::{self, TaskProgress};
+use crate::strings::session::guide as texts;
+use crate::view::{PageView, window};
+use gloo::events::EventListener;
+use std::rc::Rc;
 use tracks::Course;
 use worker_api::SEEDS_PER_RUN;
 use yew::prelude::*;
@@ -16,20 +23,79 @@ pub fn PathDemo(SlugProps { slug }: &SlugProps) -> Html {
     let (id, progress) = (format!("demo/{slug}"), use_course_progress().0.ready());
     use_memo(progress.is_some(), |_| progress.as_deref().map(enter_course));
     let next = NextPuzzle(progress.as_ref().and_then(|progress| next_puzzle(&progress.course, slug)));
+    let menu = use_node_ref();
+    let marks = use_callback((), |props, ()| html! { <StepMarks ..props /> });
+    // Nobody follows a path while a still is made, so its styles must know that somebody may.
+    let short_path =
+        progress.as_ref().filter(|_| crate::prerender::IS_ACTIVE).and_then(|progress| progress.path(""));
+    let is_still_of_step = short_path.is_some_and(|path| path.tasks.contains(&id));
     let was_open = use_was_open(progress.as_deref(), &id);
     let itinerary = progress.and_then(|progress| along_path(&progress, &id, "", was_open));
     use_effect_with(itinerary.is_some().then(|| id.clone()), |id| {
         id.as_ref().inspect(|id| _ = store::write_text(store::LAST_TASK_KEY, id));
     });
     let context = itinerary.map(|itinerary| DemoOnPath {
-        breadcrumbs: breadcrumbs(&itinerary),
+        header: html! { <Header menu={menu.clone()}>{ breadcrumbs(&itinerary) }</Header> },
+        marks,
         ending: html! { <DemoEnding {id} note={itinerary.notes.after} /> },
         next: itinerary.next,
     });
+    let page = with_menu(context.as_ref().map(|_| &menu), html! { <DemoPage slug={slug.clone()} /> });
     html! {
         <ContextProvider<Option<DemoOnPath>> {context}>
-            <ContextProvider<NextPuzzle> context={next}><DemoPage slug={slug.clone()} /></ContextProvider<NextPuzzle>>
+            if is_still_of_step { <span class="short-path-step" hidden=true /> }
+            <ContextProvider<NextPuzzle> context={next}>{ page }</ContextProvider<NextPuzzle>>
         </ContextProvider<Option<DemoOnPath>>>
+    }
+}
+
+/// Shows how far the steps have come. The buttons that jump to a step are in the menu.
+#[component]
+fn StepMarks(StepMarksProps { session, open }: &StepMarksProps) -> Html {
+    use_first_step(session);
+    let total = session.demo.steps.len();
+    let mark = |index: usize| html! { <span class={(index <= *open).then_some("is-reached")} /> };
+    let jump = |index: usize| {
+        let session = Rc::clone(session);
+        html! {
+            <button type="button" aria-label={texts::step(index, total)} aria-pressed={(index == *open).to_string()}
+                onclick={move |_| session.send(SessionCommand::GoToStep(index))}>{ index + 1 }</button>
+        }
+    };
+    html! {
+        <>
+            { for (0..total).map(mark) }
+            <InMenu group={MenuGroup::Task}>
+                <div class="step-switch">{ texts::GO_TO }<div class="switch">{ for (0..total).map(jump) }</div></div>
+            </InMenu>
+        </>
+    }
+}
+
+/// Plays the first step as soon as the learner can see it. Behind a still, its beginning would be lost.
+#[hook]
+fn use_first_step(session: &Rc<LiveSession>) {
+    use_effect_with(Rc::clone(session), |session| {
+        let session = Rc::clone(session);
+        let mut listener = None;
+        if find_in_page("#still").is_some() {
+            listener = window().map(|window| {
+                EventListener::new(&window, "netsplit-handed-over", move |_| play_first_step(&session))
+            });
+        } else {
+            play_first_step(&session);
+        }
+        move || drop(listener)
+    });
+}
+
+/// A step with a question waits for the prediction, and a link to a session stays at its moment.
+fn play_first_step(session: &LiveSession) {
+    let card = session.state().step_card();
+    let is_due = card.index == 0 && card.phase == StepPhase::Ready && card.question.is_empty();
+    let is_plain_visit = PageView::current() == PageView::Site && SessionOptions::current().link.is_none();
+    if is_due && is_plain_visit && !prefers_reduced_motion() {
+        session.send(SessionCommand::Proceed);
     }
 }
 

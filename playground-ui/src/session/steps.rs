@@ -79,6 +79,11 @@ impl SessionState {
         self.is_settled().then_some(self.steps.open.0)
     }
 
+    /// Returns whether the viewer has yet to finish the steps.
+    pub fn has_open_step(&self) -> bool {
+        self.steps.open.0 < self.demo.steps.len()
+    }
+
     /// Returns the result of the last step before the cursor.
     pub fn last_result(&self) -> Option<&str> {
         match &self.steps.outcome {

@@ -10,6 +10,7 @@ pub mod debugger;
 pub mod disk;
 pub mod earlier;
 pub mod embed;
+pub mod ending;
 pub mod events;
 pub mod external;
 pub mod failures;

@@ -52,8 +52,8 @@ pub fn hints_intro(hints: usize) -> String {
 
 pub mod empty {
     pub const TITLE: &str = "Your program starts here";
-    pub const TEXT: &str = "The lesson lists the clients' messages, and shows the first lines. Write a handler \
-        for one request, and press Run.";
+    pub const TEXT: &str = "Take the first lines from the lesson, or type your own. Then press Run.";
+    pub const PYTHON: &str = "Start in Python";
 
     pub fn base(project: &str) -> String {
         format!("Or start from a copy of the project “{project}”:")
@@ -139,22 +139,6 @@ pub mod session {
     pub fn send(kind: &str) -> String {
         format!("Send {kind}")
     }
-}
-
-/// The page at the end of a path.
-pub mod ending {
-    pub const NO_PROGRAM: &str =
-        "This page runs your program from the last task of the path, and this browser has none yet.";
-    pub const OPEN: &str = "Open that task";
-    pub const SHARED: &str =
-        "Somebody has built this system in Netsplit's course. Every node runs their program.";
-    pub const SHARE: &str = "Share it";
-    pub const SHARE_NOTE: &str = "This link has your program in it, and opens this page for anybody.";
-    pub const COPY: &str = "Copy the link to your system";
-    pub const TOO_LONG: &str = "Your program is too long for a link.";
-    pub const KEEP: &str = "Keep it";
-    pub const ONWARD: &str = "If you want more";
-    pub const START: &str = "Build your own";
 }
 
 pub mod folder {

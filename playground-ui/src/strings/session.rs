@@ -86,6 +86,7 @@ pub mod guide {
     pub const PREDICT: &str = "Make a prediction";
     pub const SKIP: &str = "Skip to the result";
     pub const NEXT: &str = "Next step";
+    pub const GO_TO: &str = "Go to step";
     pub const FINISH: &str = "Finish";
     pub const AGAIN: &str = "Repeat the steps";
     pub const RIGHT: &str = "You predicted it.";

@@ -176,6 +176,15 @@ test("a Run on four cores gives the same results as on one", async ({ page, open
   expect(four.workers).toBeGreaterThanOrEqual(3);
 });
 
+test("a project's empty editor begins with the Python of its brief", async ({ page, open }) => {
+  await openTask(page, open, BROADCAST);
+  await button(page, "Start in Python").click();
+  const code = part(page, "editor").locator(".cm-content");
+  await expect(code).toContainText('reply(msg, {"type": "topology_ok"})');
+  await expect(code).toBeFocused();
+  await expect(part(page, "empty-program")).toHaveCount(0);
+});
+
 test("a project's empty editor offers the starts in Go and Rust, with their commands", async ({ page, open }) => {
   await openTask(page, open, BROADCAST);
   await button(page, "Start in Go or Rust").click();

@@ -2,7 +2,7 @@
 
 import { assertAccessible } from "../support/accessibility.mjs";
 import { visibleControls } from "../support/controls.mjs";
-import { openTask, program, run, setProgram, showAllResults, showColumn, tasks, toml } from "../support/course.mjs";
+import { fromMenu, openTask, program, run, setProgram, showAllResults, showColumn, tasks, toml } from "../support/course.mjs";
 import { MOVING } from "../support/frames.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { solveByHints } from "../support/puzzle.mjs";
@@ -14,6 +14,8 @@ import { storeRecords } from "../support/work.mjs";
 const path = toml("path");
 const lessons = path.tasks.filter((id) => tasks.includes(id));
 const CONTROLS_MAX = 16;
+// The header has five, the guide has one, and the clock has four.
+const DEMO_CONTROLS_MAX = 10;
 
 const solvedExcept = (...open) => Object.fromEntries(path.tasks.filter((id) => !open.includes(id)).map((id) => [`progress:${id}`, { seeds: 3, tried: true }]));
 
@@ -46,6 +48,50 @@ test("on a phone, one link after another leads through the whole path, and then 
   await page.reload();
   await expect(part(page, "path").locator("[data-solved=true]")).toHaveCount(path.tasks.filter((id) => id.startsWith("demo/")).length);
 }, { ...PHONE, viewport: { width: 390, height: 664 } });
+
+test(`the first step plays at once, and the demos of the path open with at most ${DEMO_CONTROLS_MAX} controls`, async ({ page, open }) => {
+  await open();
+  await part(page, "start").click();
+  await says(page, "step-result", "The start is slow");
+  await expect(page.getByText("Each circle is a computer")).toBeVisible();
+  for (const id of path.tasks.filter((id) => id.startsWith("demo/") && !puzzles.includes(id.replace("demo/", "")))) {
+    await open(`#/${id}`);
+    await expect(page.locator("#page-title")).toBeVisible();
+    await page.locator("[data-step='1'][data-phase=reached]").waitFor();
+    const controls = await page.evaluate(visibleControls);
+    expect.soft(controls.length, `${id}: ${controls}`).toBeLessThanOrEqual(DEMO_CONTROLS_MAX);
+  }
+}, { ...SMALL_LAPTOP, ...MOVING });
+
+test("with reduced motion the first step waits, and the menu has the other controls until the steps are done", async ({ page, open }) => {
+  await open();
+  await part(page, "start").click();
+  await page.locator("[data-settled=true] [data-phase=ready]").waitFor();
+  await expect(button(page, "Start a rumor")).toHaveCount(0);
+  await assertAccessible(page);
+  for (const name of ["Embed", "Keys"]) {
+    await fromMenu(page, name);
+    await button(page.getByRole("dialog"), "Close").click();
+  }
+  await expect(part(page, "clock")).toHaveAttribute("data-ms", "0");
+  await fromMenu(page, "All actions");
+  await expect(page.getByRole("menuitem").first()).toBeFocused();
+  await page.keyboard.press("Escape");
+  await fromMenu(page, "Step 3 of 4");
+  await expect(part(page, "guide")).toHaveAttribute("data-step", "3");
+  await fromMenu(page, "Start again");
+  await expect(part(page, "guide")).toHaveAttribute("data-step", "1");
+  await finishDemo(page);
+  await expect(button(part(page, "cluster"), "Start a rumor")).toBeVisible();
+}, SMALL_LAPTOP);
+
+test("a first step with a question waits for the prediction", async ({ page, open }) => {
+  await follow({ page, open });
+  await page.evaluate(() => localStorage.setItem("netsplit:1:follows-path", "system-design"));
+  await open("#/demo/cap");
+  await page.locator(".on-path [data-settled=true] .guide-choice").first().click();
+  await expect(part(page, "guide")).toHaveAttribute("data-phase", "ready");
+}, MOVING);
 
 test(`after a failed Run, every task of the path shows at most ${CONTROLS_MAX} controls`, async ({ page, open }) => {
   await follow({ page, open });
@@ -88,18 +134,37 @@ test("the path ends with the learner's own Raft, which a link carries to another
   await link(part(page, "verdict"), "Your own Raft").click();
   await expect(link(part(page, "path-ending"), "Project")).toHaveAttribute("href", `#/${path.next}`);
   await button(page, "Save as zip").waitFor();
-  await page.locator(".stage [data-role=leader]").waitFor();
-  await button(page, "Crash the leader").click();
+  await says(page, "ending-road", `${lessons.length} of ${path.tasks.length} steps done`);
+  const trial = part(page, "trial");
+  const leader = page.locator(".stage [data-role=leader]");
+  const first = await leader.getAttribute("data-process");
+  await button(trial, "Send write").click();
+  await says(page, "trial", `${first} confirmed your write of tea = 3.`);
+  await says(page, "caption", `${first} confirmed your write`);
+  await button(trial, "Crash the leader").click();
+  await says(page, "trial", `The leader ${first} crashed, and `);
+  const second = await leader.getAttribute("data-process");
+  await says(page, "trial", `${second} was elected`);
+  // A new leader refuses reads until it has committed an entry.
+  await expect(async () => {
+    await button(trial, "Send read").evaluateAll(([send]) => send?.click());
+    await expect(trial).toContainText(`Your read at ${second} returned tea = 3. That is the value that you wrote before the crash.`, { timeout: 1_000 });
+  }).toPass();
+  await says(page, "caption", `Your read at ${second} returned`);
+  await expect(part(page, "cluster").getByText("empty")).toHaveCount(0);
   const crashed = page.locator(".stage [data-process^=n]:not([data-status=running])");
   await crashed.waitFor();
   await assertAccessible(page);
-  await button(page, "Copy link").click();
+  await fromMenu(page, "Copy link");
   await says(page, "session-status", "Link copied");
   const address = await page.evaluate(() => (localStorage.clear(), navigator.clipboard.readText()));
   await page.goto("about:blank");
   await page.goto(address);
   await crashed.waitFor();
   await page.getByText("Somebody has built this system").waitFor();
+  await says(page, "trial", "That is the value that you wrote before the crash.");
+  await part(page, "cluster").getByRole("slider").fill("0");
+  await expect(trial).not.toContainText("confirmed");
 }, { ...SMALL_LAPTOP, ...CLIPBOARD, ...MOVING, ...WHOLE_HUNT });
 
 test("a chapter and the path are done with their last open step, whichever that is", async ({ page, open }) => {

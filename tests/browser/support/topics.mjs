@@ -57,7 +57,7 @@ export const SOURCES = {
   "site/overview": "pages/course/ search state/course store/path strings/course styles/pages/course",
   "site/page-kinds": "src/route.rs src/view.rs tools/page-kinds",
   "site/pages": "src/prerender browser/handover boot/still www/previews styles/base/still netsplit/pages/src/",
-  "site/path": "pages/home pages/path_demo pages/itinerary tracks/src/path",
+  "site/path": "pages/home pages/path_demo path-step pages/itinerary /ending tracks/src/path",
   "site/place": "browser/place pages/itinerary",
   "site/program": "finished_run finished-run site/serve",
   "site/roads": "pages/roads/ strings/roads styles/course tracks/src/road",

@@ -166,7 +166,7 @@ pub fn FilesPane(props: &FilesPaneProps) -> Html {
             </header>
             <div class="editor-files">
                 <>{ for files.list().iter().map(editor) }</>
-                if pane.program.trim().is_empty() { { empty_program(props.base.as_ref(), &pane.editor) } }
+                if pane.program.trim().is_empty() { { empty_program(&pane.task, props.base.as_ref(), &pane.editor) } }
             </div>
             { module_card(pane.module.as_ref()) }<EditorFooter ..pane.clone() />
         </section>

@@ -3,6 +3,7 @@
 use super::draft::editor_address;
 use super::picture::PictureButtons;
 use super::snippet::EmbedSnippet;
+use super::starts::session_starts;
 use super::{EmbedFormProps, EmbedStart, snippet_box};
 use crate::components::controls::form::{FormValues, labelled, select_field, select_option};
 use crate::route::Route;
@@ -16,6 +17,10 @@ const DEFAULT_ACCENT: &str = "#1b4f94";
 #[component]
 pub fn EmbedForm(props: &EmbedFormProps) -> Html {
     let EmbedFormProps { route, title, starts, session } = props;
+    let starts = use_memo((), |()| {
+        session.as_ref().map_or_else(|| starts.clone(), |session| session_starts(session).into())
+    });
+    let starts = &**starts;
     let (form, update, refusal) = (use_node_ref(), use_force_update(), use_state(|| ""));
     let (page, values) = (route.embed_url(), FormValues::read(&form));
     let (drafted, start, set_refusal) =

@@ -7,6 +7,7 @@ mod gif;
 mod picture;
 pub mod poster;
 mod snippet;
+mod starts;
 
 pub use self::picture::PictureButtons;
 pub use form::EmbedForm;
@@ -33,8 +34,9 @@ pub struct EmbedStart {
 pub struct EmbedMenuProps {
     pub route: Route,
     pub title: AttrValue,
-    /// Returns the places to choose from. The first one is the default.
-    pub on_open: Callback<(), Vec<EmbedStart>>,
+    /// Returns the places to choose from. The first one is the default. For a session, the dialog finds them itself.
+    #[prop_or_default]
+    pub on_open: Option<Callback<(), Vec<EmbedStart>>>,
     /// The page of a task has no session of its own.
     #[prop_or_default]
     pub session: Option<Rc<LiveSession>>,
@@ -55,7 +57,14 @@ pub fn EmbedMenu(EmbedMenuProps { route, title, on_open, session }: &EmbedMenuPr
     if !route.embed_url().starts_with("http") {
         return Html::default();
     }
-    let (on_open, open, close) = (on_open.clone(), starts.setter(), starts.setter());
+    let on_open = on_open.clone();
+    let shown = session.clone();
+    let open = starts.setter();
+    let close = starts.setter();
+    let onclick = move |_| {
+        shown.iter().for_each(|session| session.player.pause());
+        open.set(Some(on_open.as_ref().map_or_else(Vec::new, |on_open| on_open.emit(())).into()));
+    };
     let form = |starts| EmbedFormProps {
         route: route.clone(),
         title: title.clone(),
@@ -65,8 +74,7 @@ pub fn EmbedMenu(EmbedMenuProps { route, title, on_open, session }: &EmbedMenuPr
     html! {
         <>
             <InMenu group={MenuGroup::Task}>
-                <button type="button" class="button is-quiet is-small embed-button"
-                    onclick={move |_| open.set(Some(on_open.emit(()).into()))}>{ texts::BUTTON }</button>
+                <button type="button" class="button is-quiet is-small embed-button" {onclick}>{ texts::BUTTON }</button>
             </InMenu>
             <Dialog title={texts::TITLE} open={starts.is_some()} on_close={move |()| close.set(None)} test_id="embed">
                 if let Some(embed) = (*starts).clone().map(form) { { lazy(AppPart::EmbedForm, embed) } }

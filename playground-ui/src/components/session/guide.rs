@@ -20,11 +20,20 @@ use yew::prelude::*;
 /// The context of a demo that is part of the learner's path.
 #[derive(Clone, PartialEq)]
 pub struct DemoOnPath {
-    pub breadcrumbs: Html,
+    pub header: Html,
+    /// These take the place of the buttons for the steps.
+    pub marks: Callback<StepMarksProps, Html>,
     /// This takes the place of the links to other pages.
     pub ending: Html,
     /// After the last step, the main button leads here.
     pub next: Option<Destination>,
+}
+
+#[derive(Properties, PartialEq)]
+pub struct StepMarksProps {
+    pub session: Rc<LiveSession>,
+    /// The index of the open step.
+    pub open: usize,
 }
 
 #[component]
@@ -36,6 +45,9 @@ pub fn GuidePanel(SessionProps { session }: &SessionProps) -> Html {
     }
     let Some(card) = &shown else { return html! { <section class="guide" /> } };
     let (phase, label, command) = main_button(card, session.demo.steps.len());
+    let marks = path
+        .as_ref()
+        .map(|path| path.marks.emit(StepMarksProps { session: Rc::clone(session), open: card.index }));
     let next = path.and_then(|path| path.next).filter(|_| card.phase == StepPhase::Finished);
     let is_primary = next.is_some()
         || card.is_experiment
@@ -51,7 +63,7 @@ pub fn GuidePanel(SessionProps { session }: &SessionProps) -> Html {
     html! {
         <section class={classes!("guide", is_brief.then_some("is-brief"))} aria-label={texts::TITLE} data-test="guide" data-phase={phase}
             data-step={(card.index + 1).to_string()} data-steps={session.demo.steps.len().to_string()} onkeydown={on_key(session)}>
-            { progress(session, card) }
+            { progress(session, card, marks) }
             <div class="guide-body" aria-live="polite" tabindex="0">{ body(session, card) }{ way_back(session, card) }</div>
             { slider_at(session, card.index) }
             <button type="button" class={classes!("button", "is-big", is_primary.then_some("is-primary"))}
@@ -150,7 +162,7 @@ pub fn follow_remote(session: &Rc<LiveSession>, event: &KeyboardEvent) -> bool {
     !leaves
 }
 
-fn progress(session: &Rc<LiveSession>, card: &StepCard) -> Html {
+fn progress(session: &Rc<LiveSession>, card: &StepCard, marks: Option<Html>) -> Html {
     let (open, total) = (card.index, session.demo.steps.len());
     let mark = |index: usize| {
         let label = AttrValue::from(texts::step(index, total));
@@ -165,7 +177,8 @@ fn progress(session: &Rc<LiveSession>, card: &StepCard) -> Html {
         StepPhase::Finished => texts::DONE.to_owned(),
         _ => texts::step(open, total),
     };
-    html! { <div class="guide-progress"><h2 class="numeric">{ title }</h2>{ for (0..total).map(mark) }</div> }
+    let marks = marks.unwrap_or_else(|| (0..total).map(mark).collect());
+    html! { <div class="guide-progress"><h2 class="numeric">{ title }</h2>{ marks }</div> }
 }
 
 fn body(session: &Rc<LiveSession>, card: &StepCard) -> Html {

@@ -4,7 +4,6 @@
 mod code;
 mod controls;
 mod dialogs;
-mod embed;
 mod figure;
 mod guide;
 mod hero;
@@ -25,7 +24,7 @@ mod status;
 pub use code::{PrintedLines, SessionEditor};
 pub use controls::{SessionControls, ViewerIntent, prevent_ghost_click, use_session_controls};
 pub use dialogs::{ActionDialog, latency_fields};
-pub use guide::{DemoOnPath, GuidePanel};
+pub use guide::{DemoOnPath, GuidePanel, StepMarksProps};
 pub use hero::HeroSession;
 pub use inspection::{SessionDebugger, SessionTimeline, SessionToolProps};
 pub use looping::LoopingScene;
@@ -36,7 +35,7 @@ pub use status::status_bar;
 use super::cluster::{ClusterView, ClusterViewProps};
 use super::controls::dom::{find, is_mostly_visible, reveal};
 use super::lazy::{AppPart, Lazy, PartProps, lazy};
-use super::{ClusterPick, Icon, IconKind, PlainGroup, with_menu};
+use super::{ClusterPick, EmbedMenu, Icon, IconKind, InMenu, MenuGroup, PlainGroup, with_menu};
 use crate::editor::TracedLine;
 use crate::hooks::{ProgramSlot, use_carried_program, use_session};
 use crate::route::Route;
@@ -78,6 +77,9 @@ pub struct SessionViewProps {
     /// Begins with the editor in place of the panel.
     #[prop_or_default]
     pub opens_editor: bool,
+    /// The panel of a session without steps still has something to press, so the cluster's own buttons wait in the page's menu.
+    #[prop_or_default]
+    pub is_guided: bool,
     #[prop_or_default]
     pub view: PageView,
     #[prop_or_default]
@@ -207,7 +209,8 @@ fn cluster(controls: &Rc<SessionControls>, props: &SessionViewProps) -> Html {
     if is_bare {
         (cluster.on_pick, cluster.on_split) = (None, None);
     } else {
-        cluster.actions = buttons(controls);
+        let is_guided = props.is_guided || controls.session.state().has_open_step();
+        cluster.actions = in_menu(MenuGroup::Run, !is_guided, buttons(controls));
     }
     presented(controls, cluster)
 }
@@ -235,6 +238,11 @@ pub fn run_cluster(
         }));
     }
     presented(controls, cluster)
+}
+
+/// Only a page that offers its menu, such as a step of a path, moves these controls there.
+fn in_menu(group: MenuGroup, stays: bool, controls: Html) -> Html {
+    html! { <InMenu {group} {stays}>{ controls }</InMenu> }
 }
 
 fn title_slide(controls: &SessionControls) -> Option<Html> {
@@ -336,17 +344,23 @@ fn tools(controls: &Rc<SessionControls>, props: &SessionViewProps) -> Html {
     } else {
         (texts::EDIT, ViewerIntent::Edit(None))
     };
-    html! {
-        <div class="session-tools">
+    let buttons = html! {
+        <>
             if controls.can_edit.get() { { tool(label, intent) } }
             { toggle(live_run::TIMELINE, controls.shows_timeline.get(), ViewerIntent::ToggleTimeline) }
             if can_debug(&controls.session) { { toggle(debugger::OPEN, controls.is_debugging.get(), ViewerIntent::ToggleDebugger) } }
-            { tool(texts::COPY_LINK, ViewerIntent::CopyLink) }
-            if !props.view.is_embed() {
-                { embed::embed_menu(&controls.session, &props.route) }
-                { tool(PRESENT, ViewerIntent::Present(true)) }
-            }
+            if !props.view.is_embed() { { tool(PRESENT, ViewerIntent::Present(true)) } }
             { tool(texts::KEYS, ViewerIntent::Dialog(DialogKind::Keys)) }
+            { tool(texts::COPY_LINK, ViewerIntent::CopyLink) }
+        </>
+    };
+    // The menu would hide the dialog of Embed, so that component moves only its button.
+    html! {
+        <div class="session-tools">
+            { in_menu(MenuGroup::Task, false, buttons) }
+            if !props.view.is_embed() {
+                <EmbedMenu route={props.route.clone()} title={props.session.demo.card.title.clone()} session={Rc::clone(&props.session)} />
+            }
         </div>
     }
 }

@@ -2,6 +2,8 @@
 //! nothing moves when it appears. Only the notice of a problem takes room, because it would cover nodes.
 
 use super::controls::{SessionControls, ViewerIntent};
+use super::in_menu;
+use crate::components::MenuGroup;
 use crate::components::controls::notice::{BugReport, Notice, NoticeLevel};
 use crate::session::{SessionCommand, SessionState};
 use crate::strings::common;
@@ -19,6 +21,9 @@ pub fn status_bar(controls: &Rc<SessionControls>) -> Html {
     let button = |label, command: SessionCommand, is_enabled: bool| {
         controls.button("is-quiet is-small", label, is_enabled.then(|| command.into()))
     };
+    let undo = button(texts::UNDO, SessionCommand::Undo, state.run.can_undo());
+    let restart = button(texts::RESTART, SessionCommand::GoToStep(0), can_restart);
+    let has_acted = state.run.record().has_own_actions() || state.is_taken_over() || state.feedback.is_some();
     html! {
         <div class="session-status">
             if state.is_taken_over() {
@@ -27,8 +32,7 @@ pub fn status_bar(controls: &Rc<SessionControls>) -> Html {
             <p class={news.is_none().then_some("quiet")} role="status" data-test="session-status">
                 { news.unwrap_or(texts::HINT) }
             </p>
-            { button(texts::UNDO, SessionCommand::Undo, state.run.can_undo()) }
-            { button(texts::RESTART, SessionCommand::GoToStep(0), can_restart) }
+            { in_menu(MenuGroup::Run, has_acted, Html::from_iter([undo, restart])) }
         </div>
     }
 }

@@ -11,7 +11,7 @@ pub use game::play;
 use super::demo::{DemoProps, demo_heading, loading};
 use super::path_demo::NextPuzzle;
 use crate::components::dom::{find, focus, has_modifier, reveal, targets};
-use crate::components::{CopyButton, DemoOnPath, EmbedMenu, EmbedStart};
+use crate::components::{CopyButton, DemoOnPath, EmbedMenu, EmbedStart, InMenu, MenuGroup};
 use crate::hooks::{use_load, use_view};
 use crate::recording::DemoRecording;
 use crate::route::{Route, use_fragment};
@@ -165,9 +165,13 @@ fn tools(game: &PuzzleGame, route: &Route) -> Html {
     let on_open = |()| vec![EmbedStart { label: embed::AT_START.to_owned(), parameters: kept_parameters() }];
     html! {
         <div class="session-tools">
-            <code class="visually-hidden" aria-hidden="true">{ &link }</code><CopyButton text={link} label={menu::COPY_LINK} caption={menu::COPY_LINK} />
+            <InMenu group={MenuGroup::Task}>
+                <code class="visually-hidden" aria-hidden="true">{ &link }</code><CopyButton text={link} label={menu::COPY_LINK} caption={menu::COPY_LINK} />
+            </InMenu>
             <EmbedMenu route={route.clone()} title={game.demo.card.title.clone()} {on_open} />
-            <a class="button is-quiet is-small" href={format!("#{}?view=present&{query}", route.to_path())}>{ presenter::PRESENT }</a>
+            <InMenu group={MenuGroup::Task}>
+                <a class="button is-quiet is-small" href={format!("#{}?view=present&{query}", route.to_path())}>{ presenter::PRESENT }</a>
+            </InMenu>
         </div>
     }
 }

@@ -1,24 +1,12 @@
-//! Embeds of a session: the places at which one can open.
+//! The places at which the embed of a session can open.
 
-use crate::components::embed::{EmbedMenu, EmbedStart};
-use crate::route::Route;
+use super::EmbedStart;
 use crate::session::LiveSession;
 use crate::strings::embed as texts;
 use crate::strings::session::guide;
 use links::SessionLink;
-use std::rc::Rc;
-use yew::prelude::*;
 
-pub fn embed_menu(session: &Rc<LiveSession>, route: &Route) -> Html {
-    let (title, shown, session) = (session.demo.card.title.clone(), Rc::clone(session), Rc::clone(session));
-    let on_open = move |()| {
-        session.player.pause();
-        starts(&session)
-    };
-    html! { <EmbedMenu route={route.clone()} {title} {on_open} session={shown} /> }
-}
-
-fn starts(session: &LiveSession) -> Vec<EmbedStart> {
+pub fn session_starts(session: &LiveSession) -> Vec<EmbedStart> {
     let (state, demo, slowdown) = (session.state(), &session.demo, session.player.slowdown());
     let Some(kept) = session.parameters() else { return Vec::new() };
     let changed =

@@ -1,28 +1,34 @@
 //! The last page of a path: the learner's own system as a live cluster, with a link to share and the folder to keep.
 
+mod run;
+mod trial;
+mod trial_view;
+
 use super::choice::SandboxChoice;
 use super::project::demo_of;
 use super::start::SandboxStart;
 use crate::components::lazy::FolderProps;
 use crate::components::lazy::lazy;
-use crate::components::{CopyButton, Notice, NoticeLevel, SessionView, load_failure, markdown};
+use crate::components::{
+    CopyButton, Header, Icon, IconKind, Notice, NoticeLevel, load_failure, markdown, with_menu,
+};
 use crate::hooks::{
     FetchState, ProgramSlot, prefers_reduced_motion, use_course_progress, use_new_session, use_page,
     use_track, use_view,
 };
 use crate::pages::AppPart;
-use crate::pages::demo::{loading, session_heading, session_page, use_session_options};
+use crate::pages::demo::{loading, page_under, session_heading, session_page, use_session_options};
 use crate::pages::frame::SlugProps;
 use crate::pages::itinerary::destination_of;
-use crate::route::{Destination, Route};
+use crate::route::{Destination, Link, Route};
 use crate::store;
-use crate::strings::project::ending as texts;
-use crate::strings::task;
+use crate::strings::{ending as texts, task};
 use crate::view::{address_of, fragment, parameter, set_parameter};
 use links::FailureLink;
 use std::rc::Rc;
 use tracks::demo::{Demo, DemoStart};
 use tracks::{EarlierSolution, PathEnding, Task, source, split_stage};
+use trial_view::TrialView;
 use worker_api::failure::{FailingRun, RunPlan};
 use worker_api::{FIRST_SEED, NodePrograms};
 use yew::prelude::*;
@@ -48,7 +54,8 @@ pub fn PathEndingPage(SlugProps { slug }: &SlugProps) -> Html {
     let page = path.and_then(|path| {
         let (ending, last) = (path.ending.clone()?, split_stage(path.tasks.last()?).0.to_owned());
         let next = path.next.as_ref().and_then(|id| progress.find_on_path(id)).as_ref().map(destination_of);
-        Some(html! { <OwnSystem {ending} {last} {next} path={slug.clone()} /> })
+        let steps = Vec::from_iter(progress.on_path(&path.tasks).iter().map(|step| step.standing().is_passed()));
+        Some(html! { <OwnSystem {ending} {last} {next} {steps} path={slug.clone()} path_title={path.title.clone()} /> })
     });
     page.unwrap_or_else(|| html! { <SandboxChoice is_fallback=true /> })
 }
@@ -57,6 +64,9 @@ pub fn PathEndingPage(SlugProps { slug }: &SlugProps) -> Html {
 struct OwnSystemProps {
     ending: PathEnding,
     path: String,
+    path_title: String,
+    /// Whether each step of the path is done.
+    steps: Vec<bool>,
     /// The ID of the task that completes the system.
     last: String,
     next: Option<Destination>,
@@ -80,6 +90,7 @@ fn OwnSystem(props: &OwnSystemProps) -> Html {
     let system = use_memo(last.is_some(), |_| BuiltSystem::of(last?, props));
     let plays = options.link.is_none() && !prefers_reduced_motion();
     let session = use_new_session((*system).as_ref().map(|system| Rc::clone(&system.demo)), options);
+    let menu = use_node_ref();
     use_page(&props.ending.title);
     let encoded = (*system).as_ref().and_then(|system| system.encoded.clone());
     use_effect_with((session.clone(), encoded), move |(session, encoded)| {
@@ -87,11 +98,16 @@ fn OwnSystem(props: &OwnSystemProps) -> Html {
         encoded.iter().for_each(|encoded| _ = set_parameter(SYSTEM, encoded));
         session.iter().filter(|_| plays).for_each(|session| session.player.play());
     });
-    session_page(match (session.zip((*system).as_ref()), &fetched) {
-        (Some((session, system)), _) => html! {
-            <SessionView key={Rc::as_ptr(&session).addr()} session={&session} route={Route::Sandbox} {view}
-                heading={session_heading(&props.ending.title)} panel={system.panel(props)} />
-        },
+    let content = match (session.zip((*system).as_ref()), &fetched) {
+        (Some((session, system)), _) => {
+            let is_own = system.own.is_some();
+            let heading = html! { <div class="ending-head">{ session_heading(&props.ending.title) }{ is_own.then(|| road(&props.steps)) }</div> };
+            let text = markdown::render(if is_own { &props.ending.text } else { texts::SHARED });
+            html! {
+                <TrialView key={Rc::as_ptr(&session).addr()} session={&session} {view} {heading} {text} {is_own}
+                    keepsakes={system.keepsakes(props)} />
+            }
+        }
         (_, FetchState::Failed(reason)) => load_failure(task::FAILED, reason, &retry),
         (_, FetchState::Ready(_) | FetchState::NotFound) if system.is_none() => html! {
             <>
@@ -102,7 +118,16 @@ fn OwnSystem(props: &OwnSystemProps) -> Html {
             </>
         },
         _ => loading(),
-    })
+    };
+    if view.is_embed() {
+        return session_page(content);
+    }
+    let header = html! {
+        <Header menu={menu.clone()}>
+            <nav class="crumbs" aria-label={props.path_title.clone()}><Link to={Route::Course} classes="crumb-title">{ &props.path_title }</Link></nav>
+        </Header>
+    };
+    page_under(Some(header), with_menu(Some(&menu), content))
 }
 
 impl BuiltSystem {
@@ -123,31 +148,50 @@ impl BuiltSystem {
         Some(Self { demo, own: (own == Some(program)).then_some(folder), encoded: link.encode() })
     }
 
-    fn panel(&self, OwnSystemProps { ending, path, next, .. }: &OwnSystemProps) -> Html {
+    /// Returns what the learner can take along. Somebody else's program is not theirs to keep.
+    fn keepsakes(&self, OwnSystemProps { path, next, .. }: &OwnSystemProps) -> Html {
         let Some(folder) = self.own.clone() else {
-            return html! { <div class="prose path-ending"><p>{ texts::SHARED }</p><p><a href="#/">{ texts::START }</a></p></div> };
+            let start = html! { <><p>{ texts::START_NOTE }</p><a class="button is-primary" href="#/">{ texts::OPEN_COURSE }</a></> };
+            return keepsake(texts::START, start);
         };
-        let link = self
-            .encoded
-            .as_ref()
-            .map(|encoded| address_of(&format!("{}&{SYSTEM}={encoded}", ending_href(path))));
+        let address = |encoded: &String| address_of(&format!("{}&{SYSTEM}={encoded}", ending_href(path)));
+        let share = html! {
+            if let Some(link) = self.encoded.as_ref().map(address) {
+                <p>{ texts::SHARE_NOTE }</p>
+                <p class="tool-row"><code>{ link.clone() }</code><CopyButton text={link} label={texts::COPY} /></p>
+            } else {
+                <p>{ texts::TOO_LONG }</p>
+            }
+        };
+        let onward = |Destination { href, title }: &Destination| {
+            keepsake(
+                texts::ONWARD,
+                html! { <p><a {href}>{ format!("{}: {title}", crate::strings::project::PROJECT) }</a></p> },
+            )
+        };
         html! {
-            <div class="prose path-ending" data-test="path-ending" tabindex="0">
-                { markdown::render(&ending.text) }
-                <h2>{ texts::SHARE }</h2>
-                if let Some(link) = link {
-                    <p>{ texts::SHARE_NOTE }</p>
-                    <p class="tool-row"><code>{ link.clone() }</code><CopyButton text={link} label={texts::COPY} /></p>
-                } else {
-                    <p>{ texts::TOO_LONG }</p>
-                }
-                <h2>{ texts::KEEP }</h2>
-                { lazy(AppPart::FolderForm, folder) }
-                if let Some(Destination { href, title }) = next {
-                    <h2>{ texts::ONWARD }</h2><p><a {href}>{ format!("{}: {title}", crate::strings::project::PROJECT) }</a></p>
-                }
-            </div>
+            <>
+                { keepsake(texts::SHARE, share) }
+                { keepsake(texts::KEEP, lazy(AppPart::FolderForm, folder)) }
+                { next.as_ref().map(onward) }
+            </>
         }
+    }
+}
+
+fn keepsake(title: &'static str, content: Html) -> Html {
+    html! { <section><h2>{ title }</h2>{ content }</section> }
+}
+
+/// Has a dot for each step of the path. It is filled only if the learner has done that step.
+fn road(steps: &[bool]) -> Html {
+    let done = steps.iter().filter(|is_done| **is_done).count();
+    let dot = |is_done: &bool| html! { <i class={is_done.then_some("is-done")} /> };
+    html! {
+        <div class="ending-road" data-test="ending-road">
+            <p class="numeric">{ texts::steps_done(done, steps.len()) }</p>
+            <div aria-hidden="true">{ for steps.iter().map(dot) }<Icon icon={IconKind::Trophy} /></div>
+        </div>
     }
 }
 

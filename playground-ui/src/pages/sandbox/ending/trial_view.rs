@@ -1,0 +1,149 @@
+//! The learner's cluster beside its trial. One button leads through the trial, and then to the things to take along.
+
+use super::run::{ViewerRequest, viewer_requests};
+use super::trial::{Trial, TrialStage};
+use crate::components::{Icon, IconKind, SessionView, dom};
+use crate::hooks::use_session;
+use crate::route::Route;
+use crate::session::{LiveSession, SessionCommand};
+use crate::strings::ending as texts;
+use crate::strings::project::session::CRASH_LEADER;
+use crate::view::PageView;
+use std::rc::Rc;
+use trace::{Trace, Value};
+use tracks::demo::DemoAction;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct TrialViewProps {
+    pub session: Rc<LiveSession>,
+    pub view: PageView,
+    pub heading: Html,
+    pub text: Html,
+    /// The cards under the cluster.
+    pub keepsakes: Html,
+    /// The nodes run the viewer's own program.
+    pub is_own: bool,
+}
+
+/// The indices of the demo's buttons for the three stages.
+type StageButtons = [usize; 3];
+
+#[component]
+pub fn TrialView(props: &TrialViewProps) -> Html {
+    let session = &props.session;
+    use_session(session, true);
+    use_effect_with((Rc::clone(session), session.revision()), |(session, _)| add_captions(session));
+    let buttons = stage_buttons(session);
+    let stages = buttons.map(|buttons| stages(session, buttons));
+    let is_guided = stages.iter().flatten().any(|stage| !stage.is_done);
+    let panel = match buttons.zip(stages) {
+        Some((buttons, stages)) => panel(props, buttons, &stages),
+        None => html! { <div class="prose">{ props.text.clone() }</div> },
+    };
+    html! {
+        <>
+            <SessionView {session} route={Route::Sandbox} view={props.view} heading={props.heading.clone()} {panel} {is_guided} />
+            if !props.view.is_embed() { <div class="path-ending" data-test="path-ending">{ props.keepsakes.clone() }</div> }
+        </>
+    }
+}
+
+/// The trial takes the first two requests of the cluster, or its only one twice. Without a request, there is no trial.
+fn stage_buttons(session: &LiveSession) -> Option<StageButtons> {
+    let buttons = &session.demo.buttons;
+    let crash = buttons.iter().position(|button| matches!(button.actions[..], [DemoAction::Crash(_)]))?;
+    // The buttons of the requests come before that one.
+    let last_request = crash.checked_sub(1)?;
+    Some([0, crash, last_request.min(1)])
+}
+
+fn request_kind(session: &LiveSession, button: usize) -> String {
+    let [DemoAction::Request { body, .. }] = &session.demo.buttons[button].actions[..] else {
+        unreachable!("the buttons of the requests come first");
+    };
+    let body = Value::from_json(body).expect("only a request in JSON gets a button");
+    body.get("type").and_then(Value::as_text).expect("only a request with a type gets a button").to_owned()
+}
+
+fn requests_of<'a>(session: &LiveSession, trace: &'a Trace, events: usize) -> Vec<ViewerRequest<'a>> {
+    let state = session.state();
+    let setup = state.setup();
+    let first = setup.nodes.len() + setup.services.len();
+    viewer_requests(trace, events, first..first + usize::from(setup.clients))
+}
+
+fn stages(session: &LiveSession, [first, crash, last]: StageButtons) -> [TrialStage; 3] {
+    let kinds = [first, last].map(|button| request_kind(session, button));
+    let has_leader = session.demo.buttons[crash].label == CRASH_LEADER;
+    let events = session.player.cursor().events;
+    session.player.read(|trace, index| {
+        let requests = requests_of(session, trace, events);
+        Trial { trace, index, events, requests: &requests, kinds: [&kinds[0], &kinds[1]], has_leader }
+            .stages()
+    })
+}
+
+/// Makes the end of each request a key moment, so that the caption tells it, also outside the trial.
+fn add_captions(session: &LiveSession) {
+    let playback = session.player.playback();
+    let requests = requests_of(session, playback.trace(), usize::MAX);
+    let moments = requests.iter().filter_map(|request| request.moment(playback.trace()));
+    let missing = Vec::from_iter(moments.filter(|moment| playback.moment_at(moment.cursor).is_none()));
+    drop(playback);
+    if !missing.is_empty() {
+        session.player.add_moments(missing);
+    }
+}
+
+fn panel(props: &TrialViewProps, buttons: StageButtons, stages: &[TrialStage; 3]) -> Html {
+    let session = &props.session;
+    let open = stages.iter().position(|stage| !stage.is_done);
+    let latest = stages.iter().rposition(|stage| !stage.fact.is_empty());
+    let row = |(index, stage): (usize, &TrialStage)| {
+        let class =
+            classes!(stage.is_done.then_some("is-done"), (latest == Some(index)).then_some("is-latest"));
+        html! {
+            <li {class} aria-current={(open == Some(index)).then_some("step")}>
+                <span aria-hidden="true">if stage.is_done { <Icon icon={IconKind::Pass} /> } else { { index + 1 } }</span>
+                if stage.fact.is_empty() {
+                    <p class="quiet">{ &session.demo.buttons[buttons[index]].label }</p>
+                } else {
+                    <p>{ &stage.fact }</p>
+                }
+            </li>
+        }
+    };
+    html! {
+        <section class="guide trial" aria-label={texts::TRIAL} data-test="trial">
+            <div class="guide-body" tabindex="0">
+                <div class="trial-text">{ props.text.clone() }</div>
+                <ol aria-live="polite">{ for stages.iter().enumerate().map(row) }</ol>
+            </div>
+            { main_button(props, open.map(|index| (buttons[index], &stages[index]))) }
+        </section>
+    }
+}
+
+/// `open` has the index of the demo's button for the open stage, and that stage.
+fn main_button(props: &TrialViewProps, open: Option<(usize, &TrialStage)>) -> Html {
+    let session = Rc::clone(&props.session);
+    let (label, onclick) = match open {
+        None => {
+            let label = if props.is_own { texts::TAKE_ALONG } else { texts::START };
+            (label.to_owned(), Some(Callback::from(|_| dom::go_to(".path-ending"))))
+        }
+        Some((index, stage)) => {
+            let (label, is_enabled) = session.state().button(&session.demo.buttons[index]);
+            if is_enabled && !stage.is_waiting {
+                (label, Some(Callback::from(move |_| session.send(SessionCommand::Press(index)))))
+            } else if session.player.is_playing() {
+                (texts::WAIT.to_owned(), None)
+            } else {
+                (texts::PLAY.to_owned(), Some(Callback::from(move |_| session.player.play())))
+            }
+        }
+    };
+    let disabled = onclick.is_none().then_some("true");
+    html! { <button type="button" class="button is-big is-primary" data-test="proceed" aria-disabled={disabled} {onclick}>{ label }</button> }
+}
