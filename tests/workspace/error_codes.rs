@@ -1,4 +1,5 @@
 //! Python can't import the table of error codes, so this compares each excerpt that it has with that table.
+//! Lessons use its names too, so that a learner meets the same word in a lesson and in a verdict.
 
 use trace::error_codes::meaning;
 
@@ -8,6 +9,27 @@ const EXCERPTS: [&str; 4] = [
     include_str!("../../tracks/08-store/lib/store_pictures.py"),
     include_str!("../../tracks/09-sharding/given/shard_map.py"),
 ];
+
+#[test]
+fn lessons_give_each_of_maelstroms_error_codes_the_name_of_the_table() {
+    let course = netsplit::course::built_in_course().scan();
+    for task in netsplit::course::tasks(&course) {
+        for mention in task.lesson.to_lowercase().replace('*', "").split("error ").skip(1) {
+            let Some((code, rest)) = mention.split_once(" (") else { continue };
+            let Some(known) = code.parse().ok().filter(|code| (0..=30).contains(code)).and_then(meaning)
+            else {
+                continue;
+            };
+            // Backticks hold the name that a real system has for the error.
+            assert!(
+                rest.starts_with(known.full) || rest.starts_with('`'),
+                "{}: error {code} is {:?}",
+                task.id,
+                known.full
+            );
+        }
+    }
+}
 
 #[test]
 fn python_gives_each_error_code_the_meaning_of_the_table() {

@@ -1,5 +1,5 @@
 # fails: refusal
-# why: Your node returns error 0 for every refusal after a retry. If each earlier attempt got error 11 (busy), none of them did anything, so the refusal is certain. Count the attempts without a response, not all attempts.
+# why: Your node returns error 0 for every refusal after a retry. If each earlier attempt got error 11 (temporarily unavailable), none of them did anything, so the refusal is certain. Count the attempts without a response, not all attempts.
 async def call_until(dest, body, attempt=200, deadline=3000):
     box = mailbox()
     numbers = []

@@ -1,5 +1,5 @@
 # fails: true-result
-# why: Your node returns the store's refusal although an earlier attempt got no response. That attempt may have changed the order, and may be the reason for the refusal. Return error 0 (unknown) instead.
+# why: Your node returns the store's refusal although an earlier attempt got no response. That attempt may have changed the order, and may be the reason for the refusal. Return error 0 (outcome unknown) instead.
 async def call_until(dest, body, attempt=200, deadline=3000):
     box = mailbox()
     numbers = []

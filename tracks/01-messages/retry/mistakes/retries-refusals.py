@@ -1,5 +1,5 @@
 # fails: stops
-# why: Your node retries after every error. Errors 12, 20 and 22 would be the same next time, so the retries only cost time. Retry only after error 11 (busy) or no response.
+# why: Your node retries after every error. Errors 12, 20 and 22 would be the same next time, so the retries only cost time. Retry only after error 11 (temporarily unavailable) or no response.
 async def call_until(dest, body, attempt=200, deadline=3000):
     box = mailbox()
     numbers = []

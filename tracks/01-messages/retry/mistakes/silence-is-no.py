@@ -1,5 +1,5 @@
 # fails: true-result
-# why: Your node returns error 11 (busy) at the deadline, so the client believes that nothing was done. The store may have done it, and only its response was lost. Return error 0 (unknown).
+# why: Your node returns error 11 (busy) at the deadline, so the client believes that nothing was done. The store may have done it, and only its response was lost. Return error 0 (outcome unknown).
 async def call_until(dest, body, attempt=200, deadline=3000):
     box = mailbox()
     unanswered = set()

@@ -38,7 +38,7 @@ pub const PLAIN: Module = Module {
 pub const WITH_SNAPSHOTS: Module = Module {
     name: "raft-snapshots",
     description: "Like `raft`, but a node replaces its applied entries by a snapshot once it has 20 of them. A \
-           follower that lacks such entries gets the snapshot. A request gets error 13 (outcome unknown) after \
+           follower that lacks such entries gets the snapshot. A request gets error 13 (crash), whose outcome is unknown, after \
            1,000 ms.",
     factory: |settings| create(settings, RaftNode { compacts: true, ..RaftNode::default() }),
     ..PLAIN
@@ -48,7 +48,7 @@ pub const STORE: Module = Module {
     name: "raft-kv",
     description: "A linearizable key-value store with the requests of `raft`. Followers forward requests to the \
            leader. A read adds no log entry: a majority confirms the leader instead (ReadIndex). Error 11 \
-           (temporarily unavailable) means that the request has no effect. Error 13 (outcome unknown) comes after \
+           (temporarily unavailable) means that the request has no effect. Error 13 (crash) leaves the outcome unknown, and comes after \
            1,000 ms, or after 500 ms at a follower. If the network duplicates a forwarded request, each copy counts \
            as a request. Clients must then send `client` and `seq`, and retry after both errors.",
     factory: |settings| create(settings, RaftNode { is_store: true, ..RaftNode::default() }),
