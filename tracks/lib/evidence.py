@@ -21,8 +21,8 @@ async def limited(name, work, most=1000):
             run["stopped"] = await wait_for(sent=True, nth=most, timeout=250)
         if run["stopped"]:
             fault.power_cut()
-            reason = f"{most:,} messages were sent within 250 ms, up to {now():,.0f} ms, so all nodes were stopped. "
-            check(name, False, reason + "Look for a message that causes more and more messages.")
+            reason = f"{most:,} messages were sent within 250 ms, up to {now():,.0f} ms, so all nodes were stopped."
+            check(name, False, reason)
 
     async def do():
         await work

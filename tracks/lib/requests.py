@@ -47,9 +47,15 @@ def text(body):
     return f"{body.get('type')} ({', '.join(fields)})" if fields else f"{body.get('type')}"
 
 
+def request_name(body):
+    """Like `text`, but a type without fields gets backticks, because "c1's who" doesn't read as a name."""
+    words = text(body)
+    return f"`{words}` request" if body is not None and words == body.get("type") else words
+
+
 def describe(op):
     """Who sent what to whom, and when: "c1's put (key tea, value 5) to n2 at 310 ms"."""
-    return f"{op.client}'s {text(op.request)} to {op.node} at {op.sent_at:,.0f} ms"
+    return f"{op.client}'s {request_name(op.request)} to {op.node} at {op.sent_at:,.0f} ms"
 
 
 def list_in(op, field, item_type, check_name):

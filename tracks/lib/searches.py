@@ -1,7 +1,7 @@
 # Properties for searches over all orders. A `problem` takes the state, and returns a failure message or None.
 from typing import Any
 
-from lib.requests import text
+from lib.requests import request_name
 from sim import search
 
 
@@ -32,7 +32,7 @@ def precedes(first: dict, second: dict) -> bool:
 
 def name_of(op: dict) -> str:
     """Who sent what to whom: "c1's add (delta 5) to n2"."""
-    return f"{op['client']}'s {text(op['request'])} to {op['node']}"
+    return f"{op['client']}'s {request_name(op['request'])} to {op['node']}"
 
 
 def unanswered(state: dict) -> str | None:

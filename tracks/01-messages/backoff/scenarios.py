@@ -31,8 +31,6 @@ def judge_waits(ops):
             reason = f"{op.node} waited {wait:,.0f} ms before attempt {number + 1} of a request"
             right = wait <= limit + LATE_MS
             reason += f" (expected: at most {limit:,} ms)."
-            if limit and attempts[0] is not attempts_of[op.node][0]:
-                reason += " The failed attempts of earlier requests must not count."
             check("limit", right, reason, [op] + attempts[: number + 1])
             if limit:
                 waits.append((limit, wait / limit))
@@ -51,7 +49,7 @@ def judge_longest_waits(parts):
     """Even in steps of 100 ms, only 1 wait in 21 is the limit itself. If long waits are cut off, about half are."""
     full = len([part for part in parts if part > 0.999])
     reason = f"{full} of {len(parts)} waits with a limit of {LONGEST_WAIT_MS:,} ms lasted exactly that long"
-    reason += " (expected: random, from 0 to the limit). Limit the range first, and then draw the random number."
+    reason += " (expected: random, from 0 to the limit)."
     check("jitter", 4 * full <= len(parts), reason)
 
 
@@ -118,7 +116,7 @@ async def long_outage():
     await gather(crash(SERVER, 250), *[caller.call("n1", {"type": "price"}, timeout=5000) for _ in range(12)])
     sent = [attempt for attempt in exchanges(SERVER) if attempt.sent_at <= due]
     reason = f"n1 got 12 requests at once, and made {len(sent)} attempts within {due} ms (expected: two per request)."
-    check("limit", len(sent) >= 24, f"{reason} The failed attempts of other requests must not count.", sent)
+    check("limit", len(sent) >= 24, reason, sent)
     down_ms = 1000 * large()
     _, op = await gather(crash(SERVER, down_ms), caller.call("n1", {"type": "price"}, timeout=down_ms + RECOVERY_MS + LATE_MS))
     reason = f"The server was down for {down_ms:,} ms. n1 returned {text(op.body)} after {op.took():,.0f} ms"

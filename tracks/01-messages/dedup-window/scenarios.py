@@ -46,7 +46,7 @@ async def judge(note=""):
         check("applied-once", times <= 1, reason, copies)
         reason = f"{name} was sent {len(copies)} times, but n1 never added its points."
         if copies[0].request["life"] > 1:
-            reason += " A new incarnation starts with an empty window, and without the old `done_below`."
+            reason += " It came from a new incarnation of its client."
         check("applied", times >= 1, reason, copies)
         answers = [copy for copy in copies if copy.response]
         reason = f"{name} was sent {len(copies)} times, but n1 never responded with a total."
@@ -82,7 +82,7 @@ async def sliding():
         done_below = max(1, newest - OPEN + 1)
         for seq in range(newest, done_below - 1, -1):
             await add(ada, 1, seq, done_below, attempts=1)
-    await judge(" No copy was below `done_below`. Delete only responses below it, and compare numbers, not texts.")
+    await judge(" No copy was below `done_below`.")
     check.always("memory", field="answers_for_one_client", at_most=OPEN)
     happened(operations=120)
 
@@ -112,7 +112,7 @@ async def many_players():
     await sleep(1_800_000)
     for number, seq in [(1, 1), (incarnation, 1), (incarnation, 2)]:
         await add(ada, number, seq, 1, attempts=1)
-    await judge(" A copy can come half an hour later, after any number of other players.")
+    await judge(" Some copies came half an hour later, after many other players.")
     happened(operations=110)
 
 

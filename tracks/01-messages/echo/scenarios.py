@@ -22,7 +22,6 @@ def judge(nodes):
         if request["src"] not in nodes or (request["delivered"] and request["sent_at"] < now() - 200):
             judge_response(request, responses)
     reason = f"The nodes got {len(requests)} echo requests, but sent {len(responses)} responses (expected: one each)."
-    reason += " Respond only if the type is \"echo\"."
     between_nodes = [r for r in responses if r["dest"] in nodes]
     check("one-response", len(responses) <= len(requests), reason, (between_nodes or responses)[:5])
 

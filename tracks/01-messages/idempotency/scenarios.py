@@ -22,7 +22,6 @@ async def buy(customer, shop, amount):
 def judge_confirmed(ops, limit=LATEST_MS):
     for op in ops:
         reason = f"{describe(op)} got {text(op.body)} after {op.took():,.0f} ms (expected: buy_ok within {limit:,} ms)."
-        reason += " Did another purchase have the same key?" if op.code == 22 else ""
         check("confirmed", op.ok and op.body["type"] == "buy_ok" and op.took() <= limit, reason, op)
 
 
@@ -56,7 +55,7 @@ async def lost_response():
     judge_confirmed([op])
     await sleep(500)
     responses = ada.received()
-    reason = f"Ada bought once, but n1 sent her {len(responses)} responses. After the first one, the purchase is done."
+    reason = f"Ada bought once, but n1 sent her {len(responses)} responses (expected: one)."
     check("confirmed", len(responses) <= 1, reason, responses[:2])
     happened(faults=1)
 
@@ -137,7 +136,7 @@ async def many_keys():
     await crash(LEDGER, 10)
     retries.append(await caller.call(LEDGER, bodies[0]))
     for op in retries:
-        reason = f"{describe(op)} got {text(op.body)}, but the first got {text(ops[0].body)}. The ledger must remember any number of keys."
+        reason = f"{describe(op)} got {text(op.body)}, but the first got {text(ops[0].body)}. The ledger had got many other purchases too."
         check("same-receipt", op.ok and ops[0].ok and op.body.get("receipt") == ops[0].body.get("receipt"), reason, [ops[0], op])
     similar = ["lamp", "Lamp", "lamp ", "lamp1", "é" * 64 + "1", "é" * 64 + "2"]
     firsts = [await caller.call(LEDGER, {"type": "charge", "key": key, "amount": 7}) for key in similar]

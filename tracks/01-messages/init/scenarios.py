@@ -51,7 +51,7 @@ async def growth():
     await who_before_init(caller, "n2")
     await init(caller, "n2", nodes)
     await gather(*[who(caller, node, nodes) for node in nodes])
-    await who(caller, "n1", nodes, "This is the second who since the init. A who must not change the members.")
+    await who(caller, "n1", nodes, "This is the second `who` request since the init.")
     await init(caller, "n1", nodes[:2])
     await who(caller, "n1", nodes[:2], "The latest init replaces the list of members.")
     happened(operations=18, kills=1, restarts=1)

@@ -30,10 +30,9 @@ async def load_test(rate, seconds, timeout):
         check("percentiles", right, f"{reason} {got:,.0f} ms (expected: {expected:,.0f} ms).", op)
     expected, got = len(in_time) / seconds, report.get("per_second") or 0
     reason = f"n1 got {len(in_time)} responses in {seconds} s. It reports {got:g} per second"
-    advice = " That is more than this test sent. Reset all results in `drive`." if got > rate + 1 else ""
-    advice = " Divide with `/`, because `//` rounds down." if got == int(expected) else advice
+    excess = " That is more than this test sent." if got > rate + 1 else ""
     # In a test of 4 s, two responses may arrive in the same millisecond as their timeouts.
-    check("throughput", abs(got - expected) <= 0.5, f"{reason} (expected: {expected:g}).{advice}", op)
+    check("throughput", abs(got - expected) <= 0.5, f"{reason} (expected: {expected:g}).{excess}", op)
 
 
 def judge_rate(calls, rate, seconds):
@@ -43,7 +42,7 @@ def judge_rate(calls, rate, seconds):
         reason = f"n1 sent a request at {previous.sent_at:,.0f} ms, and the next one at {call.sent_at:,.0f} ms"
         reason += f" (expected: one every {1000 / rate:g} ms)."
         if abs(call.sent_at - previous.sent_at - 1000 / rate) <= 1:
-            reason += f" Small errors add up: this request was due at {expected:,.0f} ms. Don't round the interval."
+            reason += f" Small errors add up: this request was due at {expected:,.0f} ms."
         if not check("rate", abs(call.sent_at - expected) <= LATE_MS, reason, [previous.events[0], call.events[0]]):
             return
     reason = f"n1 sent {len(calls)} requests in {seconds} s (expected: {rate * seconds}, {rate} per second)."

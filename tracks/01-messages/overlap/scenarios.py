@@ -40,8 +40,6 @@ def judge_sales(ops, shop, item, pieces):
     reason = f"{shop} had {pieces} {items}, but sold {len(sold)}. The last buyers were {buyers}."
     left = (view(shop) or {}).get("stock", {}).get(item)
     reason += f" Its stock is now {left}." if left else ""
-    if isinstance(left, int) and left + len(sold) > pieces:
-        reason += " A sale must take one piece, and a failed sale must add one back, not restore an earlier number."
     check("no-oversell", len(sold) <= pieces, reason, sold)
     return len(sold)
 
@@ -53,8 +51,7 @@ async def sell_rest(ops, shop, item, pieces):
     sold, last = judge_sales(ops, shop, item, pieces), ops[-1]
     reason = f"{shop} had {pieces} {item}s and sold {sold}, but {describe(last)} got {text(last.body)}."
     failed = [op.code for op in ops if op.node == shop and op.request["item"] == item]
-    reason += f" Refusals: {failed.count(14)}, timeouts: {failed.count(11)}. Each of these must put its piece back,"
-    reason += " and a sale must take only one."
+    reason += f" Refusals: {failed.count(14)}, timeouts: {failed.count(11)}."
     check("stock", sold >= pieces, reason, last)
 
 

@@ -97,15 +97,15 @@ async def bad_network():
 async def unusual_requests():
     cluster(nodes=2, latency=constant(10), without=WITHOUT)
     caller = client()
-    for request, expected, advice in [
-        ({"type": "discount", "article": 1}, "error 10 (not supported)", "An error is a response, too: pass it to `done`."),
-        ({"type": "price", "article": 2, "msg_id": 7}, "price_ok (price 20002)", "Your `msg_id` must replace the one in `body`."),
+    for request, expected in [
+        ({"type": "discount", "article": 1}, "error 10 (not supported)"),
+        ({"type": "price", "article": 2, "msg_id": 7}, "price_ok (price 20002)"),
     ]:
         op = await caller.call("n1", {"type": "relay", "to": "n2", "ask": request}, timeout=4000)
         answer = op.body.get("answer") if op.ok else None
         got = text(answer if isinstance(answer, dict) else op.body)
         reason = f"{op.client} asked n1 to send {request} to n2, and got {got} after {op.took():,.0f} ms "
-        check("right-response", op.ok and got == expected, f"{reason}(expected: n2's response, {expected}). {advice}", op)
+        check("right-response", op.ok and got == expected, f"{reason}(expected: n2's response, {expected}).", op)
     happened(operations=2)
 
 

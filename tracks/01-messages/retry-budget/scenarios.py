@@ -104,11 +104,10 @@ async def refusals():
     # The bucket starts with 10 tokens, and earns 15.4 more. A sum of floating-point numbers may be one retry off.
     retries = len(calls) - len(ops)
     reason = f"n3 made {retries} retries for {len(ops)} failed requests (expected: 25, from 10 saved and 15 earned tokens)."
-    reason += " Call `earn` once per request, and `spend` only if another attempt would follow."
     check("bucket", abs(retries - 25) <= 1, reason)
     for op in ops:
-        reason = f"{describe(op)} got {text(op.body)}, but the server had returned error 11 (temporarily unavailable). "
-        check("bucket", op.code == 11, reason + "Return the error of the last attempt, also if there is no token.", op)
+        reason = f"{describe(op)} got {text(op.body)}, but the server had returned error 11 (temporarily unavailable)."
+        check("bucket", op.code == 11, reason, op)
     happened(operations=155)
 
 

@@ -185,6 +185,6 @@ async def repeated_refusals():
             script.extend(earlier + [code])
             op = await call(caller, "n1", SHIP, 4000)
             name, expected = ("true-result", 0) if None in earlier else ("refusal", code)
-            why = f" (expected: error {expected}). Before the refusal with error {code}, {earlier.count(11)} attempts were to get error 11 (busy)"
+            why = f" (expected: error {expected}). Before the refusal with error {code}, {earlier.count(11)} attempts were to get error 11 (temporarily unavailable)"
             require(name, op.body is not None and op.code == expected, op, [], f"{why}, and {earlier.count(None)} no response.")
     happened(operations=15)

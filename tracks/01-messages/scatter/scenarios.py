@@ -60,7 +60,7 @@ def judge_slots(op, prices, required):
     expected = [price if must else None for price, must in zip(prices, required)]
     reason = f"{op.client} asked for article {op.request['article']} in {', '.join(op.request['shops'])}"
     lost = [shop for shop, price in zip(op.request["shops"], expected) if price is not None and price not in found]
-    note = f" The response of {lost[0]} reached n1 in time. Was its callback still in `open_calls`?" if lost else ""
+    note = f" The response of {lost[0]} reached n1 in time." if lost else ""
     note = note if all([got in [None, price] for got, price in zip(found, prices)]) else ""
     check("right-slot", right or not op.ok, f"{reason} and got {found} (expected: {expected}).{note}", op)
 

@@ -110,8 +110,7 @@ async def in_progress():
     for op in ops:
         requests = trace.messages(op.node, LEDGER)
         responses = [message for message in trace.messages(LEDGER, op.node) if message["body"].get("code", 14) == 14]
-        reason = f"{op.node} sent {len(requests)} requests to {LEDGER}, and got {len(responses)} results (expected: one each). "
-        reason += "Keep a request for a purchase in progress, and respond when the purchase is decided."
+        reason = f"{op.node} sent {len(requests)} requests to {LEDGER}, and got {len(responses)} results (expected: one each)."
         check("responds", len(responses) >= len(requests), reason, requests)
         reason = f"{describe(op)} got {text(op.body)} at {op.done_at:.0f} ms, before the bank and the disk were done (41 ms)."
         check("exactly-once" if op.ok else "true-result", not is_definite(op) or op.done_at >= 40, reason, op)
@@ -133,7 +132,7 @@ async def refusals():
             ops += await buy(ada, seq, SHOPS[2:])
             reason = f"{describe(ops[0])} was refused. After a restart of {LEDGER}, the same purchase "
             reason += f"at {ops[-1].sent_at:,.0f} ms got {text(ops[-1].body)} "
-            reason += "(expected: error 14). Save refusals in the journal, and read them in `recover`."
+            reason += "(expected: error 14)."
             check("true-result", ops[-1].code == 14, reason, ops)
         purchases.append(ops)
         if not is_definite(ops[0]):

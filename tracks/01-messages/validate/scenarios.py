@@ -81,7 +81,7 @@ async def bad_client():
         op, after = await caller.call("n1", body), await read(caller)
         check("serves", op.ok, f"{describe(op)} is valid, but got {text(op.body)} (expected: {body['type']}_ok).", op)
         boxes = (after.body or {}).get("boxes")
-        reason = f"After {describe(op)}, a read got {text(after.body)} (expected: {pears} pears). Call `apply` once."
+        reason = f"After {describe(op)}, a read got {text(after.body)} (expected: {pears} pears)."
         check("serves", isinstance(boxes, dict) and boxes.get("pears") == pears, reason, [op, after])
     happened(operations=46)
 

@@ -38,11 +38,11 @@ async def restart_in_the_past(ids):
 def judge(ids, **least):
     def explain(earlier, id, later):
         if not any([earlier.done_at <= at <= later.done_at for at in trace.crashes(earlier.node)]):
-            return "A timestamp must be at least `last_ms`, which other requests can raise during a sync."
+            return f"{earlier.node} didn't restart in between."
         mark = marks.get((earlier.node, earlier.done_at), 0)
         found = f"the highest durable mark was {mark - ids.began:,} ms" if mark else "no mark was durable"
-        advice = "After a restart, begin at the highest mark." if parts(id)[0] < mark else "Timestamps must stay below a durable mark."
-        return f"{earlier.node} restarted in between. At the first ID, {found}. {advice}"
+        side = "The ID's timestamp is below it." if parts(id)[0] < mark else "Timestamps must stay below a durable mark."
+        return f"{earlier.node} restarted in between. At the first ID, {found}. {side}"
 
     ids.check_unique(explain=explain)
     ids.check_increasing(explain)

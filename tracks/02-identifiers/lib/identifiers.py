@@ -41,7 +41,7 @@ class IdClient:
             expected = problem or why or f"It should get {'IDs' if count else 'an ID'} within {within} ms."
             detail = f', "{op.body["text"]}"' if op.code and op.body.get("text") else ""
             if detail and op.body["text"] == "no reserved time":
-                expected = "`next_ms` returned None. Check its condition, and that `reserved_until` lies beyond both `clock()` and `last_ms`."
+                expected = "`next_ms` returned None."
             check(name, bool(ids), "" if ids else f"{describe(op)} got {text(op.body)[:80]}{detail}. {expected}", op)
         return ids
 

@@ -21,7 +21,7 @@ def judge(ids, **least):
         found = f"the stored mark was {stored - ids.began:,} ms" if stored else "the store had no mark"
         if ms >= stored:
             return f"At the first ID, {found}. Timestamps must stay below a mark that the store has confirmed."
-        return f"At the first ID, {found}. Raise `last_ms` to the mark in a takeover, and never go below `last_ms`."
+        return f"At the first ID, {found}. The ID's timestamp is below it."
 
     ids.check_unique(explain=explain)
     ids.check_increasing(explain)

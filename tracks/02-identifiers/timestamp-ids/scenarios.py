@@ -10,12 +10,12 @@ RESPONSE_MS = 2
 
 
 def explain(earlier, id, later):
-    """Names the part of the ID that should have prevented this duplicate."""
+    """Says what the two requests had in common."""
     if earlier.node != later.node:
-        return "An ID needs `node.id`, with a separator between the name and each number."
+        return "The two IDs come from different nodes."
     if int(earlier.done_at) == int(later.done_at):
-        return "Each ID of a millisecond needs its own sequence number, however many there are."
-    return "IDs from different milliseconds must differ in the value of `clock()`."
+        return "One node issued both in the same millisecond."
+    return "One node issued them in different milliseconds."
 
 
 def check_parts(ids):

@@ -105,7 +105,7 @@ async def runs_out():
         await wait_for(delivered="cas_ok", dest="n1", timeout=2000)
         cut = net.drop(kind, src="n1")
         await sleep(2000)
-        await ids.request("n1", "keeps-lease", why="A holder must renew whenever it can, and a timeout doesn't end a lease.")
+        await ids.request("n1", "keeps-lease", why="Its lease should still have been valid.")
         await sleep(LEASE_MS - 2000)
         if await ids.request("n1"):
             # A node that remembers its record can renew without a `read`.
@@ -138,6 +138,6 @@ async def still_the_owner():
             await pause("n1", LEASE_MS + 100)
         # The last call times out within 1,000 ms. Then two rounds of 500 ms are enough, even if the first `cas` fails.
         await sleep(2200)
-        why = "n1 has reached the store for 2.2 s. `renew` must extend even a lease that has run out, unless it has a new owner."
+        why = "n1 has reached the store for 2.2 s. Its lease had run out, but had no new owner."
         await ids.request("n1", "keeps-lease", why=why)
     judge(ids, pauses=1)

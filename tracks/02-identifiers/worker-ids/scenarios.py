@@ -24,14 +24,13 @@ async def judge(ids, nodes):
     owners = [op.body.get("value") for op in keys]
     for node in nodes:
         owned = [worker for worker, owner in enumerate(owners) if owner == node]
-        reason = f"{node} owns the worker IDs {owned} (expected: one), so another node may find none. "
-        reason += "Stay with a key until you know its owner."
+        reason = f"{node} owns the worker IDs {owned} (expected: one), so another node may find none."
         check("all-start", len(owned) <= 1, reason, [keys[worker] for worker in owned])
 
     def expected(node):
         if node in owners:
             return f"{node} owns worker ID {owners.index(node)}, so `claim_worker_id` should have returned it."
-        return f"{node} owns no worker ID, although there were enough when it started. Try every key before you return None."
+        return f"{node} owns no worker ID, although there were enough when it started."
 
     await gather(*[ids.request(node, "all-start", why=expected(node)) for node in nodes])
     ids.check_unique()

@@ -40,13 +40,13 @@ def why_lacking(review):
 def why_large(body):
     """A sentence that says which function made a message large, while at most two reviews are missing."""
     if body["type"] == "ids" and len(body.get("buckets", [])) > 2:
-        return f" It says that {len(body['buckets'])} buckets differ, but at most 2 do. Equal buckets need equal hashes."
+        return f" It says that {len(body['buckets'])} buckets differ, but at most 2 do."
     if body["type"] == "ids":
-        return f" It lists {len(body.get('ids', []))} IDs. Send only those in the buckets that differ."
+        return f" It lists {len(body.get('ids', []))} IDs."
     if body["type"] == "trade":
         counts = f"wants {len(body.get('want', []))} IDs and offers {len(body.get('offer', []))}"
-        return f" It {counts}, but at most 2 are missing. Compare only the IDs in the buckets that differ."
-    return " Keep each hash short with `low_bits`." if body["type"] == "digest" else ""
+        return f" It {counts}, but at most 2 are missing."
+    return ""
 
 
 async def upload(caller, nodes, reviews):

@@ -127,11 +127,10 @@ async def slow_link():
             at, before, ack = message["sent_at"], previous.get(price), acknowledged.get(price)
             reason, previous[price] = f"n1 sent price {price} to n2 at {at:,.0f} ms", message
             if before and at - before["sent_at"] < 2 * HOP_MAX_MS - 1:
-                reason += f", only {at - before['sent_at']:,.0f} ms after the last copy (expected: at least 300 ms). "
-                check("copies", False, reason + "Set a value's time whenever you send it.", [before, message])
+                reason += f", only {at - before['sent_at']:,.0f} ms after the last copy (expected: at least 300 ms)."
+                check("copies", False, reason, [before, message])
             elif ack and (arrived := ack["delivered"][0]["at"]) < at:
-                reason += f", although its acknowledgement had arrived at {arrived:,.0f} ms. Remove every "
-                reason += "acknowledged value, even if another one of the batch is already gone."
+                reason += f", although its acknowledgement had arrived at {arrived:,.0f} ms."
                 check("stops", False, reason, [ack, message])
     check("copies", True)
     check("stops", True)

@@ -65,9 +65,9 @@ def judge_choices(fanout, loss):
     for sent in group(gossip, lambda message: f"{message['src']} {message['body'].get('message')}").values():
         node, peers = sent[0]["src"], [message["dest"] for message in sent]
         if node in peers:
-            problem = "itself. Choose from `node.peers`."
+            problem = "itself."
         elif len(set(peers)) < len(peers):
-            problem = f"{max(peers, key=peers.count)} more than once. Choose different peers, with `random.sample`."
+            problem = f"{max(peers, key=peers.count)} more than once."
         elif len(peers) < fanout - 1:  # A node may leave out the peer from which it got the value.
             problem = f"{len(peers)} peers (expected: {fanout}, the fan-out for 20 nodes and {loss:.0%} loss)."
         else:
@@ -83,7 +83,7 @@ async def no_loss():
     for node, sent in group(trace.messages(type="gossip"), lambda message: message["src"]).items():
         values, peers = {message["body"].get("message") for message in sent}, {message["dest"] for message in sent}
         fixed = len(values) >= 6 and len(sent) == len(values) * len(peers) and len(peers) < 19
-        reason = f"{node} sent all {len(values)} values to the same {len(peers)} peers. Choose new ones for each value."
+        reason = f"{node} sent all {len(values)} values to the same {len(peers)} peers."
         check("reaches-all", not fixed, reason, sent[:20])
 
 

@@ -15,8 +15,7 @@ REPAIR_MS = TREE_MS + 3 * (3 * HOP_MS + 200)
 def why_late(since):
     """A sentence about the first graft since that time: a repaired tree needs none."""
     for graft in [message for message in trace.messages(type="graft") if message["sent_at"] >= since][:1]:
-        return (f" {graft['src']} had to send `graft` to {graft['dest']}. After a graft, both ends must make the link "
-                "eager: one when `graft` arrives, the other when the new message arrives.")
+        return f" {graft['src']} had to send `graft` to {graft['dest']}."
     return ""
 
 
@@ -93,7 +92,7 @@ async def triangle():
     check("cost", not duplicates or len(trace.messages(src="n2", dest="n3", type="prune")) > 0, reason, duplicates)
     await post(user, nodes, "n1", 2, TREE_MS, "everywhere")
     again = [message for message in trace.messages(src="n2", dest="n3", type="gossip") if message["body"]["message"] == 2]
-    reason = "n2 got a duplicate of message 1 from n3, but still sent it all of message 2. Make n2's own end lazy, too."
+    reason = "n2 got a duplicate of message 1 from n3, but still sent it all of message 2."
     check("cost", not (duplicates and again), reason, duplicates[:1] + again)
     # n3 grafts its link to n2, which must then be eager in both directions.
     net.cut("n1", "n3")

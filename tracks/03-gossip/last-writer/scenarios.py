@@ -112,7 +112,6 @@ async def foreign_node():
     await exchange("timeout", ahead)
     puts = await open_loop(2, 2, lambda i: change(caller, node, "timeout", 21 + i))
     why = f"{node} had received the entry {json.dumps(ahead)}. Then a client put 21 and, 2 ms later, 22."
-    why += " Each change needs a timestamp above `newest`, and must raise `newest` before its sync."
     await judge_value("merge", caller, [node], "timeout", 22, why, puts)
     newer = [ahead[0] + 5000, "n9", 30]
     await open_loop(2, 2, lambda i: exchange("timeout", newer) if i else change(caller, node, "timeout", 31))

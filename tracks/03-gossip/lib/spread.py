@@ -95,7 +95,7 @@ def why_resent(message):
     acks = trace.messages(src=dest, dest=src, type="gossip_ok")
     if any([ack["delivered"] and ack["body"].get("message") == value for ack in acks]):
         return f" {src} had received an acknowledgement for it."
-    return f" No acknowledgement for it had reached {src}. {dest} must acknowledge every copy, also of a known value."
+    return f" No acknowledgement for it had reached {src}."
 
 
 def by_value(messages, values, carries):
@@ -187,7 +187,7 @@ def judge_answered(name, ops):
     for op in ops:
         wanted = f"{op['type']}_ok"
         got = "got no answer" if op["answer"] is None else f"was answered with {shown(op['answer'])}"
-        says = f"{op['client']}'s {op['type']} at {op['node']}, at {op['invoked']:.0f} ms, {got}; {wanted} is wanted"
+        says = f"{op['client']}'s `{op['type']}` request at {op['node']}, at {op['invoked']:.0f} ms, {got}; {wanted} is wanted"
         says += ", with a list of messages." if op["type"] == "read" else "."
         is_right = op["ok"] and op["answer"].get("type") == wanted
         check(name, is_right and (op["type"] != "read" or listed(op) is not None), says, witness=op)
@@ -262,7 +262,7 @@ async def contain(work, nodes, name, loads=(), most=BURST_MAX):
             run["burst"] = await moment(sent=True, nth=most, timeout=BURST_MS)
         if run["burst"]:
             says = (f"{most:,} messages were sent within {BURST_MS} ms, up to {now() / 1000:.1f} s, with no end to it, "
-                    "so the nodes were stopped. Look for a step that passes on, or sends again, what is old.")
+                    "so the nodes were stopped.")
             check(name, False, says, witness=between(nodes)[-20:])
             for w in loads:
                 w.stop()

@@ -78,7 +78,7 @@ def judge_jam(name, nodes, sends):
         says += f"One from {slow['src']} to {slow['dest']} was under way for {travelled(slow):.0f} ms instead of "
         says += f"{LINK_MS}: {slow['src']} has to send more than its line can carry."
     else:
-        says += "A tree needs half of that at most. Is anything sent again and again, or round in a circle?"
+        says += "A tree needs half of that at most."
     check(name, False, says, witness=held[-20:] or trace.messages(dest=nodes[-1], type="gossip")[-20:])
 
 
@@ -300,7 +300,7 @@ def judge_available(ops):
         if in_time:
             continue
         end = "was not answered" if took is None else f"was answered after {took:.0f} ms"
-        says = f"{op['client']}'s {op['type']} at {op['node']}, at {op['invoked']:.0f} ms, {end}. {ANSWER_MS_MAX} ms "
+        says = f"{op['client']}'s `{op['type']}` request at {op['node']}, at {op['invoked']:.0f} ms, {end}. {ANSWER_MS_MAX} ms "
         says += "is the limit: a node answers by itself, and to wait for a neighbour costs 200 ms at least."
         check("available", False, says, witness=op)
         return

@@ -38,8 +38,8 @@ class Writes:
             for value in [value for value in self.keys[key] if self.all[value]["op"].ok and value not in known]:
                 op = self.all[value]["op"]
                 reason = f"{describe(op)} was confirmed, and no remaining value replaced it. At {get.sent_at:,.0f} ms, {node} has "
-                reason += f"{get.body['values'] if get.ok else 'no response'}. Being later isn't enough to replace "
-                check("no-lost-write", False, reason + "a version, even at the same node. Only `seen` decides.", [op, get])
+                reason += f"{get.body['values'] if get.ok else 'no response'}."
+                check("no-lost-write", False, reason, [op, get])
         check("no-lost-write", True)
 
 
@@ -49,8 +49,6 @@ async def judge_only(name, caller, nodes, op, why):
         get = await caller.call(node, {"type": "get", "key": op.request["key"]})
         values = get.body["values"] if get.ok else "no response"
         reason = f"{describe(op)} {why} At {get.sent_at:,.0f} ms, {node} has {values} (expected: [{op.request['value']}])."
-        if get.ok and len(set(values)) > 1:
-            reason += " A count in `seen` replaces that node's write with this number, and all its earlier ones."
         check(name, values == [op.request["value"]], reason, [op, get])
 
 
@@ -115,7 +113,7 @@ async def same_value():
     for get in await ask_all(caller, nodes, {"type": "get", "key": "cart"}):
         values = get.body["values"] if get.ok else "no response"
         reason = f"{first.node} and {second.node} each confirmed a write of 7. At {get.sent_at:,.0f} ms, {get.node} has "
-        reason += f"{values} (expected: [7, 7]). Two versions are the same only if `node` and `number` are equal."
+        reason += f"{values} (expected: [7, 7])."
         check("no-lost-write", values == [7, 7], reason, [first, second, get])
     happened(ok_operations=5)
 

@@ -31,7 +31,7 @@ def explain_load():
     kinds = [message["body"].get("type") for message in busiest]
     reason = f"{busiest[0]['dest']} received {len(busiest)} messages, more than twice the average of "
     reason += f"{len(delivered) / 16:.0f}. Of these, {kinds.count('ping')} were `ping` and {kinds.count('ping_req')} "
-    check("spread-out", False, reason + "were `ping_req`. Shuffle the targets, and draw new helpers each turn.", busiest[:20])
+    check("spread-out", False, reason + "were `ping_req`.", busiest[:20])
 
 
 @scenario("Two of eight nodes crash, and restart later", checks=["finds-dead", "comes-back", "helper", "message-rate"])
@@ -143,15 +143,13 @@ async def only_through_helpers():
     net.heal(isolation)
     net.cut(node, target)
     await sleep(pass_ms)
-    reason = f"{node} still suspected {target} at {now():,.0f} ms, although its helpers could reach {target} for 8 s. "
-    reason += "A response through a helper ends a suspicion, too."
+    reason = f"{node} still suspected {target} at {now():,.0f} ms, although its helpers could reach {target} for 8 s."
     if check("comes-back", target not in view(node)["suspects"], reason, trace.messages(dest=node, type="ping_req_ok")):
         for helper in helpers:
             net.link(target, helper, constant(640))  # The other three messages take 20 ms each.
         for _ in range(16):
             await sleep(TURN_MS / 2)
-            reason = f"{node} suspected {target} at {now():,.0f} ms, although its helpers respond after 700 ms. "
-            reason += "Wait 800 ms for them, the rest of the turn."
+            reason = f"{node} suspected {target} at {now():,.0f} ms, although its helpers respond after 700 ms."
             asked = trace.messages(src=node, type="ping_req")[-3:]
             check("cut-link", target not in view(node)["suspects"], reason, asked)
     happened(cuts=2)
@@ -161,7 +159,7 @@ async def only_through_helpers():
 async def alone():
     peers, visitor = cluster(nodes=5, latency=constant(20))[1:], client()
     for op in await gather(*[visitor.call("n1", {"type": "ping_req", "target": name}) for name in random.sample(peers, 3)]):
-        reason = f"{describe(op)} got {text(op.body)} (expected: ping_req_ok with the same target). Several requests can be open at once."
+        reason = f"{describe(op)} got {text(op.body)} (expected: ping_req_ok with the same target). Three requests were open at once."
         check("helper", op.ok and op.body.get("target") == op.request["target"], reason, op)
     fault.power_cut(peers)
     await sleep(65 * TURN_MS)
@@ -174,7 +172,7 @@ async def alone():
         check("spread-out", targets[4:] != targets[:-4], "n1 pinged its peers in the same order in every pass (expected: a new order).", pings)
     await heal(0)
     for op in await gather(*[visitor.call("n1", {"type": "ping_req", "target": "n2"}) for _ in range(20)]):
-        reason = f"{describe(op)} got {text(op.body)} (expected: ping_req_ok). n2 was up. A helper must ping even a suspect, for any number of requests at once."
+        reason = f"{describe(op)} got {text(op.body)} (expected: ping_req_ok). n2 was up, and 20 requests were open at once."
         check("helper", op.ok, reason, op)
     for name, expected, state in [("comes-back", [], "up"), ("finds-dead", peers, "down")]:
         for peer in expected:

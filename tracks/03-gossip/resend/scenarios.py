@@ -34,7 +34,7 @@ async def post(user, node, value):
 
 
 def judge_response(op):
-    reason = f"{describe(op)} got {text(op.body)} within {RESPONSE_MS} ms. A node must not wait for its neighbours."
+    reason = f"{describe(op)} got {text(op.body)} within {RESPONSE_MS} ms. Expected: a response, even if a neighbour is unreachable."
     check("available", op.ok, reason, op)
 
 

@@ -43,7 +43,7 @@ def why_lacking(node, op):
     """A sentence, with a space before it, if the offers of this server show why it lacks a price."""
     for offer in trace.messages(src=node, type="offer"):
         if op.request["message"] in (offer["body"].get("messages") or []):
-            return f" {node} still offered it at {offer['sent_at']:,.0f} ms. Add received prices, and keep the old ones."
+            return f" {node} still offered it at {offer['sent_at']:,.0f} ms."
     return same_peer(node)
 
 
@@ -52,14 +52,14 @@ def same_peer(node):
     peers = [offer["dest"] for offer in trace.messages(src=node, type="offer")]
     if len(peers) < 12 or len(set(peers)) > 1:
         return ""
-    return f" {node} sent all its {len(peers)} offers to {peers[0]}. Choose a random peer in every round."
+    return f" {node} sent all its {len(peers)} offers to {peers[0]}."
 
 
 def without_reply(op) -> str:
     """Says so, with a space before it, if a server sent `rest` after this offer, but not as a response."""
     for rest in trace.messages(src=op.node, dest=op.client, type="rest"):
         if op.body is None and rest["sent_at"] >= op.sent_at and "in_reply_to" not in rest["body"]:
-            return f" {op.node} sent `rest` at {rest['sent_at']:,.0f} ms, but without `in_reply_to`. Use `reply(msg, body)`."
+            return f" {op.node} sent `rest` at {rest['sent_at']:,.0f} ms, but without `in_reply_to`."
     return ""
 
 
@@ -71,7 +71,7 @@ def judge_choices(nodes: list[str]) -> None:
     missed = [node for node in nodes if node not in chosen]
     missed += [f"`node.peers[{index}]`" for index in range(len(nodes) - 1) if index not in positions]
     if missed and len(offers) >= 250:
-        check("everywhere", False, f"None of {len(offers)} offers went to {missed[0]}. Choose among all peers.", offers[-3:])
+        check("everywhere", False, f"None of {len(offers)} offers went to {missed[0]}.", offers[-3:])
 
 
 def judge_cost(nodes):
@@ -140,8 +140,8 @@ async def foreign_server():
     # The first offer is due within two rounds, so five rounds have at least 4 offers. One is to spare.
     await sleep(5 * ROUND_MS)
     offers = trace.messages(src=node, type="offer")
-    reason = f"{node} sent {len(offers)} offers in its first 5 rounds (expected: one per round). "
-    check("exchange", len(offers) >= 3, reason + "A server without prices needs offers, too, to pull prices.", offers)
+    reason = f"{node} sent {len(offers)} offers in its first 5 rounds (expected: one per round)."
+    check("exchange", len(offers) >= 3, reason, offers)
     for price in [3, 5]:
         await user.call(node, {"type": "broadcast", "message": price})
     op = await peer.call(node, {"type": "offer", "messages": [3, 8]})
@@ -155,8 +155,8 @@ async def foreign_server():
     await sleep(1)
     after = await user.call(node, {"type": "read"})
     later = prices(after, "exchange")
-    reason = f"{node} had the prices {before}. After a `rest` message with price 13, it had {later}. "
-    check("exchange", set(before) <= set(later), reason + "Add new prices, and keep the old ones.", after)
+    reason = f"{node} had the prices {before}. After a `rest` message with price 13, it had {later}."
+    check("exchange", set(before) <= set(later), reason, after)
     happened(ok_operations=4)
 
 

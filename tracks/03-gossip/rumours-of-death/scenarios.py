@@ -71,9 +71,9 @@ async def crash():
     await crash_and_judge(nodes, victim)  # Its incarnation number is no longer 0.
     messages = trace.messages(type="ping") + trace.messages(type="ping_ok")
     told = [update["state"] for sent in messages for update in sent["body"]["updates"] if update["name"] == victim]
-    for news, function in [("suspect", "accuse"), ("dead", "bury")]:
-        reason = f"{victim} crashed, but no server ever told another one that it is {news}. "
-        check("finds-dead", news in told, f"{reason}`{function}` must call `believe`, which spreads the news.")
+    for news in ["suspect", "dead"]:
+        reason = f"{victim} crashed, but no server ever told another one that it is {news}."
+        check("finds-dead", news in told, reason)
     happened(kills=2)
 
 
@@ -134,7 +134,7 @@ async def wrong_order():
     before = state(node, node)
     op = await tell(node, ("suspect", 1))
     reason = f"{node} was {words(before)}, and heard the old news that it is suspect (incarnation 1). "
-    reason += f"Now its list says {words(state(node, node))}. Ignore old news, also about this node itself."
+    reason += f"Now its list says {words(state(node, node))}."
     check("refutes", state(node, node) == ("alive", before[1]), reason, op)
     happened(ok_operations=11)
 

@@ -33,7 +33,7 @@ def why_late(value):
         first, last = copies[0], copies[-1]
         if last["sent_at"] - first["sent_at"] >= HOP_MS:
             return (f" {first['src']} told {first['dest']} at {first['sent_at']:,.0f} ms, but {last['dest']} only at "
-                    f"{last['sent_at']:,.0f} ms. Tell all neighbours at the same time, with `gather`.")
+                    f"{last['sent_at']:,.0f} ms.")
     return ""
 
 

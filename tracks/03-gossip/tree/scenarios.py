@@ -29,8 +29,7 @@ def why_missing(nodes, node, value):
         return " The value was still on its way, so the path has too many links."
     if node in [message["dest"] for message in copies]:
         return ""
-    reason = f" Nobody sent it to {node}, which has place {sorted(nodes).index(node)} of {len(nodes)} in `sorted(ids)`, counted from 0."
-    return f"{reason} Each link on the way there must be in the result of `links` at both of its ends."
+    return f" Nobody sent it to {node}, which has place {sorted(nodes).index(node)} of {len(nodes)} in `sorted(ids)`, counted from 0."
 
 
 async def change(user, nodes, node, value):

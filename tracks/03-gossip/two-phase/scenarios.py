@@ -38,7 +38,7 @@ def why_back(removal, changes):
     if add.sent_at > removal.sent_at:
         return f" It was added again at {add.node} at {add.sent_at:,.0f} ms, but an add must not undo a removal."
     if add.node != removal.node and removal.sent_at - add.sent_at < SPREAD_MS:
-        return f" {removal.node} needs a tombstone even if it doesn't know the token yet."
+        return f" The removal came so early that {removal.node} may not have known the token yet."
     return ""
 
 

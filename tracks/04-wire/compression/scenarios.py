@@ -28,7 +28,7 @@ async def transfer(caller, source, request):
 
 def check_delivery(op, report, what):
     where = f"{op.node} was to send {what} at {op.sent_at:,.0f} ms"
-    check_stage("same-bytes", op.ok, f"{where}, but c1 got {text(op.body)}. Look for an exception in `pack_message`.", op)
+    check_stage("same-bytes", op.ok, f"{where}, but c1 got {text(op.body)}.", op)
     same = op.ok and report is not None and report["body"].get("digest") == op.body["digest"]
     did = "reported nothing" if report is None else "refused it" if report["body"]["type"] == "refuse" else "delivered other bytes"
     check_stage("same-bytes", same, f"{where}, and n2 {did} (expected: the same bytes).", report or op)
@@ -53,7 +53,7 @@ async def send(caller, kind, size, rate, compressed):
     check_stage("saves-time", flag == bytes([compressed]), reason, report)
     # The sample takes 0.04 ms. The limit allows five times as much.
     packing, limit = op.took(), compressed * size / 50000 + 0.2
-    reason = f"{where}. `pack_message` took {packing:.2f} ms (expected: at most {limit:.2f} ms). Decide by a sample only."
+    reason = f"{where}. `pack_message` took {packing:.2f} ms (expected: at most {limit:.2f} ms)."
     check_stage("saves-time", packing <= limit, reason, op)
     return took
 
@@ -113,7 +113,7 @@ async def bad_messages():
             # Decompressing up to the limit takes at most 5 ms, and decompressing the whole bomb takes 10 ms.
             took = report["sent_at"] - op.done_at
             reason = f"{where}, and n2 refused it only at {report['sent_at']:,.0f} ms, after {took:.0f} ms "
-            reason += "(expected: at most 7 ms). Stop unpacking at the limit."
+            reason += "(expected: at most 7 ms)."
             check_stage("refuses-bad-messages", took <= 7, reason, report)
     check_delivery(*await craft(caller, [1], 1000000, times=1), "exactly 1,000,000 bytes, compressed,")
     check_delivery(*await craft(caller, [0], 1000000), "exactly 1,000,000 plain bytes")

@@ -44,7 +44,6 @@ def check_limit():
         at = new["requested_at"]
         held = [it for it, end in spans if it["requested_at"] <= at < end]
         reason = f"At {at:,.0f} ms, n1 had {len(held)} connections that it had opened and not closed (expected: at most 3)."
-        reason += " Each connection in use needs a permit, and only a query that got a permit may put one back."
         check_stage("at-most-3", len(held) <= 3, reason, held)
 
 
@@ -69,7 +68,7 @@ async def check_capacity(caller, context):
     for op in ops[:3]:
         expect("no-leak", op, None, f"{context}, three queries should run at once. ")
         # Connecting and the query's round trip take at most 24 ms each. Waiting for another query would add 100 ms.
-        reason = f"{context}, three queries should run at once. {told(op)}, but only after {op.took():,.0f} ms. Look for a leaked permit."
+        reason = f"{context}, three queries should run at once. {told(op)}, but only after {op.took():,.0f} ms."
         check_stage("no-leak", not op.ok or op.took() < 180, reason, op)
 
 
@@ -135,7 +134,7 @@ async def idle_connections():
     op = await query(caller, 10)
     expect("fresh", op, None, "All connections had expired again. ")
     reason = f"All idle connections had expired at {op.sent_at:,.0f} ms. After one query, n1 has {streams.open('n1')} open "
-    reason += "connections (expected: 1). Go through all of `idle` before you open a new one."
+    reason += "connections (expected: 1)."
     check_stage("reuses", streams.open("n1") <= 1, reason, op)
     happened(operations=15, kills=1)
 

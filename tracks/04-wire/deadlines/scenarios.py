@@ -40,7 +40,7 @@ def count_wasted(ops):
         id = message["body"].get("id")
         hops = [hop for hop in trace.messages(type="work") if hop["body"].get("id") == id]
         received = ", ".join([f"{hop['body'].get('left_ms')} at {hop['dest']}" for hop in hops])
-        reason += f" Job {id} arrived with `left_ms` {received}. Each hop must subtract the used time, 40 ms and a margin. "
+        reason += f" Job {id} arrived with `left_ms` {received}. "
         reason += "n3 needs 20 ms after the wait in its queue."
     check("no-wasted-work", not wasted, reason, witness=wasted[:1])
     return len(wasted)

@@ -21,12 +21,10 @@ async def download(caller, sizes, read_ms):
     """Checks a stream's items and buffer, and returns the operation and its duration."""
     op = await caller.call("n1", request(sizes, read_ms), timeout=5000)
     stream = f"The stream of {len(sizes)} items with up to {max(sizes):,} bytes"
-    stuck = "was unfinished after 5 s. Either n1 returns too little credit, or n2 doesn't wake up and use it"
-    reason = f"{stream} ended with {text(op.body)}." if op.body else f"{stream} {stuck}."
+    reason = f"{stream} ended with {text(op.body)}." if op.body else f"{stream} was unfinished after 5 s."
     if check("every-item", op.ok and op.body.get("read") == sizes, reason, witness=op):
         peak = op.body.get("peak", 0)
-        reason = f"n1 held {peak:,} unread bytes of one stream (expected: at most {WINDOW:,}). Either n1 returns too "
-        reason += "much credit, or n2 sends an item that its credit doesn't cover. A wakeup may bring too little credit."
+        reason = f"n1 held {peak:,} unread bytes of one stream (expected: at most {WINDOW:,})."
         check("bounded-buffer", peak <= WINDOW, reason, witness=op)
     return op, now() - op.sent_at
 

@@ -23,9 +23,6 @@ async def fetch(caller, length, times, may_fail=False, letters="abcdefghijklmnop
         result = op.body.get("result") if op.ok else None
         got = f"a wrong text of {len(result):,} characters" if isinstance(result, str) else text(op.body)
         reason = f"{describe_call(op)} got {got} (expected: its own {length * times:,} characters)."
-        if op.body is None:
-            reason += " Every text needs a frame with `last`, even if it's empty or fills its last part exactly."
-            reason += " `join_part` must then return the text."
         check("whole-responses", result == word * times, reason, witness=op)
     return op, now() - op.sent_at
 
@@ -68,11 +65,11 @@ async def mixed():
     large = sorted(await gather(*downloads), key=lambda call: call[1])
     large_ms = check_slowest("large-calls-finish", large, LARGE_MS)
     reason = f"Two downloads of 30 kB began together, but took {large[0][1]:,.0f} and {large_ms:,} ms (expected: at most "
-    reason += f"{APART_MS} ms apart). After each part, move the rest of that response to the end of the list."
+    reason += f"{APART_MS} ms apart)."
     check("takes-turns", large_ms - large[0][1] <= APART_MS, reason, witness=[op for op, _ in large])
     kept = (view("n1") or {}).get("unfinished", 0)
-    reason = f"All calls were over at {now():,.0f} ms, but n1 still had {kept} entries in `parts` (expected: none). "
-    check("no-leak", kept == 0, reason + "Remove a text when its last part arrives.")
+    reason = f"All calls were over at {now():,.0f} ms, but n1 still had {kept} entries in `parts` (expected: none)."
+    check("no-leak", kept == 0, reason)
     figure("slowest small call", small_ms, "ms", at_most=SMALL_MS, optimum=40)
     figure("both downloads", large_ms, "ms", at_most=LARGE_MS, optimum=640)
     happened(operations=13)

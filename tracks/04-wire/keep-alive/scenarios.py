@@ -37,8 +37,7 @@ async def power_cut():
     idle = await FrameClient("n1").connect()
     await sleep(12000)
     figure("pings per idle minute", len(idle.received("ping")) * 5, at_most=120)
-    reason = f"{idle.name} responded to every ping, but n1 closed its connection. "
-    reason += "Every received frame must restart the schedule: set both `heard_at` and `pings`."
+    reason = f"{idle.name} responded to every ping, but n1 closed its connection."
     check("keeps-live", idle.state == "open", reason, witness=connections_of(idle.name))
     happened(kills=1)
 

@@ -27,7 +27,7 @@ def compare(name, delivered, expected, context):
         same += 1
     reason = f"{context} As text {same + 1}, n2 delivered {show(delivered, same)} (expected: {show(expected, same)})."
     if same < len(delivered) and delivered[same] in expected[same + 1:]:
-        reason += " A text was skipped. Return every complete frame, even if it's empty or an incomplete one follows."
+        reason += " A text was skipped."
     check(name, delivered == expected, reason, witness=trace.segments(dest="n2")[-1:])
     activity(len(trace.connections()) > 0, "Nobody connected to n2.")
     delivered.clear()

@@ -61,7 +61,6 @@ async def stray_frames():
         peer.send(frame)
         await sleep(20)
     reason = "c1 sent a response with an unknown ID, a pong frame, the empty frame {} and then a request. n1 didn't serve the request."
-    reason += " `read_loop` must go on until `read_frame` returns None."
     check("right-response", len(peer.received("result")) == 1, reason, witness=connections_of(peer.name))
     calling = start(echo(client(), "n1", peer.name, "done"))
     await sleep(20)

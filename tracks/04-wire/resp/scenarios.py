@@ -105,8 +105,6 @@ async def damaged():
         reason = f"n2 sent {response!r} and ended the connection. n1's pipeline at {op.sent_at:,.0f} ms ended with "
         ok = op.body is not None and op.code == code
         reason += f"{outcome(op)} (expected: {expected})."
-        if response == "\r\n":
-            reason += " For an empty line, `line[0]` raises `IndexError`, which would mean that more bytes are needed."
         check_stage("reports-failures", ok, reason, op)
     happened(operations=14)
 

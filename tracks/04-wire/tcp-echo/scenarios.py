@@ -31,8 +31,8 @@ def difference(data, received):
     while same < min(len(data), len(received)) and data[same] == received[same]:
         same += 1
     if same == len(received):
-        return "The rest didn't come within 500 ms. Keep reading, and write all of each read before the next one."
-    return f"They differ from byte {same:,} on. Any call of `conn.write` can take only a part, so repeat it for the rest."
+        return "The rest didn't come within 500 ms."
+    return f"They differ from byte {same:,} on."
 
 
 async def exchange(data, chunk, read_after=0, ends_first=False):
@@ -100,8 +100,8 @@ async def never_reads():
     while conn and sent < 30_000 and await write_all(conn, b"x" * 1000):
         sent += 1000
     # The four buffers hold 4.6 kB, and one read returns at most 2 kB. The rest of the limit is to spare.
-    reason = f"{name} never read, but n1 took {sent:,} bytes from it (expected: at most 20,000). "
-    check("backpressure", sent <= 20_000, reason + "Don't read while bytes wait to be written.", connections_of(name))
+    reason = f"{name} never read, but n1 took {sent:,} bytes from it (expected: at most 20,000)."
+    check("backpressure", sent <= 20_000, reason, connections_of(name))
     activity(conn is not None, "n1 refused the connection.")
 
 

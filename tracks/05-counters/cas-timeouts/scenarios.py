@@ -21,8 +21,8 @@ class Pages:
 
     async def add(self, node, delta, timeout=2000):
         op = await self.caller.call(node, {"type": "add", "delta": delta}, timeout=timeout)
-        reason = f"{describe(op)} got {text(op.body)} (expected: add_ok within {timeout:,} ms). "
-        check("answered", op.ok, reason + "After any timeout or failed cas, start again with a new read.", op)
+        reason = f"{describe(op)} got {text(op.body)} (expected: add_ok within {timeout:,} ms)."
+        check("answered", op.ok, reason, op)
         self.ops.append(op)
 
     async def expect(self, story):
@@ -57,7 +57,7 @@ async def lost_response():
     await lose("cas_ok", STORE, "n1")
     await pages.add("n2", 7)
     await adding
-    await pages.expect("The network loses the response to n1's next successful cas. n2 then adds too, and must keep n1's change ID.")
+    await pages.expect("The network loses the response to n1's next successful cas. n2 then adds too.")
     happened(operations=4)
 
 
@@ -111,7 +111,7 @@ async def late_request():
     await crash("n1", 10)
     pages.sum += 3 if held else 0
     await pages.add("n1", 5)
-    await pages.expect("n1 restarted. A cas from before the crash can arrive during the next add, which needs a new change ID.")
+    await pages.expect("n1 restarted. A cas from before the crash can arrive during the next add.")
     happened(operations=4, kills=1)
 
 
@@ -121,7 +121,7 @@ async def restart():
     for _ in range(2):
         await crash("n1", 10)
         await pages.add("n1", 5)
-    await pages.expect("n1 restarted between two adds. Its change IDs must differ from those before the restart.")
+    await pages.expect("n1 restarted between two adds.")
     happened(kills=2)
 
 

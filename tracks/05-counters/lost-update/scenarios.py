@@ -23,16 +23,14 @@ async def add_together(caller, before, adds, crashing=None):
     ops = await gather(*[caller.call(node, {"type": "add", "delta": n}, timeout=RESPONSE_MS) for node, n in adds])
     allowed = {before}
     for op in ops:
-        reason = f"{describe(op)} got {text(op.body)} (expected: add_ok within 2 s). "
-        reason += "After a failed cas, pause at most briefly, and start again with a new read."
+        reason = f"{describe(op)} got {text(op.body)} (expected: add_ok within 2 s)."
         check("answered", op.ok or op.node == crashing, reason, op)
         raised = {total + op.request["delta"] for total in allowed}
         allowed = raised if op.ok else allowed | raised
     read = await caller.call("lin-kv", {"type": "read", "key": "total"})
     total, confirmed = read.body["value"], sum([op.request["delta"] for op in ops if op.ok])
     reason = f"The total was {before}, and the nodes acknowledged adds of {confirmed} in all. "
-    reason += f"At {read.sent_at:,.0f} ms, lin-kv held {total} (expected: {before + confirmed}). "
-    reason += "An add is done only when a cas succeeds, with `old` and `new` both from the same read."
+    reason += f"At {read.sent_at:,.0f} ms, lin-kv held {total} (expected: {before + confirmed})."
     check("total", total in allowed, reason, [*ops, read])
     return ops, total if total in allowed else before
 
@@ -74,9 +72,8 @@ async def unlucky():
     total, expected = read.body["value"], 150 + len(raised)
     story = f"Another writer raised the total of 100 by {len(raised)}, in steps of 1. "
     story += f"{describe(op)} got {text(op.body)}"
-    advice = "Start again with a new read until a cas succeeds, however many attempts that takes."
-    if check("answered", op.ok, f"{story} (expected: add_ok). {advice}", op):
-        check("total", total == expected, f"{story}, but lin-kv holds {total} (expected: {expected}). {advice}", read)
+    if check("answered", op.ok, f"{story} (expected: add_ok).", op):
+        check("total", total == expected, f"{story}, but lin-kv holds {total} (expected: {expected}).", read)
     happened(operations=3)
 
 

@@ -69,11 +69,7 @@ async def small_functions():
         result, valid = op.body.get("result") if op.ok else text(op.body), counterexamples(table)
         reason = f"For join(a, b) = {table}[a][b], your test gave {result}"
         if valid:
-            reason += f" (expected: for example {valid[0]}). "
-            if result is None:
-                reason += "Try each law with all values, in every order, including equal ones."
-            else:
-                reason += "Name a law as the lesson defines it, followed by values for which its two sides differ."
+            reason += f" (expected: for example {valid[0]})."
             check("finds-broken-laws", result in valid, reason, op)
         else:
             check("no-false-alarms", result is None, f"{reason} (expected: None, because all laws hold).", op)

@@ -94,8 +94,8 @@ async def long_list():
     read = await replicas.caller.call("n1", {"type": "read"}, timeout=10)
     listed = read.body["value"] if read.ok else []
     lost = sorted(set(items) - {str(element) for element in listed})
-    reason = f"n1 added 1,000 elements, but doesn't list {len(lost):,} of them, such as {lost[:1]}. "
-    check("converges", not lost, reason + "If two adds get the same tag, the second replaces the first.", read)
+    reason = f"n1 added 1,000 elements, but doesn't list {len(lost):,} of them, such as {lost[:1]}."
+    check("converges", not lost, reason, read)
     happened(operations=8)
 
 

@@ -47,8 +47,7 @@ async def restart():
     await restart_alone("n2")
     await replicas.change("n2", "add", delta=1)
     await heal(ROUND_MS)
-    advice = "Gossip hides new deltas unless n2 has restored its entries in both `plus` and `minus`."
-    story = f"n2 added {deltas}, restarted, and added 1. {advice}"
+    story = f"n2 added {deltas}, restarted, and added 1."
     await replicas.expect("survives-restart", story, sum(deltas) + 1)
     # The file now holds two equal lines, and whatever the first recovery has written to it.
     await replicas.change("n2", "add", delta=1)
@@ -56,7 +55,7 @@ async def restart():
     await replicas.change("n2", "add", delta=1)
     await replicas.change("n2", "add", delta=-2)
     await heal(ROUND_MS)
-    story = f"n2 added {deltas}, restarted, added 1 twice, restarted again, and added 1 and -2. {advice}"
+    story = f"n2 added {deltas}, restarted, added 1 twice, restarted again, and added 1 and -2."
     await replicas.expect("survives-restart", story, sum(deltas) + 1)
     happened(ok_operations=7, kills=1)
 

@@ -36,7 +36,6 @@ class Votes:
         op = await self.caller.call(self.store, {"type": "read", "key": "total"})
         total = op.body.get("value", 0)
         reason = f"Clients added {self.sent} votes. At {op.sent_at:,.0f} ms, the newest `total` in the store was {total}."
-        reason += " Repeat `get` and `cas` until the `cas` succeeds."
         self.intact = check("total", total == self.sent, reason, op)
 
     async def add_ten(self, node):
@@ -72,7 +71,7 @@ async def restarts():
     for _ in range(4):
         await votes.add_ten("n1")
         await crash("n2", 10)
-        await votes.read("n2", "n1 acknowledged 10 new votes, and n2 restarted. Its barrier needs a new value even then.")
+        await votes.read("n2", "n1 acknowledged 10 new votes, and n2 restarted.")
     await heal(0)
     await votes.add_ten("n2")
     await votes.read("n1", "n2 acknowledged 10 new votes.")
@@ -103,7 +102,7 @@ async def slow_writes():
 
     actor("router", hold_writes)
     net.through("n2", votes.store, "router", one_way=True)
-    story = "n1 acknowledged 10 new votes. n2's writes were slow, so n2 must wait for its barrier before it gets the total."
+    story = "n1 acknowledged 10 new votes. n2's writes were slow."
     for _ in range(2):
         await votes.add_ten("n1")
         reading = start(votes.read("n2", story))

@@ -42,14 +42,14 @@ async def judge_value(user, value, context=""):
     check("keeps-value", read.ok and read.body["value"] == value, reason, read)
 
 
-async def judge_late_write(user, old, new, value, advice=""):
+async def judge_late_write(user, old, new, value, context=""):
     """`value` is that of the new leader, or None if its write wasn't accepted."""
     accepted, token, messages = last_write(old)
     reason = f"The storage server accepted a write from the old leader {old} (token {token}) "
     reason += f"after one from the new leader {new} (token {last_write(new)[1]})."
     if trace.crashes("storage"):
-        reason += " It restarted in between, so it must have saved the new token, and must restore it."
-    if value is not None and check("no-stale-write", not accepted, reason + advice, messages):
+        reason += " It restarted in between."
+    if value is not None and check("no-stale-write", not accepted, reason + context, messages):
         await judge_value(user, value)
 
 
@@ -76,8 +76,8 @@ async def same_value():
     await raft.elect("n2")
     accepted = await put(user, "n2", 10)
     await sleep(150)
-    advice = " n2's write didn't change the value, but it must still raise highest_token."
-    await judge_late_write(user, "n1", "n2", 10 if accepted else None, advice)
+    context = " n2's write didn't change the value."
+    await judge_late_write(user, "n1", "n2", 10 if accepted else None, context)
     happened(messages=1)
 
 

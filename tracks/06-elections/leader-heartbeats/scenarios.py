@@ -16,7 +16,7 @@ def judge_rate(follower, won_twice=False):
     count, since = most_within(1000, [message["sent_at"] for message in heartbeats])
     reason = f"{follower} got {count} heartbeats in the second after {since:,.0f} ms (expected: at most {RATE_MAX})."
     if won_twice:
-        reason += " The leader won twice in a row. The loop of its earlier term must end, so compare the terms."
+        reason += " The leader won twice in a row."
     check("heartbeat-rate", count <= RATE_MAX, reason, heartbeats[:6])
 
 
@@ -63,7 +63,7 @@ async def handover():
         role, leader = state(name).get("role"), state(name).get("leader")
         reason = f"20 ms after n1 won, {name} was a {role} with leader_id {leader} (expected: a follower of n1)."
         if not trace.messages(src="n1", dest=name, type="append_entries"):
-            reason += f" n1 had sent {name} no heartbeat yet. Send one to every peer before you sleep."
+            reason += f" n1 had sent {name} no heartbeat yet."
         check("follows", (role, leader) == ("follower", "n1"), reason)
     judge_responses("n1", True)
     await raft.elect("n2", settle=5)
@@ -85,8 +85,8 @@ async def former_leader():
     await raft.elect("n2")
     await judge_old_heartbeat()
     kill("n2")
-    advice = "n1 still sends heartbeats of term 1, which must not restart anybody's timer."
-    await raft.expect_leader("new-leader", above=2, advice=advice)
+    context = "n1 still sends heartbeats of term 1."
+    await raft.expect_leader("new-leader", above=2, advice=context)
     judge_responses("n1", False)
 
 

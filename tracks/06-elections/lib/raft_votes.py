@@ -32,7 +32,7 @@ def judge_majorities(raft: Raft) -> None:
         reason += f"{' and '.join(voters)} had voted for it (expected: at least {needed} of {len(raft.nodes)} nodes)."
         earlier = {vote["src"] for vote in votes if vote["dest"] == leader and vote["body"]["term"] < term}
         if len(earlier | set(voters)) >= needed:
-            reason += " Its votes from earlier terms must not count, whether it has kept them or they arrive late."
+            reason += " It has a majority only together with its votes from earlier terms."
         check("needs-majority", len(voters) >= needed, reason, own + [heartbeat])
 
 

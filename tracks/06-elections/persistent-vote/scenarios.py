@@ -23,7 +23,7 @@ async def restart_and_judge(name):
         reason = f"{name} sent a message of term {before} at {message['sent_at']:,.0f} ms, "
         reason += f"but restarted in term {term} at {now() - 1:,.0f} ms."
         if any(error["process"] == name and error["at"] >= now() - 1 for error in trace.errors()):
-            reason += " It raised an exception at the start. After any crash, `vote` must hold one whole, synced text."
+            reason += " It raised an exception at the start."
         check("term-kept", term >= before, reason, [message, latest_event()])
 
 

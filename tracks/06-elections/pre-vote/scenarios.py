@@ -68,8 +68,8 @@ async def voter():
         await ask(script, "n3", 4, True, "n1 had voted in term 3, but heard no leader.")
         await sleep(50)
     reason = f"n1 heard no leader from {since:,.0f} to {now():,.0f} ms, but never asked for pre-votes itself "
-    reason += "(expected: within 300 ms). "
-    check_stage("changes-nothing", bool(script.sent("pre_vote", since)), reason + "Leave the timer alone.", latest_event())
+    reason += "(expected: within 300 ms)."
+    check_stage("changes-nothing", bool(script.sent("pre_vote", since)), reason, latest_event())
     await script.tell("n3", "request_vote", term=3)
     script.expect("changes-nothing", "n1 voted for n2, and became a pre-candidate. Then n3 asked for its vote.", vote="n2")
     script.operator.send("n1", {"type": "timeout_now"})
@@ -108,7 +108,7 @@ async def counting():
         await next_round(script, 3)
     rounds = script.sent("pre_vote")
     gaps = {round(later["sent_at"] - earlier["sent_at"]) for earlier, later in zip(rounds, rounds[1:])}
-    reason = f"n1's rounds always began {min(gaps, default=0)} ms apart (expected: random times). Call reset_timer()."
+    reason = f"n1's rounds always began {min(gaps, default=0)} ms apart (expected: random times)."
     check_stage("rounds", len(gaps) > 1, reason, rounds)
     await script.tell("n2", "append_entries", term=3)
     await grant(script, ["n2", "n3", "n4"], 4)

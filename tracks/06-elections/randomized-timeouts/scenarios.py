@@ -8,7 +8,6 @@ from lib.raft_model import ElectionModel
 from sim import check, constant, figure, heal, now, scenario, sleep, trace, wait_for
 
 LINK_MS, FAILOVERS = 20, 6
-TWO_CAUSES = "Either reset_timer sets a wrong deadline, or check_timer doesn't act exactly at it."
 
 
 @scenario("Four nodes start at the same moment", checks=["elects", "stable-leader"])
@@ -35,7 +34,7 @@ async def alone():
         gaps = [round(times[i + 1] - times[i]) for i in range(len(requests))]
         for gap, request in zip(gaps, requests):
             reason = f"{name} started an election at {request['sent_at']:,.0f} ms, after {gap} ms of silence "
-            reason += f"(expected: 150 to 300 ms). {TWO_CAUSES}"
+            reason += "(expected: 150 to 300 ms)."
             # The sync of the vote and the rounding of now() can each add or remove 1 ms.
             check("timeout-range", 148 <= gap <= 302, reason, request)
         reason = f"{name} heard nothing, but started no election between {times[-1]:,.0f} and {now():,.0f} ms."
@@ -60,8 +59,7 @@ async def heartbeats_stop():
         until = requests[0]["sent_at"] if requests else now()
         gap = round(until - since)
         reason = f"{name} got its last heartbeat at {since:,.0f} ms, and started {'an' if requests else 'no'} election "
-        reason += f"{'at' if requests else 'until'} {until:,.0f} ms, {gap} ms later (expected: after 150 to 300 ms). "
-        reason += TWO_CAUSES
+        reason += f"{'at' if requests else 'until'} {until:,.0f} ms, {gap} ms later (expected: after 150 to 300 ms)."
         check("timeout-range", 148 <= gap <= 302, reason, last + (requests or [latest_event()]))
     happened(faults=1)
 

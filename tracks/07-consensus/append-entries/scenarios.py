@@ -71,7 +71,7 @@ async def former_leader():
     await sleep(HEARTBEAT_MS)
     responses = trace.messages(src="n3", dest="n1", type="append_entries_response")
     accepted = [message for message in responses if message["body"]["term"] > 1 and message["body"]["success"]]
-    reason = "n3 followed n2 in term 2, but accepted n1's request from term 1. Refuse if accept_leader returns False."
+    reason = "n3 followed n2 in term 2, but accepted n1's request from term 1."
     check("replicates", not accepted, reason, accepted[:1])
     await raft.elect("n3")
     await heal(0)

@@ -42,7 +42,7 @@ async def withdrawals():
     ops += await execute_all(customer, "n1", [-70, -60, -30, -1, 25, 0, -5])
     await judge(raft, ops, within=200)
     for op in await execute_all(customer, "n1", [None]):
-        reason = f"A client sent a no-op, and got {text(op.body)} (expected: execute_ok). Call on_applied for it too."
+        reason = f"A client sent a no-op, and got {text(op.body)} (expected: execute_ok)."
         check("right-result", op.ok, reason, op)
 
 

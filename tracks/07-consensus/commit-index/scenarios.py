@@ -66,7 +66,7 @@ async def figure_8():
     commit, term = state("n1").get("commit", 0), state("n1").get("term")
     for entry in state("n1").get("log", [])[shared:commit][-1:]:
         reason = f"n1 leads term {term}, and raised its commit index to {commit}. That entry has term {entry['term']}, "
-        reason += "so another leader can still replace it. Count copies only for an entry of the current term."
+        reason += "so another leader can still replace it."
         check("raft-safety", entry["term"] == term, reason, trace.messages(src="n2", dest="n1")[-1:])
     raft.connect("n2", "n3")
     await raft.elect("n3")

@@ -23,8 +23,7 @@ def explain_vote(candidate, own, voter, other):
     story = f"{candidate} won with the terms {own} in its log, although its voter {voter} had {other}. "
     if sent != expected:
         return story + f"Its request had {sent} as last_log_index and last_log_term (expected: {expected})."
-    story += "Compare with the voter's last entry, committed or not. "
-    return story + "The index counts only if the terms are equal."
+    return story + "Its request described its log correctly."
 
 
 async def expect_win(raft, candidate, voter):

@@ -34,7 +34,7 @@ async def far_behind():
         await sleep(1)
         found, expected = state("n3").get("snapshot_index"), state("n1").get("snapshot_index")
         reason = f"n3 responded to a snapshot up to index {expected}, but restarted with snapshot_index {found}."
-        check("saved", found == expected, reason + " Await save_snapshot() before you confirm.", request)
+        check("saved", found == expected, reason, request)
     await judge_balances("catches-up", raft, within=300)
 
 
@@ -51,8 +51,7 @@ async def repeated_snapshots():
         delay("n1", "n3", ms)
         await sleep(HEARTBEAT_MS)
     requests = trace.messages(src="n1", dest="n3")
-    reason = "n3 needs entry 20, the last one in n1's snapshot, but n1 sent it no snapshot. "
-    reason += "Send one also if next_index equals snapshot_index."
+    reason = "n3 needs entry 20, the last one in n1's snapshot, but n1 sent it no snapshot."
     check("catches-up", any(m["body"]["type"] == "install_snapshot" for m in requests), reason, requests[-1:])
     delay("n1", "n3")
     restart("n3")
@@ -98,8 +97,8 @@ async def matching_log():
         check("right-entries", last_index("n3") == 24, reason, request)
         response = trace.messages(src="n3")[-1]
         index = response["body"].get("match")
-        reason = f"n3 got a snapshot up to index 20, and confirmed index {index} (expected: 20). "
-        check("confirms", index == 20, reason + "A snapshot says nothing about later entries.", [request, response])
+        reason = f"n3 got a snapshot up to index 20, and confirmed index {index} (expected: 20)."
+        check("confirms", index == 20, reason, [request, response])
     await judge_patience("follows", "n3")
 
 

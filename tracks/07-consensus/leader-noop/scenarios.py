@@ -17,8 +17,7 @@ def judge_start(leader, inherited):
     for request in [message for message in requests if message["body"]["term"] == state(leader).get("term")][:2]:
         first = request["body"]["prev_log_index"] + 1
         reason = f"{leader} won with {inherited} entries, but its first request to {request['dest']} started at index "
-        reason += f"{first} (expected: {inherited + 1}). "
-        reason += "At every election, set next_index for all peers before you call propose."
+        reason += f"{first} (expected: {inherited + 1})."
         check("starts-at-end", first == inherited + 1, reason, request)
 
 
@@ -57,7 +56,6 @@ async def second_term_in_office():
     committed = state("n1").get("log", [])[:commit]
     holders = [name for name in raft.nodes if state(name).get("log", [])[:commit] == committed]
     reason = f"n1 committed index {commit}, but only {' and '.join(holders)} store that entry (expected: 3 of 5 nodes)."
-    reason += " At every election, set match_index to 0 for all peers, and leave commit_index alone."
     check("needs-majority", len(holders) >= 3, reason, trace.messages(dest="n1")[-1:])
     judge_start("n1", inherited)
 

@@ -65,8 +65,7 @@ async def only_a_snapshot():
     await wait_for_agreement(raft, within=300)
     for request in trace.messages(src="n1", type="install_snapshot")[-1:]:
         data = request["body"]["snapshot"]["data"]
-        reason = f"n1 restarted, and sent {request['dest']} a snapshot with the data {data} (expected: a balance). "
-        reason += "Both compact and load_snapshot must set snapshot_data."
+        reason = f"n1 restarted, and sent {request['dest']} a snapshot with the data {data} (expected: a balance)."
         check("right-balance", isinstance(data, dict) and "balance" in data, reason, request)
     await judge_balances("right-balance", raft, sum(range(customer.sent + 1)), within=0)
 
@@ -116,7 +115,7 @@ async def new_term_after_snapshot():
     responses = trace.messages(src="n1", dest="n3", type="append_entries_response")
     named = [message["body"]["conflict_index"] for message in responses if not message["body"]["success"]]
     reason = "n1 searched its log backwards for the start of term 1, and had to stop at its snapshot, at index 20. "
-    reason += f"Its refusals named the indexes {named}. Below snapshot_index, term_at must return None."
+    reason += f"Its refusals named the indexes {named} (expected: 20 or 21 as the lowest)."
     check("snapshot-position", min(named, default=0) in (20, 21), reason, trace.messages(src="n3", dest="n1")[-1:])
     await judge_balances("right-balance", raft, within=300)
 

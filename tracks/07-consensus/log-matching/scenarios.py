@@ -62,8 +62,7 @@ async def longer_log():
     await diverge(raft, customer, lost=6, kept=1)
     await heal(0)
     await judge_logs("same-logs", raft, within=300)
-    reason = f"The leader has {last_index('n2')} entries, but n1 still has {last_index('n1')}. "
-    reason += "A conflict must remove all later entries too."
+    reason = f"The leader has {last_index('n2')} entries, but n1 still has {last_index('n1')}."
     check("same-logs", last_index("n1") == last_index("n2"), reason, trace.messages(dest="n1")[-1:])
 
 

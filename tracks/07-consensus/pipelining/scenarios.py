@@ -99,7 +99,7 @@ async def chosen_responses():
         check_stage(name, found == (match, following), reason, latest_event())
         if probe is not None:
             tested = [message["body"]["prev_log_index"] for message in sent[before:]]
-            reason = f"{context} had sent no heartbeat with prev_log_index {probe}. Call send_request after you step back."
+            reason = f"{context} had sent no heartbeat with prev_log_index {probe}."
             check_stage(name, probe in tested, reason, latest_event())
     happened(operations=74)
 

@@ -93,9 +93,8 @@ async def eight_nodes():
         reason = f"n1 got {kind} '{text}' for the key {(origin, number)} from {', '.join(senders.split())}. "
         reason += f"By {now():,.0f} ms it did {done or 'nothing'} (expected with N = 8 and F = 2: {expected or 'nothing'})."
         earlier = taken.setdefault((origin, number), [])
-        if earlier:
-            reason += f" It had already done {' and '.join(earlier)} for this key. Each step happens once per key, "
-            reason += "whatever the text, and doesn't replace another step."
+        if repeated := [action for action, *_ in done if action in earlier]:
+            reason += f" It had already done {repeated[0]} for this key, and each step happens once per key."
         check_stage("thresholds", done == expected, reason, latest_event())
         earlier.extend(actions)
     activity(trace.stats()["sent"] > len(STEPS), "The other nodes sent too few messages.")

@@ -35,7 +35,7 @@ async def catch_up(raft, user, context):
     await user.call("n1", append("order", "tea"))
     await user.call("n1", numbered(user, 1, append("order", "pot")))
     await heal(0)
-    await judge_stores("same-store", raft, context + " The snapshot must share neither `store` nor `sessions` with n1.")
+    await judge_stores("same-store", raft, context)
 
 
 @scenario("A client retries after a restart", checks=["exactly-once", "log-size", "snapshot-cost"], seeds=1)
@@ -86,7 +86,7 @@ async def older_sessions():
     await wait_for_agreement(raft)
     await raft.elect("n3")
     await user.call("n3", request)
-    context = "n3 missed an append, and got a snapshot whose sessions must replace its own. "
+    context = "n3 missed an append, and got a snapshot. "
     context += "The client repeated the append."
     expect("exactly-once", await user.call("n3", read("order")), read_ok("teapot"), context)
 
@@ -121,8 +121,7 @@ async def large_sessions():
         await user.call("n1", write("page", "x" * 390))
         snapshots.setdefault(state("n1").get("snapshot_index", 0), size("store") + size("sessions"))
     written = sum(snapshots.values())
-    reason = f"n1 wrote {len(snapshots) - 1} snapshots with {written:,} bytes in total (expected: at most 50,000). "
-    reason += "Compare the log with snapshot_data, which includes the sessions."
+    reason = f"n1 wrote {len(snapshots) - 1} snapshots with {written:,} bytes in total (expected: at most 50,000)."
     check("snapshot-cost", written <= 50000, reason)
     happened(ok_operations=50)
 

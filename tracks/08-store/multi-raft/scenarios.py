@@ -103,7 +103,7 @@ async def borders():
         reason = f"After {describe(op)}, n1's regions have [start, end, epoch] {found} (expected: {ranges})."
         check_stage("regions", found == ranges, reason, op)
     found, expected = state("n1").get("store"), {"tea": "3", "t": "1", "~": "1", "rice": "1"}
-    reason = f"n1's store is {found} (expected: {expected}). A refused write must change nothing."
+    reason = f"n1's store is {found} (expected: {expected})."
     check_stage("right-responses", found == expected, reason, op)
     happened(operations=17)
 
@@ -132,8 +132,8 @@ async def both_halves():
     await user.send(1, 2, write("jam", "2"))
     await user.send(2, 2, write("tea", "3"))
     await sleep(100)
-    context = "A client wrote to region 1, and then with a higher seq to region 2. n2 got log 2 first. "
-    judge_stores(context + "That order must not matter, so each region needs its own sessions.")
+    context = "A client wrote to region 1, and then with a higher seq to region 2. n2 got log 2 first."
+    judge_stores(context)
     happened(operations=4)
 
 

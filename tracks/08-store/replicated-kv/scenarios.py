@@ -58,8 +58,8 @@ async def old_leader():
     await heal(0)
     expect_fresh("linearizable", await stale, 4, "n2 has replaced the leader n1, and has confirmed a write of 4.")
     op = await swap
-    reason = f"n2 has confirmed a write of 4, but {describe(op)} got error 22 (precondition failed). "
-    check("linearizable", op.code != 22, reason + "n1's own store is old, so a cas must go through the log too.", op)
+    reason = f"n2 has confirmed a write of 4, but {describe(op)} got error 22 (precondition failed)."
+    check("linearizable", op.code != 22, reason, op)
     await lost
     await user.call("n2", read("milk"))
     check.lin_kv("linearizable")

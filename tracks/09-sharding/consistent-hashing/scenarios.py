@@ -35,8 +35,7 @@ def judge_moves(name, node, verb, before, after):
         needless = [(key, old, new) for key, old, new in moves if old != new and node not in (old, new)]
         for key, old, new in needless[:1]:
             reason = f"When {node} {verb}, {len(needless)} of {len(before.request['keys'])} keys moved between other "
-            reason += f"nodes (expected: none). {key} moved from {old} to {new}. A key must go to the next point, "
-            reason += "and neither the place nor the number of a node's points may depend on the other members."
+            reason += f"nodes (expected: none). {key} moved from {old} to {new}."
             check(name, False, reason, [before, after])
         check(name, True)
 

@@ -28,7 +28,7 @@ def explain(pair, batches):
     left, right = receivers(pair[0], batches), receivers(pair[1], batches)
     common = [node for node in left if node in right]
     if len(common) == 1:
-        return f" Both rows reached {common[0]}, so look at `hash_join`."
+        return f" Both rows reached {common[0]}."
     return f" The left row reached {left}, and the right row {right}. They must meet on exactly one node."
 
 

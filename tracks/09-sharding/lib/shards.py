@@ -77,8 +77,6 @@ class ShardedStore:
                 if count != 1:
                     reason = f"{describe(op)} was acknowledged, but the final value {value}, "
                     reason += f"read at {read.sent_at:,.0f} ms, contains it {count} times (expected: once)."
-                    if count > 1:
-                        reason += " A retry needs the same request ID, and the owner must find that ID in the shard's `responses`."
                     check("linearizable", False, reason, [op, read])
         check.linearizable("linearizable", self.ops, model="kv")
 

@@ -21,13 +21,13 @@ async def locate(caller, node, weights, keys, count):
     return op
 
 
-def judge_share(name, owners, node, share, situation, op, advice=""):
+def judge_share(name, owners, node, share, situation, op):
     """A right program is more than 5.5 standard deviations off in one of 26 million tests."""
     mean = len(owners) * share
     spread, found = 5.5 * math.sqrt(mean * (1 - share)), owners.count(node)
     low, high = math.ceil(mean - spread), math.floor(mean + spread)
     reason = f"{situation}, {node} gets {found} of {len(owners):,} keys (expected: about {mean:.0f}, "
-    check(name, low <= found <= high, reason + f"between {low} and {high}). {advice}".rstrip(), op)
+    check(name, low <= found <= high, reason + f"between {low} and {high}).", op)
 
 
 def judge_order(name, first, second, ignored, situation):
@@ -48,7 +48,7 @@ def judge_growth(first, second, grown):
         for key, a, b in zip(first.request["keys"], first.body["replicas"], second.body["replicas"]):
             if b.index(grown) > a.index(grown):
                 reason = f"{first.node} ranked {key} as {a}. After {grown}'s weight had risen, {second.node} ranked it "
-                reason += f"as {b} (expected: {grown} in the same or an earlier place). Hash only the key and the name."
+                reason += f"as {b} (expected: {grown} in the same or an earlier place)."
                 check("few-moves", False, reason, [first, second])
                 return
 
@@ -60,10 +60,8 @@ async def unequal_disks():
     op = await locate(client(), "n1", weights, [f"video:{i}" for i in range(1500)], 1)
     if op:
         owners = [names[0] for names in op.body["replicas"]]
-        is_reversed = owners.count("n1") < owners.count("n2") / 2
-        advice = "A higher weight must raise the score, and the highest score comes first." if is_reversed else ""
         for node, weight in weights.items():
-            judge_share("fair-shares", owners, node, weight / 2.5, f"With the weights {weights}", op, advice)
+            judge_share("fair-shares", owners, node, weight / 2.5, f"With the weights {weights}", op)
         figure("share of n1", round(100 * owners.count("n1") / len(owners), 1), unit="%")
     happened(operations=2)
 

@@ -36,8 +36,7 @@ class Admin:
             check("no-lost-changes", op.ok, f"{describe(op)} got {text(op.body)} within {timeout // 1000} s.", op)
         reason = f"After {' and '.join([describe(op) for op in ops])}, "
         reason += f"the map at {read.sent_at:,.0f} ms had the nodes {sorted(found)} "
-        reason += f"(expected: {sorted(self.members)}). Compute each attempt from a newly read map, and retry until "
-        reason += "the map contains the change."
+        reason += f"(expected: {sorted(self.members)})."
         self.ok = check("no-lost-changes", found == self.members, reason, [*ops, read])
 
 

@@ -9,16 +9,15 @@ from lib.walks import take_steps, walk_hunt
 from sim import check, client, disks, fault, gather, heal, now, random, scenario, sleep, start, view, wait_for
 
 CHECKS = ["linearizable", "available"]
-SAVE_FIRST = " Change the record and then save it before every response, also for a duplicate."
 
 
-async def repeat(mover, old, name, expected, advice=""):
+async def repeat(mover, old, name, expected, context=""):
     """Sends an earlier request again. The response must have the expected fields."""
     op = await mover.caller.call(old.node, old.request)
     is_right = op.body is not None and all(op.body.get(field) == value for field, value in expected.items())
     reason = f"The {op.request['type']} with number {op.request['number']} reached {op.node} again at "
     reason += f"{op.sent_at:,.0f} ms, and got {text(op.body)} (expected: {text(expected)})."
-    check(name, is_right, reason + advice, op)
+    check(name, is_right, reason + context, op)
 
 
 async def send_twice_and_crash(mover, node, kind, **fields):
@@ -71,7 +70,7 @@ async def late_requests():
         await crash(node, 10)
     await sleep(1)
     for old in mover.ops[:3]:
-        await repeat(mover, old, "refuses-old", {"type": "error", "code": 22}, " The number must survive a crash.")
+        await repeat(mover, old, "refuses-old", {"type": "error", "code": 22}, " The node had restarted in between.")
     await store.judge("n3", [0])
     happened(operations=17, restarts=2)
 
@@ -85,14 +84,14 @@ async def crashes():
     appending = start(store.append("n3", 0))
     await sleep(50)
     reason = "n1 got the freeze and crashed. After its restart, an append didn't have to wait "
-    check("durable", len(store.ops) == 1, reason + "(expected: still frozen)." + SAVE_FIRST, store.ops[-1])
+    check("durable", len(store.ops) == 1, reason + "(expected: still frozen).", store.ops[-1])
     for node, kind, fields in [("n2", "install", {"state": frozen.get("state")}), ("n1", "drop", {})]:
         await send_twice_and_crash(mover, node, kind, **fields)
         await sleep(1)
         has_shard = 0 in (view(node) or {}).get("stored", [])
         reason = f"{node} got the {kind} of shard 0 and crashed. After its restart, it "
         reason += "still has the shard's state." if has_shard else "doesn't have the shard."
-        check("durable", has_shard == (kind == "install"), reason + SAVE_FIRST, mover.ops[-2:])
+        check("durable", has_shard == (kind == "install"), reason, mover.ops[-2:])
     await mover.publish(0, "n2")
     await heal(0)
     await appending
@@ -205,7 +204,7 @@ class MovingShard:
         if known == self.latest(op.node) and stored is not None:
             reason = f"After the response to {describe(op)} and a restart, {op.node} stored the shards {stored}. "
             reason += f"But its responses had confirmed the {known['type']} of shard {self.shard}."
-            check_stage("durable", (self.shard in stored) == (known["type"] != "drop"), reason + SAVE_FIRST, op)
+            check_stage("durable", (self.shard in stored) == (known["type"] != "drop"), reason, op)
 
     async def use(self):
         """Gets or appends, as a node would whose map may be old. An append can be the retry of a recent one."""

@@ -36,8 +36,7 @@ async def lost_write():
     shop = setup()
     net.cut("n1", "db")
     await shop.put("n1", "tea", may_fail=True)
-    advice = "If db_read times out, let the TimeoutError reach the given code."
-    await shop.get("n1", "rice", may_fail=True, advice=advice)
+    await shop.get("n1", "rice", may_fail=True)
     await heal(0)
     await shop.get("n1", "tea")
     happened(operations=3, cuts=1)
@@ -53,8 +52,7 @@ async def read_during_write():
     await shop.get("n2", "tea")
     await writing
     await shop.get("n3", "tea")
-    advice = "Another node can read the key while the write is on its way. Delete the entry only after db_write has returned."
-    shop.judge_staleness("writes-visible", advice=advice)
+    shop.judge_staleness("writes-visible")
     happened(operations=4)
 
 
@@ -86,9 +84,9 @@ async def outage():
     last = (await open_loop(6, TTL_MS / 5, lambda _: shop.get(random.choice(shop.nodes), "tea")))[-1]
     found, expected = (last.body or {}).get("value"), shop.history("tea")[-1]
     reason = f"{last.node} still returned {found} at {last.done_at:,.0f} ms (expected: {expected}). Even without "
-    reason += "a delete, the old entry should have expired. Set it with ttl=1000, and only after a miss."
+    reason += "a delete, the old entry should have expired."
     check("expires", found == expected, reason, last)
-    shop.judge_staleness("writes-visible", advice="A put must fail unless the cache server confirms its delete.")
+    shop.judge_staleness("writes-visible", context="The cache server was unreachable for a while.")
     happened(cuts=1, operations=14)
 
 
@@ -110,6 +108,6 @@ async def several_keys():
         await shop.put("n1", "tea", may_fail=True)
         await shop.get("n2", "tea")
         await heal(65_000)
-    shop.judge_staleness("writes-visible", advice="n1 couldn't reach the cache server, so that put must fail.")
+    shop.judge_staleness("writes-visible", context="n1 couldn't reach the cache server for a while.")
     await shop.expect_rewrites()
     happened(operations=10)

@@ -22,9 +22,9 @@ def setup(slow_ms):
     return shop
 
 
-async def judge_end(shop, advice=""):
+async def judge_end(shop, context=""):
     await sleep(30)
-    await shop.expect_hit("cached", "n2", "tea", "a node had just read this key, and should have had a valid lease" + advice)
+    await shop.expect_hit("cached", "n2", "tea", "a node had just read this key, and should have had a valid lease" + context)
     shop.judge_staleness("no-stale-reads")
 
 
@@ -39,7 +39,7 @@ async def two_leases(restarts):
         # Both leases begin 5 ms after a start of the server, so tokens that come from `now()` are equal.
         await crash("cache", 20)
     await shop.get("n3", "tea")
-    await judge_end(shop, ". n1's set with an old token came first, and must change neither the value nor the lease")
+    await judge_end(shop, ". n1's set with an old token came first")
     happened(operations=4)
 
 

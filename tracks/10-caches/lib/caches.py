@@ -63,7 +63,7 @@ class Shop:
             self.db_reads += 1
             actor_reply(msg, {"type": "read_ok", "value": history[-1]})
 
-    async def get(self, node: str, key: str, may_fail: bool = False, advice: str = "") -> Any:
+    async def get(self, node: str, key: str, may_fail: bool = False) -> Any:
         """Evaluates `right-values`, as `put` does."""
         op = await self.caller.call(node, {"type": "get", "key": key}, timeout=1500)
         if op.ok and op.body.get("value") in self.history(key):
@@ -71,7 +71,7 @@ class Shop:
             check("right-values", True)
         elif op.ok or not may_fail:
             reason = f"{describe(op)} got {text(op.body)}, but the database has {self.history(key)[-1]}."
-            check("right-values", False, f"{reason} {advice}".rstrip(), op)
+            check("right-values", False, reason, op)
         return op
 
     async def put(self, node: str, key: str, may_fail: bool = False) -> Any:
@@ -103,7 +103,7 @@ class Shop:
         for key in ("Jam", "jam1", "jam" * 100, "jam" * 101):
             await self.get("n1", key)
 
-    def judge_staleness(self, name: str, most_ms: int = 0, advice: str = "") -> float:
+    def judge_staleness(self, name: str, most_ms: int = 0, context: str = "") -> float:
         """Returns the longest time between an acknowledged put and the start of a get that missed it."""
         worst, witness = -1, []
         for get in self.gets:
@@ -116,7 +116,7 @@ class Shop:
             put, get = witness
             reason = f"{describe(get)} returned the old value {get.body['value']}, although {put.node} had "
             reason += f"acknowledged the new value {put.request['value']} at {put.done_at:,.0f} ms."
-            check(name, False, f"{reason} {advice}".rstrip(), witness)
+            check(name, False, f"{reason} {context}".rstrip(), witness)
         check(name, True)
         return max(worst, 0)
 
@@ -132,7 +132,7 @@ class Shop:
         self.histories["sample"] = [0]
         await self.get(first, "sample")
         await sleep(20)  # A node may fill the cache after it has responded.
-        why = f"{first} had just read this key. Its value is 0, and only None means a miss"
+        why = f"{first} had just read this key. Its value is 0"
         await self.expect_hit(name, second, "sample", why)
 
     async def expect_many_hits(self, name: str, least: int = 130) -> list[str]:

@@ -28,7 +28,7 @@ async def play(capacity, keys, puts=(), repeats=()):
 
     The puts at the positions `repeats` write the value that the key already has.
     """
-    shop, recent, advice = Shop(1), [], ""
+    shop, recent, context = Shop(1), [], ""
     shop.histories["sample"] = [0]
     net.link("db", "n1", uniform(15, 35))
     await shop.caller.call("n1", {"type": "configure", "capacity": capacity})
@@ -44,11 +44,11 @@ async def play(capacity, keys, puts=(), repeats=()):
         if index not in puts and is_hit != (key in recent):
             reason = f"{describe(op)} was a {'hit' if is_hit else 'miss'}, but an LRU cache would hold "
             reason += f"{recent}, with the least recently used key first."
-            check("lru-order", False, reason + advice, op)
+            check("lru-order", False, reason + context, op)
         if index in puts and key in recent:
-            advice = f" Earlier, {describe(op)} replaced an entry. That counts as a use, and evicts nothing."
+            context = f" Earlier, {describe(op)} replaced an entry. That counts as a use, and evicts nothing."
         elif key == "sample" and key in recent:
-            advice = f" Earlier, {describe(op)} found the value 0. That is a hit, and counts as a use."
+            context = f" Earlier, {describe(op)} found the value 0. That is a hit, and counts as a use."
         recent = ([other for other in recent if other != key] + [key])[-capacity:]
     check("capacity", True)
     check("lru-order", True)

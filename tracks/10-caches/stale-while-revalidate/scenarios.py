@@ -81,7 +81,7 @@ async def cold_start():
     ops, reads = await hits(shop, keys)
     # Each entry is stale with a probability of 1/2. Fewer than 2 or more than 28 happen in 1 of 17 million runs.
     reason = f"At {ops[0].sent_at:,.0f} ms, n1 refreshed {len(reads)} of the entries that it had loaded together "
-    reason += "(expected: about half). Draw a soft TTL for each entry."
+    reason += "(expected: about half)."
     check_stage("spread-refreshes", 2 <= len(reads) <= 28, reason, reads or ops)
     figure("refreshes at the same moment", len(reads), at_most=28)
     await until(SOFT_MAX_MS)

@@ -64,11 +64,10 @@ async def database_outage():
     await shop.put("n2", "tea")
     net.cut("n1", "db")
     await sleep(STALE_MS + 100)
-    advice = "If db_read times out, let the TimeoutError reach the given code."
-    await shop.get("n1", "tea", may_fail=True, advice=advice)
+    await shop.get("n1", "tea", may_fail=True)
     await heal(0)
     await shop.get("n1", "tea")
-    shop.judge_staleness("fresh", STALE_MS, f"Never return an expired entry. {advice}")
+    shop.judge_staleness("fresh", STALE_MS)
     happened(cuts=1, operations=4)
 
 

@@ -54,7 +54,7 @@ class Player:
             reason = f"{describe(put)} was acknowledged, but {when}, at {now():,.0f} ms, the database has {stored}."
             check("keeps-writes", stored >= put.request["value"], reason, put)
 
-    async def finish(self, advice=""):
+    async def finish(self, context=""):
         # The running flush and the next one take up to 600 ms each for two keys, with a pause of 500 ms after each.
         self.locked = []
         await heal(2400)
@@ -62,7 +62,7 @@ class Player:
             self.expect_stored(key, "several flushes later")
         size = sum([len(content) for content in disks.files("n1").values()])
         reason = f"At {now():,.0f} ms, long after the last put, n1's log still has {size} bytes (expected: 0)."
-        check("short-log", size == 0, f"{reason} {advice}".rstrip(), list(self.promised.values()))
+        check("short-log", size == 0, f"{reason} {context}".rstrip(), list(self.promised.values()))
         for key in self.promised:
             await self.get(key)
 
@@ -112,7 +112,7 @@ async def same_value():
     await wait_for(delivered="write", dest="db", timeout=1000)
     player.last_value -= 1
     await player.put("intro")
-    await player.finish("Each put has its own version, even if it repeats a value. Flush and trim it too.")
+    await player.finish("A put repeated the value of the one before it.")
     happened(operations=3)
 
 

@@ -80,7 +80,7 @@ async def very_late():
     await slow
     await sleep(TTL_MS)
     await shop.get("n2", "vase")
-    shop.judge_staleness("no-stale-reads", advice="An expired entry must still keep lower versions out.")
+    shop.judge_staleness("no-stale-reads", context="An old update arrived after the newer entry had expired.")
     happened(operations=3)
 
 
@@ -95,7 +95,7 @@ async def failures():
     await shop.put("n1", "lamp", may_fail=True)
     await heal(0)
     await shop.get("n2", "lamp")
-    shop.judge_staleness("no-stale-reads", advice="n1 couldn't reach the cache, so that put must fail.")
+    shop.judge_staleness("no-stale-reads", context="n1 couldn't reach the cache for a while.")
     late = await race(shop, "vase", 280)
     stored_at = now() - 5
     await late  # The ignored update must not extend the entry's life.
@@ -135,7 +135,7 @@ async def many_keys():
         shop.caller.send("n3", {"type": "cache_set", "key": key, "value": 1, "version": 1})
     await shop.caller.call("n3", {"type": "cache_set", "key": "vase", "value": shop.history("vase")[8], "version": 9})
     await shop.get("n2", "vase")
-    shop.judge_staleness("no-stale-reads", advice="Version 10 must keep version 9 out, however many other keys come between them.")
+    shop.judge_staleness("no-stale-reads", context="Many other keys came between version 10 and the late version 9.")
     await shop.expect_rewrites()
     # The value is written again with a higher version, and the version between the two arrives last, twice.
     shop.histories["lamp"] = [8, 0]

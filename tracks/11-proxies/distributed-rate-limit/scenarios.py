@@ -75,10 +75,10 @@ async def late_refusal():
     await next_time(997)
     await burst(ALL * 2, 0, "The window was full.")
     await next_time(700)
-    await burst(ALL * 4, 8, "The previous window's 12 requests counted as 3.6. A refused request must leave the counter that it had raised.")
+    await burst(ALL * 4, 8, "The previous window's 12 requests counted as 3.6.")
     # These requests arrive before the window ends, and Redis responds after that.
     await next_time(992)
-    context = "This window had accepted 8, and the previous one counted as 0.1. Take the window and the overlap from one reading of the clock."
+    context = "This window had accepted 8, and the previous one counted as 0.1. It ended while Redis was responding."
     await burst(ALL, 3, context)
     happened(operations=33)
 

@@ -45,7 +45,7 @@ def judge(nodes, ops):
             continue
         reason = f"The page was {op.done_at - created_at:,.0f} ms old, but it has max-age={MAX_AGE[path]}."
         if len(nodes) > 1:
-            reason += " Time in n2 counts too: n1 learns it from `age(response)`, which comes from n2's `stored_at`."
+            reason += " Time in n2 counts too."
         expect("fresh", op.done_at - created_at <= MAX_AGE[path] * 1000 + 100, op, reason)
         until, is_forwarded = fresh_until.get((op.node, wanted), 0), request_id(op.request) in sent
         reason = f"{op.node} forwarded it, although an earlier response for {wanted} was fresh until {until:,.0f} ms."

@@ -90,7 +90,7 @@ async def misuse():
     expect("refuses-misuse", await order("n2", "a1", text="2 copies"), 422, "The key was used with another text.")
     expect("refuses-misuse", await order("n1", "a1", path="/posters"), 422, "The key was used with another path.")
     await new_order("Only ann had used this key.", "n2", "a1", user="bob")
-    await new_order("The user anna was new. Her key 1 and ann's key a1 need records with different names.", "n2", "1", user="anna")
+    await new_order("The user anna was new. Her key was 1, and ann had used the key a1.", "n2", "1", user="anna")
     expect("same-response", await order("n2", "a1"), 201, "This was a retry of ann's first order.", first)
     happened(operations=8)
 

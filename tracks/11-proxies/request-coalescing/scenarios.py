@@ -109,7 +109,7 @@ async def renewal():
     setup()
     await group("/cart", "private", 1, 1, languages=["en"])
     # The marker expires at about 2,210 ms, so the request at 2,300 ms starts a flight.
-    context = "The response at about 2,360 ms had to renew the marker. Test the marker before you look for a flight."
+    context = "The response at about 2,360 ms had to renew the marker."
     steps = [(2150, "The marker from about 210 ms was still valid."), (2300, "No flight was under way."), (2390, context)]
     await gather(*[group("/cart", "private", 1, 1, reason, at, ["en"]) for at, reason in steps])
     happened(operations=4)

@@ -28,8 +28,8 @@ def judge_limit():
         held[(node, server)] = held.get((node, server), 0) + change
         if held[(node, server)] > HELD_MAX:
             reason = f"At {at:,.0f} ms, {node} sent {server} a request, but {server} still had {HELD_MAX} from it. "
-            reason += "With two balancers, that can be more than 500 ms of work. Either LIMIT is too high, or "
-            check("limited", False, reason + "`running` was too low: it may only fall by 1 for each response.", event)
+            reason += "With two balancers, that can be more than 500 ms of work."
+            check("limited", False, reason, event)
             return
     check("limited", True)
 
@@ -59,7 +59,7 @@ async def metastable():
     reason += f"(expected: at most 10%). {outcome(failed[0]) if failed else ''}"
     if failed and failed[0].code == 11:
         running = (view(failed[0].node) or {}).get("running")
-        reason += f" At the end, its `running` was {running}. It should count only requests that a server still has."
+        reason += f" At the end, its `running` was {running}."
     check("recovers", 10 * len(failed) <= len(late), reason, failed[:1])
     judge_limit()
     happened(operations=70, pauses=2)

@@ -26,8 +26,6 @@ def judge_share(name, ops, most, servers=SERVERS):
         until = max([op.done_at or op.sent_at for op in share or ops])
         reason = f"From {ops[0].sent_at:,.0f} to {until:,.0f} ms, {ops[0].node} sent {len(share)} requests "
         reason += f"to {server} (expected: at most {most})."
-        if name == "spreads-bursts":
-            reason += " Count each request at once, and choose a lowest count even if no server is idle."
         check(name, len(share) <= most, reason, share)
 
 

@@ -13,8 +13,6 @@ async def serve(node, servers, count):
     await configure([node], servers, "round-robin")
     ops = await open_loop(count, 10, lambda _: request(node))
     reason = f"It should succeed at a server of the current list: {', '.join(servers)}."
-    if "no server" in chosen_servers(ops):
-        reason += " `pick` must return one of them for every value of `turn`, also after the list has changed."
     expect_all("list-changes", ops, lambda op: op.ok and op.body.get("server") in servers, reason)
     chosen, size = chosen_servers(ops), len(servers)
     for first in range(0, count, size):

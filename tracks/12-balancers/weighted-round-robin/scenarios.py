@@ -16,7 +16,6 @@ async def serve(node, weights, count, every_ms=8):
     chosen = chosen_servers(ops)
     for op, server in zip(ops, chosen):
         reason = f"At {op.sent_at:,.0f} ms, {node} sent a request to {server}, although the weights were {weights}."
-        reason += " Choose only among the servers whose weight is above 0."
         check("weight-zero", server == "no server" or weights.get(server, 0) > 0, reason, op)
     if any(weights.values()):
         expect_all("responds", ops, lambda op: op.ok, f"It should succeed, because the weights were {weights}.")

@@ -76,7 +76,7 @@ async def outage():
     await crash("n2", 50)
     await sleep(200)
     late = [message for message in trace.messages(type="enqueue") if message["sent_at"] > settled_at]
-    reason = "Long after the last order, n2 still published old events. A confirmed event must leave the stored outbox too."
+    reason = "Long after the last order, n2 still published old events."
     check("outbox-drains", not late, reason, witness=late[:1])
     happened(cuts=1, operations=5)
 
@@ -148,8 +148,7 @@ async def walk():
     await settle()
     await crash("n2", 50)
     if await wait_for(sent="enqueue", timeout=300):
-        reason = f"At {now():,.0f} ms, long after the last order, n2 published an old event. "
-        reason += "A confirmed event must leave the stored outbox too."
+        reason = f"At {now():,.0f} ms, long after the last order, n2 published an old event."
         check("outbox-drains", False, reason, witness=trace.messages(type="enqueue")[-1])
 
 

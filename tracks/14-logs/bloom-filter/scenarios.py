@@ -35,9 +35,7 @@ async def absent_keys():
     most = TABLES * ABSENT * MOST_PERCENT // 100
     reason = f"{ABSENT} absent keys caused {reads} disk reads (expected: at most {most})."
     if reads > TABLES * ABSENT * 0.9:
-        reason += " The filters let almost every key pass. A single zero at a key's positions must rule the key out."
-    else:
-        reason += f" A key needs several independent positions, each anywhere in the filter's {bits * KEYS:.0f} bits."
+        reason += " The filters let almost every key pass."
     check("few-false-positives", reads <= most, reason, witness=store.last_op)
     figure("false positives", round(100 * reads / (TABLES * ABSENT), 1), "%", at_most=MOST_PERCENT)
     figure("bits per key", bits, at_most=MOST_BITS)

@@ -45,8 +45,8 @@ async def overlapping():
         if op["op"] == "synced":
             synced.append(op["file"])
         elif op["op"] == "delete" and op["file"].startswith("table-"):
-            reason = f"At {op['at']:,.0f} ms, n1 deleted {op['file']}, which wasn't synced yet. "
-            check("newest-value", op["file"] in synced, reason + "Delete only the merged tables.", witness=op)
+            reason = f"At {op['at']:,.0f} ms, n1 deleted {op['file']}, which wasn't synced yet."
+            check("newest-value", op["file"] in synced, reason, witness=op)
     await store.verify("The keys b, f, j and y were put soon after a request for a compaction.", list("bfjy"))
     happened(ok_operations=16)
 

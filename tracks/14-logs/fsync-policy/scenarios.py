@@ -127,8 +127,8 @@ async def long_stall():
     await until(2700)
     is_appended = "player-2600" in disks.files("n1").get("wal", "")
     op = await pending
-    reason = f"{describe(op)} had to wait for a slow sync, but its record was in the file at 2,700 ms. Append after the wait, "
-    check("appended", op.done_at <= 2700 or not is_appended, reason + "so that the log has the order of the confirmations.", op)
+    reason = f"{describe(op)} had to wait for a slow sync, but its record was in the file at 2,700 ms."
+    check("appended", op.done_at <= 2700 or not is_appended, reason + " The log must have the order of the confirmations.", op)
     happened(operations=3)
 
 

@@ -27,7 +27,7 @@ def appended_during_failed_sync():
             early = early or op
         elif op["op"] == "synced":
             if early and not op["ok"]:
-                return f" At {early['at']:,.0f} ms, n1 appended during the failed sync. Let only one loop append, between its syncs."
+                return f" At {early['at']:,.0f} ms, n1 appended during the failed sync."
             running, early = running - 1, None
     return ""
 
@@ -36,8 +36,8 @@ async def put(caller, delay_ms, context, key=None):
     await sleep(delay_ms)
     value = values.pop()
     op = await request(caller, "put", key=key or f"seat-{value}", value=value)
-    reason = f"{context} n1 confirmed {describe(op)}, but its record wasn't durable. "
-    check("durable-first", not op.ok or is_durable(op), reason + "A sync that began after the append must succeed first.", op)
+    reason = f"{context} n1 confirmed {describe(op)}, but its record wasn't durable."
+    check("durable-first", not op.ok or is_durable(op), reason, op)
     return op
 
 
@@ -96,7 +96,7 @@ async def failing():
         await puts(caller, [20, 22], "An earlier sync had failed.")
         for op in ops:
             reason = f"{describe(op)} was waiting when a sync failed. It got {text(op.body)}, and its record is "
-            reason += f"{'' if is_durable(op) else 'not '}in the log. Refuse the failed group, and confirm the next one."
+            reason += f"{'' if is_durable(op) else 'not '}in the log. Expected: a refusal for the failed group, and a confirmation for the next one."
             refused = op.code == 11 and op.sent_at == ops[0].sent_at and not is_durable(op)
             check("failed-sync", op.ok or refused, reason + appended_during_failed_sync(), op)
     await restart()

@@ -100,7 +100,7 @@ async def boundaries():
     await tree.verify("abcdghikmpqtxz", "Keys were in several tables and levels.")
     merge = start(tree.compact())
     await sleep(5)
-    await tree.verify("c", "A compaction was running. Its call of `pick` must leave the lists in `levels` as they are.")
+    await tree.verify("c", "A compaction was running.")
     await merge
     await tree.verify("bdghkpt", "Level 0 had been merged into level 1.")
     happened(operations=20)
@@ -148,7 +148,7 @@ async def many_tables():
     for _ in range(2):
         merge = start(tree.compact())
         await sleep(1)
-        await tree.verify([keys[20], keys[5], keys[1], ""], "A compaction was running. `pick` must not change the lists in `levels`.")
+        await tree.verify([keys[20], keys[5], keys[1], ""], "A compaction was running.")
         await merge
     await tree.verify(random.sample(keys, 4), "n1 had run two compactions.")
     happened(operations=30)

@@ -15,14 +15,16 @@ def pages_of(kind, key):
     return range(key // PAGE_KEYS, (key + (9 if kind == "scan" else 0)) // PAGE_KEYS + 1)
 
 
-def advice(pages, caused):
-    """The likely cause of a wrong cost."""
+def deviation(pages, caused):
+    """Says how a wrong cost differs from the right one."""
     exact, excess = caused / OPERATIONS, pages * OPERATIONS - caused
-    if pages in [caused, int(exact)] + [round(exact, digits) for digits in range(5)]:
-        return " Divide the pages by `OPERATIONS`, without rounding."
+    if pages == caused:
+        return " That is the number of pages of all operations together."
+    if pages in [int(exact)] + [round(exact, digits) for digits in range(5)]:
+        return " That is the right cost, but rounded."
     if excess < 0:
-        return " It missed some pages. Take `pages` from a response in which `busy` is false."
-    return " It counted too many pages. Subtract the `pages` from before, once the store isn't busy."
+        return " That is too low."
+    return " That is too high."
 
 
 class BTree:
@@ -92,7 +94,7 @@ class Store:
         is_number = isinstance(pages, (int, float))
         right = is_number and abs(pages * OPERATIONS - self.caused) < 0.1
         reason = f"{context} Its operations caused {self.caused:,.0f} pages with their background work, so {expected:g} each."
-        check_stage("right-costs", right, reason + (advice(pages, self.caused) if is_number else ""), op)
+        check_stage("right-costs", right, reason + (deviation(pages, self.caused) if is_number else ""), op)
         asked = [message for message in trace.messages(dest=self.name) if message["sent_at"] >= op.sent_at]
         reason = f"{context} The store was idle for {self.idle_ms:,.0f} ms before n1's next request (expected: at most 200)."
         check_stage("right-waits", self.idle_ms <= 200, reason, asked[-1:])

@@ -28,8 +28,8 @@ async def one_table():
     reason = f"The index of {KEYS} keys has {rows} rows (expected: 1 to {MOST_ROWS})."
     check("sparse-index", 1 <= rows <= MOST_ROWS, reason)
     sizes = [await measured_get(store, key, 1) for key in random.sample(keys, 4) + [keys[0], keys[-1]]]
-    reason = f"A get read {max(sizes):,} bytes, but BLOCK_BYTES is {block_bytes}. "
-    check("one-small-read", max(sizes) <= block_bytes, reason + "Begin a new block before a line that doesn't fit.")
+    reason = f"A get read {max(sizes):,} bytes, but BLOCK_BYTES is {block_bytes}."
+    check("one-small-read", max(sizes) <= block_bytes, reason)
     figure("most bytes per get", max(sizes), at_most=MOST_BYTES)
     figure("rows in the index", rows, at_most=MOST_ROWS)
     happened(operations=7)

@@ -76,7 +76,7 @@ async def same_path():
     await fs.call("delete", "/log")
     await fs.expect("undelete", "/log", "The path was in `uploads` and in `trash`, but not in `files`.", ["k2"])
     await fs.call("finish_upload", "/log")
-    await fs.heartbeat("An upload had replaced the restored /log, whose entry must have left the trash.", ["k2"])
+    await fs.heartbeat("An upload had replaced the restored /log.", ["k2"])
     await sleep(1000)
     await fs.heartbeat("The older /log had been in the trash for over 1,000 ms.", ["k1"])
     happened(operations=20)

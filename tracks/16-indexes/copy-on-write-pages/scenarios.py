@@ -74,8 +74,7 @@ async def after_restart():
 
     async def verify(context):
         change = f"Before this put, its first after a restart: {before[-1]}. Now: {versions()}."
-        rule = "A save must write the next version to the other file. Choose it by `version`, which `load` restores."
-        return await store.verify(f"{context} {change} {rule}")
+        return await store.verify(f"{context} {change}")
 
     # The number of puts decides which of the two files holds the newer page table.
     for keys in ("b", "bc"):

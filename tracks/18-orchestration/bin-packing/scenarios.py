@@ -45,7 +45,7 @@ async def pack_six(resource, sizes):
     used = await schedule(client(), start_machines(10), instances)
     figure("machines in use", used, at_most=8, optimum=6)
     reason = f"The instances use {used} machines, but their {resource} fills 6 (allowed: 8)."
-    check("few-machines", used <= 8, f"{reason} Begin with those that need the largest share of a machine.")
+    check("few-machines", used <= 8, reason)
     happened(ok_operations=1)
 
 

@@ -62,7 +62,7 @@ def check_decision(new, victims, witness):
         if own := [job["gpus"] for job in victims if job["tenant"] == tenant]:
             reason = f"{did} But {tenant} lost a job while it was within its quota. Expected: {words(second)}."
             check_stage("only-borrowers-lose", used(running, tenant) - sum(own) + max(own) > quota, reason, witness)
-    why = "Take the lowest priority first, then the latest start, and only while the job's tenant borrows."
+    why = "The order is the lowest priority first and then the latest start, among the jobs of tenants that borrow."
     if first != second:
         why += f" The first pass takes {', '.join(job['job'] for job in first)}, and the second runs backwards."
     same = len(victims) == len(second) and all(job in second for job in victims)

@@ -103,7 +103,7 @@ async def last_token():
         op = await mesh.call(left_ms=600)
     # The calls have time for 12 retries, but even without the cap, they get only 10 + 4 × 0.2 tokens.
     retries = sum(len(sent) - 1 for sent in requests_by_call().values())
-    reason = f"4 calls caused {retries} retries, with at most 10.8 tokens (allowed: 10). A retry needs a whole token."
+    reason = f"4 calls caused {retries} retries, with at most 10.8 tokens (allowed: 10)."
     check("no-retry-storm", retries <= 10, reason, witness=op)
     happened(faults=1)
 

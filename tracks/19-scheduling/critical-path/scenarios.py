@@ -53,7 +53,7 @@ def check_order(jobs, ranks, since):
             reason = f"At {run['at']:,} ms, n1 started {name} (rank {ranks[name]}), but {best} (rank {ranks[best]})"
             check_stage("highest-first", ranks[name] == ranks[best], f"{reason} was ready.", run)
             pending.remove(name)
-    reason = f"{len(pending)} jobs never started. `pick` must return one of the names in `ready`."
+    reason = f"{len(pending)} jobs never started."
     check_stage("highest-first", not pending, reason, None)
 
 

@@ -116,7 +116,7 @@ async def rack_failure():
     again = len(trace.messages(type="run")) - len(first)
     reason = f"{len(first)} workers crashed at 90 ms beside idle ones. "
     reason += f"At {now():,.0f} ms, only {again} jobs had started again (expected: all, within {RERUN_MS} ms)."
-    check("rerun-in-time", again >= 8, f"{reason} One sweep must remove all expired leases.", [latest_event(), *first])
+    check("rerun-in-time", again >= 8, reason, [latest_event(), *first])
     happened(kills=8)
 
 

@@ -57,7 +57,7 @@ async def close_race():
         await sleep(90)
         jobs.submit("invoice", 10, priority=3)
         await sleep(busy_ms + 50)
-    check_order(jobs, " The email had waited only 90 ms longer, which is worth 0.45 points. Keep the fraction.")
+    check_order(jobs, " The email had waited only 90 ms longer, which is worth 0.45 points.")
 
 
 @scenario("Two jobs both age beyond the highest priority", checks=ORDER)

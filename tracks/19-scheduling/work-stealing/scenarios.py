@@ -24,7 +24,6 @@ def check_deque(name):
         if due is not None:
             reason = f"When `ask` returned at {due:,} ms, {name} had been given {jobs}, but it didn't start a job."
             reason += f" Its next message was at {message['at']:,} ms."
-            reason += " Keep the jobs that a client adds during `ask`, and return without a pause."
             check_stage("newest-first", message["at"] <= due + 1, reason, message)
         if message["incoming"]:
             jobs = jobs + (body["jobs"] if isinstance(body.get("jobs"), list) else [])
@@ -40,11 +39,11 @@ def check_deque(name):
             folder, due = body["folder"], None
             reason = f"{start} ran {folder}, which it had already run or given away."
             check_stage("each-job-once", folder in jobs, reason, message)
-            reason = f"{start} ran {folder} (expected: the last). Stolen jobs go to the end of the list too."
+            reason = f"{start} ran {folder} (expected: the last)."
             check_stage("newest-first", [folder] == jobs[-1:], reason, message)
             jobs = jobs[:-1] + ([2 * folder, 2 * folder + 1] if folder in range(1, 64) else [])
         elif body["type"] == "steal":
-            reason = f"{start} still asked {message['dest']} for more. Keep every job that arrives while you wait."
+            reason = f"{start} still asked {message['dest']} for more."
             check_stage("each-job-once", not jobs, reason, message)
 
 
@@ -117,11 +116,11 @@ async def mostly_idle():
         check_pauses(name)
         requests = trace.messages(src=name, type="steal")
         victims = [message["dest"] for message in requests]
-        check_stage("random-victim", name not in victims, f"{name} asked itself. Draw from `node.peers`.", requests)
+        check_stage("random-victim", name not in victims, f"{name} asked itself.", requests)
         # A node draws at least 48 times. Fair draws fail these two checks with 4 x (1/3)^14 + 12 x (2/3)^48 < 1e-6.
-        reason = f"While idle, {name} asked {victims[-17:]}. Draw a new victim for each request."
+        reason = f"While idle, {name} asked {victims[-17:]} (expected: random victims)."
         check_stage("random-victim", victims[-17:-3] != victims[-14:] and len(victims) > 16, reason, requests[-6:])
-        reason = f"In {len(victims)} requests, {name} asked only {sorted(set(victims))}. Draw from all of `node.peers`."
+        reason = f"In {len(victims)} requests, {name} asked only {sorted(set(victims))} (expected: all three peers)."
         check_stage("random-victim", len(set(victims)) == 3, reason, None)
     check_once(range(64, 82))
     happened(messages=1)

@@ -23,7 +23,7 @@ async def silent_worker():
     await sleep(600)
     expect("others-kept", await live.call("exists", "/workers/c2"), "c2's session was still open.", version=0)
     await lists("gone-with-session", live, "/workers", ["c2"], "c1's session had expired.")
-    expect_announced("gone-with-session", "NodeDeleted", "/workers/c1", "Remove it with `delete`, which does that.")
+    expect_announced("gone-with-session", "NodeDeleted", "/workers/c1")
     op = await dead.call("create", "/workers/c1", ephemeral=True)
     expect("gone-with-session", op, "c1's session had expired.", "SessionExpired")
     happened(operations=8)

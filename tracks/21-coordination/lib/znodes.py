@@ -40,10 +40,10 @@ def expect(name: str, op: Any, context: str = "", error: str | None = None, **fi
     return ok
 
 
-def expect_announced(name: str, event: str, path: str, advice: str) -> None:
+def expect_announced(name: str, event: str, path: str) -> None:
     """Requires that this was n1's last call of `announce`. A prebuilt server doesn't show its calls."""
     last = (view("n1") or {}).get("announced")
-    reason = f"At {now():,.0f} ms, n1 had changed {path}, but hadn't called `announce` with {event} for it. {advice}"
+    reason = f"At {now():,.0f} ms, n1 had changed {path}, but hadn't called `announce` with {event} for it."
     check_stage(name, last in (None, f"{event} {path}"), reason, None)
 
 

@@ -25,7 +25,7 @@ class Tester:
         if op.ok:
             self.last_change = change
         elif change != self.last_change:
-            reason = f"n1 refused a {op.request['type']}, but announced {change}. Call `announce` only after a change."
+            reason = f"n1 refused a {op.request['type']}, but announced {change}."
             check(name, announced != change, reason, witness=op)
 
     def names(self, path):
@@ -51,7 +51,7 @@ class Tester:
         else:
             self.tree[path] = data
             expect("parent-exists", op, f"{parent_of(path)} existed.", path=path)
-            expect_announced("parent-exists", "NodeCreated", path, "Keep the starter's call in `create`.")
+            expect_announced("parent-exists", "NodeCreated", path)
 
     async def delete(self, path):
         op = await self.caller.call("delete", path)
@@ -63,7 +63,7 @@ class Tester:
         else:
             del self.tree[path]
             expect("only-leaves-deleted", op, f"{path} had no children.")
-            expect_announced("only-leaves-deleted", "NodeDeleted", path, "Keep the starter's call in `delete`.")
+            expect_announced("only-leaves-deleted", "NodeDeleted", path)
         await self.read("only-leaves-deleted", path, f"The delete had {'succeeded' if op.ok else 'failed'}.")
 
 

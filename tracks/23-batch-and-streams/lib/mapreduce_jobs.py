@@ -52,8 +52,6 @@ class SharedFiles:
             found = [(line, change) for line, change in lines if line.startswith(word + " ")]
             seen = [line for line, _ in found]
             reason = f"The output has the lines {seen} for `{word}` (expected: one line `{word} {count}`)."
-            if len(seen) > 1:
-                reason += " A line repeats if an append is retried, or if two attempts share a file, even on the same worker."
             check(name, seen == [f"{word} {count}"], reason, witness=[change["msg"] for _, change in found])
         for file, change in outputs.items():
             words = [line.split(" ")[0] for line in change["text"].splitlines()]

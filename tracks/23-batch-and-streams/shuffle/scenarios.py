@@ -25,8 +25,6 @@ def entries(op, field, value_type, what):
     is_valid = isinstance(found, list) and all([is_entry(each, value_type) for each in found])
     reason = f"{op.node} responded to {op.request['type']} for partition {op.request['partition']} with "
     reason += f"{text(op.body)[:200]}."
-    if op.body is None and field == "pairs":
-        reason += " `split` must return four runs, even if some are empty."
     check_stage("all-values-kept", is_valid, f"{reason} Expected: a list of {what}.", op)
     return found if is_valid else []
 
@@ -52,8 +50,8 @@ def check_pairs(found, expected, where, witness):
 async def split(caller, node, task, pairs, places):
     """Runs a map task, and returns its four runs. `places` remembers where each key went first."""
     op = await caller.call(node, {"type": "split", "task": task, "pairs": pairs}, timeout=100)
-    reason = f"{node} got {len(pairs)} pairs to split at {op.sent_at:,.0f} ms, and {op.client} got {text(op.body)} (expected: split_ok). "
-    check_stage("all-values-kept", op.ok, reason + "`split` and `partition_of` must work for any text as a key.", op)
+    reason = f"{node} got {len(pairs)} pairs to split at {op.sent_at:,.0f} ms, and {op.client} got {text(op.body)} (expected: split_ok)."
+    check_stage("all-values-kept", op.ok, reason, op)
     requests = [{"type": "fetch", "task": task, "partition": number} for number in range(4)]
     ops = [await caller.call(node, request, timeout=100) for request in requests]
     runs = [entries(op, "pairs", int, "[key, value]") for op in ops]

@@ -74,7 +74,7 @@ async def judge(words):
         reason = f"At {now():,.0f} ms, {counter} had the counts {found} (expected: {expected})."
         acks = len(trace.messages(src=counter, type="ack"))
         if isinstance(found, dict) and found and acks == sum(expected.values()):
-            reason += f" It had acknowledged all {acks} words. Does it read `counts` only after the `await`?"
+            reason += f" It had acknowledged all {acks} words."
         check("right-counts", found == expected, reason, witness=op)
     check_polls()
 

@@ -37,7 +37,6 @@ async def run_job(caller, job, texts):
         if job == "count" and word in result and result[word] != value:
             counts = [expected_result(job, [each]).get(word) for each in texts]
             reason += f" Its counts per text are {[count for count in counts if count]}."
-            reason += " `group` must keep all of them, and `reduce_word` must add them up."
         if not check(name, result.get(word) == value, reason, witness=op):
             return
 

@@ -31,7 +31,7 @@ async def expect_ranking(caller, node, model, query, context="", order_check="ri
         for (id, score), value in zip(hits, hit_fields(op, "_score")):
             reason = f"{asked(op)} gave {id} ({len(model.terms[id])} tokens) the score {value} (expected: {score})."
             if not is_score(value, score):
-                reason += f" Use the lesson's formula with {inputs(model, id, query)}."
+                reason += f" The expected score comes from {inputs(model, id, query)}."
             check("right-scores", is_score(value, score), reason, witness=op)
 
 

@@ -40,7 +40,7 @@ async def several_words():
     words = ["oak", "desk", "chair"]
     queries = words + ["oak desk", "lamp desk oak", "chair lamp"] + words + ["oak pine", "pine oak", "oak oak", ""]
     for number, query in enumerate(queries):
-        context = "The same query had the right result earlier. A query must not change the sets in `postings`."
+        context = "The same query had the right result earlier."
         before = disks.counters("n1")["reads"]
         op = await expect_hits("all-words", caller, "n1", {"text": query}, model.matching(query), context if query in queries[:number] else "")
         reads = disks.counters("n1")["reads"] - before

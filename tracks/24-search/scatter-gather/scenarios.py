@@ -44,7 +44,7 @@ def expect(name, op, page, total, failed=0, context="", shards=5):
     ids, counts = [id for id, _ in page], {"total": shards, "successful": shards - failed, "failed": failed}
     reason = f"{begin} {found(op)} (expected: {listed(ids)})."
     if sorted(hit_fields(op, "_id") or [], key=str) == sorted(ids) and len(ids) > 1:
-        reason += " Sort with `best_first`, which orders equal scores by ID."
+        reason += " The hits are right, but their order isn't."
     if not check(name, hit_fields(op, "_id") == ids, reason, witness=op):
         return
     for (id, source), got in zip(page, hit_fields(op, "_source")):

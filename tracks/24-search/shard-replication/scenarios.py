@@ -18,7 +18,7 @@ async def start_shard():
 def refusals(since):
     """A sentence about `cas` requests that fail again and again, or nothing."""
     count = len([m for m in trace.messages(src="lin-kv", dest="n1", type="error") if m["sent_at"] >= since])
-    return f" lin-kv refused {count} cas requests. `set_in_sync` needs a freshly read, unchanged entry." if count > 1 else ""
+    return f" lin-kv refused {count} cas requests." if count > 1 else ""
 
 
 async def expect_write(name, shard, id, within_ms, copies, context):
@@ -63,7 +63,7 @@ async def two_drops():
     net.link("n1", "lin-kv", constant(5))
     net.link("lin-kv", "n1", constant(5))
     fault.power_cut(["n2", "n3"])
-    context = "n2 and n3 were down. A slow cas_ok can leave one of them in `replicas` after it has left the entry's `in_sync`."
+    context = "n2 and n3 were down. One cas_ok was slow."
     # The attempts end at 1,005 ms. The slow drop takes 165 ms, and the other one at most 40 ms.
     writing = start(expect_write("writes-continue", shard, "d1", 1300, ["n1"], context))
     if await wait_for(sent="cas", src="n1", timeout=1200):

@@ -44,7 +44,7 @@ class Sensor:
             reason = f"{self.name}'s wall clock jumped by {ms:+,} ms at {at:,.0f} ms. Within 100 ms, {self.name} reported "
             reason += f"{got if found else 'nothing'} (expected: {ms})."
             for time in [time for time in self.measured_at if at < time < at + 100 and not found][:1]:
-                reason += f" It took a reading at {time:,.0f} ms. A reading must not hide a jump from the next check."
+                reason += f" It took a reading at {time:,.0f} ms."
             right = isinstance(got, (int, float)) and abs(got - ms) <= 2
             check_stage("finds-jumps", right, reason, found or events)
             reports = [report for report in reports if report not in found]

@@ -112,7 +112,7 @@ async def waiting_read():
     if op:
         # The first save ends at 100 ms, and the second at 200 ms.
         reason = f"{describe(op)} got its response at {op.done_at:,.0f} ms (expected: by 135 ms). It must not wait for a write that "
-        reason += "began after it. Move the clock before you wait, so that new writes get timestamps above the read's."
+        reason += "began after it."
         check("no-needless-wait", op.done_at <= 135, reason, witness=op)
     happened(ok_operations=3)
 

@@ -27,7 +27,7 @@ async def judge(caller, by_node, origin, target):
         for index in range(1, min(len(path), len(best))):
             if path[index] != best[index]:
                 sender, finger = best[index - 1], best[index]
-                reason += f" {sender} didn't choose {finger}, although between({position(finger)}, {position(sender)}, {target}) must be True."
+                reason += f" {sender} didn't choose {finger}, which is the nearest node before the target that it knows."
                 break
         check("few-hops", len(path) <= len(best), reason, witness=op)
 

@@ -58,15 +58,15 @@ def describe_lookup(op: Any) -> str:
 
 
 def wrong_hop(path: list, target: int, live: list[str]) -> str:
-    """A sentence about the first hop that a right `between` would have prevented, or no text."""
+    """A sentence about the first hop that breaks a rule of the lookup, or no text."""
     for sender, receiver in zip(path, path[1:]):
         if sender in live and receiver in live:
             here, there = position(sender), position(receiver)
             successor = clockwise(here + 1, live)[0]
             if successor == clockwise(target, live)[0]:
-                return f". {sender} didn't finish it, although between({target}, {here}, {position(successor)}) must be True"
+                return f". {sender} didn't finish it, although {target} lies after its position {here}, up to its successor's position {position(successor)}"
             if not 0 < distance(here, there) < (distance(here, target) or RING_SIZE):
-                return f". {sender} forwarded it to {receiver}, although between({there}, {here}, {target}) must be False"
+                return f". {sender} forwarded it to {receiver}, although {there} doesn't lie between its own position {here} and {target}"
     return ""
 
 

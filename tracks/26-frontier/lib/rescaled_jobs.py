@@ -124,7 +124,7 @@ class Job:
             return
         old, new = self.owner(group, int(plan) - 1), self.owner(group, int(plan))
         check_stage("hand-over", (src, dest) == (old, new), f"{said}. That plan moves it from {old} to {new}.", message)
-        reason = f"{said}, for the second time. A group must leave `state` when it is sent."
+        reason = f"{said}, for the second time."
         check_stage("hand-over", (group, plan) not in self.moved, reason, message)
         self.moved.add((group, plan))
         late = [source for source in SOURCES if self.arrivals.get((source, src, plan), inf) > message["event"]]
@@ -147,7 +147,7 @@ class Job:
             return
         event["status"] = "counted"
         expected = self.counts[key] = self.counts.get(key, 0) + 1
-        reason = f"{said} as number {body.get('count')} (expected: {expected}). Counting must continue from the group's current state."
+        reason = f"{said} as number {body.get('count')} (expected: {expected})."
         check_stage("exact-counts", body.get("count") == expected, reason, message)
         queue = self.uncounted[event["source"], key]
         reason = f"{said}, although {queue[0]['name']} was older and wasn't counted yet."

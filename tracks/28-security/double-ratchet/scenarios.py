@@ -40,9 +40,9 @@ async def read(message, when="in order", name=READABLE):
     action = f"delivered '{message['text']}' (number {header['number']}, previous {header['previous']}) {when}"
     place = [other["text"] for other in posted if other["header"]["share"] == header["share"]].index(message["text"])
     if header["number"] > place:
-        action += f". Its number should be {place}, because the sender's turn must set `sent` to 0"
+        action += f". Its number should be {place}, which is its place in the sender's chain"
     elif header["number"] < place:
-        action += ". Its share is that of an earlier chain, but the sender's turn must draw a new secret"
+        action += ". Its share is that of an earlier chain"
     expect(name, got(op, "text") == message["text"], op, action, "its text")
     return op
 

@@ -146,7 +146,7 @@ async def other_implementation():
     transcript = f"visitor n1 {SHARE} {got(hello, 'share')}"
     await ask("visitor", "n1", "finish", channel=id_of(transcript), signature="00" * 64)
     op = await ask("visitor", "n1", "finish", channel=id_of(transcript), signature=signature("visitor", "client", transcript))
-    expect_error(PROTOCOL, 51, op, "sent a second finish, although the first, with a wrong signature, must remove the entry from `pending`")
+    expect_error(PROTOCOL, 51, op, "sent a second finish, after a first one with a wrong signature had ended the handshake")
     happened(operations=4)
 
 
@@ -162,7 +162,7 @@ def leaves(value):
 async def theft():
     nodes = await start_peers(3, uniform(5, 20), [])
     pairs = [("n1", "n2"), ("n1", "n2"), ("n2", "n1")] + [tuple(random.sample(nodes, 2)) for _ in range(2)]
-    context = "Handshakes can overlap, and each needs its own secret. "
+    context = "Several handshakes overlapped. "
     await gather(*[connect(client, server, context) for client, server in pairs])
     keys = [from_hex(channel["send_key"]) for node in nodes for channel in channels_of(node).values()]
     await disconnect(nodes)

@@ -82,7 +82,6 @@ async def stolen_disks():
         same_salt = max(groups.values(), key=len)
         if len(same_salt) > 1:
             example += f". {len(same_salt)} accounts have the same salt, so each guess counts for all of them"
-            example += ". Draw each salt from crypto.random_bytes"
         reason = f"Mallory stole the disks at {now():,.0f} ms and found {len(found)} of {len(records)} passwords in {spent_ms:,} ms"
         check("few-passwords-found", False, f"{reason} (expected: at most 1). For example, {example}.", witness=[latest_event(), found[0]])
     check("few-passwords-found", True)

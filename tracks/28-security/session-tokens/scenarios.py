@@ -69,7 +69,7 @@ async def guessing():
         repeated.append(await ask("alice", "n1", "login", user="alice", password="pw"))
     first, second = [got(op, "session") for op in repeated]
     reason = f"n1 restarted twice with its clock set to the same time, and issued the ID {first} both times, so Mallory can compute it"
-    expected = "IDs from crypto.random_bytes, not from a counter, a clock or Python's random"
+    expected = "IDs that nobody can predict"
     check("unguessable", first is None or first != second, f"{reason} (expected: {expected}).", witness=repeated)
     happened(ok_operations=16)
 

@@ -6,7 +6,7 @@ async def run_faults(allowed: list[str], most: int, ms: int) -> None:
     """Runs the learner's schedule, returns after `ms`, and judges the check `allowed-faults`."""
     end = now() + ms
     await schedule.run(until=ms + 1)
-    late = f"Your schedule was still running after {ms:,} ms. Does it wait for something that never happens?"
+    late = f"Your schedule was still running after {ms:,} ms."
     check("allowed-faults", now() <= end, late)
     names = [action["name"] for action in schedule.actions()]
     for name in names:

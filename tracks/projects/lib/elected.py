@@ -269,7 +269,7 @@ def may_have_worked(op: Any) -> bool:
 def check_handled(op: Any) -> None:
     """Each stage brings new requests, so a missing handler is the first failure that a learner sees."""
     if op.code == 10:
-        check("responses", False, f'{outcome(op)}. Add a handler with @node.on("{op.request["type"]}").', op)
+        check("responses", False, f"{outcome(op)}.", op)
 
 
 def expect(name: str, op: Any, expected: dict, context: str = "", witness: Any = ()) -> bool:

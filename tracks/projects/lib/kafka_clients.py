@@ -133,7 +133,7 @@ class Clients:
             check("kept", False, told(context, reason), [source, *polls], source, last_message(source, key), key)
         reason = f"After 3 s to recover, {outcome(failed)} (expected: {failed.request['type']}_ok)."
         if working and failed.node not in working:
-            reason += f" Polls work on {' and '.join(working)}, so check how {failed.node} catches up."
+            reason += f" Polls work on {' and '.join(working)}."
         check("available", False, told(context, reason), failed)
 
     async def read_back(self, node: str, deadline: float = 0, context: str = "", offsets: dict | None = None) -> None:

@@ -70,8 +70,7 @@ def judge_refused_changes(history: list) -> None:
         if sources and all(source.code in (11, 20, 22) for source in sources):
             last = sources[-1]
             reason = f"{outcome(last)}, which promises that it has no effect. But {outcome(op)}."
-            advice = " If a request can still take effect, respond with error 0 (timeout)." if last.code == 11 else ""
-            check("linearizable", False, reason + advice, [*last.events, *op.events], last, value_after(op), op.request["key"])
+            check("linearizable", False, reason, [*last.events, *op.events], last, value_after(op), op.request["key"])
 
 
 class Election(Cluster):
