@@ -2,7 +2,7 @@
 from lib.evidence import happened
 from lib.leader_clients import Writer, first_messages, name_leaders
 from lib.reproduction import run_faults
-from sim import check, cluster, constant, fault, heal, net, now, random, scenario, sleep, view
+from sim import check, cluster, constant, fault, heal, net, now, random, scenario, sleep, trace, view
 
 
 def begin(count=3):
@@ -19,7 +19,8 @@ async def reproduce():
     late = [win for win in wins if win["sent_at"] >= 1500]
     terms = ", ".join(f"{view(name)['term']} on {name}" for name in writer.nodes if view(name))
     reason = f"{name_leaders(wins)} Elections won after 1,500 ms: {len(late)} (expected: at least 3). The last term was {terms}."
-    check("reproduced", len(late) >= 3, reason, wins[-1:])
+    # The last win can be older than the faults, so the run stops at its last message.
+    check("reproduced", len(late) >= 3, reason, wins[-1:] + trace.messages()[-1:])
     await heal(0)
     happened(operations=6)
 
