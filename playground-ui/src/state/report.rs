@@ -14,6 +14,9 @@ use worker_api::Response;
 use worker_api::live::LiveTrace;
 use yew::Callback;
 
+/// A later failure stands in a crowd of other requests.
+const EARLY_EVENTS_MAX: usize = 1_000;
+
 #[derive(Debug, Clone)]
 pub struct SharedReport {
     report: Rc<ScenarioReport>,
@@ -90,6 +93,10 @@ impl SharedReport {
         // Most notes on a missing `await` are no events, but they know the step that made the call.
         let step = exception.event.filter(|_| exception.is_missing_await());
         Some((exception, line.map(|line| line.event).or(step)))
+    }
+
+    pub fn fails_early(&self) -> bool {
+        self.failure_moment().is_some_and(|moment| moment.index() < EARLY_EVENTS_MAX)
     }
 
     pub fn opening_event(&self) -> Option<EventId> {

@@ -170,19 +170,20 @@ impl RunResults {
     }
 
     /// Returns the scenarios with the most urgent first: those with an exception, the one that the lesson describes,
-    /// and the others that did not pass. The starter's exceptions aren't urgent, because the learner didn't cause them.
+    /// those that fail early, and the others that did not pass. The starter's exceptions aren't urgent, because the learner didn't cause them.
     /// The scenarios keep their order during a run.
     pub fn by_urgency(&self) -> Vec<&ScenarioResult> {
         let mut results: Vec<_> = self.scenarios.iter().collect();
         let is_starter = self.is_of_starter();
         if !self.is_busy() {
             results.sort_by_cached_key(|result| match &result.report {
-                Some(report) if report.is_flawless() => 4,
-                Some(report) if report.passed() => 3,
+                Some(report) if report.is_flawless() => 5,
+                Some(report) if report.passed() => 4,
                 Some(report) if !is_starter && report.exception().is_some() => 0,
                 Some(report) if self.opens.as_ref() == Some(&report.scenario) => 1,
-                Some(_) => 2,
-                None => 5,
+                Some(report) if report.fails_early() => 2,
+                Some(_) => 3,
+                None => 6,
             });
         }
         results

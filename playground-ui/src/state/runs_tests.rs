@@ -101,6 +101,16 @@ fn the_scenario_of_the_lesson_leads_as_long_as_it_fails() {
 }
 
 #[test]
+fn an_early_failure_leads_a_late_one() {
+    let at = |event| Outcome::fail(vec![trace::EventId(event)], "no".to_owned());
+    for (first, expected) in [(5_000, "lossy"), (90, "calm")] {
+        let reports = vec![report("calm", 1, at(first)), report("lossy", 1, at(40))];
+        let runs = results_after(reports, Some(JobOutcome::Completed));
+        assert_eq!(runs.most_relevant().unwrap().info.name, expected);
+    }
+}
+
+#[test]
 fn stopping_keeps_finished_results_and_marks_the_rest_as_not_run() {
     let runs = results_after(
         vec![progress("calm", 1, 0), report("calm", 1, failure()), progress("lossy", 1, 1)],
