@@ -1,6 +1,7 @@
 //! `netsplit draw`: prints the pictures of tasks and demos as text, and writes them as SVG.
 
 mod address;
+mod evidence;
 
 use crate::course::{self, CourseOption};
 use crate::drawn_run::{self, JudgedRun, event_at, failure, find_figure};
@@ -181,20 +182,23 @@ fn draw_run(task: &Task, options: &DrawOptions) -> Result<Vec<NamedDrawing>, Str
     }
     let spec = task.picture_spec(options.picture.as_deref().or(task.stage_picture(&report.scenario)));
     let pictures = PictureOptions { spec: spec.as_ref(), exact: &[moment], ..PictureOptions::default() };
-    let run = JudgedRun { task: &task, source: &source, report: &report }
-        .draw(pictures, (!options.frames).then_some(moment))?;
+    let judged = JudgedRun { task: &task, source: &source, report: &report };
+    let run = judged.draw(pictures, (!options.frames).then_some(moment))?;
+    let evidence = if at.is_none() && !options.frames { evidence::lines(&judged)? } else { String::new() };
     if let Some(error) = &run.error {
         terminal::note(&format!("{}: the picture's function fails {error}", task.id));
     }
     let later = run.changes.iter().copied().filter(|event| Some(*event) >= at);
-    let events = if options.frames || run.changes.is_empty() { later.collect() } else { vec![moment] };
+    let is_blank = run.changes.is_empty() && evidence.is_empty();
+    let events = if options.frames || is_blank { later.collect() } else { vec![moment] };
     let draw = |event| {
         let named = failure.filter(|(since, _)| event >= *since).map(|(_, message)| message);
         let drawing =
             draw_picture(&run.data_after(event), &DrawingOptions { named, ..DrawingOptions::default() });
         let emphasis = Emphasis::new(&Sentence::new(named.unwrap_or_default()), Some(&drawing), Vec::new());
         let drawing = drawing.emphasized(&emphasis);
-        let heading = format!("{}, scenario {}, at {}:", task.id, report.scenario, run.time_of(event));
+        let heading =
+            format!("{}, scenario {}, at {}:{evidence}", task.id, report.scenario, run.time_of(event));
         (task.card.slug.clone() + if options.starter { "-starter" } else { "" }, heading, drawing)
     };
     Ok(events.into_iter().map(draw).collect())

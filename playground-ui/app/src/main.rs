@@ -11,6 +11,7 @@ part!(teach in grading);
 part!(assignment in assignment);
 part!(course in course);
 part!(course_library in course);
+part!(failure_evidence in evidence);
 part!(failure_text in run_tools);
 part!(finished_run in run_tools);
 part!(focus_pane in run_tools);
@@ -36,6 +37,7 @@ async fn load(part: AppPart) -> LoadedPart {
         AppPart::DemoEditor => demo_editor().await,
         // Lessons need the same code, so a file of its own would save nothing.
         AppPart::DemoText => Ok(lazy::demo_text()),
+        AppPart::FailureEvidence => failure_evidence().await,
         AppPart::FailureText => failure_text().await,
         AppPart::FinishedRun => finished_run().await,
         AppPart::FocusPane => focus_pane().await,

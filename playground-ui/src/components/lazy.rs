@@ -34,6 +34,7 @@ pub enum AppPart {
     DirectedRun,
     /// The Embed dialog has the encoder of animations.
     EmbedForm,
+    FailureEvidence,
     FailureText,
     FinishedRun,
     FocusPane,

@@ -77,6 +77,7 @@ pub use results::scenario::ScenarioRow;
 pub use results::verdict::{TaskVerdict, VerdictLine, VerdictTone, verdict_message, verdict_note};
 pub use run_view::RunView;
 pub use run_view::at_rest::run_at_rest;
+pub use run_view::evidence::EvidenceProps;
 pub use run_view::trace_tab::TraceTab;
 pub use session::{
     ActionDialog, BesideRun, DemoOnPath, GuidePanel, HeroSession, LoopingScene, PrintedLines, ScenePair,

@@ -7,7 +7,7 @@ pub use crate::components::lazy::{AppPart, LOADER, LoadedPart, PartLoader, PartV
 use super::demo::{DemoExplanation, SharedDemoPage};
 use super::puzzle::PuzzlePage;
 use super::roads::{CourseLibrary, CoursePage};
-use super::task::{FailureText, FolderForm, LanguageStarts};
+use super::task::{FailureEvidence, FailureText, FolderForm, LanguageStarts};
 use super::task_run::{DirectedRun, TaskRun};
 use super::{
     AssignPage, AssignmentPage, DemoList, FinishedRunPage, GradePage, LinearizablePage, MakeDemoPage,
@@ -50,6 +50,7 @@ views! {
     DemoText => demo_text: DemoExplanation,
     DirectedRun => directed_run: DirectedRun,
     EmbedForm => embed_form: EmbedForm,
+    FailureEvidence => failure_evidence: FailureEvidence,
     FailureText => failure_text: FailureText,
     FinishedRun => finished_run: FinishedRunPage,
     FocusPane => focus_pane: FocusPane,

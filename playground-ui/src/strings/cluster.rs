@@ -23,7 +23,7 @@ pub const SHOW_BOTH: &str = "Show both";
 pub const AT_START: &str = "Press Play to watch the run, or step through it one event at a time.";
 pub const WHILE_PLAYING: &str =
     "Each shape with a tail is a message: filled for a request, hollow for a response.";
-pub const AT_FAILURE: &str = "The failed check points to this moment.";
+pub const AT_FAILURE: &str = "This is the moment of the failure.";
 pub const BEFORE_FAILURE: &str = "Go back to see what led to it.";
 pub const AT_PASS: &str = "Now try to break it: select a node or a message.";
 pub const AT_END: &str = "The run is over.";

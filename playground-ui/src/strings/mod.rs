@@ -12,6 +12,7 @@ pub mod earlier;
 pub mod embed;
 pub mod ending;
 pub mod events;
+pub mod evidence;
 pub mod external;
 pub mod failures;
 pub mod figures;

@@ -7,6 +7,7 @@
 //! Architecture Invariant: judging never fails. Any input from a learner or an author results in a report or
 //! a diagnostic, so a panic is a bug in Netsplit. This crate renders nothing and measures no time.
 
+mod evidence;
 mod hunt;
 mod live_verdict;
 mod orders;

@@ -10,6 +10,7 @@ mod debugger;
 mod designs;
 mod director_api;
 mod errors;
+mod evidence;
 mod fault_schedules;
 mod given;
 mod hostile;

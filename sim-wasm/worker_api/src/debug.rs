@@ -3,7 +3,7 @@
 use crate::failure::{RunPlan, TaskProgram};
 use crate::live::SessionRecord;
 use serde::{Deserialize, Serialize};
-use trace::{EventId, ShownValue, Time};
+use trace::{EventId, Outcome, ProcessId, ShownValue, Time};
 
 /// The debugger shows this many steps of one handler.
 pub const HANDLER_STEPS_MAX: usize = 2_000;
@@ -51,6 +51,8 @@ pub enum DebugQuery {
     Line(CodeLine),
     /// Finds the first event after which this Python expression is true.
     Condition(String),
+    /// Chooses the data that has most to do with a failure, whose moment is the last of the request's events.
+    Evidence(Outcome),
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -63,6 +65,43 @@ pub enum DebugAnswer {
         handlers: Vec<HandlerSteps>,
     },
     Condition(ConditionResult),
+    /// The rows are in the order of the run.
+    Evidence(Vec<EvidenceRow>),
+}
+
+/// One thing that a process got, computed or sent on the way to a failure. Values are in Python's notation.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct EvidenceRow {
+    /// All rows of one handler have its event.
+    pub event: EventId,
+    pub process: ProcessId,
+    pub kind: EvidenceRowKind,
+    pub label: String,
+    /// This is empty unless the row is a change of something that existed.
+    pub old: String,
+    pub value: String,
+    /// The failed check objects to this value.
+    pub is_wrong: bool,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum EvidenceRowKind {
+    /// The label is the sender, and the value is the message.
+    Received,
+    /// The label names the receivers.
+    Sent,
+    /// Like `Sent`, but the message never arrived.
+    Lost,
+    /// The label is a call of the learner's function with its arguments, and the value says what it returned.
+    Call,
+    /// The label is a statement, and the value is its result.
+    Statement,
+    /// The label is a variable that the learner's function read.
+    Read,
+    /// The label is the part of a variable that the learner's function changed. An empty value means that it is gone.
+    Change,
+    /// The label tells an event without data, such as a crash.
+    Event,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

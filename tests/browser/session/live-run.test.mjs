@@ -18,7 +18,7 @@ const choose = (page, name) => page.getByRole("menuitem", { name }).click();
 test("a learner takes over a failed run, which then has no verdict and changes no progress", async ({ page, open }) => {
   await openTask(page, open, FLOOD);
   await run(page);
-  await says(page, "caption", "The failed check points to this moment");
+  await says(page, "caption", "This is the moment of the failure");
   const before = await stored(page);
   const { x, y } = await centre(page, "n2");
   await page.mouse.click(x, y);
@@ -31,7 +31,7 @@ test("a learner takes over a failed run, which then has no verdict and changes n
   await expect(page.locator(".diagram-frame .is-kill")).toHaveCount(1);
   await showTab(page, "Cluster");
   await button(page, "Undo").click();
-  await says(page, "caption", "The failed check points to this moment");
+  await says(page, "caption", "This is the moment of the failure");
   await expect(crashed(page, "n2")).toHaveCount(0);
   expect(await stored(page)).toEqual(before);
 }, DESK);

@@ -40,12 +40,12 @@ test("a task's verdict, caption and debugger have nothing that a screen reader w
   await openTask(page, open, ECHO);
   await run(page);
   await expect(part(page, "verdict").getByRole("status")).toContainText("got no response");
-  await says(page, "caption", "The failed check points to this moment");
+  await says(page, "caption", "This is the moment of the failure");
   await expectNoRepeats(page);
   await expect(part(page, "verdict").getByRole("status")).toHaveAttribute("aria-atomic", "false");
   await page.evaluate(recordCaptions);
   await run(page);
-  await says(page, "caption", "The failed check points to this moment");
+  await says(page, "caption", "This is the moment of the failure");
   expect((await page.evaluate(() => window.captions)).join(), "the next Run doesn't tell the last failure").not.toContain("got no response");
   await openDebugger(page);
   await part(page, "debugger-line").locator("code").first().waitFor();

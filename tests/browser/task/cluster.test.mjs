@@ -24,7 +24,7 @@ async function watch({ page, open }, task, name, scenario) {
 
 test("a failed run plays up to its failure, and its scenario leads back there", async ({ page, open }) => {
   const stage = await watch({ page, open }, FLOOD, "starter");
-  await waitForCaption(page, "The failed check points to this moment");
+  await waitForCaption(page, "This is the moment of the failure");
   await waitForPlaying(page, false);
   const failedAt = await clock(page);
   await expect(part(page, "caption"), "the reason stands once").not.toContainText((await failureReason(page)).slice(0, 40));

@@ -6,6 +6,7 @@ pub mod details;
 pub mod disk_view;
 pub mod event_filter;
 pub mod event_table;
+pub mod evidence;
 pub mod run_player;
 pub mod statistics;
 pub mod trace_tab;
@@ -111,14 +112,16 @@ fn use_body(props: &OpenRunProps, controls: &Rc<SessionControls>) -> Html {
         .map(|cursor| witness_bar(cursor, props, &session.player))
         .unwrap_or_default();
     let is_cluster = run_view.tab == RunViewTab::Cluster || controls.is_presenting.get();
-    let details = html! {
+    let evidence = evidence::evidence(&props.judged, view, session).filter(|_| is_cluster);
+    let details = html! { <>
+        { evidence }
         if run_view.tab != RunViewTab::Disk && (!is_cluster || picked.is_some()) {
             <EventDetails run={run.clone()} selected={run_view.selected} on_inspect={on_inspect.clone()}
                 inspection={run_view.inspection.clone()} on_select={on_action.reform(RunViewAction::Select)}
                 node={picked.filter(|_| is_cluster).and_then(ClusterTarget::process)} />
             if is_cluster { { icon_button(IconKind::Close, texts::DETAILS_CLOSE, on_close) } }
         }
-    };
+    </> };
     html! {
         <div ref={&controls.root} class="run-body" data-settled={session.state().is_settled().to_string()}
              onkeydown={is_cluster.then(|| controls.callback(SessionControls::handle_key))} ontouchend={prevent_ghost_click}>

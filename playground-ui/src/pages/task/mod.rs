@@ -7,6 +7,7 @@ mod columns;
 mod controller;
 mod debugger_jobs;
 mod embed_starts;
+mod evidence;
 mod failure_jobs;
 mod failure_text;
 mod figures;
@@ -32,6 +33,7 @@ mod verdict_failure;
 mod verdict_pass;
 mod visits;
 
+pub use evidence::FailureEvidence;
 pub use failure_text::FailureText;
 pub use folder::FolderForm;
 pub use starts::LanguageStarts;

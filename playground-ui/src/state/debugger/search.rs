@@ -39,7 +39,7 @@ impl DebugSearch {
             }
             DebugAnswer::Line { statement: None, .. } => DebugOutcome::NoStatement,
             DebugAnswer::Condition(result) => DebugOutcome::Condition(result),
-            DebugAnswer::Handlers(_) => DebugOutcome::Failed,
+            DebugAnswer::Handlers(_) | DebugAnswer::Evidence(_) => DebugOutcome::Failed,
         };
         match (&self.query, &self.outcome) {
             (DebugQuery::Condition(text), DebugOutcome::Condition(ConditionResult::HoldsAfter(event))) => {

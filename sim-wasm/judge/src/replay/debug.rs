@@ -34,6 +34,7 @@ pub fn debug(request: &DebugRequest) -> Result<DebugAnswer, Vec<Diagnostic>> {
             Ok(condition) => find_moment(request, condition)?,
             Err(message) => ConditionResult::Invalid(message),
         })),
+        DebugQuery::Evidence(failure) => Ok(DebugAnswer::Evidence(crate::evidence::rows(request, failure)?)),
     }
 }
 
@@ -49,7 +50,7 @@ pub fn debugged_report(
 }
 
 /// Repeats the first `events` events. There is no recorder if no node runs the learner's program.
-fn replay(
+pub fn replay(
     request: &DebugRequest,
     scope: RecordingScope,
     events: u64,

@@ -27,6 +27,8 @@ const VARIABLE_CHARS: usize = 1_200;
 pub enum RecordingScope {
     /// All statements of these handlers. The earlier ones are more important.
     Handlers(Vec<EventId>),
+    /// Like `Handlers`, but without given code and without the top-level variables after each handler.
+    OwnCode(Vec<EventId>),
     Line(CodeLine),
 }
 
@@ -77,8 +79,7 @@ fn sent_body(effect: &Effect) -> Option<ShownValue> {
 impl LineRecorder {
     /// Instruments a program, so that its nodes report to the returned recorder.
     pub fn attach(program: &mut NodeProgram, scope: RecordingScope) -> Self {
-        let only = if let RecordingScope::Line(line) = &scope { Some(line) } else { None };
-        let (sites, tracer) = instrument(program, only);
+        let (sites, tracer) = instrument(program, &scope);
         let (finished, skipped) = (Vec::new(), Vec::new());
         let recording =
             LineRecording { scope, sites, current: None, finished, skipped, copied_bytes: 0, step_count: 0 };
@@ -106,7 +107,7 @@ impl LineRecorder {
 
     pub(crate) fn wants(&self, event: EventId) -> bool {
         let mut recording = self.lock();
-        let RecordingScope::Handlers(events) = &recording.scope else {
+        let (RecordingScope::Handlers(events) | RecordingScope::OwnCode(events)) = &recording.scope else {
             return recording.step_count < LINE_VISITS_MAX;
         };
         let Some(rank) = events.iter().position(|wanted| *wanted == event) else { return false };
@@ -151,7 +152,7 @@ impl LineRecorder {
             let Some(mark) = Mark::read(report, script_names).filter(|mark| mark.site < sites.len()) else {
                 continue;
             };
-            handler.add(mark, sites, effects, matches!(scope, RecordingScope::Handlers(_)));
+            handler.add(mark, sites, effects, !matches!(scope, RecordingScope::Line(_)));
         }
         true
     }

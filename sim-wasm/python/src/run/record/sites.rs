@@ -1,6 +1,7 @@
 //! Makes the statements of functions report themselves. These edits come after all others, so the program behaves as
 //! it does without them. They move no line, because tracebacks don't count a "\r" as a line break.
 
+use super::recorder::RecordingScope;
 use crate::load::own_files::variable_expression;
 use crate::load::script::PythonScript;
 use crate::run::node_program::NodeProgram;
@@ -49,11 +50,13 @@ pub enum SiteShape {
     Return,
 }
 
-/// Instruments all statements, or only the one at a line. Also returns the source that must load before the program.
-pub fn instrument(program: &mut NodeProgram, only: Option<&CodeLine>) -> (Vec<Site>, String) {
+/// Instruments the statements in a scope. Also returns the source that must load before the program.
+pub fn instrument(program: &mut NodeProgram, scope: &RecordingScope) -> (Vec<Site>, String) {
+    let only = if let RecordingScope::Line(line) = scope { Some(line) } else { None };
+    let has_given_code = !matches!(scope, RecordingScope::OwnCode(_));
     let variables: BTreeSet<String> = program.code.variables().into_iter().map(str::to_owned).collect();
     let (mut sites, mut scopes) = (Vec::new(), Vec::new());
-    for script in &mut program.code.files {
+    for script in program.code.files.iter_mut().filter(|script| has_given_code || script.file.is_none()) {
         let Ok(module) = parse_module(&script.text) else { continue };
         let mut finder = SiteFinder {
             script,

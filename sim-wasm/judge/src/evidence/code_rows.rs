@@ -1,0 +1,193 @@
+//! The rows that come from the learner's own functions: their calls, what they read, decided and changed.
+
+use super::abridge::{abridge, cut, length};
+use super::choice::{HandlerRows, LINE_CHARS, RatedRow, is_part_of};
+use super::words::{FailureWords, has_word};
+use worker_api::debug::{EvidenceRowKind, HandlerSteps, LinePhase, LineStep, ValueChange};
+
+const CALL: f32 = 7.0;
+const CHANGE: f32 = 6.5;
+const AWAITED: f32 = 5.0;
+const CONDITION: f32 = 4.5;
+const READ: f32 = 4.0;
+const ASSIGNMENT: f32 = 3.5;
+/// A local variable that only repeats a field of the message says nothing new.
+const COPY: f32 = 1.0;
+const CALL_CHARS: usize = LINE_CHARS * 3 / 2;
+/// A value keeps at least this many characters beside a long label.
+const VALUE_CHARS_MIN: usize = 30;
+/// The argument of a handler is the whole message, which has a row of its own.
+const MESSAGE_START: &str = "{\"src\": ";
+
+/// The `def` of a function that the handler has entered, and the index of its row.
+struct EnteredFunction {
+    line: u32,
+    row: Option<usize>,
+}
+
+struct CodeReader<'a> {
+    rows: &'a mut HandlerRows,
+    steps: &'a HandlerSteps,
+    lines: Vec<&'a str>,
+    words: &'a FailureWords,
+    entered: Vec<EnteredFunction>,
+    /// The top-level variables whose value has a row already, or that the handler has changed.
+    told: Vec<&'a str>,
+}
+
+pub fn add(rows: &mut HandlerRows, steps: &HandlerSteps, source: &str, words: &FailureWords) {
+    let lines = source.lines().collect();
+    let mut reader = CodeReader { rows, steps, lines, words, entered: Vec::new(), told: Vec::new() };
+    for step in &steps.steps {
+        reader.read(step);
+    }
+}
+
+fn is_definition(code: &str) -> bool {
+    code.trim_start().trim_start_matches("async ").starts_with("def ")
+}
+
+fn function_name(definition: &str) -> &str {
+    definition.split('(').next().and_then(|head| head.split_whitespace().last()).unwrap_or_default()
+}
+
+impl<'a> CodeReader<'a> {
+    fn read(&mut self, step: &'a LineStep) {
+        if is_definition(&step.code) {
+            return self.enter(step);
+        }
+        let definition = self.definition_around(step.place.line);
+        let function = self.entered.iter().rfind(|function| Some(function.line) == definition);
+        let call = function.and_then(|function| function.row);
+        let is_entered = function.is_some();
+        let first = self.rows.rows.len();
+        self.add_reads(step);
+        let is_return = step.code.split_whitespace().next() == Some("return");
+        match step.phase {
+            LinePhase::Begin if has_word(&step.code, "sleep") => self.add_pause(step),
+            LinePhase::Begin => {}
+            _ if is_return && !step.note.is_empty() => self.add_result(step, call, definition),
+            _ => self.add_statement(step),
+        }
+        // A handler's own statements need the message that they work on.
+        let has_input =
+            self.rows.rows.first().is_some_and(|first| first.row.kind == EvidenceRowKind::Received);
+        let parent = call.or((is_entered && has_input).then_some(0));
+        self.rows.rows[first..].iter_mut().for_each(|rated| rated.parent = parent);
+    }
+
+    /// Returns the line of the innermost `def` above a line.
+    fn definition_around(&self, line: u32) -> Option<u32> {
+        let indentation = |text: &str| text.len() - text.trim_start().len();
+        let (own, above) = self.lines.get(..line as usize)?.split_last()?;
+        let index =
+            above.iter().rposition(|text| is_definition(text) && indentation(text) < indentation(own))?;
+        Some(index as u32 + 1)
+    }
+
+    fn enter(&mut self, step: &LineStep) {
+        let arguments =
+            step.locals.iter().map(|(name, value)| (self.steps.text(*name), self.steps.text(*value)));
+        let arguments = Vec::from_iter(arguments.filter(|(name, _)| *name != "self"));
+        let mut row = None;
+        if !arguments.iter().any(|(_, value)| value.starts_with(MESSAGE_START)) {
+            let name = function_name(&step.code);
+            let texts = Vec::from_iter(arguments.iter().map(|(name, value)| format!("{name}={value}")));
+            let label = abridge(&format!("{name}({})", texts.join(", ")), CALL_CHARS, self.words);
+            row = Some(self.rows.rows.len());
+            self.rows.add(EvidenceRowKind::Call, label, String::new(), CALL).origin = name.to_owned();
+        }
+        self.entered.push(EnteredFunction { line: step.place.line, row });
+    }
+
+    /// The variables of a step are those after it, so one that it changes is told by its change.
+    fn add_reads(&mut self, step: &'a LineStep) {
+        for (name, value) in &step.globals {
+            let name = self.steps.text(*name);
+            let is_used = has_word(&step.code, name.rsplit('.').next().unwrap_or(name));
+            if !is_used || python::is_constant(name) || self.told.contains(&name) {
+                continue;
+            }
+            self.told.push(name);
+            if !step.changes.iter().any(|change| is_part_of(&change.path, name)) {
+                let value = self.beside(name, self.steps.text(*value));
+                self.rows.add(EvidenceRowKind::Read, name.to_owned(), value, READ);
+            }
+        }
+    }
+
+    /// A function that began in an earlier handler has no row yet.
+    fn add_result(&mut self, step: &LineStep, call: Option<usize>, definition: Option<u32>) {
+        step.changes.iter().for_each(|change| self.add_change(step, change));
+        if let Some(call) = call {
+            self.rows.rows[call].row.value.clone_from(&step.note);
+            self.entered.retain(|function| function.row != Some(call));
+        } else if let Some(line) = definition {
+            let name = function_name(self.lines[line as usize - 1]);
+            self.rows.add(EvidenceRowKind::Call, format!("{name}(…)"), step.note.clone(), CALL).origin =
+                name.to_owned();
+        }
+    }
+
+    /// A pause has no result, so its row has the numbers that it uses.
+    fn add_pause(&mut self, step: &LineStep) {
+        let variables = step.locals.iter().chain(&step.globals);
+        let variables = variables.map(|(name, value)| (self.steps.text(*name), self.steps.text(*value)));
+        let is_number = |value: &str| value.starts_with(|first: char| first.is_ascii_digit());
+        let used = variables.filter(|(name, value)| has_word(&step.code, name) && is_number(value));
+        let value = Vec::from_iter(used.map(|(name, value)| format!("{name} = {value}"))).join(", ");
+        if !value.is_empty() {
+            self.add_at(step, EvidenceRowKind::Statement, step.code.trim().to_owned(), value, CHANGE);
+        }
+    }
+
+    fn add_statement(&mut self, step: &LineStep) {
+        let code = step.code.trim().trim_end_matches(':');
+        let follows_result = self.rows.rows.last().is_some_and(|last| last.row.kind == EvidenceRowKind::Call);
+        if ["if ", "elif ", "while "].iter().any(|keyword| code.starts_with(keyword)) {
+            let label = cut(code, CALL_CHARS);
+            self.add_at(step, EvidenceRowKind::Statement, label, cut(&step.note, CALL_CHARS), CONDITION);
+        } else if step.phase == LinePhase::Resume && !step.note.is_empty() && !follows_result {
+            self.add_at(
+                step,
+                EvidenceRowKind::Statement,
+                String::new(),
+                cut(&step.note, CALL_CHARS),
+                AWAITED,
+            );
+        }
+        step.changes.iter().for_each(|change| self.add_change(step, change));
+    }
+
+    /// A change matters most if it outlasts the call, because it is in a top-level variable or in the field of an object.
+    fn add_change(&mut self, step: &LineStep, ValueChange { path, old, new }: &ValueChange) {
+        let is_global = step.globals.iter().any(|(name, _)| is_part_of(path, self.steps.text(*name)));
+        let label = cut(path, LINE_CHARS);
+        let [old, new] = [old, new].map(|value| self.beside(&label, value.as_deref().unwrap_or_default()));
+        if is_global || path.contains('.') {
+            self.add_at(step, EvidenceRowKind::Change, label, new, CHANGE).row.old = old;
+        } else if !["", "[]", "{}", "set()"].contains(&new.as_str()) {
+            let is_copy =
+                self.rows.rows.first().is_some_and(|input| input.row.value.contains(&format!("={new}")));
+            self.add_at(step, EvidenceRowKind::Read, label, new, if is_copy { COPY } else { ASSIGNMENT });
+        }
+    }
+
+    fn add_at(
+        &mut self,
+        step: &LineStep,
+        kind: EvidenceRowKind,
+        label: String,
+        value: String,
+        score: f32,
+    ) -> &mut RatedRow {
+        let added = self.rows.add(kind, label, value, score);
+        added.origin = format!("line {}", step.place.line);
+        added
+    }
+
+    /// Shortens a value, so that it fits into the line of its label.
+    fn beside(&self, label: &str, value: &str) -> String {
+        abridge(value, LINE_CHARS.saturating_sub(length(label) + 6).max(VALUE_CHARS_MIN), self.words)
+    }
+}

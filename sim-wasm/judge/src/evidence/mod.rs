@@ -1,0 +1,58 @@
+//! Chooses the few rows of data that the page draws beside a failure: what the nodes got, what the learner's functions
+//! read, returned and changed, and what the nodes sent. It needs nothing from a task but the witness of its check.
+//!
+//! 1. `past` repeats the run up to the failure, and notes the handlers in which the learner's code ran.
+//! 2. `relevance` rates the handlers by their causal links to the witness, and by the `words` that they share with it.
+//! 3. A second replay records the best of them. `code_rows` and `event_rows` turn them into rated rows.
+//! 4. `choice` keeps the rows that fit.
+//!
+//! Architecture Invariant: every row is a fact of the learner's run, and the solution is never asked. A rating decides only
+//! which facts are shown. Only `blame` marks a row as wrong.
+
+mod abridge;
+mod blame;
+mod choice;
+mod code_rows;
+mod event_rows;
+mod past;
+mod relevance;
+mod words;
+
+use crate::replay::debug::replay;
+use blame::FailureFacts;
+use choice::HandlerRows;
+use past::RunPast;
+use python::RecordingScope;
+use relevance::HandlerRatings;
+use trace::{Diagnostic, EventId, Outcome};
+use words::FailureWords;
+use worker_api::debug::{DebugRequest, EvidenceRow, HandlerSteps};
+
+/// Fails like [`crate::run`]. An outcome that is no failure has no rows.
+pub fn rows(request: &DebugRequest, outcome: &Outcome) -> Result<Vec<EvidenceRow>, Vec<Diagnostic>> {
+    let Outcome::Fail { witness, reason, subject } = outcome else { return Ok(Vec::new()) };
+    let past = RunPast::repeat(request)?;
+    let failure = FailureFacts::new(&past, witness, reason, subject);
+    let words = FailureWords::new(&past, &failure);
+    let ratings = HandlerRatings::new(&past, &failure, &words);
+    let recorded = record(request, ratings.best_with_own_code())?;
+    let source = request.run.source().map_or("", String::as_str);
+    let mut handlers = Vec::new();
+    for (event, weight) in ratings.shown(&past, &recorded) {
+        let mut rows = HandlerRows::new(event, past.handlers[&event].process, weight);
+        event_rows::add_input(&mut rows, &past, &failure, &words);
+        if let Some(steps) = recorded.iter().find(|steps| steps.event == event) {
+            code_rows::add(&mut rows, steps, source, &words);
+        }
+        event_rows::add_outputs(&mut rows, &past, &failure, &words);
+        handlers.push(rows);
+    }
+    handlers.extend(event_rows::incidents(&past, &failure));
+    Ok(choice::best_rows(handlers, &words))
+}
+
+fn record(request: &DebugRequest, wanted: Vec<EventId>) -> Result<Vec<HandlerSteps>, Vec<Diagnostic>> {
+    let Some(last) = wanted.iter().max().copied() else { return Ok(Vec::new()) };
+    let (_, recorder) = replay(request, RecordingScope::OwnCode(wanted), u64::from(last.0) + 1)?;
+    Ok(recorder.expect("a node has run the learner's code").take().0)
+}

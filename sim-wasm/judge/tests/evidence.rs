@@ -1,0 +1,102 @@
+//! Tests the rows that the page draws beside a failure. A shop sells items, and its learner writes `take`.
+
+use worker_api::debug::{DebugAnswer, DebugQuery, DebugRequest, EvidenceRow, EvidenceRowKind, RepeatedRun};
+use worker_api::failure::{RunPlan, TaskProgram};
+use worker_api::{GivenFile, TaskSpec};
+
+const GIVEN: &str = r#"from sim import node, reply
+stock = {f"item-{number}": 1 for number in range(40)}
+def given_helper(item):
+    return take(item)
+@node.on("take")
+def on_take(msg):
+    reply(msg, {"type": "take_ok", "left": given_helper(msg["body"]["item"])})
+@node.on("count")
+def on_count(msg):
+    reply(msg, {"type": "count_ok", "count": stock[msg["body"]["item"]]})
+"#;
+
+const SELLS_TOO_MANY: &str = "def take(item):
+    if stock[item] >= 0:
+        stock[item] -= 1
+    return stock[item]
+";
+
+/// The client takes one item twice, and then 30 others. `end` has the check.
+fn rows(source: &str, end: &str) -> Vec<EvidenceRow> {
+    let scenarios = format!(
+        r#"from sim import check, client, cluster, constant, scenario
+@scenario("A client shops", checks=["stock"])
+async def shops():
+    cluster(nodes=1, latency=constant(5))
+    c = client()
+    ops = [await c.call("n1", {{"type": "take", "item": f"item-{{n}}"}}, timeout=50) for n in [7, 7, *range(10, 40)]]
+    {end}
+"#
+    );
+    let given = vec![GivenFile { name: "shop.py".to_owned(), text: GIVEN.to_owned() }];
+    let spec = TaskSpec { given, ..crate::common::spec(&scenarios) };
+    let report = judge::run(&spec, source, "shops", 1).unwrap();
+    let failure = crate::common::outcome(&report, "stock").clone();
+    let request = DebugRequest {
+        run: RepeatedRun::planned(
+            TaskProgram { spec, source: source.to_owned() },
+            RunPlan::whole("shops", 1),
+        ),
+        events: u64::from(failure.moment(&report.trace).unwrap().0) + 1,
+        query: DebugQuery::Evidence(failure),
+    };
+    let DebugAnswer::Evidence(rows) = judge::debug(&request).unwrap() else { panic!("expected rows") };
+    rows
+}
+
+fn texts(rows: &[EvidenceRow], is_wanted: impl Fn(&EvidenceRow) -> bool) -> Vec<String> {
+    let text = |row: &EvidenceRow| format!("{} | {} | {}", row.label, row.old, row.value);
+    rows.iter().filter(|row| is_wanted(row)).map(text).collect()
+}
+
+#[test]
+fn a_wrong_response_is_marked_below_the_call_and_the_change_behind_it() {
+    let rows = rows(SELLS_TOO_MANY, r#"check("stock", False, "The shop has -1 left.", ops[1])"#);
+    let last = rows.last().unwrap().event;
+    let shown = texts(&rows, |row| row.event == last && row.kind != EvidenceRowKind::Read);
+    let expected = [
+        r#"c1 |  | take(item="item-7")"#,
+        r#"take(item="item-7") |  | returns -1"#,
+        "if stock[item] >= 0 |  | 0 >= 0 → True",
+        r#"stock["item-7"] | 0 | -1"#,
+        "c1 |  | take_ok(left=-1)",
+    ];
+    assert_eq!(shown, expected);
+    assert_eq!(texts(&rows, |row| row.is_wrong), expected[4..]);
+}
+
+#[test]
+fn a_response_that_only_shows_the_circumstances_is_not_marked() {
+    let rows = rows(SELLS_TOO_MANY, r#"check("stock", False, "The shop kept no receipt.", ops[1])"#);
+    assert!(!rows.is_empty() && rows.iter().all(|row| !row.is_wrong), "{rows:?}");
+}
+
+#[test]
+fn an_old_change_of_the_failing_key_beats_newer_ones_of_other_keys() {
+    let end =
+        r#"check("stock", False, "It has -1.", await c.call("n1", {"type": "count", "item": "item-7"}))"#;
+    let rows = rows(SELLS_TOO_MANY, end);
+    let changes = texts(&rows, |row| row.kind == EvidenceRowKind::Change);
+    assert!(changes.contains(&r#"stock["item-7"] | 0 | -1"#.to_owned()), "{changes:?}");
+    assert!(rows.is_sorted_by_key(|row| row.event));
+}
+
+#[test]
+fn a_large_variable_keeps_the_entry_of_the_failure() {
+    let rows = rows("def take(item):\n    return stock[item]\n", r#"check("stock", False, "No.", ops[1])"#);
+    let reads = texts(&rows, |row| row.kind == EvidenceRowKind::Read);
+    assert!(reads[0].starts_with(r#"stock |  | {…, "item-7": 1, …"#), "{reads:?}");
+}
+
+#[test]
+fn a_witness_with_unknown_events_still_shows_the_learners_code_and_no_given_code() {
+    let rows = rows(SELLS_TOO_MANY, r#"check("stock", False, "No.", [999999])"#);
+    let calls = texts(&rows, |row| row.kind == EvidenceRowKind::Call);
+    assert!(!calls.is_empty() && calls.iter().all(|call| call.starts_with("take(")), "{calls:?}");
+}

@@ -1,0 +1,61 @@
+// Tests the data of the learner's nodes that the page draws beside a failure.
+
+import assert from "node:assert/strict";
+import { assertAccessible } from "../support/accessibility.mjs";
+import { mistakes, openTask, program, run, setProgram, showColumn } from "../support/course.mjs";
+import { runPicture } from "../support/drawing.mjs";
+import { expect, test } from "../support/harness.mjs";
+import { PHONE, SMALL_LAPTOP, WHOLE, part } from "../support/session.mjs";
+
+const BUCKET = "12-balancers/token-bucket";
+const SAME_ID = `from sim import node, reply
+
+@node.on("generate")
+def generate(msg):
+    reply(msg, {"type": "generate_ok", "id": "tea"})
+`;
+
+const wrongRow = (page) => part(page, "evidence").locator(".is-wrong");
+
+async function failWithWrongWait(page, open) {
+  await openTask(page, open, BUCKET);
+  await setProgram(page, mistakes(BUCKET).find(({ slug }) => slug === "always-whole-wait").text);
+  await run(page);
+}
+
+test("a failure shows the learner's call above the wrong response, and a pass shows neither", async ({ page, open }) => {
+  await failWithWrongWait(page, open);
+  await expect(wrongRow(page)).toContainText("retry_after_ms=100");
+  await expect(wrongRow(page)).toBeInViewport(WHOLE);
+  await expect(part(page, "evidence").locator(".is-call").getByText('take_token(key="crawler")').last()).toBeInViewport(WHOLE);
+  await expect(runPicture(page)).toBeInViewport(WHOLE);
+  await assertAccessible(page, ".evidence");
+  await setProgram(page, program(BUCKET, "solution"));
+  await run(page);
+  await expect(part(page, "evidence")).toHaveCount(0);
+}, SMALL_LAPTOP);
+
+test("the time of a step moves the clock there, and the rows stay", async ({ page, open }) => {
+  await failWithWrongWait(page, open);
+  const steps = part(page, "evidence").locator(".evidence-step");
+  await expect(steps.last()).toHaveClass(/is-past/);
+  const before = await steps.allTextContents();
+  await steps.first().getByRole("button").press("Enter");
+  await expect(steps.last()).not.toHaveClass(/is-past/);
+  await expect(steps.first()).toHaveClass(/is-past/);
+  assert.deepEqual(await steps.allTextContents(), before);
+}, SMALL_LAPTOP);
+
+test("a failing project draws its data, and marks the ID that it gave out twice", async ({ page, open }) => {
+  await openTask(page, open, "projects/unique-ids");
+  await setProgram(page, SAME_ID);
+  await run(page);
+  await expect(wrongRow(page).last()).toContainText('id="tea"');
+  await expect(runPicture(page)).toContainText("tea");
+}, SMALL_LAPTOP);
+
+test("a phone shows the wrong value without scrolling", async ({ page, open }) => {
+  await failWithWrongWait(page, open);
+  await showColumn(page, "run");
+  await expect(wrongRow(page)).toBeInViewport(WHOLE);
+}, PHONE);
