@@ -11,21 +11,19 @@ kept = []
 async def check():
     await sleep(1)
     return False
-async def forward():
-    return check()
 def plain():
     return check()
 def respond(msg, value):
     reply(msg, {'type': 'read_ok', 'value': value})
 class Log:
-    async def flush(self):
+    async def persist(self):
         await sleep(1)
     async def get(self):
         return 1
 ";
 
 /// Each row has the body of a handler, and the call that must be marked.
-const LOST: [(&str, &str); 17] = [
+const LOST: [(&str, &str); 20] = [
     ("check()", "check()"),
     ("if not check():\n    return", "check()"),
     ("if msg is None:\n    pass\nelif check():\n    pass", "check()"),
@@ -38,14 +36,20 @@ const LOST: [(&str, &str); 17] = [
     ("reply(msg, {\n    'type': 'read_ok',\n    'value': check(),\n})", "check()"),
     ("respond(msg, check())", "check()"),
     ("return check()", "check()"),
-    ("if await forward():\n    pass", "check()"),
+    ("async def forward():\n    return check()\nif await forward():\n    pass", "check()"),
     ("if plain():\n    pass", "check()"),
-    ("Log().flush()", "Log().flush()"),
+    ("while (ok := check()) is not None:\n    break", "check()"),
+    ("value = check()\nkept.append(value)\nkept[0]['x']", "check()"),
+    ("Log().persist()", "Log().persist()"),
+    (
+        "class Wal(Log):\n    async def flush(self):\n        pass\n    async def add(self):\n        self.flush()\nawait Wal().add()",
+        "self.flush()",
+    ),
     ("if mailbox().take() == 1:\n    pass", "mailbox().take()"),
     ("try:\n    value = check()\n    value['x']\nexcept Exception:\n    pass", "check()"),
 ];
 
-const RIGHT: [&str; 17] = [
+const RIGHT: [&str; 18] = [
     "call = check()\nawait sleep(1)\nawait call",
     "call = check()\nif call is not None:\n    await call",
     "await asyncio.create_task(check())",
@@ -55,8 +59,9 @@ const RIGHT: [&str; 17] = [
     "await {'a': check()}['a']",
     "kept.append(check())\nawait kept.pop()",
     "await (check() if msg else sleep(1))",
+    "call = check()\nkept.append(call)\nawait asyncio.gather(*kept)",
     "await plain()",
-    "await (await forward())",
+    "async def forward():\n    return check()\nawait (await forward())",
     "after(1, lambda: check())",
     "async def run(call):\n    await call\nawait run(check())",
     "check = lambda: True\nif check():\n    check()",
@@ -66,7 +71,7 @@ const RIGHT: [&str; 17] = [
 ];
 
 const FAILING: &str = r#"
-from sim import scenario, cluster, client, check, sleep
+from sim import scenario, cluster, client, check, activity, sleep
 
 @scenario("Two reads", checks=["first", "second"])
 async def play():
@@ -76,6 +81,7 @@ async def play():
         op = await c.call("n1", {"type": "read", "key": name}, timeout=100)
         check(name, op.ok and op.body.get("value") == 1, f"The {name} read failed.", op)
         await sleep(10)
+    activity(True)
 "#;
 
 fn program(body: &str) -> String {

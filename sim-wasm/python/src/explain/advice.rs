@@ -32,6 +32,8 @@ const AS_LIST: &str =
 /// Mistakes with `await`, None, views and limits. `*` in a pattern stands for any text, and the first match wins.
 const MISUSES: &[(&str, &str)] = &[
     ("'coroutine'", AWAIT),
+    ("non-iterable coroutine", AWAIT),
+    ("_GatheringFuture", "Write `await` before `gather(...)`, to get the list of its results."),
     (
         "was not awaited",
         "Write `await` before the call that has made this value. It can be in an earlier line.",

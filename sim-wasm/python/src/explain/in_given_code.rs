@@ -1,7 +1,7 @@
 //! Advice for an exception inside given code. The learner can't change that line, and a guard there would hide the
 //! cause. So the advice says how the line is connected to the learner's code, as far as the source shows that.
 
-use super::{NO_SUCH_KEY, RaisedError};
+use super::{NO_SUCH_KEY, RaisedError, is_about_coroutine};
 use crate::interpreter::error::CONNECTION_ERROR;
 use crate::syntax::index::CodeSpan;
 use monty_types::ExcType;
@@ -41,7 +41,7 @@ pub fn advice(error: &RaisedError<'_>) -> Option<String> {
     };
     Some(match error.kind {
         ExcType::KeyError => format!("{NO_SUCH_KEY} {connection}"),
-        _ if error.text.contains("'coroutine'") || error.text.contains("was not awaited") => {
+        _ if is_about_coroutine(&error.text) => {
             format!("{connection} A coroutine comes from a call that lacks `await`.")
         }
         _ => connection,

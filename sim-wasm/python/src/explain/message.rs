@@ -36,6 +36,13 @@ pub fn exception_topic(kind: &str, text: &str) -> Option<DiagnosticTopic> {
     has_word(PARSING_ERRORS, kind).then_some(DiagnosticTopic::ParsingError)
 }
 
+/// Python has no type of its own for the use of a coroutine as a value, so the interpreter's text is the only source.
+pub fn is_about_coroutine(text: &str) -> bool {
+    ["'coroutine'", "coroutine object", "not coroutine", "was not awaited"]
+        .iter()
+        .any(|part| text.contains(part))
+}
+
 /// Truncates a message and replaces the prelude's internal names with the public ones.
 fn replace_internal_names(message: &str) -> String {
     const MESSAGE_CHARS_MAX: usize = 500;

@@ -22,7 +22,7 @@ mod traceback;
 
 pub use keys::{MissedLookup, NO_SUCH_KEY};
 pub use limits::{limit_explanation, limit_topic, too_many_effects};
-pub use message::{exception_topic, format_exception};
+pub use message::{exception_topic, format_exception, is_about_coroutine};
 pub use missing::is_missing_feature;
 pub use refusals::is_refusal;
 

@@ -16,7 +16,7 @@ use crate::load::imports::Imports;
 use crate::load::missing_awaits::{LostCall, MissingAwaits, awaitable_names, find_lost_calls, index_without};
 use crate::load::own_files::OwnFiles;
 use crate::load::polyfill::{ProgramFacts, ProgramFeatures, is_for_maelstrom};
-use crate::load::script::PythonScript;
+use crate::load::script::{PythonScript, ScriptEdits};
 use crate::syntax::edits::late_bind_timers;
 use crate::syntax::outline::Outline;
 use crate::syntax::text::SourceText;
@@ -122,8 +122,8 @@ impl ProgramCode {
         self.line(None, 1).strip_prefix("#!").is_some_and(|command| command.split_whitespace().any(turns_off))
     }
 
-    pub(crate) fn has_lost_calls(&self) -> bool {
-        self.files.iter().any(|file| !file.lost_calls.is_empty())
+    pub(crate) fn lost_calls(&self) -> impl Iterator<Item = &LostCall> {
+        self.files.iter().flat_map(|file| &file.lost_calls)
     }
 
     pub(crate) fn has_event_loop(&self) -> bool {
@@ -161,10 +161,10 @@ impl ParsedFiles<'_> {
         let files = imports.into_iter().zip(self.lost_calls(replaced, &local_names));
         let with_edits = files.enumerate().map(|(index, (imports, mut lost_calls))| {
             let (source, module) = (self.sources[index], &self.modules[index]);
-            let mut edits = imports.edits.clone();
-            edits.append(&mut MissingAwaits::collect(source, &module.body, &awaited, &mut lost_calls));
+            let warnings = MissingAwaits::collect(source, &module.body, &awaited, &mut lost_calls);
+            let mut edits = ScriptEdits { rewrites: imports.edits.clone(), warnings };
             if source.file.is_some() {
-                edits.append(&mut late_bind_timers(&module.body));
+                edits.rewrites.append(&mut late_bind_timers(&module.body));
             }
             let mut script = if index < module_count {
                 let facts = facts.for_namespace(std::slice::from_ref(module));

@@ -35,9 +35,15 @@ pub struct PythonScript {
     pub(crate) polyfills: LibraryFiles,
     /// Notes on the lines that depend on a difference from CPython.
     pub(crate) notes: Vec<Diagnostic>,
-    /// A node reports each of these when it runs its statement.
     pub(crate) lost_calls: Vec<LostCall>,
     pub(crate) origin: Origin,
+}
+
+/// The edits of a file besides its polyfills.
+pub struct ScriptEdits {
+    pub rewrites: Vec<TextEdit>,
+    /// Each is a statement after a call, so it must also follow the brackets that a polyfill puts around that call.
+    pub warnings: Vec<TextEdit>,
 }
 
 impl PythonScript {
@@ -62,10 +68,10 @@ impl PythonScript {
     ) -> Result<Self, Diagnostic> {
         let module = source.parse()?;
         let imports = Imports::collect(source, table, &module)?;
-        let mut edits = imports.edits.clone();
+        let mut edits = ScriptEdits { rewrites: imports.edits.clone(), warnings: Vec::new() };
         if source.origin == Origin::Program {
             let awaitables = awaitable_names([module.body.as_slice()], &imports.local_names);
-            edits.append(&mut MissingAwaits::collect(source, &module.body, &awaitables, &mut Vec::new()));
+            edits.warnings = MissingAwaits::collect(source, &module.body, &awaitables, &mut Vec::new());
         }
         let facts = ProgramFacts::of(std::slice::from_ref(&module), features);
         let notes = notes_on_differences(source, &module, &ProgramKinds::of(std::slice::from_ref(&module)));
@@ -78,13 +84,14 @@ impl PythonScript {
         module: &ModModule,
         facts: &ProgramFacts,
         imports: Imports<'_>,
-        mut edits: Vec<TextEdit>,
+        ScriptEdits { rewrites: mut edits, warnings }: ScriptEdits,
         omitted: &[TextRange],
     ) -> Self {
         let imported: BTreeSet<&str> = imports.names.iter().map(|(name, _)| name.as_str()).collect();
         let mut variables: Vec<String> = assigned_names(&module.body).into_iter().collect();
         variables.retain(|name| !imported.contains(name.as_str()));
         edits.extend(polyfill::collect(source, module, facts));
+        edits.extend(warnings);
         let text = apply(source.text, blank_out(source.text, omitted, edits));
         Self {
             file: source.file.map(Into::into),

@@ -34,6 +34,21 @@ pub fn is_lost<'a>(program: &ProgramIndex<'a>, file: &'a SyntaxIndex<'a>, call: 
     Proof { program, step_count: 0 }.is_lost(file.span(call.range()), Carried::Coroutine)
 }
 
+/// Returns whether an `async def` returns the call, or stores it under a name that the function doesn't await.
+pub fn is_taken_for_result(call: CodeSpan<'_>) -> bool {
+    let Some(function) = call.functions().next().filter(|function| function.is_async) else { return false };
+    let is_awaited = |target: &Expr| {
+        let text = |expr: &Expr| call.file.span(expr.range()).text();
+        let mut waits = call.file.span(function.range).expressions().filter_map(Expr::as_await_expr);
+        waits.any(|wait| text(&wait.value) == text(target))
+    };
+    let is_taken = match call.statements().next() {
+        Some(Stmt::Assign(assign)) => !assign.targets.iter().any(is_awaited),
+        other => other.is_some_and(Stmt::is_return_stmt),
+    };
+    is_taken && enclosing(call).all(|outer| matches!(outer, Expr::If(_) | Expr::BoolOp(_)))
+}
+
 /// Returns the expressions around a span, innermost first.
 pub fn enclosing<'a>(span: CodeSpan<'a>) -> impl Iterator<Item = &'a Expr> {
     let all = span.file.expressions.iter().rev().copied();
@@ -59,6 +74,11 @@ impl<'a> Proof<'a, '_> {
             Expr::UnaryOp(_) | Expr::Compare(_) | Expr::FString(_) => true,
             Expr::If(choice) if choice.test.range() == value.range => true,
             Expr::If(_) | Expr::BoolOp(_) => self.is_lost(whole, carried),
+            Expr::Named(named) => {
+                let variable = FunctionInFile::around(value).zip(last_name(&named.target));
+                variable.is_some_and(|(scope, name)| self.is_lost_in_variable(scope, name, carried))
+                    && self.is_lost(whole, carried)
+            }
             Expr::BinOp(_) => is_bare,
             Expr::Subscript(lookup) => lookup.value.range() == value.range && is_read(),
             Expr::Attribute(field) => !has_word(COROUTINE_METHODS, &field.attr) && is_read(),

@@ -1,7 +1,7 @@
 //! Lists the calls whose coroutine is never awaited, each with the note that a node reports when it gets there.
 
 use super::callees::{AwaitedCallee, ProgramIndex, suspect_calls};
-use super::fate::{enclosing, is_lost};
+use super::fate::{enclosing, is_lost, is_taken_for_result};
 use crate::syntax::edits::may_follow_semicolon;
 use crate::syntax::index::{CodeSpan, SyntaxIndex};
 use crate::syntax::scan::last_name;
@@ -18,16 +18,22 @@ pub struct LostCall {
     pub range: TextRange,
     /// The lines of its statement, without a block.
     pub lines: RangeInclusive<u32>,
+    /// Without a proof, the call is only named after an exception about a coroutine, and only if it is the only one.
+    pub is_proved: bool,
     pub note: Diagnostic,
 }
 
 pub fn lost_calls<'a>(program: &ProgramIndex<'a>, file: &'a SyntaxIndex<'a>) -> Vec<LostCall> {
     let lost_call = |expr: &'a Expr| {
         let call = expr.as_call_expr()?;
-        let callee = program.awaited_callee(file, call).filter(|_| is_lost(program, file, expr))?;
+        let callee = program.awaited_callee(file, call)?;
         let span = file.span(expr.range());
+        let is_proved = is_lost(program, file, expr);
+        if !is_proved && !is_taken_for_result(span) {
+            return None;
+        }
         let note = note(span, last_name(&call.func)?, file.span(call.func.range()).text(), &callee)?;
-        Some(LostCall { range: span.range, lines: statement_lines(span)?, note })
+        Some(LostCall { range: span.range, lines: statement_lines(span)?, is_proved, note })
     };
     suspect_calls(program, file).into_iter().filter_map(lost_call).take(CALLS_MAX).collect()
 }

@@ -1,7 +1,7 @@
 //! Finds the calls in a learner's code that lack `await`, because the interpreter doesn't warn about them.
 //!
-//! - `lost_calls` lists those that are proved: `callees` knows that the call returns a coroutine, and `fate` that nothing
-//!   can await it. Only their notes can lead a verdict.
+//! - `lost_calls` lists them: `callees` knows that a call returns a coroutine, and `fate` that nothing can await it.
+//!   Only their notes can lead a verdict.
 //! - A call that is a whole statement gets an edit instead, whose note is an event of the trace.
 
 mod callees;
@@ -64,7 +64,7 @@ impl<'a> Visitor<'a> for MissingAwaits<'a> {
             && let Some(name) = self.awaitable_name(call)
         {
             let location = location_arguments(self.source, stmt.range().start());
-            let is_proved = self.lost_calls.iter().any(|lost| lost.range == call.range());
+            let is_proved = self.lost_calls.iter().any(|lost| lost.range == call.range() && lost.is_proved);
             self.lost_calls.retain(|lost| lost.range != call.range());
             let doubt = if is_proved { "" } else { ", is_proved=False" };
             let warning = format!(";_sim_unawaited(\"{name}\", {location}{doubt})");

@@ -1,9 +1,19 @@
 //! Reports a call that lacks `await` when a node first runs its statement. The note doesn't reach the trace.
 
+use super::state::HandlerFailure;
 use super::watcher::{StepWatcher, place};
+use crate::explain::is_about_coroutine;
 use crate::run::node_program::NodeProgram;
 use engine::Effect;
 use std::collections::BTreeSet;
+
+/// An exception about a coroutine shows that a call lacks `await`. This names the call, if the program has only one.
+pub fn note_after(failure: &HandlerFailure, program: &NodeProgram) -> Option<Effect> {
+    let (_, text) = &failure.exception;
+    let mut calls = program.code.lost_calls();
+    let call = calls.next().filter(|call| !call.is_proved && calls.next().is_none())?;
+    is_about_coroutine(text).then(|| Effect::Note(Box::new(call.note.clone())))
+}
 
 #[derive(Debug, Clone, Default)]
 pub struct LostCallReporter {
@@ -27,7 +37,7 @@ impl LostCallReporter {
                 && self.seen.insert((file, offset))
                 && let Some((_, line)) = place(program, script_names, source, offset)
             {
-                let reached = calls.iter().filter(|call| call.lines.contains(&line));
+                let reached = calls.iter().filter(|call| call.is_proved && call.lines.contains(&line));
                 notes.extend(reached.map(|call| Effect::Note(Box::new(call.note.clone()))));
             }
         }

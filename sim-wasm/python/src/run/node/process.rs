@@ -2,7 +2,7 @@
 
 use super::NodeRules;
 use super::failures::{FailureExplainer, failure_effect};
-use super::lost_calls::LostCallReporter;
+use super::lost_calls::{LostCallReporter, note_after};
 use super::refusals::NodeRefusal;
 use super::runtime::NodeRuntime;
 use super::state::HandlerFailure;
@@ -130,6 +130,7 @@ impl ScriptProcess {
         let Some(runtime) = &mut self.runtime else { return effects };
         for failure in std::mem::take(&mut runtime.state.failures) {
             let diagnostic = self.explainer.caught(&failure, &self.program, &runtime.state.script_names);
+            effects.extend(note_after(&failure, &self.program));
             effects.push(failure_effect(&failure, diagnostic, &self.rules));
         }
         if std::mem::take(&mut runtime.state.has_dropped_output) {

@@ -40,7 +40,7 @@ impl StepWatcher {
     pub fn new(program: &NodeProgram) -> Self {
         Self {
             wants_statements: program.reported_lines.is_some()
-                || (program.locates_errors && program.code.has_lost_calls()),
+                || (program.locates_errors && program.code.lost_calls().any(|call| call.is_proved)),
             wants_lookups: program.locates_errors,
             ..Self::default()
         }
