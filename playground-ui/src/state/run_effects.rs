@@ -21,9 +21,10 @@ impl TaskState {
         if !is_finished {
             return;
         }
-        // A syntax error shows at its line.
-        if let Some(line) = self.runs.unloadable_line().filter(|_| !self.attention.is_busy) {
-            self.open_file(None, Some(line));
+        // The cursor goes to a syntax error only if the learner waits in the code, which every screen then shows.
+        let waits_in_code = self.workbench.is_in_code() && !self.attention.is_busy;
+        if let Some(line) = self.runs.unloadable_line().filter(|_| waits_in_code) {
+            self.show_file(None, Some(line));
         }
         let has_passed = matches!(self.runs.status, RunStatus::Finished { passed: true, .. });
         let has_view = self.attention.has_room_for(Awaited::Run);

@@ -276,13 +276,8 @@ impl TaskState {
         }
     }
 
-    pub(super) fn open_file(&mut self, file: Option<usize>, line: Option<u32>) {
-        self.file = file;
-        self.jump = line.map(|line| LineJump::after(self.jump, line));
-    }
-
-    fn show_file(&mut self, file: Option<usize>, line: Option<u32>) {
-        self.open_file(file, line);
+    pub(super) fn show_file(&mut self, file: Option<usize>, line: Option<u32>) {
+        (self.file, self.jump) = (file, line.map(|line| LineJump::after(self.jump, line)));
         self.workbench.show(Column::Code);
     }
 

@@ -139,6 +139,10 @@ impl Workbench {
         self.current == Column::Lesson && self.reading == reading
     }
 
+    pub fn is_in_code(self) -> bool {
+        self.current == Column::Code && self.shows(Column::Code, Screen::Laptop)
+    }
+
     pub fn show_reading(&mut self, reading: Reading) {
         self.reading = reading;
         self.show(Column::Lesson);

@@ -62,9 +62,10 @@ test.always("the lesson, the run and the editor keep their boxes from opening th
   await expect(page.locator("html")).toHaveJSProperty("scrollHeight", SMALL_LAPTOP.viewport.height);
 }, SMALL_LAPTOP);
 
-test("a syntax error shows at its line, and the cursor is there", async ({ page, open }) => {
+test("a learner who runs from the code finds the cursor at a syntax error", async ({ page, open }) => {
   await openTask(page, open, tasks[0]);
   await setProgram(page, `${"pass\n".repeat(60)}if True\n    pass\n`);
+  await code(page).press("ControlOrMeta+Home");
   await run(page);
   const error = part(page, "editor").locator(".cm-inline-error");
   await expect(error).toContainText("SyntaxError");
