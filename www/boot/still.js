@@ -59,7 +59,8 @@ function stillRoute() {
 function reveal(level) {
   if (level === "files") return;
   html.setAttribute("data-still", level === "picture" ? "picture" : "exact");
-  if (parameter("from") === "start" || setting("follows-path") === "true") html.setAttribute("data-short-path", "");
+  // "Start the course" puts a newcomer on the path, where a demo has fewer controls.
+  if (parameter("from") === "start" && !setting("follows-path")) html.setAttribute("data-from-start", "");
   PANE_SIZES.forEach(function (name) {
     if (setting(name)) html.style.setProperty("--" + name, setting(name) + "px");
   });

@@ -20,6 +20,9 @@ const isOverdue = (deadline) => performance.now() >= deadline && app.querySelect
 
 const awaitsSize = () => [...app.querySelectorAll("[data-unmeasured]")].some((scene) => scene.clientWidth > 0);
 
+// A demo looks like a step of the path only once the course has loaded.
+const awaitsPath = () => "fromStart" in html.dataset && app.querySelector(".session-page:not(.on-path)");
+
 // A reader who has scrolled needs the lesson at its final height: with the sizes of its figures, and the link at its end.
 function awaitsLesson(still) {
   const lacksLink = still.querySelector(".lesson-next") && !app.querySelector(".lesson-next");
@@ -75,7 +78,7 @@ function handOver(deadline, wasComplete) {
   const still = document.getElementById("still");
   if (still && "still" in html.dataset) {
     if (awaitsRetry(() => handOver(deadline))) return;
-    const complete = isComplete() && !awaitsSize() && !awaitsLesson(still);
+    const complete = isComplete() && !awaitsSize() && !awaitsPath() && !awaitsLesson(still);
     // A click that begins in the still and ends in the app would get lost.
     const isReady = complete && (wasComplete || !app.querySelector(".stage")) && !still.matches(":active");
     if (!isReady && !isOverdue(deadline)) return requestAnimationFrame(() => handOver(deadline, complete));

@@ -25,10 +25,6 @@ pub fn PathDemo(SlugProps { slug }: &SlugProps) -> Html {
     let next = NextPuzzle(progress.as_ref().and_then(|progress| next_puzzle(&progress.course, slug)));
     let menu = use_node_ref();
     let marks = use_callback((), |props, ()| html! { <StepMarks ..props /> });
-    // Nobody follows a path while a still is made, so its styles must know that somebody may.
-    let short_path =
-        progress.as_ref().filter(|_| crate::prerender::IS_ACTIVE).and_then(|progress| progress.path(""));
-    let is_still_of_step = short_path.is_some_and(|path| path.tasks.contains(&id));
     let was_open = use_was_open(progress.as_deref(), &id);
     let itinerary = progress.and_then(|progress| along_path(&progress, &id, "", was_open));
     use_effect_with(itinerary.is_some().then(|| id.clone()), |id| {
@@ -43,7 +39,6 @@ pub fn PathDemo(SlugProps { slug }: &SlugProps) -> Html {
     let page = with_menu(context.as_ref().map(|_| &menu), html! { <DemoPage slug={slug.clone()} /> });
     html! {
         <ContextProvider<Option<DemoOnPath>> {context}>
-            if is_still_of_step { <span class="short-path-step" hidden=true /> }
             <ContextProvider<NextPuzzle> context={next}>{ page }</ContextProvider<NextPuzzle>>
         </ContextProvider<Option<DemoOnPath>>>
     }

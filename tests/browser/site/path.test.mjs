@@ -85,6 +85,20 @@ test("with reduced motion the first step waits, and the menu has the other contr
   await expect(button(part(page, "cluster"), "Start a rumor")).toBeVisible();
 }, SMALL_LAPTOP);
 
+test("the still of the first step has the shape of the page that replaces it", async ({ page, site }) => {
+  let goOn;
+  const isMeasured = new Promise((resolve) => (goOn = resolve));
+  await page.route("**/*.wasm*", (route) => isMeasured.then(() => route.continue()));
+  await page.goto(`${site.url}demo/gossip/#?from=start`, { waitUntil: "commit" });
+  const boxes = (root) => Promise.all([".cluster-frame", ".guide", ".transport"].map((name) => page.locator(`${root} ${name}`).boundingBox()));
+  await page.locator("#still .transport").waitFor();
+  await page.evaluate(() => document.fonts.ready.then(() => {}));
+  const before = await boxes("#still");
+  goOn();
+  await page.locator("#still").waitFor({ state: "detached" });
+  expect(await boxes("#app")).toEqual(before);
+}, SMALL_LAPTOP);
+
 test("a first step with a question waits for the prediction", async ({ page, open }) => {
   await follow({ page, open });
   await page.evaluate(() => localStorage.setItem("netsplit:1:follows-path", "system-design"));
