@@ -28,7 +28,9 @@ async def play(capacity, keys, puts=(), repeats=()):
 
     The puts at the positions `repeats` write the value that the key already has.
     """
-    shop, recent, context = Shop(1), [], ""
+    shop = Shop(1)
+    recent = []
+    context = ""
     shop.histories["sample"] = [0]
     net.link("db", "n1", uniform(15, 35))
     await shop.caller.call("n1", {"type": "configure", "capacity": capacity})
