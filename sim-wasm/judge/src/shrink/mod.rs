@@ -24,6 +24,9 @@ const PROJECT_PIECES: [usize; 2] = [4, 16];
 /// A task's scenario with so few faults is a scene, and its messages retell them. So all of them stay.
 const SCENE_FAULTS_MAX: usize = 3;
 
+/// A scene with one seed also retells its requests, as in "n3 has confirmed a write of 4". So this many of them stay.
+const SCENE_REQUESTS_MAX: usize = 12;
+
 /// In clusters of these sizes, a script gives each node a part in a majority or a minority.
 const COUNTED_NODES: std::ops::RangeInclusive<usize> = 4..=5;
 
@@ -74,7 +77,7 @@ pub fn shrink(
         !programs.reference.source.is_empty() && !BrokenInvariant::is_check_name(&failing.check);
     let reference = needs_reference.then(|| ReferenceTrials::new(reference, &trial));
     let mut shrinker = Shrinker {
-        is_fixed: fixed_parts(&own, &failing.check, counts_nodes(&own, &scenario, size)?, &parts),
+        fixed: fixed_parts(&own, &failing.check, &scenario, size, &parts)?,
         own,
         reference,
         trial,
@@ -93,30 +96,37 @@ pub fn shrink(
     Ok(Some(shrinker.progress))
 }
 
-/// A scenario with one seed is a script. Its messages count the nodes of a small cluster, as in "2 of 5 nodes", and must stay true.
-fn counts_nodes(task: &PreparedTask, scenario: &str, size: RunSize) -> Result<bool, Vec<Diagnostic>> {
+/// Returns the kinds of parts that are never left out. A project's brief names its nodes, so a program may rely on
+/// each of them. A scenario with one seed is a script, whose messages must stay true, as in "2 of 5 nodes".
+fn fixed_parts(
+    task: &PreparedTask,
+    check: &str,
+    scenario: &str,
+    size: RunSize,
+    parts: &[RunPart],
+) -> Result<Vec<PartFilter>, Vec<Diagnostic>> {
+    if task.is_project {
+        return Ok(vec![NODES]);
+    }
+    if BrokenInvariant::is_check_name(check) {
+        return Ok(Vec::new());
+    }
     let is_script =
         task.declarations()?.iter().any(|declared| declared.name == scenario && declared.seeds == 1);
-    Ok(is_script && COUNTED_NODES.contains(&size.nodes))
-}
-
-/// A project's brief names its nodes, so a program may rely on each of them.
-fn fixed_parts(task: &PreparedTask, check: &str, counts_nodes: bool, parts: &[RunPart]) -> PartFilter {
     let is_scene = parts.iter().filter(|part| FAULTS(part)).count() <= SCENE_FAULTS_MAX;
-    match (is_scene, counts_nodes) {
-        _ if task.is_project => NODES,
-        _ if BrokenInvariant::is_check_name(check) => |_| false,
-        (true, true) => |part| FAULTS(part) || NODES(part),
-        (true, false) => FAULTS,
-        (false, true) => NODES,
-        (false, false) => |_| false,
-    }
+    let retells_requests = is_script && size.faults > 0 && size.requests <= SCENE_REQUESTS_MAX;
+    let kinds = [
+        (is_scene, FAULTS),
+        (is_script && COUNTED_NODES.contains(&size.nodes), NODES),
+        (retells_requests, REQUESTS),
+    ];
+    Ok(kinds.into_iter().filter_map(|(is_fixed, kind)| is_fixed.then_some(kind)).collect())
 }
 
 struct Shrinker<'a> {
     own: PreparedTask,
-    /// Selects the parts that are never left out.
-    is_fixed: PartFilter,
+    /// These kinds of parts are never left out.
+    fixed: Vec<PartFilter>,
     /// Scenarios need no reference solution if their checks hold with any parts left out.
     reference: Option<ReferenceTrials>,
     trial: Trial,
@@ -169,7 +179,7 @@ impl Shrinker<'_> {
     }
 
     fn selected(&self, selects: PartFilter) -> Vec<RunPart> {
-        let removable = self.parts.iter().filter(|part| !(self.is_fixed)(part));
+        let removable = self.parts.iter().filter(|part| !self.fixed.iter().any(|is_fixed| is_fixed(part)));
         removable.filter(|part| selects(part)).cloned().collect()
     }
 
