@@ -1,7 +1,7 @@
 //! How often the story of a failure leads to the line at fault. A mistake is an edit of a solution, so that line is known.
 //!
 //! Shrinking takes most of the time. `STORY_RUNS` names a folder that keeps the shrunk runs, and `STORY_SEED` chooses
-//! other tasks. `HUNT_ONLY` selects mistakes.
+//! other mistakes of tasks. `HUNT_ONLY` selects mistakes.
 
 use crate::edited_lines::edited_lines;
 use crate::hunt::is_selected;
@@ -21,15 +21,29 @@ use tracks::{Mistake, Task, source};
 use worker_api::failure::{FailingRun, ProgramPair, RunPlan, Story, TaskProgram};
 use worker_api::{FIRST_SEED, SEEDS_PER_RUN, Submission};
 
-const TASK_COUNT: usize = 50;
+const TASK_SAMPLE_SIZE: usize = 120;
+
+/// A wrong program. Its task's `solution` is the right program that it was made from.
+pub struct StorySample<'a> {
+    pub task: &'a Task,
+    pub mistake: &'a Mistake,
+    /// The solution that the story uses.
+    pub reference: &'a str,
+}
+
+impl StorySample<'_> {
+    fn name(&self) -> String {
+        format!("{}/{}", self.task.id, self.mistake.slug)
+    }
+}
 
 #[derive(Debug, Clone)]
 struct StoryScore {
     is_marked: bool,
-    has_function: bool,
+    /// Whether a listed line is in an edited function.
     shows_function: bool,
     has_line: bool,
-    /// The clues that apply, and whether an edited function ran in the step of each.
+    /// The clues that apply, and whether each would list a line of an edited function.
     clues: Vec<(&'static str, bool)>,
 }
 
@@ -100,7 +114,6 @@ fn score(story: &Story, marks: &[ClueMark], statements: &[CodeStatement<'_>], ed
         |lines: &[u32]| among(lines).iter().any(|statement| is_edited(&statement.function_lines));
     StoryScore {
         is_marked: story.suspect.is_some(),
-        has_function: story.marked_step().is_some_and(|step| has_function(&step.lines)),
         shows_function: has_function(&story.suspect_lines),
         has_line: among(&story.suspect_lines).iter().any(|statement| is_edited(&statement.lines)),
         clues: marks.iter().map(|mark| (mark.clue, has_function(&mark.lines))).collect(),
@@ -108,8 +121,10 @@ fn score(story: &Story, marks: &[ClueMark], statements: &[CodeStatement<'_>], ed
 }
 
 /// Returns `None` if no seeded run of the whole program fails the check.
-fn measure(task: &Task, mistake: &Mistake) -> Result<Option<StoryScore>, String> {
-    let programs = programs_of(task, mistake);
+fn measure(sample: &StorySample<'_>) -> Result<Option<StoryScore>, String> {
+    let StorySample { task, mistake, reference } = *sample;
+    let mut programs = programs_of(task, mistake);
+    reference.clone_into(&mut programs.reference.source);
     let Some(run) = shrunk_run(task, mistake, &programs)? else { return Ok(None) };
     let statements =
         python::code_statements(&programs.own.source).map_err(|error| format_diagnostics(&[error]))?;
@@ -121,29 +136,24 @@ fn measure(task: &Task, mistake: &Mistake) -> Result<Option<StoryScore>, String>
             .map_err(|errors| format_diagnostics(&errors))?,
         _ => Vec::new(),
     };
-    Ok(Some(score(&story, &marks, &statements, &edited)))
+    let score = score(&story, &marks, &statements, &edited);
+    eprintln!("{}: {score:?} {}", sample.name(), story.cause);
+    Ok(Some(score))
 }
 
 /// Prints each result at once, because all of them take long.
-pub fn rows_of(label: &str, tasks: &[&Task]) -> Result<Vec<BenchRow>, String> {
-    let mistakes = tasks.iter().flat_map(|task| task.mistakes.iter().map(move |mistake| (*task, mistake)));
-    let named = mistakes.map(|(task, mistake)| (format!("{}/{}", task.id, mistake.slug), task, mistake));
-    let selected: Vec<_> = named.filter(|(name, ..)| is_selected(name)).collect();
-    let results = in_parallel(&selected, |(name, task, mistake)| {
-        let result = measure(task, mistake);
-        eprintln!("{name}: {result:?}");
-        result
-    });
+pub fn rows_of(label: &str, samples: &[StorySample<'_>]) -> Result<Vec<BenchRow>, String> {
+    let selected = Vec::from_iter(samples.iter().filter(|sample| is_selected(&sample.name())));
+    let results = in_parallel(&selected, |sample| measure(sample));
     let scores = results.into_iter().filter_map(Result::transpose).collect::<Result<Vec<_>, _>>()?;
     let marked = || scores.iter().filter(|score| score.is_marked);
     let mut rows = vec![
         row(format!("{label}, a step is marked"), scores.iter().map(|score| score.is_marked)),
-        row(format!("{label}, an edited function ran in it"), marked().map(|score| score.has_function)),
         row(
-            format!("{label}, it has one of the first three lines"),
+            format!("{label}, the mark lists a line of the edited function"),
             marked().map(|score| score.shows_function),
         ),
-        row(format!("{label}, one of these is edited"), marked().map(|score| score.has_line)),
+        row(format!("{label}, the story lists an edited line"), scores.iter().map(|score| score.has_line)),
     ];
     let mut by_clue: BTreeMap<&str, Vec<bool>> = BTreeMap::new();
     for (clue, is_right) in scores.iter().flat_map(|score| &score.clues) {
@@ -171,9 +181,17 @@ pub fn rows() -> Result<Vec<BenchRow>, String> {
         return Err(error.to_string());
     }
     let all = tasks(&scan).filter(|task| task.case.is_none() && task.submission == Submission::Node);
-    let (projects, mut lessons): (Vec<_>, Vec<_>) = all.partition(|task| task.project.is_some());
+    let samples = all.flat_map(|task| {
+        task.mistakes.iter().map(move |mistake| StorySample { task, mistake, reference: &task.solution })
+    });
+    let (mut projects, mut lessons): (Vec<_>, Vec<_>) =
+        samples.partition(|sample| sample.task.project.is_some());
     let seed = env::var("STORY_SEED").unwrap_or_else(|_| "1".to_owned());
-    lessons.sort_by_cached_key(|task| Digest::of_bytes(format!("{seed} {}", task.id).as_bytes()).to_string());
-    lessons.truncate(TASK_COUNT);
+    for samples in [&mut lessons, &mut projects] {
+        samples.sort_by_cached_key(|sample| {
+            Digest::of_bytes(format!("{seed} {}", sample.name()).as_bytes()).to_string()
+        });
+    }
+    lessons.truncate(TASK_SAMPLE_SIZE);
     Ok([rows_of("tasks", &lessons)?, rows_of("projects", &projects)?].concat())
 }

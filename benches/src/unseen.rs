@@ -5,7 +5,7 @@
 
 use crate::hunt::is_selected;
 use crate::rows::BenchRow;
-use crate::stories::row;
+use crate::stories::{StorySample, row};
 use judge::Hunter;
 use netsplit::course::{CourseOption, tasks};
 use netsplit::files;
@@ -21,8 +21,8 @@ use worker_api::{FIRST_SEED, INVARIANTS_FILE, SEEDS_PER_RUN, join_files};
 
 /// A right program gets this many times the budget.
 const RIGHT_BUDGET_FACTOR: u64 = 3;
-/// Nothing was tuned on the last set.
-const SETS: [&str; 2] = ["first", "second"];
+/// The set `plain` has a beginner's bugs, for the stories. The hunt wasn't tuned on the last set.
+const SETS: [&str; 3] = ["plain", "first", "second"];
 
 #[derive(Deserialize)]
 struct PlantedBug {
@@ -88,7 +88,7 @@ impl UnseenProgram {
             let label = format!("{}, with invariants", bug.slug);
             let is_caught = self.invariants.is_some()
                 && self.judge(&label, &self.with_invariants(&bug.program), 1)?.is_some();
-            return Ok(BugResult { found: None, is_caught });
+            return Ok(BugResult { found: None, is_caught, reference: self.task.solution.clone() });
         };
         let found = Mistake {
             failing_check: failed_check(&run),
@@ -96,7 +96,7 @@ impl UnseenProgram {
             ..bug.clone()
         };
         let task = Task { solution: self.right.clone(), mistakes: vec![found], ..self.task.clone() };
-        Ok(BugResult { found: Some(task), is_caught: true })
+        Ok(BugResult { found: Some(task), is_caught: true, reference: self.task.solution.clone() })
     }
 }
 
@@ -104,6 +104,13 @@ struct BugResult {
     /// The task with this bug as its only mistake, if it was found without the program's invariants.
     found: Option<Task>,
     is_caught: bool,
+    /// Our solution of the task.
+    reference: String,
+}
+
+fn story_samples(bugs: &[BugResult]) -> Vec<StorySample<'_>> {
+    let found = bugs.iter().filter_map(|bug| Some((bug.found.as_ref()?, bug.reference.as_str())));
+    found.map(|(task, reference)| StorySample { task, mistake: &task.mistakes[0], reference }).collect()
 }
 
 fn failed_check(run: &ScenarioReport) -> String {
@@ -178,7 +185,8 @@ pub fn bug_rows() -> Result<Vec<BenchRow>, String> {
         row("projects, found with invariants".to_owned(), in_projects.iter().map(|bug| bug.is_caught)),
     ];
     let found: Vec<&Task> = in_projects.iter().filter_map(|bug| bug.found.as_ref()).collect();
-    rows.extend(crate::stories::rows_of("projects", &found)?);
+    rows.extend(crate::stories::rows_of("tasks", &story_samples(&in_lessons))?);
+    rows.extend(crate::stories::rows_of("projects", &story_samples(&in_projects))?);
     rows.extend(crate::why::rows_of(&found)?);
     Ok(rows)
 }

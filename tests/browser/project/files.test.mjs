@@ -109,7 +109,7 @@ test("errors and the debugger name the file, and count its own lines", async ({ 
 
 test("a story leads to the line in its file", async ({ page, open }) => {
   await openTask(page, open, BROADCAST);
-  await setProgram(page, `import handlers\n# file: handlers.py\n${withStore(STORE).replace("store.values", "store.values + [-1]")}`);
+  await setProgram(page, `import handlers\n# file: handlers.py\n${withStore(STORE).replace("store.values", "store.valeus")}`);
   await run(page);
   await explainAtOnce(page);
   await says(page, "first-lines", "handlers.py");

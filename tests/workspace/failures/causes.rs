@@ -24,7 +24,7 @@ fn a_missing_value_is_followed_to_the_ack_that_drops_it() {
     let (story, _) = told(RESENDER, ("value not in items", "value > max(items)"), "once");
     let texts = format!("{:#?}", story.steps.iter().map(|step| (&step.text, &step.note)).collect::<Vec<_>>());
     for expected in
-        ["brings the value 97", "97 is in this message", "began at 0 ms ends", "removes 97, 98 from"]
+        ["brings the value 97", "97 is in this message", "began at 0 ms ends", "removes 97 and 98 from"]
     {
         assert!(texts.contains(expected), "{expected}: {texts}");
     }
@@ -93,13 +93,9 @@ fn text_of(story: &Story) -> String {
 }
 
 /// Each row has a scenario, a check, edits, and a part of the story's cause. The marked step must have the first edit.
-const CLUES: [(&str, &str, &[KeeperEdit], &str); 12] = [
-    ("cut", "kept", &[REFUSES], "promises that it has no effect"),
+const CLUES: [(&str, &str, &[KeeperEdit], &str); 7] = [
     ("cut", "answered", &[REFUSES], "n1 stops waiting"),
-    ("cut", "answered", &[("=200", "=9000")], "never reaches n2"),
     ("cut_off", "kept", &[("def read", "def stale"), ("node.peers", "['n2']")], "no news from n1"),
-    ("retried", "kept", &[("node.peers", "node.peers * (len(kept) < 2)")], "heard from no other node"),
-    ("single", "read", &[("\"read_ok\"", "'error', 'code': 13")], "makes the wrong response"),
     ("restarted", "kept", &[(SYNCS, "disk.rename('kept', 'new')")], "renames a file"),
     ("restarted", "kept", &[(SYNCS, "pass")], "starts no sync"),
     (
@@ -108,7 +104,6 @@ const CLUES: [(&str, &str, &[KeeperEdit], &str); 12] = [
         &[("await store(value)", "asyncio.create_task(store(value))")],
         "n1 responds while",
     ),
-    ("restarted", "kept", &[("[:-1]", "[:-2]")], "contradicts its own earlier response"),
     ("torn", "kept", &[KEEPS_TORN], "leaves the torn bytes"),
     ("overtaken", "kept", &[REPLACES], "older than the one that brought 700097"),
 ];

@@ -1,6 +1,7 @@
 //! Tests how failures are found, shrunk, told and repeated, on programs with planted bugs.
 
 mod causes;
+mod marks;
 mod orders;
 mod shrinking;
 mod stories;

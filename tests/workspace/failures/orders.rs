@@ -89,7 +89,7 @@ fn a_proposer_that_ignores_accepted_values_breaks_agreement_until_it_is_fixed() 
     // Each proposer needs its request, and two each of `prepare`, `promise` and `accept`.
     assert_eq!((failing.check.as_str(), moves.len()), ("agreement", 14));
     let (_, story) = judge::explain(&programs, &failing).unwrap();
-    assert!(story.cause.contains("accept(proposal=[2, \"a\"])"), "{:#?}", story.steps);
+    assert!(story.cause.contains("`proposal` is [2, \"a\"]"), "{story:#?}");
     assert_eq!(
         judge::compare(&programs, &programs.reference, &failing).unwrap().1.verdict,
         ReplayVerdict::PassesNow

@@ -25,7 +25,8 @@ fn a_story_names_the_crash_and_the_lines_that_ran() {
         code.contains(&"disk.write(\"updates.new\", json.dumps(updates))") && !code.contains(&"values = {}"),
         "{code:#?}"
     );
-    assert_eq!(story.cause, "Instead, our solution starts to sync `updates.new`.");
+    let cause = "This run passes with our `store` in place of yours. With ours, n1 starts to sync `updates.new` here.";
+    assert!(story.cause.starts_with(cause), "{}", story.cause);
     assert_eq!(
         (report.checks.len(), report.trace.processes.len()),
         (1, 2),
@@ -63,7 +64,9 @@ fn a_difference_deep_inside_a_long_message_is_named() {
         reply(msg, {'type': 'dump_ok', 'pages': [{'keys': [0]}] * 40 + [{'keys': [1, 2]}]})\n";
     let failing = FailingRun { plan: RunPlan::whole("a", 1), check: "same".to_owned() };
     let (_, story) = judge::explain(&planted(scenarios, source, "[1, 2]", "[1]"), &failing).unwrap();
-    assert_eq!(story.cause, "In our solution's `dump_ok`, `pages[40][\"keys\"]` is [1, 2]. Here it is [1].");
+    let difference =
+        "n1 sends `dump_ok` here, and its `pages[40][\"keys\"]` is [1, 2]. With yours, it is [1].";
+    assert!(story.cause.ends_with(difference), "{}", story.cause);
 }
 
 #[test]

@@ -42,7 +42,7 @@ fn subject_of(model: &ClusterModel, action: SearchAction) -> String {
         "{} → {}: {}",
         model.setup.name(from),
         model.setup.name(action.process),
-        describe_message(payload, false)
+        describe_message(payload)
     )
 }
 

@@ -1,24 +1,23 @@
 //! Describes how a handler changed the variables of its node, in Python's notation.
 
 use super::attributes::{attributes, holds_machinery};
-use super::notation::{python_text, shorten};
-use super::outline::whole_outline;
-use trace::{SnapshotValue, Value, ValueDifference, ValueEdit, ValueShape, differences};
+use super::notation::{if_short, whole_value};
+use trace::{SnapshotValue, ValueDifference, ValueEdit, differences, join_with_and};
 
-const VALUE_CHARS_MAX: usize = 70;
-const CONTEXT_CHARS: usize = 15;
-/// A phrase looks for the difference between two values in this much of their texts.
+/// Two changes are compared by this much of their values' texts.
 const COMPARED_CHARS: usize = 20_000;
-
-type Notation = fn(SnapshotValue<'_>) -> String;
+/// More items than these are only counted.
+const LISTED_ITEMS_MAX: usize = 8;
+/// A path with a long key is told only by its variable.
+const PATH_CHARS_MAX: usize = 80;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct VariableChange {
     pub variable: String,
     /// A phrase without a subject, such as "sets `term` to 2".
     pub text: String,
-    /// The same phrase with its dicts in the notation of messages.
-    pub outlined: String,
+    /// The path and the values, which tell apart two changes with the same phrase.
+    pub key: String,
     /// Whether a list keeps its start, but loses its end.
     pub cuts_list: bool,
     /// The path of a number that has changed, and whether it has grown.
@@ -31,9 +30,21 @@ pub fn changes_between(before: SnapshotValue<'_>, after: SnapshotValue<'_>) -> V
         let cuts_list = matches!(&difference.edit, ValueEdit::Splice { kept: 1.., removed, added }
             if removed.last().is_some_and(|old| added.last().is_none_or(|new| !new.is_same(*old))));
         let number = has_grown(&difference).map(|has_grown| (difference.path.clone(), has_grown));
-        for (text, outlined) in phrases(&difference, plain).into_iter().zip(phrases(&difference, outlined)) {
+        let values = changed_values(&difference);
+        // Futures, locks and mailboxes say nothing about the protocol.
+        if values.iter().copied().any(holds_machinery) {
+            continue;
+        }
+        let key = key_of(&difference.path, &values);
+        for text in phrases(&difference) {
             let variable = difference.variable.clone();
-            changes.push(VariableChange { variable, text, outlined, cuts_list, number: number.clone() });
+            changes.push(VariableChange {
+                variable,
+                text,
+                key: key.clone(),
+                cuts_list,
+                number: number.clone(),
+            });
         }
     }
     changes
@@ -50,8 +61,13 @@ pub fn differences_after_restart(before: SnapshotValue<'_>, after: SnapshotValue
     let earlier = attributes(before);
     let describe = |(name, new): (String, SnapshotValue<'_>)| {
         let (_, old) = earlier.iter().find(|(known, old)| *known == name && !old.is_same(new))?;
-        let text = format!("has `{name}` = {} instead of {}", brief(plain(new)), brief(plain(*old)));
-        Some(VariableChange { variable: name, outlined: text.clone(), text, cuts_list: false, number: None })
+        let text = match [new, *old].map(whole_value) {
+            [Some(new), Some(old)] => format!("has `{name}` = {new} instead of {old}"),
+            [Some(new), None] => format!("now has `{name}` = {new}"),
+            [None, _] => format!("has a different `{name}` than before"),
+        };
+        let key = key_of(&name, &[*old, new]);
+        Some(VariableChange { variable: name, text, key, cuts_list: false, number: None })
     };
     attributes(after).into_iter().filter_map(describe).collect()
 }
@@ -66,101 +82,100 @@ pub fn differing_variables<'a>(
     differing.map(|change| change.variable.as_str())
 }
 
-fn plain(value: SnapshotValue<'_>) -> String {
-    value.show(COMPARED_CHARS)
-}
-
-fn outlined(value: SnapshotValue<'_>) -> String {
-    value.to_json().filter(|_| holds_dict(value)).map_or_else(|| plain(value), |json| whole_outline(&json))
-}
-
-fn holds_dict(value: SnapshotValue<'_>) -> bool {
-    value.shape() == ValueShape::Dict || value.items().any(holds_dict)
-}
-
-/// Futures, locks and mailboxes say nothing about the protocol, so a change that has one is left out.
-fn phrases(
-    ValueDifference { path, old, new, edit, .. }: &ValueDifference<'_>,
-    notation: Notation,
-) -> Vec<String> {
-    let list =
-        |items: &[SnapshotValue<'_>]| brief(Vec::from_iter(items.iter().copied().map(notation)).join(", "));
-    let changed = match edit {
-        ValueEdit::Replace => old.iter().chain(new).copied().collect(),
+fn changed_values<'a>(difference: &ValueDifference<'a>) -> Vec<SnapshotValue<'a>> {
+    match &difference.edit {
+        ValueEdit::Replace => difference.old.into_iter().chain(difference.new).collect(),
         ValueEdit::Splice { removed, added, .. } | ValueEdit::Members { removed, added } => {
             [&removed[..], added].concat()
         }
-    };
-    let phrase = match (edit, old, new) {
-        _ if changed.into_iter().any(holds_machinery) => return Vec::new(),
-        (ValueEdit::Members { removed, added }, ..) => {
-            let adds = (!added.is_empty()).then(|| format!("adds {} to `{path}`", list(added)));
-            let removes = (!removed.is_empty()).then(|| format!("removes {} from `{path}`", list(removed)));
-            return adds.into_iter().chain(removes).collect();
-        }
-        (ValueEdit::Splice { removed, added, .. }, ..) if removed.is_empty() => {
-            format!("appends {} to `{path}`", list(added))
-        }
-        (ValueEdit::Splice { kept: 1.., removed, added }, ..) if added.is_empty() => {
-            format!("cuts {} off the end of `{path}`", list(removed))
-        }
-        (_, Some(old), Some(new)) => {
-            let [old, new] = excerpts([*old, *new].map(notation));
-            format!("changes `{path}` from {old} to {new}")
-        }
-        (_, None, Some(new)) => format!("sets `{path}` to {}", brief(notation(*new))),
-        (_, _, None) => format!("deletes `{path}`"),
-    };
-    vec![phrase]
-}
-
-/// Long values are shown from just before their first difference.
-fn excerpts(texts: [String; 2]) -> [String; 2] {
-    let equal = texts[0].chars().zip(texts[1].chars()).take_while(|(a, b)| a == b).count();
-    let skipped = if equal > VALUE_CHARS_MAX / 2 { equal - CONTEXT_CHARS } else { 0 };
-    let ellipsis = if skipped > 0 { "…" } else { "" };
-    texts.map(|text| shorten(ellipsis.chars().chain(text.chars().skip(skipped)).collect(), VALUE_CHARS_MAX))
-}
-
-/// Returns the path of the first part in which two values differ, and that part of each. The order of keys doesn't
-/// matter.
-pub fn differing_part(path: &str, values: [&Value; 2]) -> Option<(String, [String; 2])> {
-    match values {
-        [Value::Map(first), Value::Map(second)] => first.iter().chain(second).find_map(|(key, _)| {
-            let path = if path.is_empty() { key.clone() } else { format!("{path}[{key:?}]") };
-            match values.map(|value| value.get(key)) {
-                [Some(one), Some(other)] => differing_part(&path, [one, other]),
-                parts => Some((path, parts.map(|part| part.map_or_else(|| "missing".to_owned(), show)))),
-            }
-        }),
-        [Value::List(first), Value::List(second)] if first.len() == second.len() => {
-            let mut pairs = first.iter().zip(second).enumerate();
-            pairs.find_map(|(index, (one, other))| differing_part(&format!("{path}[{index}]"), [one, other]))
-        }
-        [first, second] => (first != second).then(|| (path.to_owned(), excerpts(values.map(python_text)))),
     }
 }
 
-fn show(value: &Value) -> String {
-    brief(python_text(value))
+fn key_of(path: &str, values: &[SnapshotValue<'_>]) -> String {
+    values.iter().fold(path.to_owned(), |key, value| key + " " + &value.show(COMPARED_CHARS))
 }
 
-fn brief(text: String) -> String {
-    shorten(text, VALUE_CHARS_MAX)
+/// Names the items, or counts them if they are too long.
+fn list_of(items: &[SnapshotValue<'_>]) -> String {
+    let texts = || items.iter().copied().map(whole_value).collect::<Option<Vec<_>>>();
+    let listed = (items.len() <= LISTED_ITEMS_MAX).then(texts).flatten();
+    listed.and_then(|texts| if_short(join_with_and(&texts))).unwrap_or_else(|| match items.len() {
+        1 => "an item".to_owned(),
+        count => format!("{count} items"),
+    })
+}
+
+fn removals_and_additions(
+    path: &str,
+    removed: &[SnapshotValue<'_>],
+    added: &[SnapshotValue<'_>],
+) -> Vec<String> {
+    let removes = (!removed.is_empty()).then(|| format!("removes {} from `{path}`", list_of(removed)));
+    let adds = (!added.is_empty()).then(|| format!("adds {} to `{path}`", list_of(added)));
+    removes.into_iter().chain(adds).collect()
+}
+
+/// Returns the items that the other list doesn't have. Each item there cancels only one here.
+fn only_in<'a>(items: &[SnapshotValue<'a>], others: &[SnapshotValue<'a>]) -> Vec<SnapshotValue<'a>> {
+    let mut rest = items.to_vec();
+    for other in others {
+        if let Some(index) = rest.iter().position(|item| item.is_same(*other)) {
+            rest.remove(index);
+        }
+    }
+    rest
+}
+
+fn phrases(ValueDifference { path, variable, old, new, edit }: &ValueDifference<'_>) -> Vec<String> {
+    if path.chars().count() > PATH_CHARS_MAX {
+        let name = variable.split('[').next().unwrap_or(variable);
+        return vec![format!("changes `{name}`")];
+    }
+    let phrase = match (edit, old.and_then(whole_value), new.and_then(whole_value)) {
+        (ValueEdit::Members { removed, added }, ..) => return removals_and_additions(path, removed, added),
+        (ValueEdit::Splice { removed, added, .. }, ..) if removed.is_empty() => {
+            format!("appends {} to `{path}`", list_of(added))
+        }
+        (ValueEdit::Splice { kept: 1.., removed, added }, ..) if added.is_empty() => {
+            format!("cuts {} off the end of `{path}`", list_of(removed))
+        }
+        (_, Some(old), Some(new)) => format!("changes `{path}` from {old} to {new}"),
+        (_, _, Some(new)) => format!("sets `{path}` to {new}"),
+        (ValueEdit::Splice { removed, added, .. }, ..) => {
+            let phrases = removals_and_additions(path, &only_in(removed, added), &only_in(added, removed));
+            return if phrases.is_empty() { vec![format!("reorders `{path}`")] } else { phrases };
+        }
+        _ if new.is_none() => format!("deletes `{path}`"),
+        _ if old.is_none() => format!("sets `{path}`"),
+        _ => format!("changes `{path}`"),
+    };
+    vec![phrase]
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use trace::Value;
+
+    fn told(old: Value, new: Value) -> Vec<String> {
+        let [old, new] = [old, new].map(|value| trace::Snapshot::of_variables(&[("last", value)]));
+        changes_between(old.root(), new.root()).into_iter().map(|change| change.text).collect()
+    }
 
     #[test]
-    fn an_outlined_change_shows_a_stored_message_as_a_call() {
+    fn a_change_shows_a_stored_message_as_a_call() {
         let response = Value::map([("type", Value::text("error")), ("text", Value::text("busy"))]);
-        let [old, new] =
-            [Value::Null, response].map(|value| trace::Snapshot::of_variables(&[("last", value)]));
-        let [change] = &changes_between(old.root(), new.root())[..] else {
-            panic!("one variable has changed")
-        };
-        assert_eq!(change.outlined, r#"changes `last` from None to error(text="busy")"#);
+        assert_eq!(told(Value::Null, response), [r#"changes `last` from None to error(text="busy")"#]);
+    }
+
+    #[test]
+    fn a_long_list_is_told_by_what_it_loses_and_gains() {
+        let numbers = |range: std::ops::Range<i64>| Value::List(range.map(Value::Int).collect());
+        assert_eq!(
+            told(numbers(0..40), numbers(1..42)),
+            ["removes 0 from `last`", "adds 40 and 41 to `last`"]
+        );
+        assert_eq!(told(numbers(0..40), numbers(0..70)), ["appends 30 items to `last`"]);
+        assert_eq!(told(Value::Null, numbers(0..40)), ["changes `last`"]);
     }
 }

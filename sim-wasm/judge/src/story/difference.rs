@@ -1,16 +1,46 @@
 //! Finds the first step in which two programs act differently. Only what both have in common counts: messages, kinds
 //! of disk operations, errors, and variables of the same name.
 
-use super::changes::{differing_part, differing_variables};
-use super::clues::StoryCause;
-use super::queries::StepMessage;
-use super::sentences::{StepTeller, describe_message};
+use super::changes::{VariableChange, differing_variables};
+use super::notation::{if_short, python_text};
+use super::sentences::{StepTeller, type_of};
 use super::steps::{RunStep, SteppedRun};
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem::discriminant;
-use trace::{EventKind, Payload, ProcessId, Time, Value, join_with_and};
+use trace::{EventId, EventKind, Payload, ProcessId, Time, Value};
 
-const PHRASES_MAX: usize = 4;
+/// A message's number depends on the order of a step's messages, and the text of an error is the program's own choice.
+fn is_free(body: &Value, field: &str) -> bool {
+    field == "msg_id" || field == "text" && type_of(body) == "error"
+}
+
+/// One thing that a step does.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+pub struct StepEffect {
+    /// The type of a message, the kind of a disk operation, or the name of a variable.
+    topic: String,
+    content: String,
+}
+
+impl StepEffect {
+    fn of_output(run: &SteppedRun, output: EventId) -> Self {
+        match &run.event(output).kind {
+            EventKind::Send { to, payload, .. } => match &**payload {
+                Payload::Body(body) => {
+                    Self { topic: type_of(body), content: format!("{to:?}{}", with_sorted_keys(body)) }
+                }
+                Payload::Text(text) => Self { topic: String::new(), content: format!("{to:?}{text}") },
+            },
+            EventKind::Disk { op, .. } => Self { topic: op.name().to_owned(), content: String::new() },
+            _ => Self { topic: "stops".to_owned(), content: String::new() },
+        }
+    }
+
+    fn of_change(change: &VariableChange) -> Self {
+        let name = change.variable.split('[').next().unwrap_or_default();
+        Self { topic: format!("`{name}`"), content: change.key.clone() }
+    }
+}
 
 /// Decides which variables two runs have in common.
 pub struct SharedVariables<'a> {
@@ -24,21 +54,15 @@ impl<'a> SharedVariables<'a> {
         Self { names, until: first.changes_until.min(second.changes_until) }
     }
 
+    fn has(&self, step: &RunStep, change: &VariableChange) -> bool {
+        step.at < self.until && self.names.contains(change.variable.as_str())
+    }
+
     /// Returns what a step does, in a form in which the order of messages and of their fields doesn't matter.
-    pub fn effects(&self, run: &SteppedRun, step: &RunStep) -> Vec<String> {
-        let outputs = step.outputs.iter().map(|output| match &run.event(*output).kind {
-            EventKind::Send { to, payload, .. } => match &**payload {
-                Payload::Body(body) => format!("{to:?}{}", with_sorted_keys(body)),
-                text => format!("{to:?}{}", describe_message(text, true)),
-            },
-            EventKind::Disk { op, .. } => op.name().to_owned(),
-            _ => "stops".to_owned(),
-        });
-        let changes = step
-            .changes
-            .iter()
-            .filter(|change| step.at < self.until && self.names.contains(change.variable.as_str()));
-        let mut effects: Vec<String> = outputs.chain(changes.map(|change| change.text.clone())).collect();
+    pub fn effects(&self, run: &SteppedRun, step: &RunStep) -> Vec<StepEffect> {
+        let outputs = step.outputs.iter().map(|output| StepEffect::of_output(run, *output));
+        let changes = step.changes.iter().filter(|change| self.has(step, change)).map(StepEffect::of_change);
+        let mut effects = Vec::from_iter(outputs.chain(changes));
         effects.sort_unstable();
         effects
     }
@@ -48,8 +72,8 @@ fn with_sorted_keys(value: &Value) -> Value {
     match value {
         Value::List(items) => Value::List(items.iter().map(with_sorted_keys).collect()),
         Value::Map(pairs) => {
-            let mut pairs: Vec<_> =
-                pairs.iter().map(|(key, item)| (key.clone(), with_sorted_keys(item))).collect();
+            let pairs = pairs.iter().filter(|(key, _)| !is_free(value, key));
+            let mut pairs: Vec<_> = pairs.map(|(key, item)| (key.clone(), with_sorted_keys(item))).collect();
             pairs.sort_unstable_by(|a, b| a.0.cmp(&b.0));
             Value::Map(pairs)
         }
@@ -57,11 +81,35 @@ fn with_sorted_keys(value: &Value) -> Value {
     }
 }
 
-/// Returns the bodies of a step's messages, in the order of their receivers.
-fn sent_bodies(run: &SteppedRun, step: usize) -> Vec<&Value> {
-    let mut sent: Vec<_> = run.sent(step).collect();
-    sent.sort_by_key(|message| message.to);
-    sent.into_iter().filter_map(StepMessage::body).collect()
+/// A part of a message that differs between two programs.
+struct FieldDifference {
+    path: String,
+    /// The values of the program and of the reference, unless they are too long.
+    values: [Option<String>; 2],
+}
+
+/// Finds the first part in which two values differ. The order of keys doesn't matter.
+fn differing_field(path: &str, values: [Option<&Value>; 2]) -> Option<FieldDifference> {
+    match values {
+        [Some(body @ Value::Map(first)), Some(Value::Map(second))] => {
+            first.iter().chain(second).filter(|(key, _)| !is_free(body, key)).find_map(|(key, _)| {
+                let path = if path.is_empty() { key.clone() } else { format!("{path}[{key:?}]") };
+                differing_field(&path, values.map(|value| value?.get(key)))
+            })
+        }
+        [Some(Value::List(first)), Some(Value::List(second))]
+            if first.len() == second.len() && if_short(python_text(values[0]?)).is_none() =>
+        {
+            let mut pairs = first.iter().zip(second).enumerate();
+            pairs.find_map(|(index, (one, other))| {
+                differing_field(&format!("{path}[{index}]"), [Some(one), Some(other)])
+            })
+        }
+        [first, second] => (first != second).then(|| FieldDifference {
+            path: path.to_owned(),
+            values: values.map(|value| if_short(value.map_or_else(|| "missing".to_owned(), python_text))),
+        }),
+    }
 }
 
 /// Two steps count as the same one if all of this is equal.
@@ -69,7 +117,7 @@ fn sent_bodies(run: &SteppedRun, step: usize) -> Vec<&Value> {
 struct StepKey {
     at: Time,
     process: Option<ProcessId>,
-    effects: Vec<String>,
+    effects: Vec<StepEffect>,
 }
 
 fn step_keys(run: &SteppedRun, shared: &SharedVariables<'_>) -> Vec<StepKey> {
@@ -99,27 +147,33 @@ fn is_same_moment(first: &RunStep, second: &RunStep) -> bool {
     first.at == second.at && first.process == second.process
 }
 
-fn phrases_only_in(these: &[String], those: &[String]) -> Vec<String> {
-    these.iter().filter(|phrase| !those.contains(phrase)).take(PHRASES_MAX).cloned().collect()
+fn first_only_in(these: &[String], those: &[String]) -> Option<String> {
+    these.iter().find(|phrase| !those.contains(phrase)).cloned()
 }
 
 #[derive(Clone, Copy)]
 pub struct StepDifference<'a> {
     own: &'a SteppedRun,
     reference: &'a SteppedRun,
+    shared: &'a SharedVariables<'a>,
     pub own_step: usize,
     /// This is `None` if the reference does nothing at that moment.
     reference_step: Option<usize>,
 }
 
 impl<'a> StepDifference<'a> {
-    pub fn first(own: &'a SteppedRun, reference: &'a SteppedRun) -> Option<Self> {
-        let shared = SharedVariables::of(own, reference);
-        let own_keys = step_keys(own, &shared);
-        let reference_keys = step_keys(reference, &shared);
+    pub fn first(
+        own: &'a SteppedRun,
+        reference: &'a SteppedRun,
+        shared: &'a SharedVariables<'a>,
+    ) -> Option<Self> {
+        let own_keys = step_keys(own, shared);
+        let reference_keys = step_keys(reference, shared);
         let missing_steps = unmatched(&reference_keys, &own_keys);
-        let missing =
-            missing_steps.first().and_then(|step| Self::of_missing_step(own, reference, *step, &own_keys));
+        let missing = missing_steps.first().and_then(|step| {
+            let own_step = Self::step_that_misses(own, reference, *step, &own_keys)?;
+            Some(Self { own, reference, shared, own_step, reference_step: Some(*step) })
+        });
         let Some(&own_step) = unmatched(&own_keys, &reference_keys).first() else { return missing };
         let extra = &own.steps[own_step];
         let reference_step =
@@ -130,16 +184,16 @@ impl<'a> StepDifference<'a> {
         {
             return Some(missing);
         }
-        Some(Self { own, reference, own_step, reference_step })
+        Some(Self { own, reference, shared, own_step, reference_step })
     }
 
     /// The reference acts, and the program doesn't. If the program isn't even called, its previous call is to blame.
-    fn of_missing_step(
-        own: &'a SteppedRun,
-        reference: &'a SteppedRun,
+    fn step_that_misses(
+        own: &SteppedRun,
+        reference: &SteppedRun,
         index: usize,
         own_keys: &[StepKey],
-    ) -> Option<Self> {
+    ) -> Option<usize> {
         assert_eq!(own_keys.len(), own.steps.len(), "each step has a key");
         let missing = &reference.steps[index];
         if missing.at > own.report.statistics.duration {
@@ -152,7 +206,7 @@ impl<'a> StepDifference<'a> {
         });
         let previous =
             own.steps.iter().rposition(|step| step.at <= missing.at && step.process == missing.process);
-        Some(Self { own, reference, own_step: idle.or(previous)?, reference_step: Some(index) })
+        idle.or(previous)
     }
 
     pub fn variables(self) -> impl Iterator<Item = &'a str> {
@@ -160,66 +214,85 @@ impl<'a> StepDifference<'a> {
         differing_variables(&self.own.steps[self.own_step].changes, theirs)
     }
 
-    /// Returns what only the program does, and what only the reference does.
-    fn phrases(self, shows_ids: bool) -> [Vec<String>; 2] {
-        let shared = SharedVariables::of(self.own, self.reference);
-        let phrases = |run: &SteppedRun, step: usize| {
-            let teller = StepTeller { shows_ids, ..StepTeller::new(run, &shared.names) };
-            [teller.changes(&run.steps[step]), teller.outputs(&run.steps[step])].concat()
+    /// Returns the effects of the program's step, and those of the reference's.
+    fn effects(self) -> [Vec<StepEffect>; 2] {
+        let theirs =
+            self.reference_step.map(|step| self.shared.effects(self.reference, &self.reference.steps[step]));
+        [self.shared.effects(self.own, &self.own.steps[self.own_step]), theirs.unwrap_or_default()]
+    }
+
+    /// Returns the topics of the effects that only one of the two steps has.
+    pub fn topics(self) -> Vec<String> {
+        let [mine, theirs] = self.effects();
+        let differing = mine.iter().chain(&theirs).filter(|it| mine.contains(it) != theirs.contains(it));
+        differing.map(|effect| effect.topic.clone()).collect()
+    }
+
+    /// Returns the variables and the field that differ.
+    pub fn names(self) -> Vec<String> {
+        let field = self.differing_message().map(|(_, field)| field.path);
+        self.variables().map(str::to_owned).chain(field).collect()
+    }
+
+    /// Returns the first thing that only the program does, and the same for the reference.
+    fn phrases(self) -> [Option<String>; 2] {
+        let phrases = |run: &SteppedRun, step: usize, others: &[StepEffect]| {
+            let mut rest = run.steps[step].clone();
+            rest.outputs.retain(|output| !others.contains(&StepEffect::of_output(run, *output)));
+            rest.changes.retain(|change| !others.contains(&StepEffect::of_change(change)));
+            let teller = StepTeller::new(run, &self.shared.names);
+            [teller.outputs(&rest), teller.changes(&rest)].concat()
         };
-        let mine = phrases(self.own, self.own_step);
-        let theirs = self.reference_step.map_or(Vec::new(), |step| phrases(self.reference, step));
-        [phrases_only_in(&mine, &theirs), phrases_only_in(&theirs, &mine)]
+        let [own_effects, reference_effects] = self.effects();
+        let mine = phrases(self.own, self.own_step, &reference_effects);
+        let theirs =
+            self.reference_step.map_or(Vec::new(), |step| phrases(self.reference, step, &own_effects));
+        [first_only_in(&mine, &theirs), first_only_in(&theirs, &mine)]
     }
 
-    /// Returns whether the two steps would read the same without the IDs of their messages.
-    pub fn is_only_in_ids(self) -> bool {
-        self.phrases(false).iter().all(Vec::is_empty)
-    }
-
-    /// If only given code runs in the differing step, it works with what the learner's code did last.
-    pub fn cause(self) -> StoryCause {
-        let differing = &self.own.steps[self.own_step];
-        let has_code = |step: &RunStep| step.process == differing.process && !step.lines.is_empty();
-        let step = self.own.steps[..=self.own_step].iter().rposition(has_code).unwrap_or(self.own_step);
-        let mut text = self.describe();
-        if step != self.own_step {
-            text = format!(
-                "Your code last runs here before the node's step at {}, which differs from the solution's. About that step: {text}",
-                differing.at
-            );
-        }
-        StoryCause::at(step, text).about(self.variables())
-    }
-
-    fn describe(self) -> String {
-        let Some(reference_step) = self.reference_step else {
-            return "In the run of our solution, this step has no such effect.".to_owned();
+    /// If both steps send the same types of messages to the same receivers, returns the first one that differs.
+    fn differing_message(self) -> Option<(String, FieldDifference)> {
+        let sent = |run: &'a SteppedRun, step: usize| {
+            let mut bodies =
+                Vec::from_iter(run.sent(step).filter_map(|message| Some((message.to, message.body()?))));
+            bodies.sort_by_key(|(to, _)| *to);
+            bodies
         };
-        let [mine, theirs] = self.phrases(self.is_only_in_ids()).map(|phrases| join_with_and(&phrases));
-        let at = self.reference.steps[reference_step].at;
-        if at != self.own.steps[self.own_step].at {
-            return format!("Our solution does the same, but at {at} it wakes up and {theirs}.");
+        let mine = sent(self.own, self.own_step);
+        let theirs = sent(self.reference, self.reference_step?);
+        let mut pairs = mine.iter().zip(&theirs);
+        let are_alike =
+            pairs.clone().all(|(one, other)| one.0 == other.0 && type_of(one.1) == type_of(other.1));
+        if mine.len() != theirs.len() || !are_alike {
+            return None;
         }
-        match (mine.is_empty(), theirs.is_empty()) {
-            (true, true) => self.describe_detail(reference_step),
-            (true, false) => format!("Here our solution also {theirs}."),
-            (false, true) => format!("Unlike our solution, this program {mine}."),
-            (false, false) => format!("Instead, our solution {theirs}."),
-        }
+        pairs.find_map(|((_, one), (_, other))| {
+            Some((type_of(one), differing_field("", [Some(one), Some(other)])?))
+        })
     }
 
-    /// Names the part of a message that differs, for messages that read the same once they are shortened.
-    fn describe_detail(self, reference_step: usize) -> String {
-        let own_bodies = sent_bodies(self.own, self.own_step);
-        for (mine, theirs) in own_bodies.into_iter().zip(sent_bodies(self.reference, reference_step)) {
-            if let Some((path, [own_part, reference_part])) = differing_part("", [mine, theirs]) {
-                let kind = theirs.get("type").and_then(Value::as_text).unwrap_or("message");
-                return format!(
-                    "In our solution's `{kind}`, `{path}` is {reference_part}. Here it is {own_part}."
-                );
+    /// Says what the node does with our code, and with the learner's. The sentence stands under the step at `marked_at`.
+    pub fn describe(self, marked_at: Time) -> Option<String> {
+        let own = &self.own.steps[self.own_step];
+        let node = self.own.name(own.process?);
+        let at = self.reference_step.map_or(own.at, |step| self.reference.steps[step].at);
+        let when = if at == marked_at { "here".to_owned() } else { format!("at {}", at.label()) };
+        if let Some((kind, FieldDifference { path, values })) = self.differing_message()
+            && let Some(path) = if_short(path).filter(|_| at == own.at)
+        {
+            let field = format!("With ours, {node} sends `{kind}` {when}, and its `{path}` is");
+            return Some(match values {
+                [Some(mine), Some(theirs)] => format!("{field} {theirs}. With yours, it is {mine}."),
+                _ => format!("{field} different."),
+            });
+        }
+        Some(match self.phrases() {
+            [None, None] => return None,
+            [Some(mine), None] => format!("With yours, {node} {mine} {when}. With ours, it doesn't."),
+            [Some(mine), Some(theirs)] if at == own.at => {
+                format!("With ours, {node} {theirs} {when}. With yours, it {mine}.")
             }
-        }
-        "Our solution does the same here, but not equally often.".to_owned()
+            [_, Some(theirs)] => format!("With ours, {node} {theirs} {when}. With yours, it doesn't."),
+        })
     }
 }

@@ -3,7 +3,7 @@
 use super::operation::OperationSteps;
 use super::steps::SteppedRun;
 use std::collections::BTreeSet;
-use trace::{Event, EventId, EventKind, FailureSubject, Outcome, Value};
+use trace::{EventId, EventKind, FailureSubject, Outcome, Value};
 
 pub struct StoryFailure {
     pub reason: String,
@@ -14,8 +14,6 @@ pub struct StoryFailure {
     pub promise: Option<OperationSteps>,
     /// The operation that shows the failure, if it got a response.
     pub symptom: Option<OperationSteps>,
-    /// Otherwise, the step that receives its request.
-    pub unanswered_request: Option<usize>,
 }
 
 impl StoryFailure {
@@ -32,7 +30,6 @@ impl StoryFailure {
             witness: witness_steps(run, witness),
             value: subject.value.clone(),
             promise: subject.promise.and_then(|event| OperationSteps::ending_at(run, event)),
-            unanswered_request: subject.symptom.and_then(|event| unanswered_request(run, event)),
             symptom: subject.symptom.and_then(|event| OperationSteps::ending_at(run, event)),
         }
     }
@@ -41,16 +38,6 @@ impl StoryFailure {
     pub fn end(&self, run: &SteppedRun) -> usize {
         self.witness.last().map_or(run.steps.len(), |last| last + 1)
     }
-}
-
-/// Returns `None` unless the event is the timeout of an operation whose request has reached a node.
-fn unanswered_request(run: &SteppedRun, timeout: EventId) -> Option<usize> {
-    let Event { kind: EventKind::Return { op, .. }, cause: None, .. } = run.event(timeout) else {
-        return None;
-    };
-    let is_start = |event: &EventId| matches!(run.event(*event).kind, EventKind::Invoke { op: other, .. } if other == *op);
-    let start = (0..timeout.0).map(EventId).rfind(is_start).expect("an operation starts before it ends");
-    step_showing(run, start).filter(|step| run.is_request(*step))
 }
 
 fn witness_steps(run: &SteppedRun, witness: &[EventId]) -> Vec<usize> {

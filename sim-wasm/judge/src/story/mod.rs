@@ -2,8 +2,8 @@
 //!
 //! 1. `steps` repeats the run, and `recorder` groups its events by the handler call that made them.
 //! 2. `failure` and `operation` find the steps that the check names, and `value` follows its value.
-//! 3. The marked step is the first `difference` from the reference solution. Without one, `clues` may find a step.
-//!    `lines` ranks the lines of that step.
+//! 3. In a task, `takeover` proves which function is at fault, and `difference` finds its step. In a project, `clues`
+//!    may find a step. `lines` ranks the lines of that step.
 //! 4. `selection` picks the other steps, and `sentences` words them.
 //!
 //! Architecture Invariant: a story shows the check's message, but never reads it.
@@ -17,12 +17,12 @@ mod failure;
 mod lines;
 mod notation;
 mod operation;
-mod outline;
 mod queries;
 mod recorder;
 mod selection;
 mod sentences;
 mod steps;
+mod takeover;
 mod value;
 
 pub use clues::ClueMark;
@@ -30,19 +30,19 @@ pub use comparison::compare;
 pub(crate) use sentences::describe_message;
 
 use crate::programs::prepared::PreparedTask;
-use crate::trial::limits_beyond;
 use clues::{ClueFacts, StoryCause};
-use difference::StepDifference;
 use engine::Limits;
 use failure::StoryFailure;
+use python::CodeStatement;
 use selection::StepSelection;
 use sentences::StepTeller;
 use std::collections::BTreeSet;
 use steps::{RunEnd, SteppedRun};
-use trace::{BrokenInvariant, Diagnostic, PartSelection, ScenarioReport, Time};
+use takeover::{TaskMark, TaskVerdict};
+use trace::{BrokenInvariant, Diagnostic, PartSelection, ScenarioReport};
 use value::{FollowedValue, ValueLife};
 use worker_api::failure::{FailingRun, ProgramPair, RunPlan, Story, StoryGap, StoryStep};
-use worker_api::{ExternalFile, NodePrograms, SOLUTION_FILE};
+use worker_api::{ExternalFile, NodePrograms};
 
 const GAP_STEPS_MAX: usize = 500;
 
@@ -80,12 +80,15 @@ pub fn marks_of_clues(
     failing: &FailingRun,
 ) -> Result<Vec<ClueMark>, Vec<Diagnostic>> {
     let explained = ExplainedRun::record(programs, failing)?;
-    Ok(explained.facts().iter().flat_map(ClueFacts::all_marks).collect())
+    let Some(facts) = explained.facts() else { return Ok(Vec::new()) };
+    let statements = explained.statements()?;
+    let lines = |cause: &StoryCause| lines::likeliest_lines(&explained.run, cause, &statements);
+    Ok(facts.all_causes().map(|(clue, cause)| ClueMark { clue, lines: lines(&cause) }).collect())
 }
 
 struct ExplainedRun<'a> {
     programs: &'a ProgramPair,
-    plan: &'a RunPlan,
+    failing: &'a FailingRun,
     is_about_invariant: bool,
     run: SteppedRun,
     /// This is `None` if the check doesn't fail in this run.
@@ -111,7 +114,7 @@ impl<'a> ExplainedRun<'a> {
         let is_external = ExternalFile::parse(&programs.own.source).is_some();
         let has_own_design = task.is_project || is_external;
         let is_about_invariant = BrokenInvariant::is_check_name(&failing.check);
-        Ok(Self { programs, plan: &failing.plan, is_about_invariant, run, failure, value, has_own_design })
+        Ok(Self { programs, failing, is_about_invariant, run, failure, value, has_own_design })
     }
 
     fn facts(&self) -> Option<ClueFacts<'_>> {
@@ -121,68 +124,63 @@ impl<'a> ExplainedRun<'a> {
 
     fn story(&self) -> Result<Story, Vec<Diagnostic>> {
         let Some(facts) = self.facts() else { return Ok(Story::default()) };
-        let reference = self.reference_run()?;
-        let difference = reference.as_ref().and_then(|other| StepDifference::first(&self.run, other));
-        let cause = difference.map(StepDifference::cause).or_else(|| facts.first_cause());
+        let mut statements = self.statements()?;
+        let mut variables = self.told_variables();
+        let mut unknown = if self.is_about_invariant { INVARIANT_CAUSE } else { UNKNOWN_CAUSE }.to_owned();
+        let is_module = matches!(self.programs.own.spec.node_programs, NodePrograms::Module(_));
+        let cause = if self.has_own_design || is_module {
+            facts.all_causes().next().map(|(_, cause)| cause)
+        } else {
+            match takeover::find_fault(self.programs, self.failing, &facts, &statements)? {
+                TaskVerdict::Marked(TaskMark { cause, suspects, differing_variables }) => {
+                    statements = suspects;
+                    variables.extend(differing_variables);
+                    Some(cause)
+                }
+                TaskVerdict::Located(text) => {
+                    unknown = text;
+                    None
+                }
+                TaskVerdict::Unknown => clues::exception(&facts).filter(|cause| cause.line.is_some()),
+            }
+        };
         let marked = cause.as_ref().map(|cause| cause.step);
-        let mut detailed = Vec::from_iter(marked);
-        detailed.extend(difference.map(|difference| difference.own_step));
-        let selection = StepSelection::new(&facts, &detailed);
-        let chosen =
-            if self.has_own_design { selection.for_any_design() } else { selection.for_task(self.plan) };
-        let suspect = marked.map(|step| chosen.binary_search(&step).expect("the marked step is chosen"));
+        let selection = StepSelection::new(&facts, marked);
+        let chosen = if self.has_own_design {
+            selection.for_any_design()
+        } else {
+            selection.for_task(&self.failing.plan)
+        };
+        let lines = cause.as_ref().map(|cause| lines::likeliest_lines(&self.run, cause, &statements));
         Ok(Story {
-            steps: self.tell(&facts, &chosen, &detailed, difference),
-            suspect,
-            suspect_lines: self.suspect_lines(cause.as_ref())?,
-            cause: self.cause_text(cause.as_ref()),
+            steps: self.tell(&facts, &chosen, marked, &variables),
+            suspect: marked.map(|step| chosen.binary_search(&step).expect("the marked step is chosen")),
+            suspect_lines: lines.unwrap_or_default(),
+            cause: cause.map_or(unknown, |cause| cause.text),
             reason: Some(facts.failure.reason.clone()),
         })
     }
 
-    /// A prebuilt module has other variables and other details than the solution, so it isn't compared either.
-    fn reference_run(&self) -> Result<Option<SteppedRun>, Vec<Diagnostic>> {
-        let module = self.programs.own.spec.node_programs.module();
-        if self.has_own_design || module.is_some_and(|module| module != SOLUTION_FILE) {
-            return Ok(None);
-        }
-        let known = &self.run.report.statistics;
-        let limits = match self.plan {
-            RunPlan::Seeded { .. } => Limits { time_max: known.duration + Time(1), ..limits_beyond(known) },
-            RunPlan::Moves { .. } => Limits::default(),
-        };
-        let reference = PreparedTask::of(&self.programs.reference)?;
-        SteppedRun::record(&reference, self.plan, limits, RunEnd::Whole).map(Some)
-    }
-
-    fn suspect_lines(&self, cause: Option<&StoryCause>) -> Result<Vec<u32>, Vec<Diagnostic>> {
-        let Some(cause) = cause.filter(|cause| !self.run.steps[cause.step].lines.is_empty()) else {
+    /// A program that has reported no lines needn't be Python.
+    fn statements(&self) -> Result<Vec<CodeStatement<'a>>, Vec<Diagnostic>> {
+        if self.run.steps.iter().all(|step| step.lines.is_empty()) {
             return Ok(Vec::new());
-        };
-        let statements = python::code_statements(&self.programs.own.source).map_err(|error| vec![error])?;
-        Ok(lines::likeliest_lines(&self.run, cause, &statements))
-    }
-
-    fn cause_text(&self, cause: Option<&StoryCause>) -> String {
-        let unknown = if self.is_about_invariant { INVARIANT_CAUSE } else { UNKNOWN_CAUSE };
-        cause.map_or(unknown, |cause| &cause.text).to_owned()
+        }
+        python::code_statements(&self.programs.own.source).map_err(|error| vec![error])
     }
 
     fn tell(
         &self,
         facts: &ClueFacts<'_>,
         chosen: &[usize],
-        detailed: &[usize],
-        difference: Option<StepDifference<'_>>,
+        marked: Option<usize>,
+        variables: &BTreeSet<&str>,
     ) -> Vec<StoryStep> {
         assert!(chosen.is_sorted(), "a story is told in the order of its run");
-        let mut variables = self.told_variables();
-        variables.extend(difference.into_iter().flat_map(StepDifference::variables));
-        let brief = StepTeller { outlines: true, ..StepTeller::new(&self.run, &variables) };
-        let shows_ids = difference.is_some_and(StepDifference::is_only_in_ids);
-        let in_detail = StepTeller { is_detailed: true, shows_ids, ..brief };
+        let brief = StepTeller::new(&self.run, variables);
+        let in_detail = StepTeller { is_detailed: true, ..brief };
         let tell_step = |index: usize| {
-            let teller = if detailed.contains(&index) { &in_detail } else { &brief };
+            let teller = if marked == Some(index) { &in_detail } else { &brief };
             StoryStep { note: self.note(facts, index), ..teller.step(&self.run.steps[index]) }
         };
         let mut told = Vec::new();
@@ -213,7 +211,7 @@ impl<'a> ExplainedRun<'a> {
             sentences.push(format!("This request brings the value {}.", value.word));
         }
         if let Some(life) = &facts.life {
-            sentences.extend(life.notes(step));
+            sentences.extend(life.note(step));
         }
         if facts.failure.promise.is_some_and(|promise| promise.decision == step) {
             sentences.push("The client relies on this response, but the failure contradicts it.".to_owned());

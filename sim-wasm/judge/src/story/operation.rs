@@ -6,8 +6,6 @@ use trace::{EventId, ProcessId, Value};
 
 #[derive(Debug, Clone, Copy)]
 pub struct OperationSteps {
-    /// The step that receives the client's request.
-    request: usize,
     /// The node that makes the response.
     pub node: ProcessId,
     /// The step in which the request reaches that node.
@@ -43,13 +41,7 @@ impl OperationSteps {
         // If a timer has forwarded the request, no step is known to follow from it.
         let arrival = arrival.unwrap_or(request);
         assert!(arrival <= decision && decision <= response, "a cause comes before its effect");
-        Some(Self { request, node, arrival, decision, response, send: message.send, error_code })
-    }
-
-    /// Returns all operations that got a response.
-    pub fn all(run: &SteppedRun) -> impl Iterator<Item = Self> {
-        let messages = (0..run.steps.len()).flat_map(|step| run.sent(step));
-        messages.filter_map(|message| Self::ending_at(run, message.send))
+        Some(Self { node, arrival, decision, response, send: message.send, error_code })
     }
 
     pub fn message(self, run: &SteppedRun) -> StepMessage<'_> {
@@ -66,14 +58,6 @@ impl OperationSteps {
     pub fn waits_for_peer(self, run: &SteppedRun) -> bool {
         let steps = std::iter::once(self.decision).chain(run.causes(self.decision));
         steps.take_while(|step| *step > self.arrival).any(|step| run.received_from_peer(step).is_some())
-    }
-
-    /// Returns whether an earlier request has the same `client` and `seq`, as the briefs define a retry.
-    pub fn is_retry(self, run: &SteppedRun) -> bool {
-        let identity =
-            |step| run.received(step).and_then(|request| request.field("client").zip(request.field("seq")));
-        let own = identity(self.request);
-        own.is_some() && (0..self.request).any(|step| run.is_request(step) && identity(step) == own)
     }
 }
 

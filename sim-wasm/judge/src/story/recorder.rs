@@ -127,6 +127,7 @@ impl<'a> StepRecorder<'a> {
         crash: Option<&CrashedDisk>,
     ) -> RunStep {
         let mut step = RunStep::new(self.next_event, Some(process));
+        step.clock = world.wall_clock(process);
         step.lines = match crash {
             Some(crash) => crash.memory.executed_lines.clone(),
             None => take_lines(world, process),

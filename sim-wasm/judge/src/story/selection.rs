@@ -35,12 +35,11 @@ pub struct StepSelection<'a> {
 }
 
 impl<'a> StepSelection<'a> {
-    /// The `detailed` steps are always told. The first of them is the marked one.
-    pub fn new(facts: &'a ClueFacts<'a>, detailed: &[usize]) -> Self {
-        let marked = detailed.first().copied();
+    /// The marked step is always told.
+    pub fn new(facts: &'a ClueFacts<'a>, marked: Option<usize>) -> Self {
         let end = facts.failure.end(facts.run).max(marked.map_or(0, |step| step + 1));
         let mut selection = Self { run: facts.run, facts, marked, end, ranked: Vec::new() };
-        selection.add(detailed.len(), detailed.iter().copied());
+        selection.add(1, marked);
         selection.add(1, facts.failure.promise.map(|promise| promise.decision));
         if let Some(step) = facts.run.breaking_step() {
             selection.add(2, std::iter::once(step).chain(facts.run.causes(step)));

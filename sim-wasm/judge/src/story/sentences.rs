@@ -1,13 +1,12 @@
 //! Puts a step into one or two sentences. Names of variables and messages stand between backticks.
 
-use super::notation::{python_text, shorten};
-use super::outline::outline;
+use super::notation::{VALUE_CHARS_MAX, field_or_size, python_text, size_of_text};
 use super::queries::{ID_FIELDS, StepMessage};
 use super::steps::{RunStep, SteppedRun};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use trace::{
-    DiskOp, DropReason, EventId, EventKind, FaultId, FaultKind, Payload, ProcessId, Time, Value,
+    DiskOp, DropReason, EventId, EventKind, FaultId, FaultKind, Payload, ProcessId, StreamEvent, Time, Value,
     join_with_and,
 };
 use worker_api::failure::{StoryGap, StoryStep};
@@ -17,26 +16,37 @@ const MESSAGE_CHARS_MAX: usize = 150;
 const PHRASES_MAX: usize = 2;
 /// A message that took longer is told with the time at which it was sent.
 const LATE_AFTER: Time = Time::from_ms(25);
+/// The list of events cuts longer data off.
+const SHOWN_BYTES_MAX: usize = 16;
+/// A message with many fields gives each one only this much room.
+const FIELD_CHARS_MIN: usize = 16;
 
 /// Returns a message in the form of a call: `vote(term=1, granted=True)`.
-pub fn describe_message(payload: &Payload, shows_ids: bool) -> String {
-    message_as_call(payload, shows_ids, python_text)
+pub fn describe_message(payload: &Payload) -> String {
+    let body = match payload {
+        Payload::Body(body @ Value::Map(_)) => body,
+        Payload::Body(other) => return field_or_size(other, MESSAGE_CHARS_MAX).replace('`', "'"),
+        Payload::Text(text) if fits(text) => return text.replace('`', "'"),
+        Payload::Text(text) => return size_of_text(text),
+    };
+    let mut calls = [VALUE_CHARS_MAX, FIELD_CHARS_MIN].into_iter().map(|room| as_call(body, room));
+    calls.find(|call| fits(call)).unwrap_or_else(|| type_of(body)).replace('`', "'")
 }
 
-fn message_as_call(payload: &Payload, shows_ids: bool, show: fn(&Value) -> String) -> String {
-    let text = match payload {
-        Payload::Body(body @ Value::Map(pairs)) => {
-            let fields = pairs
-                .iter()
-                .filter(|(key, _)| key != "type" && (shows_ids || !ID_FIELDS.contains(&key.as_str())));
-            let fields: Vec<_> = fields.map(|(key, value)| format!("{key}={}", show(value))).collect();
-            let kind = body.get("type").and_then(Value::as_text).unwrap_or("message");
-            if fields.is_empty() { kind.to_owned() } else { format!("{kind}({})", fields.join(", ")) }
-        }
-        Payload::Body(other) => show(other),
-        Payload::Text(text) => text.clone(),
-    };
-    shorten(text.replace('`', "'"), MESSAGE_CHARS_MAX)
+fn fits(text: &str) -> bool {
+    text.chars().count() <= MESSAGE_CHARS_MAX
+}
+
+pub fn type_of(body: &Value) -> String {
+    let kind = body.get("type").and_then(Value::as_text).filter(|kind| fits(kind));
+    kind.unwrap_or("message").replace('`', "'")
+}
+
+fn as_call(body: &Value, room: usize) -> String {
+    let Value::Map(pairs) = body else { return python_text(body) };
+    let fields = pairs.iter().filter(|(key, _)| key != "type" && !ID_FIELDS.contains(&key.as_str()));
+    let fields = Vec::from_iter(fields.map(|(key, value)| format!("{key}={}", field_or_size(value, room))));
+    if fields.is_empty() { type_of(body) } else { format!("{}({})", type_of(body), fields.join(", ")) }
 }
 
 pub struct StepTeller<'a> {
@@ -44,29 +54,31 @@ pub struct StepTeller<'a> {
     /// Changes of other variables are left out.
     pub variables: &'a BTreeSet<&'a str>,
     pub is_detailed: bool,
-    pub shows_ids: bool,
-    /// Long fields of messages are outlined. That is wrong for texts that are compared, because it can hide their difference.
-    pub outlines: bool,
     /// A message is told only by its type.
     pub hides_fields: bool,
 }
 
 impl<'a> StepTeller<'a> {
     pub const fn new(run: &'a SteppedRun, variables: &'a BTreeSet<&'a str>) -> Self {
-        Self { run, variables, is_detailed: false, shows_ids: false, outlines: false, hides_fields: false }
+        Self { run, variables, is_detailed: false, hides_fields: false }
     }
 
     pub fn step(&self, step: &RunStep) -> StoryStep {
         let limit = if self.is_detailed { 2 * PHRASES_MAX } else { PHRASES_MAX };
         let mut phrases = self.changes(step);
-        if phrases.len() > limit {
+        if phrases.len() > limit + 1 {
             let omitted = phrases.split_off(limit).len();
             phrases.push(format!("makes {}", trace::pluralize(omitted, "more change")));
         }
         let mut outputs = self.outputs(step);
         if outputs.len() > limit + 1 {
-            let omitted = outputs.split_off(limit).len();
-            outputs.push(format!("does {omitted} more things"));
+            let omitted = outputs.split_off(limit);
+            let are_sends = step.outputs.iter().all(|output| self.run.message(*output).is_some());
+            outputs.push(if are_sends {
+                "sends more messages".to_owned()
+            } else {
+                format!("takes {} more actions", omitted.len())
+            });
         }
         let is_start = matches!(self.run.event(step.event).kind, EventKind::Start { .. });
         if outputs.is_empty() && self.is_detailed && step.process.is_some() && !is_start {
@@ -89,10 +101,16 @@ impl<'a> StepTeller<'a> {
     /// Tells what causes a step, and the one effect that says most: the first output, or else the changed variables.
     fn summary(&self, step: &RunStep) -> String {
         let opening = self.opening(step);
+        // After a restart, the values that are gone say more than the node's first message.
+        if matches!(self.run.event(step.event).kind, EventKind::Start { .. })
+            && let Some(change) = self.changes(step).first()
+        {
+            return format!("{opening} It {change}.");
+        }
         let changed = step.changes.iter().map(|change| change.variable.as_str());
-        let mut changed = Vec::from_iter(
-            changed.filter(|name| self.variables.contains(name)).map(|name| format!("`{name}`")),
-        );
+        let names =
+            changed.filter(|name| self.variables.contains(name)).filter_map(|name| name.split('[').next());
+        let mut changed = Vec::from_iter(names.map(|name| format!("`{name}`")));
         changed.dedup();
         changed.truncate(PHRASES_MAX);
         let change = (!changed.is_empty()).then(|| format!("changes {}", join_with_and(&changed)));
@@ -120,22 +138,19 @@ impl<'a> StepTeller<'a> {
 
     pub fn changes(&self, step: &RunStep) -> Vec<String> {
         let shown = step.changes.iter().filter(|change| self.variables.contains(change.variable.as_str()));
-        shown.map(|change| if self.outlines { &change.outlined } else { &change.text }).cloned().collect()
+        let mut phrases = Vec::from_iter(shown.map(|change| change.text.clone()));
+        phrases.dedup();
+        phrases
     }
 
     fn message(&self, payload: &Payload) -> String {
         match payload {
-            Payload::Body(body)
-                if self.hides_fields
-                    && let Some(kind) = body.get("type").and_then(Value::as_text) =>
-            {
+            Payload::Body(body) if self.hides_fields && body.get("type").is_some() => {
+                let kind = type_of(body);
                 let code = body.get("code").and_then(Value::as_int).filter(|_| kind == "error");
-                shorten(
-                    code.map_or_else(|| kind.replace('`', "'"), |code| format!("error {code}")),
-                    MESSAGE_CHARS_MAX,
-                )
+                code.map_or(kind, |code| format!("error {code}"))
             }
-            _ => message_as_call(payload, self.shows_ids, if self.outlines { outline } else { python_text }),
+            _ => describe_message(payload),
         }
     }
 
@@ -198,6 +213,11 @@ impl<'a> StepTeller<'a> {
             EventKind::FaultEnd { fault } if let Some(start) = self.start_of_partition(*fault) => {
                 format!("The partition that began at {start} ends.")
             }
+            EventKind::Stream { connection, detail: StreamEvent::Arrive { to, data } }
+                if data.len() > SHOWN_BYTES_MAX =>
+            {
+                format!("{} receives {} bytes on connection {}.", self.name(*to), data.len(), connection.0)
+            }
             EventKind::Deliver { .. } | EventKind::Drop { .. } => self.arrival(step),
             _ => self.plain_sentence(step),
         }
@@ -224,7 +244,10 @@ impl<'a> StepTeller<'a> {
     /// The name of a process keeps its small letter at the start of a sentence.
     fn plain_sentence(&self, step: &RunStep) -> String {
         let trace = &self.run.report.trace;
-        let text = trace::describe(trace, step.event) + ".";
+        let text = match &self.run.event(step.event).kind {
+            EventKind::FaultStart { kind, .. } => trace::describe_fault(trace, kind),
+            _ => trace::describe(trace, step.event),
+        } + ".";
         let is_named = trace.processes.iter().any(|process| text.starts_with(&format!("{} ", process.name)));
         if is_named { text } else { trace::capitalize(&text) }
     }
@@ -259,7 +282,12 @@ impl<'a> StepTeller<'a> {
             });
         }
         let verb = if is_symmetric { "separates" } else { "blocks messages" };
-        format!("A partition {verb} {}.", shorten(phrases.join(", and "), MESSAGE_CHARS_MAX))
+        let sides = phrases.join(", and ");
+        if fits(&sides) {
+            format!("A partition {verb} {sides}.")
+        } else {
+            "A partition splits the network.".to_owned()
+        }
     }
 
     /// Returns the end of the sentence about a message that took long.
@@ -283,10 +311,7 @@ impl<'a> StepTeller<'a> {
         let message = self.message(sent.payload);
         match &event.kind {
             EventKind::Deliver { altered: Some(altered), .. } => {
-                format!(
-                    "{to} receives a corrupted message from {from}: `{}`.",
-                    describe_message(altered, true)
-                )
+                format!("{to} receives a corrupted message from {from}: `{}`.", describe_message(altered))
             }
             EventKind::Deliver { copy: 0, .. } if self.hides_fields && step.has_late_message => {
                 format!("{to} receives a late `{message}` from {from}.")

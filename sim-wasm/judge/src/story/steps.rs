@@ -23,6 +23,8 @@ pub struct RunStep {
     pub at: Time,
     /// The process whose handler ran.
     pub process: Option<ProcessId>,
+    /// The wall clock of that process.
+    pub clock: Option<Time>,
     /// The messages, disk changes and errors of the handler.
     pub outputs: Vec<EventId>,
     pub changes: Vec<VariableChange>,
@@ -47,6 +49,7 @@ impl RunStep {
             event,
             at: Time::ZERO,
             process,
+            clock: None,
             outputs: Vec::new(),
             changes: Vec::new(),
             lines: Vec::new(),

@@ -38,13 +38,11 @@ fn a_failure_of_another_design_is_shrunk_told_and_repeated() {
 
     let (report, story) = judge::explain(&programs, &result.smallest).unwrap();
     assert_eq!(report.statistics.operations, 3 + 3, "every node still gets the topology");
-    assert_eq!(
-        story.cause,
-        "n1 loses only its memory in this restart, but afterwards it contradicts its own earlier response."
-    );
+    assert_eq!(story.suspect, None, "another design is never compared with the reference");
     let texts: Vec<&str> = story.steps.iter().map(|step| step.text.as_str()).collect();
     assert!(texts.contains(&"n1 restarts. It has `store.value` = 1 instead of 2."), "{texts:#?}");
-    let excerpt = story.steps[story.suspect.unwrap()].excerpt(&programs.own.source);
+    let restart = story.steps.iter().find(|step| step.summary.starts_with("n1 restarts. It has")).unwrap();
+    let excerpt = restart.excerpt(&programs.own.source);
     let shows = |code: &str| excerpt.iter().any(|(_, text, _)| text.contains(code));
     assert!(shows("def recover(self)") && !shows("def get("), "{excerpt:#?}");
 

@@ -12,8 +12,8 @@ def begin(nodes: int, crash: str = "lost") -> None:
     disks.rules(sync_ms=20, sector=16, crash=crash)
 
 
-async def add(value: int = VALUE, **fields: Any) -> Any:
-    op = await client().call("n1", {"type": "add", "value": value, **fields})
+async def add(value: int = VALUE) -> Any:
+    op = await client().call("n1", {"type": "add", "value": value})
     check("answered", op.ok, "The add failed.", op)
     return op
 
@@ -59,14 +59,6 @@ async def cut_off():
     begin(3)
     net.isolate("n3")
     await expect_kept("n3", await add())
-
-
-@scenario("A request is repeated before its copy arrives", checks=CHECKS)
-async def retried():
-    begin(2)
-    net.cut("n1", "n2")
-    await add(client="c", seq=1)
-    await expect_kept("n2", await add(client="c", seq=1))
 
 
 @scenario("One node has no faults", checks=CHECKS)

@@ -166,25 +166,3 @@ pub fn kept_torn_write(facts: &ClueFacts<'_>) -> Option<StoryCause> {
         (uses(&[DiskOp::Append]) && !repairs).then(|| StoryCause::at(later[0], text).about(["disk", "break"]))
     })
 }
-
-pub fn forgetful_restart(facts: &ClueFacts<'_>) -> Option<StoryCause> {
-    let run = facts.run;
-    let promise = facts.failure.promise?;
-    let symptom = facts.failure.symptom?;
-    if promise.node != symptom.node || promise.waits_for_peer(run) || symptom.waits_for_peer(run) {
-        return None;
-    }
-    let between = promise.decision..symptom.decision;
-    let (crash, _) = facts
-        .crashes()
-        .into_iter()
-        .rfind(|(crash, node)| *node == promise.node && between.contains(crash))?;
-    if !run.steps[crash].lost_files.is_empty() {
-        return None;
-    }
-    let text = format!(
-        "{} loses only its memory in this restart, but afterwards it contradicts its own earlier response.",
-        run.name(promise.node)
-    );
-    Some(StoryCause::at(run.end_of_fault(crash)?, text).about(["disk"]))
-}

@@ -1,6 +1,7 @@
 //! Finds the step to mark without a reference solution. A clue states only facts of the run.
 //!
-//! A wrong mark costs a learner more than a missing one, so `./dev bench stories` measures how often each clue is right.
+//! A wrong mark costs a learner more than a missing one, so a clue must be right nine times in ten.
+//! `./dev bench stories` measures that.
 
 mod disk;
 mod responses;
@@ -16,19 +17,14 @@ type ClueFinder = fn(&ClueFacts<'_>) -> Option<StoryCause>;
 /// The first clue that applies decides.
 const CLUES: &[(&str, ClueFinder)] = &[
     ("exception", exception),
-    ("false refusal", responses::false_refusal),
     ("early rename", disk::early_rename),
     ("kept torn write", disk::kept_torn_write),
     ("overtaken message", values::overtaken_message),
     ("missing sync", disk::missing_sync),
     ("response before sync", disk::response_before_sync),
-    ("wait for lost message", responses::wait_for_lost_message),
     ("refusal after wait", responses::refusal_after_wait),
     ("stale response", responses::stale_response),
-    ("lone promise", responses::lone_promise),
     ("second copy", values::second_copy),
-    ("forgetful restart", disk::forgetful_restart),
-    ("single node", responses::single_node),
     ("last attempt", values::last_attempt),
 ];
 
@@ -51,7 +47,7 @@ pub struct StoryCause {
 #[derive(Debug, Clone)]
 pub struct ClueMark {
     pub clue: &'static str,
-    /// The lines that ran in it.
+    /// The lines that the story would list.
     pub lines: Vec<u32>,
 }
 
@@ -68,18 +64,8 @@ impl StoryCause {
 }
 
 impl ClueFacts<'_> {
-    pub fn first_cause(&self) -> Option<StoryCause> {
-        CLUES.iter().find_map(|(_, find)| find(self))
-    }
-
-    pub fn all_marks(&self) -> Vec<ClueMark> {
-        let mut marks = Vec::new();
-        for (clue, find) in CLUES {
-            if let Some(cause) = find(self) {
-                marks.push(ClueMark { clue, lines: self.run.steps[cause.step].lines.clone() });
-            }
-        }
-        marks
+    pub fn all_causes(&self) -> impl Iterator<Item = (&'static str, StoryCause)> {
+        CLUES.iter().filter_map(|(clue, find)| Some((*clue, find(self)?)))
     }
 
     fn end(&self) -> usize {
@@ -93,7 +79,7 @@ impl ClueFacts<'_> {
 
 /// After a fault, an exception is often only a symptom of a state that went wrong earlier. That doesn't apply to the
 /// code that loads the state, or to a line that has never worked.
-fn exception(facts: &ClueFacts<'_>) -> Option<StoryCause> {
+pub fn exception(facts: &ClueFacts<'_>) -> Option<StoryCause> {
     let run = facts.run;
     let error = first_programming_error(&run.report.diagnostics, &run.report.trace)?;
     let step = run.step_at(error.event?)?;

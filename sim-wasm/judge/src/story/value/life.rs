@@ -109,20 +109,21 @@ impl<'a> ValueLife<'a> {
         losses.chain(gains).map(|next| next.step).collect()
     }
 
-    /// Returns sentences about a step's effect on the value.
-    pub fn notes(&self, step: usize) -> Vec<String> {
+    /// Returns a sentence about a step's effect on the value.
+    pub fn note(&self, step: usize) -> Option<String> {
         let value = &self.value.word;
         if self.lost_messages.contains(&step) {
-            return vec![format!("{value} is in this message.")];
+            return Some(format!("The value {value} is in this message."));
         }
-        let Some(next) = self.moves.iter().find(|next| next.step == step) else { return Vec::new() };
+        let next = self.moves.iter().find(|next| next.step == step)?;
         let phrases: [(&str, Vec<String>); 3] = [
             ("leaves", next.lost.iter().map(ValuePlace::describe).collect()),
             ("enters", next.gained.iter().map(ValuePlace::describe).collect()),
             ("is sent to", next.sent_to.iter().map(|to| self.run.name(*to).to_owned()).collect()),
         ];
         let phrases = phrases.into_iter().filter(|(_, names)| !names.is_empty());
-        phrases.map(|(verb, names)| format!("{value} {verb} {}.", short_list(names))).collect()
+        let phrases = Vec::from_iter(phrases.map(|(verb, names)| format!("{verb} {}", short_list(names))));
+        (!phrases.is_empty()).then(|| format!("The value {value} {}.", phrases.join(", and ")))
     }
 }
 
