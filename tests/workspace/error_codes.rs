@@ -14,7 +14,8 @@ const EXCERPTS: [&str; 4] = [
 fn lessons_give_each_of_maelstroms_error_codes_the_name_of_the_table() {
     let course = netsplit::course::built_in_course().scan();
     for task in netsplit::course::tasks(&course) {
-        for mention in task.lesson.to_lowercase().replace('*', "").split("error ").skip(1) {
+        for mention in task.lesson.to_lowercase().replace('*', "").replace('\n', " ").split("error ").skip(1)
+        {
             let Some((code, rest)) = mention.split_once(" (") else { continue };
             let Some(known) = code.parse().ok().filter(|code| (0..=30).contains(code)).and_then(meaning)
             else {
