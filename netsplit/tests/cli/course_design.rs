@@ -85,6 +85,13 @@ fn each_track_has_a_round_whose_program_has_no_label() {
 }
 
 #[test]
+fn the_pass_of_a_round_shows_a_scenario_that_its_bug_has_broken() {
+    let scenario = |id: &str| tasks().find(|task| task.id == id).unwrap().pass.scenario.as_deref();
+    assert_eq!(scenario("bugs/bug-in-call"), Some("restart"));
+    assert_ne!(scenario("01-messages/call"), Some("restart"));
+}
+
+#[test]
 fn the_links_of_lessons_lead_to_tasks_and_tracks() {
     let links = tasks()
         .flat_map(|task| task.lesson.split("](#/").skip(1))

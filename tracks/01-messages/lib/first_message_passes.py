@@ -1,7 +1,7 @@
 """The sentences after a pass in the first tasks on messages. docs/drawing.md describes them."""
 from lib.call_pictures import is_ok, operations, result
 from lib.drawing import Run
-from lib.run_queries import counted, of_type, started_at
+from lib.run_queries import counted, of_type
 
 
 def echoes(run: Run) -> str | None:
@@ -46,19 +46,15 @@ def sells_once(run: Run) -> str | None:
 
 
 def matches_responses(run: Run) -> str | None:
-    """Waits until the calls that n1 has made since its restart have ended, each with the price of its own article."""
-    start = started_at(run, "n1")
-    calls = [op for op in operations(run, "relay", 20) if start and op["start"] >= start]
-    if len(calls) < 2 or not all([is_ok(op) for op in calls]):
+    """Waits until two calls have ended in reverse order, each with the price of its own article."""
+    calls = operations(run, "relay", 2)
+    if len(calls) < 2 or not all([is_ok(op) for op in calls]) or calls[1]["end"] >= calls[0]["end"]:
         return None
     # Every price ends with the number of its article.
     if any([result(op, "answer")["price"] % 100 != op["request"]["ask"]["article"] % 100 for op in calls]):
         return None
-    responses = [request["reply"] for request in of_type(run, "price") if request["sent"] < start and request["reply"]]
-    late = [response for response in responses if (response["arrived"] or 0) > start]
-    if not late:
-        return None
+    first, second = [op["request"]["ask"]["article"] for op in calls]
     return (
-        f"Your node n1 gave each of {len(calls)} calls its own price, "
-        f"although it also got {counted(len(late), 'response')} to calls from before its restart."
+        f"Your node {calls[0]['node']} gave each call its own price, "
+        f"although the response for article {second} overtook the one for article {first}."
     )

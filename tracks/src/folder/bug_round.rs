@@ -3,7 +3,8 @@
 use super::{CourseReader, FileTree};
 use crate::format::TrackFile;
 use crate::{
-    AuthorError, BUG_ROUND_PREFIX, BUG_ROUNDS, CaseCard, CaseTexts, LintRule, Mistake, Task, TaskCard, source,
+    AuthorError, BUG_ROUND_PREFIX, BUG_ROUNDS, CaseCard, CaseTexts, LintRule, Mistake, PassTable, Task,
+    TaskCard, source,
 };
 use std::io::ErrorKind;
 
@@ -65,6 +66,16 @@ fn round_card(track: &str, task: &TaskCard) -> TaskCard {
     }
 }
 
+/// A pass shows a scenario that the bug has broken. The task's sentence and picture fit only its own scenario.
+fn round_pass(task: &Task, mistake: &Mistake) -> PassTable {
+    let broken = Vec::from_iter(mistake.signatures.iter().map(|signature| &signature.scenario));
+    let is_broken = task.pass.scenario.as_ref().is_some_and(|scenario| broken.contains(&scenario));
+    match broken.first().filter(|_| !is_broken) {
+        Some(first) => PassTable { scenario: Some((*first).clone()), ..PassTable::default() },
+        None => task.pass.clone(),
+    }
+}
+
 fn bug_round(track: &str, task: &Task, mistake: &Mistake) -> Task {
     let link = format!("[{}](#/{})", task.card.title, task.id);
     // Comments would describe the right behaviour, or mark the functions that the mistake has left alone.
@@ -89,6 +100,7 @@ fn bug_round(track: &str, task: &Task, mistake: &Mistake) -> Task {
             format!("The bug is in `{}`.", changed.join("` and `")),
         ],
         case: Some(CaseTexts { story: mistake.explanation.clone(), live: None }),
+        pass: round_pass(task, mistake),
         starter,
         solution,
         functions: Vec::new(),
