@@ -3,6 +3,7 @@
 import { assertAccessible } from "../support/accessibility.mjs";
 import { visibleControls } from "../support/controls.mjs";
 import { fromMenu, openTask, program, run, setProgram, showAllResults, showColumn, tasks, toml } from "../support/course.mjs";
+import { holdDownloads } from "../support/delays.mjs";
 import { MOVING } from "../support/frames.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { solveByHints } from "../support/puzzle.mjs";
@@ -79,25 +80,23 @@ test("with reduced motion the first step waits, and the menu has the other contr
   await page.keyboard.press("Escape");
   await fromMenu(page, "Step 3 of 4");
   await expect(part(page, "guide")).toHaveAttribute("data-step", "3");
-  await fromMenu(page, "Start again");
+  await button(page, "Start again").click();
   await expect(part(page, "guide")).toHaveAttribute("data-step", "1");
   await finishDemo(page);
   await expect(button(part(page, "cluster"), "Start a rumor")).toBeVisible();
 }, SMALL_LAPTOP);
 
 test("the still of the first step has the shape of the page that replaces it", async ({ page, site }) => {
-  let goOn;
-  const isMeasured = new Promise((resolve) => (goOn = resolve));
-  await page.route("**/*.wasm*", (route) => isMeasured.then(() => route.continue()));
+  const release = await holdDownloads(page, /\.wasm/);
   await page.goto(`${site.url}demo/gossip/#?from=start`, { waitUntil: "commit" });
   const boxes = (root) => Promise.all([".cluster-frame", ".guide", ".transport"].map((name) => page.locator(`${root} ${name}`).boundingBox()));
   await page.locator("#still .transport").waitFor();
   await page.evaluate(() => document.fonts.ready.then(() => {}));
   const before = await boxes("#still");
-  goOn();
+  release();
   await page.locator("#still").waitFor({ state: "detached" });
   expect(await boxes("#app")).toEqual(before);
-}, SMALL_LAPTOP);
+}, { ...SMALL_LAPTOP, stills: true });
 
 test("a first step with a question waits for the prediction", async ({ page, open }) => {
   await follow({ page, open });

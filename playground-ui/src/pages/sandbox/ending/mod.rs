@@ -148,7 +148,7 @@ impl BuiltSystem {
         Some(Self { demo, own: (own == Some(program)).then_some(folder), encoded: link.encode() })
     }
 
-    /// Returns what the learner can take along. Somebody else's program is not theirs to keep.
+    /// Returns what the learner can take along. A visitor with a shared link gets an invitation instead.
     fn keepsakes(&self, OwnSystemProps { path, next, .. }: &OwnSystemProps) -> Html {
         let Some(folder) = self.own.clone() else {
             let start = html! { <><p>{ texts::START_NOTE }</p><a class="button is-primary" href="#/">{ texts::OPEN_COURSE }</a></> };

@@ -12,7 +12,7 @@ pub struct TrialStage {
     pub is_done: bool,
     /// The learner has done their part, and the cluster hasn't yet.
     pub is_waiting: bool,
-    /// What has come of it. It is empty before the learner has acted.
+    /// The sentence about the result. It is empty before the learner has acted.
     pub fact: String,
 }
 
