@@ -3,8 +3,8 @@
 use crate::hooks::{Theme, use_restart_after_removal, use_theme_root, use_unload_warning};
 use crate::pages::task::BackgroundHunts;
 use crate::pages::{
-    AppPart, CasesPage, DemoPage, DemosPage, FileDemoPage, GlossaryPage, Home, Lazy, NotFound, NotFoundProps,
-    PartProps, PathDemo, ProjectsPage, PuzzleList, SearchPage, SlugProps, TaskOrRunPage, TrackPage, lazy,
+    AppPart, DemoPage, DemosPage, FileDemoPage, GlossaryPage, Home, Lazy, NotFound, NotFoundProps, PartProps,
+    PathDemo, SearchPage, SlugProps, TaskOrRunPage, TrackPage, lazy,
 };
 use crate::route::{CurrentFragment, Route};
 use crate::services::AppServices;
@@ -116,9 +116,9 @@ fn routed_page(route: Route) -> Html {
         Route::Course => course(String::new()),
         Route::Path { slug } => course(slug),
         Route::Search => html! { <SearchPage key="search" /> },
-        Route::Projects => html! { <ProjectsPage key="projects" /> },
+        Route::Projects => html! { <Lazy key="projects" part={AppPart::Projects} /> },
         Route::Demos => html! { <DemosPage key="demos" /> },
-        Route::Puzzles => html! { <PuzzleList key="puzzles" /> },
+        Route::Puzzles => html! { <Lazy key="puzzles" part={AppPart::PuzzleList} /> },
         Route::Sandbox => html! { <Lazy key="sandbox" part={AppPart::Sandbox} /> },
         Route::FinishedRun => html! { <Lazy key="finished-run" part={AppPart::FinishedRun} /> },
         Route::MakeDemo => html! { <Lazy key="make-demo" part={AppPart::DemoEditor} /> },
@@ -131,7 +131,8 @@ fn routed_page(route: Route) -> Html {
         Route::Glossary => html! { <GlossaryPage key="glossary" /> },
         Route::Linearizable => html! { <Lazy key="linearizable" part={AppPart::Linearizable} /> },
         Route::Track { track } if !tracks::is_lesson_track(&track) => {
-            html! { <CasesPage key={track.clone()} track={track.clone()} /> }
+            let props = PartProps::new(yew::props!(SlugProps { slug: track.clone() }));
+            html! { <Lazy key={track} part={AppPart::Cases} {props} /> }
         }
         Route::Track { track } => html! { <TrackPage key={track.clone()} track={track.clone()} /> },
         Route::Task { track, task } => {

@@ -9,6 +9,9 @@ part!(assign in grading);
 part!(grading in grading);
 part!(teach in grading);
 part!(assignment in assignment);
+part!(cases in course);
+part!(projects in course);
+part!(puzzle_list in course);
 part!(course in course);
 part!(course_library in course);
 part!(failure_evidence in evidence);
@@ -31,6 +34,7 @@ async fn load(part: AppPart) -> LoadedPart {
         AppPart::Assignment => assignment().await,
         // Saving your work must not depend on the network.
         AppPart::BackupForm => Ok(lazy::backup_form()),
+        AppPart::Cases => cases().await,
         AppPart::Course => course().await,
         AppPart::CourseLibrary => course_library().await,
         AppPart::Debugger => debugger().await,
@@ -46,6 +50,8 @@ async fn load(part: AppPart) -> LoadedPart {
         AppPart::LanguageStarts => language_starts().await,
         AppPart::Linearizable => linearizable().await,
         AppPart::Manual => manual().await,
+        AppPart::Projects => projects().await,
+        AppPart::PuzzleList => puzzle_list().await,
         AppPart::Sandbox => sandbox().await,
         // The page of a task needs most of the same code.
         AppPart::SessionEditor => Ok(lazy::session_editor()),

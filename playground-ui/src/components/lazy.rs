@@ -19,6 +19,7 @@ pub enum AppPart {
     Assign,
     Assignment,
     BackupForm,
+    Cases,
     ClusterLegend,
     ClusterText,
     Course,
@@ -47,7 +48,9 @@ pub enum AppPart {
     Manual,
     NotFound,
     Presenter,
+    Projects,
     Puzzle,
+    PuzzleList,
     Sandbox,
     SessionDebugger,
     /// Few readers of an embed edit its code.
@@ -68,6 +71,7 @@ impl AppPart {
             self,
             Self::Assign
                 | Self::Assignment
+                | Self::Cases
                 | Self::Course
                 | Self::DemoEditor
                 | Self::DemoList
@@ -76,6 +80,8 @@ impl AppPart {
                 | Self::Linearizable
                 | Self::Manual
                 | Self::NotFound
+                | Self::Projects
+                | Self::PuzzleList
                 | Self::Sandbox
                 | Self::SharedDemo
                 | Self::Teach

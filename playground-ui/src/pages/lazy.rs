@@ -10,8 +10,8 @@ use super::roads::{CourseLibrary, CoursePage};
 use super::task::{FailureEvidence, FailureText, FolderForm, LanguageStarts};
 use super::task_run::{DirectedRun, TaskRun};
 use super::{
-    AssignPage, AssignmentPage, DemoList, FinishedRunPage, GradePage, LinearizablePage, MakeDemoPage,
-    ManualPage, NotFound, SandboxPage, TeachPage,
+    AssignPage, AssignmentPage, CasesPage, DemoList, FinishedRunPage, GradePage, LinearizablePage,
+    MakeDemoPage, ManualPage, NotFound, ProjectsPage, PuzzleList, SandboxPage, TeachPage,
 };
 use crate::components::lazy::view_of;
 use crate::components::{
@@ -40,6 +40,7 @@ views! {
     Assign => assign: AssignPage,
     Assignment => assignment: AssignmentPage,
     BackupForm => backup_form: BackupForm,
+    Cases => cases: CasesPage,
     ClusterLegend => cluster_legend: ClusterLegend,
     ClusterText => cluster_text: ClusterText,
     Course => course: CoursePage,
@@ -61,7 +62,9 @@ views! {
     Manual => manual: ManualPage,
     NotFound => not_found: NotFound,
     Presenter => presenter: SessionPresenter,
+    Projects => projects: ProjectsPage,
     Puzzle => puzzle: PuzzlePage,
+    PuzzleList => puzzle_list: PuzzleList,
     Sandbox => sandbox: SandboxPage,
     SessionDebugger => session_debugger: SessionDebugger,
     SessionEditor => session_editor: SessionEditor,

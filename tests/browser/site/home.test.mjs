@@ -6,7 +6,7 @@ import { holdDownloads } from "../support/delays.mjs";
 import { MOVING } from "../support/frames.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { demos } from "../support/sample.mjs";
-import { LAPTOP, PHONE, button, leader, link, openSession, part, phase } from "../support/session.mjs";
+import { LAPTOP, PHONE, button, leader, link, openSession, part, phase, says } from "../support/session.mjs";
 import { storeRecords } from "../support/work.mjs";
 
 const SOLVED = { seeds: 3, tried: true };

@@ -181,7 +181,10 @@ test("the path ends with the learner's own Raft, which a link carries to another
 }, { ...SMALL_LAPTOP, ...CLIPBOARD, ...MOVING, ...WHOLE_HUNT });
 
 test("a chapter and the path are done with their last open step, whichever that is", async ({ page, open }) => {
-  const [early, first, second, last] = ["01-messages/echo", "07-consensus/append-entries", "07-consensus/log-matching", lessons.at(-1)];
+  const early = "01-messages/echo";
+  const first = "07-consensus/append-entries";
+  const second = "07-consensus/log-matching";
+  const last = lessons.at(-1);
   await follow({ page, open }, solvedExcept(early, first, second, last, "08-store/client-sessions"));
   const pass = async (task) => {
     await openTask(page, open, task);

@@ -5,15 +5,14 @@ use super::tasks::{level, link, task_route};
 use crate::components::{render_code_spans, standing_bar, standing_label};
 use crate::hooks::{use_course_progress, use_page};
 use crate::pages::NotFound;
-use crate::pages::frame::{page_frame, when_loaded};
-use crate::pages::track::TrackPageProps;
+use crate::pages::frame::{SlugProps, page_frame, when_loaded};
 use crate::state::{CourseProgress, CourseTask};
 use crate::strings::{cases as texts, home};
 use tracks::REPRODUCE_SUFFIX;
 use yew::prelude::*;
 
 #[component]
-pub fn CasesPage(TrackPageProps { track }: &TrackPageProps) -> Html {
+pub fn CasesPage(SlugProps { slug: track }: &SlugProps) -> Html {
     let fetched = use_course_progress();
     let progress = fetched.0.ready();
     let found = progress.iter().flat_map(|progress| &progress.course.tracks).find(|card| card.slug == *track);
