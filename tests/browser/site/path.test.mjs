@@ -176,7 +176,7 @@ test("the path ends with the learner's own Raft, which a link carries to another
   await crashed.waitFor();
   await page.getByText("Somebody has built this system").waitFor();
   await says(page, "trial", "That is the value that you wrote before the crash.");
-  await part(page, "cluster").getByRole("slider").fill("0");
+  await page.getByRole("slider", { name: "Simulated time" }).fill("0");
   await expect(trial).not.toContainText("confirmed");
 }, { ...SMALL_LAPTOP, ...CLIPBOARD, ...MOVING, ...WHOLE_HUNT });
 

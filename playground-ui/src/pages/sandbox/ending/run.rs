@@ -12,7 +12,7 @@ use trace::{EventKind, OpId, OpOutcome, Payload, Trace, Value};
 const VALUE_CHARS_MAX: usize = 60;
 
 /// A request that the viewer has sent by hand.
-pub struct ViewerRequest<'a> {
+pub struct HandRequest<'a> {
     op: OpId,
     pub node: &'a str,
     pub body: &'a Value,
@@ -29,13 +29,13 @@ pub struct RequestEnd<'a> {
 }
 
 /// Returns the requests among the first `events` events. `clients` has the indices of the viewer's own clients.
-pub fn viewer_requests(trace: &Trace, events: usize, clients: Range<usize>) -> Vec<ViewerRequest<'_>> {
-    let mut requests: Vec<ViewerRequest<'_>> = Vec::new();
+pub fn hand_requests(trace: &Trace, events: usize, clients: Range<usize>) -> Vec<HandRequest<'_>> {
+    let mut requests: Vec<HandRequest<'_>> = Vec::new();
     for (index, event) in trace.events.iter().take(events).enumerate() {
         match &event.kind {
             EventKind::Invoke { op, client, node, body } if clients.contains(&client.index()) => {
                 let Payload::Body(body) = &**body else { continue };
-                requests.push(ViewerRequest {
+                requests.push(HandRequest {
                     op: *op,
                     node: trace.process_name(*node),
                     body,
@@ -54,7 +54,7 @@ pub fn viewer_requests(trace: &Trace, events: usize, clients: Range<usize>) -> V
     requests
 }
 
-impl<'a> ViewerRequest<'a> {
+impl<'a> HandRequest<'a> {
     pub fn kind(&self) -> &'a str {
         self.body.get("type").and_then(Value::as_text).unwrap_or(texts::REQUEST)
     }

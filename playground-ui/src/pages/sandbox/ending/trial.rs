@@ -1,7 +1,7 @@
 //! The last trial of a path: send a request, crash a node, and ask again. How far it has come follows from the run up to
 //! the cursor, so it stays right after an undo, in the past, and in a link.
 
-use super::run::ViewerRequest;
+use super::run::HandRequest;
 use crate::strings::ending as texts;
 use picture::{ClusterIndex, DowntimeReason, MomentKind};
 use trace::{ProcessId, Trace};
@@ -16,12 +16,12 @@ pub struct TrialStage {
     pub fact: String,
 }
 
-pub struct Trial<'a> {
+pub struct EndingTrial<'a> {
     pub trace: &'a Trace,
     pub index: &'a ClusterIndex,
     /// The number of events before the cursor.
     pub events: usize,
-    pub requests: &'a [ViewerRequest<'a>],
+    pub requests: &'a [HandRequest<'a>],
     /// The types of the requests before and after the crash.
     pub kinds: [&'a str; 2],
     /// The crash has to hit the leader, and is over when another node leads.
@@ -35,7 +35,7 @@ struct TrialCrash {
     node: ProcessId,
 }
 
-impl Trial<'_> {
+impl EndingTrial<'_> {
     pub fn stages(&self) -> [TrialStage; 3] {
         let first = self.attempt(self.kinds[0], 0);
         let confirmed = first.filter(|first| first.response().is_some()).and_then(|first| first.end);
@@ -50,7 +50,7 @@ impl Trial<'_> {
     }
 
     /// Returns the first request of a type from this event on that has succeeded, or else the latest one.
-    fn attempt(&self, kind: &str, event: usize) -> Option<&ViewerRequest<'_>> {
+    fn attempt(&self, kind: &str, event: usize) -> Option<&HandRequest<'_>> {
         let mut attempts =
             self.requests.iter().filter(|request| request.sent >= event && request.kind() == kind);
         attempts.clone().find(|request| request.response().is_some()).or_else(|| attempts.next_back())
@@ -97,7 +97,7 @@ impl Trial<'_> {
     }
 }
 
-fn request_stage(request: &ViewerRequest<'_>) -> TrialStage {
+fn request_stage(request: &HandRequest<'_>) -> TrialStage {
     TrialStage {
         is_done: request.response().is_some(),
         is_waiting: request.end.is_none(),

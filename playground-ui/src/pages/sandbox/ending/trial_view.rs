@@ -1,7 +1,7 @@
 //! The learner's cluster beside its trial. One button leads through the trial, and then to the things to take along.
 
-use super::run::{ViewerRequest, viewer_requests};
-use super::trial::{Trial, TrialStage};
+use super::run::{HandRequest, hand_requests};
+use super::trial::{EndingTrial, TrialStage};
 use crate::components::{Icon, IconKind, SessionView, dom};
 use crate::hooks::use_session;
 use crate::route::Route;
@@ -66,11 +66,11 @@ fn request_kind(session: &LiveSession, button: usize) -> String {
     body.get("type").and_then(Value::as_text).expect("only a request with a type gets a button").to_owned()
 }
 
-fn requests_of<'a>(session: &LiveSession, trace: &'a Trace, events: usize) -> Vec<ViewerRequest<'a>> {
+fn requests_of<'a>(session: &LiveSession, trace: &'a Trace, events: usize) -> Vec<HandRequest<'a>> {
     let state = session.state();
     let setup = state.setup();
     let first = setup.nodes.len() + setup.services.len();
-    viewer_requests(trace, events, first..first + usize::from(setup.clients))
+    hand_requests(trace, events, first..first + usize::from(setup.clients))
 }
 
 fn stages(session: &LiveSession, [first, crash, last]: StageButtons) -> [TrialStage; 3] {
@@ -79,7 +79,7 @@ fn stages(session: &LiveSession, [first, crash, last]: StageButtons) -> [TrialSt
     let events = session.player.cursor().events;
     session.player.read(|trace, index| {
         let requests = requests_of(session, trace, events);
-        Trial { trace, index, events, requests: &requests, kinds: [&kinds[0], &kinds[1]], has_leader }
+        EndingTrial { trace, index, events, requests: &requests, kinds: [&kinds[0], &kinds[1]], has_leader }
             .stages()
     })
 }
