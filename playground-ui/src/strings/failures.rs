@@ -181,7 +181,7 @@ pub mod hunt {
     }
 
     pub fn nothing_in(runs: u64) -> String {
-        format!("The hunt for rare bugs found no failure in {}.", count(runs, "more run"))
+        format!("The hunt found no failure in {}.", count(runs, "more run"))
     }
 
     pub fn found(runs: u64) -> String {

@@ -112,11 +112,14 @@ impl Panes<'_> {
     }
 }
 
-/// A demo, the ending of a path or a hand-in can follow too. The link then shows its title.
+/// The ending of a path or a hand-in can follow too. The link then shows its title.
 fn next_link(Destination { href, title }: &Destination, class: &'static str) -> Html {
     let (id, stage) = tracks::split_stage(href.trim_start_matches("#/"));
-    let is_task = tracks::is_task_id(id);
-    let kind = stage.map(|_| project::NEXT_STAGE).or(is_task.then_some(UP_NEXT));
+    let kind = match stage {
+        Some(_) => Some(project::NEXT_STAGE),
+        None if id.starts_with("demo/") => Some(texts::NEXT_STEP),
+        None => tracks::is_task_id(id).then_some(UP_NEXT),
+    };
     let name = format!("{}: {title}", kind.unwrap_or(NEXT));
     html! {
         <a {href} {class} aria-label={name.clone()} {title}>

@@ -22,6 +22,7 @@ pub const CHANGED: &str = "Press Run to test your changes";
 pub const SHOW_NEW_RUN: &str = "Show the new run";
 pub const SHOW_FAILURE: &str = "Show the new failure";
 pub const GO_TO_LINE: &str = "Go to the line";
+pub const NEXT_STEP: &str = "Next step";
 pub const COPY: &str = "Copy as text";
 pub const DETAILS: &str = "Details";
 pub const RESULTS_TITLE: &str = "Show the results of all scenarios";
