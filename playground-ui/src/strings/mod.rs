@@ -193,8 +193,8 @@ pub mod help {
     pub const KEYS: [(&str, &str); 23] = [
         ("Ctrl+Enter", "Run your program"),
         ("Esc", "Stop the run"),
-        ("F2", "Make the code larger, or show both the run and the code again"),
-        ("F6", "Go to the next part: the lesson, the run or the code"),
+        ("F2", "Make the code larger or smaller"),
+        ("F6", "Go to the lesson, the run or the code"),
         ("Esc, then Tab", "Leave the editor after you have typed"),
         ("Ctrl+F", "Search in the editor"),
         ("Ctrl+Space", "In the editor: complete a name"),
