@@ -1,7 +1,7 @@
 //! Repeats a failing run with an edited program, and aligns the steps of both runs.
 
 use super::changes::differing_variables;
-use super::difference::{SharedVariables, StepEffect};
+use super::difference::{ComparedEffect, SharedVariables};
 use super::sentences::StepTeller;
 use super::steps::{RunEnd, RunStep, SteppedRun};
 use crate::orders::with_completion;
@@ -145,7 +145,7 @@ struct KeyedStep<'a> {
     step: &'a RunStep,
     /// The sentence that says what causes the step.
     opening: String,
-    effects: Vec<StepEffect>,
+    effects: Vec<ComparedEffect>,
 }
 
 impl KeyedStep<'_> {

@@ -16,13 +16,13 @@ fn is_free(body: &Value, field: &str) -> bool {
 
 /// One thing that a step does.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-pub struct StepEffect {
+pub struct ComparedEffect {
     /// The type of a message, the kind of a disk operation, or the name of a variable.
     topic: String,
     content: String,
 }
 
-impl StepEffect {
+impl ComparedEffect {
     fn of_output(run: &SteppedRun, output: EventId) -> Self {
         match &run.event(output).kind {
             EventKind::Send { to, payload, .. } => match &**payload {
@@ -59,9 +59,10 @@ impl<'a> SharedVariables<'a> {
     }
 
     /// Returns what a step does, in a form in which the order of messages and of their fields doesn't matter.
-    pub fn effects(&self, run: &SteppedRun, step: &RunStep) -> Vec<StepEffect> {
-        let outputs = step.outputs.iter().map(|output| StepEffect::of_output(run, *output));
-        let changes = step.changes.iter().filter(|change| self.has(step, change)).map(StepEffect::of_change);
+    pub fn effects(&self, run: &SteppedRun, step: &RunStep) -> Vec<ComparedEffect> {
+        let outputs = step.outputs.iter().map(|output| ComparedEffect::of_output(run, *output));
+        let changes =
+            step.changes.iter().filter(|change| self.has(step, change)).map(ComparedEffect::of_change);
         let mut effects = Vec::from_iter(outputs.chain(changes));
         effects.sort_unstable();
         effects
@@ -117,7 +118,7 @@ fn differing_field(path: &str, values: [Option<&Value>; 2]) -> Option<FieldDiffe
 struct StepKey {
     at: Time,
     process: Option<ProcessId>,
-    effects: Vec<StepEffect>,
+    effects: Vec<ComparedEffect>,
 }
 
 fn step_keys(run: &SteppedRun, shared: &SharedVariables<'_>) -> Vec<StepKey> {
@@ -215,7 +216,7 @@ impl<'a> StepDifference<'a> {
     }
 
     /// Returns the effects of the program's step, and those of the reference's.
-    fn effects(self) -> [Vec<StepEffect>; 2] {
+    fn effects(self) -> [Vec<ComparedEffect>; 2] {
         let theirs =
             self.reference_step.map(|step| self.shared.effects(self.reference, &self.reference.steps[step]));
         [self.shared.effects(self.own, &self.own.steps[self.own_step]), theirs.unwrap_or_default()]
@@ -236,10 +237,10 @@ impl<'a> StepDifference<'a> {
 
     /// Returns the first thing that only the program does, and the same for the reference.
     fn phrases(self) -> [Option<String>; 2] {
-        let phrases = |run: &SteppedRun, step: usize, others: &[StepEffect]| {
+        let phrases = |run: &SteppedRun, step: usize, others: &[ComparedEffect]| {
             let mut rest = run.steps[step].clone();
-            rest.outputs.retain(|output| !others.contains(&StepEffect::of_output(run, *output)));
-            rest.changes.retain(|change| !others.contains(&StepEffect::of_change(change)));
+            rest.outputs.retain(|output| !others.contains(&ComparedEffect::of_output(run, *output)));
+            rest.changes.retain(|change| !others.contains(&ComparedEffect::of_change(change)));
             let teller = StepTeller::new(run, &self.shared.names);
             [teller.outputs(&rest), teller.changes(&rest)].concat()
         };

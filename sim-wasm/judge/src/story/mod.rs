@@ -38,7 +38,7 @@ use selection::StepSelection;
 use sentences::StepTeller;
 use std::collections::BTreeSet;
 use steps::{RunEnd, SteppedRun};
-use takeover::{TaskMark, TaskVerdict};
+use takeover::{FaultFinding, TaskMark};
 use trace::{BrokenInvariant, Diagnostic, PartSelection, ScenarioReport};
 use value::{FollowedValue, ValueLife};
 use worker_api::failure::{FailingRun, ProgramPair, RunPlan, Story, StoryGap, StoryStep};
@@ -132,16 +132,16 @@ impl<'a> ExplainedRun<'a> {
             facts.all_causes().next().map(|(_, cause)| cause)
         } else {
             match takeover::find_fault(self.programs, self.failing, &facts, &statements)? {
-                TaskVerdict::Marked(TaskMark { cause, suspects, differing_variables }) => {
+                FaultFinding::Marked(TaskMark { cause, suspects, differing_variables }) => {
                     statements = suspects;
                     variables.extend(differing_variables);
                     Some(cause)
                 }
-                TaskVerdict::Located(text) => {
+                FaultFinding::Located(text) => {
                     unknown = text;
                     None
                 }
-                TaskVerdict::Unknown => clues::exception(&facts).filter(|cause| cause.line.is_some()),
+                FaultFinding::Unknown => clues::exception(&facts).filter(|cause| cause.line.is_some()),
             }
         };
         let marked = cause.as_ref().map(|cause| cause.step);

@@ -39,7 +39,7 @@ const RANDOM_WORDS: [&str; 7] = ["random", "shuffle", "choice", "sample", "randi
 
 const EARLIER_CAUSE: &str = "Our solution fails this scenario too when it uses your code from earlier tasks. So look for the mistake there.";
 
-pub enum TaskVerdict<'a> {
+pub enum FaultFinding<'a> {
     Marked(TaskMark<'a>),
     /// No step stands out, but these sentences say where the mistake is.
     Located(String),
@@ -61,16 +61,16 @@ pub fn find_fault<'a>(
     failing: &FailingRun,
     facts: &ClueFacts<'a>,
     statements: &[CodeStatement<'a>],
-) -> Result<TaskVerdict<'a>, Vec<Diagnostic>> {
+) -> Result<FaultFinding<'a>, Vec<Diagnostic>> {
     let ProgramPair { own, reference } = programs;
     let run = facts.run;
     let mixer = ProgramMixer::new(&own.source, &reference.source);
     // A run that ends in an endless loop has no lines, and would take long to repeat.
     if mixer.common.is_empty() || mixer.common.len() > FUNCTIONS_MAX || run.report.fatal_error().is_some() {
-        return Ok(TaskVerdict::Unknown);
+        return Ok(FaultFinding::Unknown);
     }
     let Some(trial) = FailedTrial::new(own, &failing.check, failing.plan.clone()) else {
-        return Ok(TaskVerdict::Unknown);
+        return Ok(FaultFinding::Unknown);
     };
     let whole = match &failing.plan {
         RunPlan::Seeded { scenario, seed, .. } => {
@@ -83,10 +83,10 @@ pub fn find_fault<'a>(
         whole.run(&reference.source).is_some_and(|end| end.has_failed && !end.has_passed)
     };
     if has_earlier_code && whole.as_ref().is_some_and(fails_with_solution) {
-        return Ok(TaskVerdict::Located(EARLIER_CAUSE.to_owned()));
+        return Ok(FaultFinding::Located(EARLIER_CAUSE.to_owned()));
     }
     let search = FaultSearch { programs, mixer, trial, whole, run };
-    let Some(functions) = search.faulty_functions() else { return Ok(TaskVerdict::Unknown) };
+    let Some(functions) = search.faulty_functions() else { return Ok(FaultFinding::Unknown) };
     let mut suspects = statements.to_vec();
     suspects.retain(|it| {
         search.mixer.function_at(*it.lines.start()).is_none_or(|name| functions.contains(&name))
@@ -178,7 +178,7 @@ impl<'p, 'a> FaultSearch<'p, 'a> {
         functions: &[&str],
         suspects: Vec<CodeStatement<'a>>,
         facts: &ClueFacts<'_>,
-    ) -> Result<TaskVerdict<'a>, Vec<Diagnostic>> {
+    ) -> Result<FaultFinding<'a>, Vec<Diagnostic>> {
         let run = self.run;
         let steps = Vec::from_iter(run.steps.iter().filter(|step| runs_any(step, &suspects, None)));
         let Takeover { start, shares_data } = self.latest_takeover(functions, &steps);
@@ -200,13 +200,13 @@ impl<'p, 'a> FaultSearch<'p, 'a> {
         let in_suspects = |cause: &StoryCause| runs_any(&run.steps[cause.step], &suspects, None);
         let Some(mut cause) = found.or_else(|| facts.all_causes().map(|(_, cause)| cause).find(in_suspects))
         else {
-            return Ok(TaskVerdict::Located(format!("{proof} So look for the mistake there.")));
+            return Ok(FaultFinding::Located(format!("{proof} So look for the mistake there.")));
         };
         cause.text = format!("{proof} {}", cause.text).trim_end().to_owned();
         cause.names.extend(self.idle_functions().map(str::to_owned));
         let differing = Vec::from_iter(difference.into_iter().flat_map(StepDifference::variables));
         let variables = run.variable_names.iter().map(String::as_str).filter(|name| differing.contains(name));
-        Ok(TaskVerdict::Marked(TaskMark { cause, suspects, differing_variables: variables.collect() }))
+        Ok(FaultFinding::Marked(TaskMark { cause, suspects, differing_variables: variables.collect() }))
     }
 
     /// Returns the functions that never run. A line that calls one of them probably lacks `await`.
@@ -217,7 +217,7 @@ impl<'p, 'a> FaultSearch<'p, 'a> {
     }
 }
 
-/// What is known about the call that makes the run fail.
+/// The call that makes the run fail.
 struct FaultyCall<'a> {
     run: &'a SteppedRun,
     suspects: &'a [CodeStatement<'a>],
