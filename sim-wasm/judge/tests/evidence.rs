@@ -72,6 +72,12 @@ fn a_wrong_response_is_marked_below_the_call_and_the_change_behind_it() {
 }
 
 #[test]
+fn a_wrong_response_is_marked_even_if_another_one_of_the_witness_ends_later() {
+    let rows = rows(SELLS_TOO_MANY, r#"check("stock", False, "The shop has -1 left.", [ops[2], ops[1]])"#);
+    assert_eq!(texts(&rows, |row| row.is_wrong), ["c1 |  | take_ok(left=-1)"]);
+}
+
+#[test]
 fn a_response_that_only_shows_the_circumstances_is_not_marked() {
     let rows = rows(SELLS_TOO_MANY, r#"check("stock", False, "The shop kept no receipt.", ops[1])"#);
     assert!(!rows.is_empty() && rows.iter().all(|row| !row.is_wrong), "{rows:?}");

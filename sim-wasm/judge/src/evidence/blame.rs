@@ -30,8 +30,21 @@ pub struct FailureFacts<'a> {
 }
 
 impl<'a> FailureFacts<'a> {
+    /// The witness usually ends with the wrong response. But a slow request that began earlier can end after it.
     pub fn new(past: &RunPast, witness: &[EventId], reason: &'a str, subject: &'a FailureSubject) -> Self {
-        let followed = followed_events(past, witness, subject);
+        let led_by =
+            |first| Self::following(past, followed_events(past, witness, subject, first), reason, subject);
+        let by_end = led_by(None);
+        let symptom = subject.symptom.filter(|event| by_end.wrong.is_empty() && event.index() < past.end);
+        symptom.map(|event| led_by(Some(event))).filter(|facts| !facts.wrong.is_empty()).unwrap_or(by_end)
+    }
+
+    fn following(
+        past: &RunPast,
+        followed: Vec<WeightedEvent>,
+        reason: &'a str,
+        subject: &'a FailureSubject,
+    ) -> Self {
         let mut messages = BTreeMap::new();
         for WeightedEvent { event, weight } in &followed {
             for message in [past.request_of(*event), past.message_behind(*event)].into_iter().flatten() {
@@ -43,7 +56,7 @@ impl<'a> FailureFacts<'a> {
         facts
     }
 
-    /// A witness also has events that only show the circumstances. So a message counts only if it completes the witness
+    /// A witness also has events that only show the circumstances. So a message counts only if it leads the witness
     /// or made the broken promise, and if the check names it as the symptom, or names one of its values.
     fn wrong_events(&self, past: &RunPast) -> Vec<EventId> {
         let Some(last) = self.followed.first().map(|last| last.event) else { return Vec::new() };
@@ -75,11 +88,17 @@ impl<'a> FailureFacts<'a> {
     }
 }
 
-fn followed_events(past: &RunPast, witness: &[EventId], subject: &FailureSubject) -> Vec<WeightedEvent> {
+/// Without `first`, the last event of the witness is the most important one.
+fn followed_events(
+    past: &RunPast,
+    witness: &[EventId],
+    subject: &FailureSubject,
+    first: Option<EventId>,
+) -> Vec<WeightedEvent> {
     // A scenario can name any number as an event.
     let mut events = Vec::from_iter(witness.iter().copied().filter(|event| event.index() < past.end));
     events.sort_unstable();
-    let last = events.pop();
+    let last = first.or_else(|| events.pop());
     let promise = subject.promise.filter(|event| event.index() < past.end);
     let mut origins = Vec::new();
     let mut followed = Vec::new();

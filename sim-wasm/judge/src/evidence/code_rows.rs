@@ -144,9 +144,15 @@ impl<'a> CodeReader<'a> {
     fn add_statement(&mut self, step: &LineStep) {
         let code = step.code.trim().trim_end_matches(':');
         let follows_result = self.rows.rows.last().is_some_and(|last| last.row.kind == EvidenceRowKind::Call);
-        if ["if ", "elif ", "while "].iter().any(|keyword| code.starts_with(keyword)) {
+        let is_condition = ["if ", "elif ", "while "].iter().any(|keyword| code.starts_with(keyword));
+        if is_condition && code != "while True" {
             let label = cut(code, CALL_CHARS);
             self.add_at(step, EvidenceRowKind::Statement, label, cut(&step.note, CALL_CHARS), CONDITION);
+        } else if let ([response], LinePhase::Resume) = (&mut self.rows.rows[..], step.phase)
+            && response.row.kind == EvidenceRowKind::Received
+        {
+            // The statement has waited for this message, whose own row shows it better.
+            response.score = response.score.max(AWAITED);
         } else if step.phase == LinePhase::Resume && !step.note.is_empty() && !follows_result {
             self.add_at(
                 step,
@@ -165,6 +171,8 @@ impl<'a> CodeReader<'a> {
         let label = cut(path, LINE_CHARS);
         let [old, new] = [old, new].map(|value| self.beside(&label, value.as_deref().unwrap_or_default()));
         if is_global || path.contains('.') {
+            // Two abridged values can't be compared.
+            let old = if old.contains('…') && new.contains('…') { String::new() } else { old };
             self.add_at(step, EvidenceRowKind::Change, label, new, CHANGE).row.old = old;
         } else if !["", "[]", "{}", "set()"].contains(&new.as_str()) {
             let is_copy =
