@@ -54,13 +54,14 @@ fn a_trace_shows_a_long_printed_line_to_its_end() {
 }
 
 #[test]
-fn an_exception_comes_first_and_hides_the_checks_that_it_fails() {
+fn an_exception_comes_first_and_leaves_one_failed_check_per_run() {
     let folder = UserFolder::empty("exception");
     folder.write("mine.py", echo_solution().replace("request[\"echo\"]", "request[\"ecko\"]"));
     let text = folder.run("run echo mine.py", 1);
     assert!(text.lines().next().unwrap().contains("KeyError"), "{text}");
     assert_eq!(text.matches("mine.py:7 in receive").count(), 1, "{text}");
-    assert!(!text.contains("FAIL") && text.ends_with("0 passed, 2 failed\n"), "{text}");
+    assert_eq!(text.matches("FAIL").count(), 2, "{text}");
+    assert!(text.ends_with("0 passed, 2 failed\n"), "{text}");
     folder.expect("run echo mine.py --trace", 1, "FAIL  responds");
     let run = &folder.json("run echo mine.py --json", 1)["runs"][0];
     assert_eq!((&run["errors"][0]["file"], &run["errors"][0]["line"]), (&"mine.py".into(), &7.into()));
