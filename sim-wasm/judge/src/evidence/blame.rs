@@ -57,7 +57,7 @@ impl<'a> FailureFacts<'a> {
     }
 
     /// A witness also has events that only show the circumstances. So a message counts only if it leads the witness
-    /// or made the broken promise, and if the check names it as the symptom, or names one of its values.
+    /// or made the broken promise. The check must also name it as the symptom, or name one of its values.
     fn wrong_events(&self, past: &RunPast) -> Vec<EventId> {
         let Some(last) = self.followed.first().map(|last| last.event) else { return Vec::new() };
         let Some(message) = past.message_behind(last) else {

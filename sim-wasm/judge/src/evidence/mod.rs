@@ -1,4 +1,4 @@
-//! Chooses the few rows of data that the page draws beside a failure: what the nodes got, what the learner's functions
+//! Chooses the few rows of data that the page draws beside a failure. They say what the nodes got, what the learner's functions
 //! read, returned and changed, and what the nodes sent. It needs nothing from a task but the witness of its check.
 //!
 //! 1. `past` repeats the run up to the failure, and notes the handlers in which the learner's code ran.
