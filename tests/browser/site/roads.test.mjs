@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { assertAccessible } from "../support/accessibility.mjs";
 import { openTask, toml } from "../support/course.mjs";
 import { holdDownloads } from "../support/delays.mjs";
-import { temporaryFolder } from "../support/folders.mjs";
+import { fillIn, temporaryFolder } from "../support/folders.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { netsplit } from "../support/program.mjs";
 import { button, link, part, says } from "../support/session.mjs";
@@ -106,6 +106,8 @@ test("the interview's road collects the answers of the steps that are done", asy
 
 test("an author's path without labels or chapters gets a road with titles", async ({ page, serveSite }) => {
   const cwd = temporaryFolder();
+  netsplit(cwd, "new", "01-mine/double");
+  fillIn(cwd);
   mkdirSync(join(cwd, "tracks/paths"), { recursive: true });
   writeFileSync(join(cwd, "tracks/paths/lab.toml"), `title = "Our <b>lab</b>"\nsummary = "Ten weeks."\ntasks = ${JSON.stringify(steps)}\n`);
   const { status, stderr } = netsplit(cwd, "site", "public");
