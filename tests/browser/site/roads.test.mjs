@@ -108,13 +108,15 @@ test("an author's path without labels or chapters gets a road with titles", asyn
   const cwd = temporaryFolder();
   netsplit(cwd, "new", "01-mine/double");
   fillIn(cwd);
+  const own = ["01-mine/double", ...steps.filter((id) => id.startsWith("demo/"))];
   mkdirSync(join(cwd, "tracks/paths"), { recursive: true });
-  writeFileSync(join(cwd, "tracks/paths/lab.toml"), `title = "Our <b>lab</b>"\nsummary = "Ten weeks."\ntasks = ${JSON.stringify(steps)}\n`);
+  writeFileSync(join(cwd, "tracks/paths/lab.toml"), `title = "Our <b>lab</b>"\nsummary = "Ten weeks."\ntasks = ${JSON.stringify(own)}\n`);
   const { status, stderr } = netsplit(cwd, "site", "public");
   expect(status, stderr).toBe(0);
   const { url } = await serveSite({ root: join(cwd, "public") });
   await page.goto(`${url}course/lab/`);
   await expect(page.locator("#page-title")).toHaveText("Our <b>lab</b>");
-  await expect(page.locator(`[data-task="${ECHO}"] .road-title`)).toHaveText(toml(`${ECHO}/task`).title);
+  expect(await idsOf(page.locator(".road > li"))).toEqual(own);
+  await expect(page.locator('[data-task="demo/gossip"] .road-title')).toHaveText("Gossip spreads a rumor");
   expect(await overlaps(page)).toEqual([]);
 }, LOW_WINDOW);
