@@ -18,7 +18,9 @@ def generate(msg):
 const wrongRow = (page) => part(page, "evidence").locator(".is-wrong");
 
 async function failWithWrongWait(page, open) {
-  await openTask(page, open, BUCKET);
+  await open(`#/${BUCKET}`);
+  await part(page, "editor").and(page.locator("[data-state=ready]")).waitFor({ state: "attached" });
+  await showColumn(page, "code");
   await setProgram(page, mistakes(BUCKET).find(({ slug }) => slug === "always-whole-wait").text);
   await run(page);
 }
