@@ -3,8 +3,8 @@
 use crate::hooks::{Theme, use_restart_after_removal, use_theme_root, use_unload_warning};
 use crate::pages::task::BackgroundHunts;
 use crate::pages::{
-    AppPart, DemoPage, DemosPage, FileDemoPage, GlossaryPage, Home, Lazy, NotFound, NotFoundProps, PartProps,
-    PathDemo, SearchPage, SlugProps, TaskOrRunPage, TrackPage, lazy,
+    AppPart, DemoPage, FileDemoPage, Home, Lazy, NotFound, NotFoundProps, PartProps, PathDemo, SlugProps,
+    TaskOrRunPage, lazy,
 };
 use crate::route::{CurrentFragment, Route};
 use crate::services::AppServices;
@@ -115,9 +115,9 @@ fn routed_page(route: Route) -> Html {
         Route::Home => html! { <Home key="home" /> },
         Route::Course => course(String::new()),
         Route::Path { slug } => course(slug),
-        Route::Search => html! { <SearchPage key="search" /> },
+        Route::Search => html! { <Lazy key="search" part={AppPart::Search} /> },
         Route::Projects => html! { <Lazy key="projects" part={AppPart::Projects} /> },
-        Route::Demos => html! { <DemosPage key="demos" /> },
+        Route::Demos => html! { <Lazy key="demos" part={AppPart::Demos} /> },
         Route::Puzzles => html! { <Lazy key="puzzles" part={AppPart::PuzzleList} /> },
         Route::Sandbox => html! { <Lazy key="sandbox" part={AppPart::Sandbox} /> },
         Route::FinishedRun => html! { <Lazy key="finished-run" part={AppPart::FinishedRun} /> },
@@ -128,13 +128,13 @@ fn routed_page(route: Route) -> Html {
         Route::Grade => html! { <Lazy key="grade" part={AppPart::Grading} /> },
         Route::Manual => manual(String::new()),
         Route::Chapter { slug } => manual(slug),
-        Route::Glossary => html! { <GlossaryPage key="glossary" /> },
+        Route::Glossary => html! { <Lazy key="glossary" part={AppPart::Glossary} /> },
         Route::Linearizable => html! { <Lazy key="linearizable" part={AppPart::Linearizable} /> },
-        Route::Track { track } if !tracks::is_lesson_track(&track) => {
+        Route::Track { track } => {
+            let part = if tracks::is_lesson_track(&track) { AppPart::Track } else { AppPart::Cases };
             let props = PartProps::new(yew::props!(SlugProps { slug: track.clone() }));
-            html! { <Lazy key={track} part={AppPart::Cases} {props} /> }
+            html! { <Lazy key={track} {part} {props} /> }
         }
-        Route::Track { track } => html! { <TrackPage key={track.clone()} track={track.clone()} /> },
         Route::Task { track, task } => {
             let key = format!("{track}/{task}");
             html! { <TaskOrRunPage {key} {track} {task} /> }

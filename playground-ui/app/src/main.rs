@@ -14,6 +14,10 @@ part!(projects in course);
 part!(puzzle_list in course);
 part!(course in course);
 part!(course_library in course);
+part!(demos in course);
+part!(glossary in course);
+part!(search in course);
+part!(track in course);
 part!(failure_evidence in evidence);
 part!(failure_text in run_tools);
 part!(finished_run in run_tools);
@@ -41,11 +45,13 @@ async fn load(part: AppPart) -> LoadedPart {
         AppPart::DemoEditor => demo_editor().await,
         // Lessons need the same code, so a file of its own would save nothing.
         AppPart::DemoText => Ok(lazy::demo_text()),
+        AppPart::Demos => demos().await,
         AppPart::FailureEvidence => failure_evidence().await,
         AppPart::FailureText => failure_text().await,
         AppPart::FinishedRun => finished_run().await,
         AppPart::FocusPane => focus_pane().await,
         AppPart::FolderForm => folder_form().await,
+        AppPart::Glossary => glossary().await,
         AppPart::Grading => grading().await,
         AppPart::LanguageStarts => language_starts().await,
         AppPart::Linearizable => linearizable().await,
@@ -53,11 +59,13 @@ async fn load(part: AppPart) -> LoadedPart {
         AppPart::Projects => projects().await,
         AppPart::PuzzleList => puzzle_list().await,
         AppPart::Sandbox => sandbox().await,
+        AppPart::Search => search().await,
         // The page of a task needs most of the same code.
         AppPart::SessionEditor => Ok(lazy::session_editor()),
         AppPart::TaskRun => task_run().await,
         AppPart::Teach => teach().await,
         AppPart::TraceTab => trace_tab().await,
+        AppPart::Track => track().await,
         // Only the player is better off without these.
         AppPart::ActionDialog => Ok(lazy::action_dialog()),
         AppPart::ClusterLegend => Ok(lazy::cluster_legend()),

@@ -29,6 +29,7 @@ pub enum AppPart {
     DemoEditor,
     /// The player shows this list only if a demo is missing.
     DemoList,
+    Demos,
     /// The text under a demo needs the parser of Markdown, and no embed shows it.
     DemoText,
     /// A demo that starts from the run of a task needs the course's tasks.
@@ -41,6 +42,7 @@ pub enum AppPart {
     FocusPane,
     /// The folder to keep has the package `sim`, and needs the writer of zip files.
     FolderForm,
+    Glossary,
     Grading,
     /// The starts in Go and Rust have their files, and need the writer of zip files.
     LanguageStarts,
@@ -52,6 +54,7 @@ pub enum AppPart {
     Puzzle,
     PuzzleList,
     Sandbox,
+    Search,
     SessionDebugger,
     /// Few readers of an embed edit its code.
     SessionEditor,
@@ -63,6 +66,7 @@ pub enum AppPart {
     Teach,
     Timeline,
     TraceTab,
+    Track,
 }
 
 impl AppPart {
@@ -75,7 +79,9 @@ impl AppPart {
                 | Self::Course
                 | Self::DemoEditor
                 | Self::DemoList
+                | Self::Demos
                 | Self::FinishedRun
+                | Self::Glossary
                 | Self::Grading
                 | Self::Linearizable
                 | Self::Manual
@@ -83,8 +89,10 @@ impl AppPart {
                 | Self::Projects
                 | Self::PuzzleList
                 | Self::Sandbox
+                | Self::Search
                 | Self::SharedDemo
                 | Self::Teach
+                | Self::Track
         )
     }
 }

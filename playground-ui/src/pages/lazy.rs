@@ -10,8 +10,9 @@ use super::roads::{CourseLibrary, CoursePage};
 use super::task::{FailureEvidence, FailureText, FolderForm, LanguageStarts};
 use super::task_run::{DirectedRun, TaskRun};
 use super::{
-    AssignPage, AssignmentPage, CasesPage, DemoList, FinishedRunPage, GradePage, LinearizablePage,
-    MakeDemoPage, ManualPage, NotFound, ProjectsPage, PuzzleList, SandboxPage, TeachPage,
+    AssignPage, AssignmentPage, CasesPage, DemoList, DemosPage, FinishedRunPage, GlossaryPage, GradePage,
+    LinearizablePage, MakeDemoPage, ManualPage, NotFound, ProjectsPage, PuzzleList, SandboxPage, SearchPage,
+    TeachPage, TrackPage,
 };
 use crate::components::lazy::view_of;
 use crate::components::{
@@ -49,6 +50,7 @@ views! {
     DemoEditor => demo_editor: MakeDemoPage,
     DemoList => demo_list: DemoList,
     DemoText => demo_text: DemoExplanation,
+    Demos => demos: DemosPage,
     DirectedRun => directed_run: DirectedRun,
     EmbedForm => embed_form: EmbedForm,
     FailureEvidence => failure_evidence: FailureEvidence,
@@ -56,6 +58,7 @@ views! {
     FinishedRun => finished_run: FinishedRunPage,
     FocusPane => focus_pane: FocusPane,
     FolderForm => folder_form: FolderForm,
+    Glossary => glossary: GlossaryPage,
     Grading => grading: GradePage,
     LanguageStarts => language_starts: LanguageStarts,
     Linearizable => linearizable: LinearizablePage,
@@ -66,6 +69,7 @@ views! {
     Puzzle => puzzle: PuzzlePage,
     PuzzleList => puzzle_list: PuzzleList,
     Sandbox => sandbox: SandboxPage,
+    Search => search: SearchPage,
     SessionDebugger => session_debugger: SessionDebugger,
     SessionEditor => session_editor: SessionEditor,
     SharedDemo => shared_demo: SharedDemoPage,
@@ -74,4 +78,5 @@ views! {
     Teach => teach: TeachPage,
     Timeline => timeline: SessionTimeline,
     TraceTab => trace_tab: TraceTab,
+    Track => track: TrackPage,
 }

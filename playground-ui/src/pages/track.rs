@@ -5,7 +5,7 @@ use super::NotInCourse;
 use super::course::cases::track_cases;
 use super::course::projects::track_projects;
 use super::course::tasks::{choose_list, link, link_row, start_row, task_row};
-use super::frame::{loading_note, status_page};
+use super::frame::{SlugProps, loading_note, status_page};
 use super::inline_demo::{DemoPictures, InlineDemo};
 use crate::components::{Header, SourceList, achievement, load_failure};
 use crate::hooks::{FetchState, HEADING_ID, use_course_progress, use_page, use_track};
@@ -16,19 +16,13 @@ use std::rc::Rc;
 use tracks::{Citation, InterviewQuestion, Track};
 use yew::prelude::*;
 
-#[derive(Properties, PartialEq)]
-pub struct TrackPageProps {
-    /// The slug of the track.
-    pub track: String,
-}
-
 #[component]
-pub fn TrackPage(props: &TrackPageProps) -> Html {
-    let (track, retry) = use_track(&props.track);
+pub fn TrackPage(props: &SlugProps) -> Html {
+    let (track, retry) = use_track(&props.slug);
     match track {
         FetchState::Loading => status_page(loading_note(task::LOADING)),
         FetchState::Failed(reason) => status_page(load_failure(texts::FAILED, &reason, &retry)),
-        FetchState::NotFound => html! { <NotInCourse id={props.track.clone()} /> },
+        FetchState::NotFound => html! { <NotInCourse id={props.slug.clone()} /> },
         FetchState::Ready(track) => html! { <TrackContent {track} /> },
     }
 }
