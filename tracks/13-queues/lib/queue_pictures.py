@@ -194,7 +194,7 @@ def long_polls(run: Run) -> dict:
     polls, rows = operations(run, "dequeue", 8), {}
     since = polls[0]["start"] if polls else 0
     arrivals = [op for op in operations(run, "enqueue", 8) if op["start"] >= since and is_ok(op)]
-    rows["new messages"] = [{"label": op["request"]["value"], "from": op["start"]} for op in arrivals]
+    rows["messages"] = [{"label": op["request"]["value"], "from": op["start"]} for op in arrivals]
     for op in polls:
         value = result(op, "value")
         label = "waits" if op["response"] is None else "gets nothing" if value is None else f"gets {value}"

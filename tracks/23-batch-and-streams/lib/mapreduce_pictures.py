@@ -41,7 +41,7 @@ def runs(run: Run) -> dict:
 def task_states(run: Run) -> dict:
     """Draws the coordinator's tasks with their states and workers."""
     rows = {"map": [], "reduce": []}
-    note: dict = {"label": "Solid tasks are completed. The others are idle or in progress."}
+    note: dict | None = None
     for task in variables(run).get("tasks", []):
         phase, number = task["name"].split("-")
         look = {"idle": {"tone": "dashed"}, "completed": {"tone": "solid", "color": "green"}}.get(task["state"], {"color": "orange"})
@@ -49,7 +49,13 @@ def task_states(run: Run) -> dict:
         if task["state"] not in ("idle", "completed") and str(task["worker"]).startswith("n") and task["worker"] not in run.nodes:
             look, note = {"tone": "marked"}, {"label": f"{task['worker']} is down, but {task['name']} is still in progress.", "tone": "marked"}
         rows[phase].append({"id": task["name"], "label": number, "note": "idle" if task["state"] == "idle" else task["worker"], **look})
-    return {"kind": "cells", "title": "Tasks and their workers, as the coordinator sees them", "rows": rows, "note": note}
+    return {"kind": "cells", "title": "Tasks and workers (solid: completed)", "rows": rows, "note": note}
+
+
+def file_label(path: str) -> str:
+    """Returns the name of a file. A long one keeps its end, where the task and the attempt are."""
+    name = path.split("/")[-1]
+    return name if len(name) <= len("part-r-00000-1") else f"…{name[-12:]}"
 
 
 def tasks_and_files(run: Run) -> list[dict | str]:
@@ -64,7 +70,7 @@ def tasks_and_files(run: Run) -> list[dict | str]:
     rows = {"temporary": [], "output": []}
     for name, count in sorted(lines.items()):
         is_hidden = name.startswith("_")
-        item = {"id": name, "label": name.split("/")[-1], "note": counted(count, "line"), "tone": "dashed" if is_hidden else None}
+        item = {"id": name, "label": file_label(name), "note": counted(count, "line"), "tone": "dashed" if is_hidden else None}
         rows["temporary" if is_hidden else "output"].append(item)
     files = {"kind": "cells", "title": "Shared files", "rows": rows}
     return [task_states(run), files] if lines else [task_states(run)]

@@ -144,7 +144,7 @@ def draw_commits(run: Run, op: dict, key: str) -> dict:
         if kind_of(other) == "commit_offsets":
             return [f"commit offset {other['request']['offsets'][key]}", "ok"]
         listed = other["response"]["offsets"] if is_ok(other) else {}
-        return ["list committed offsets", f"offset {listed[key]}" if key in listed else f"no {key}"]
+        return ["list offsets", f"offset {listed[key]}" if key in listed else f"no {key}"]
 
     lists = [other for other in log.started if key in other["request"].get("keys", [])]
     related = sorted(commits_of(key) + lists, key=lambda other: other["number"])

@@ -28,16 +28,22 @@ def at(ms: float) -> str:
     return f"{ms:,.0f} ms"
 
 
-def failure_of(op: dict) -> str:
-    """Returns a text such as "error 11 (unavailable)" for an operation without a usable response."""
+def brief_failure_of(op: dict) -> str:
+    """Returns a text such as "error 11", which fits a cell, for an operation without a usable response."""
     if op["end"] is None:
         return "waits"
     if op["response"] is None:
         return "no response"
     if op["is_malformed"]:
         return "malformed"
-    code = error_code(op)
-    return f"error {code} ({MEANINGS[code]})" if code in MEANINGS else f"error {code}"
+    return f"error {error_code(op)}"
+
+
+def failure_of(op: dict) -> str:
+    """Returns the same with the meaning of an error's code, such as "error 11 (unavailable)"."""
+    text = brief_failure_of(op)
+    has_code = op["end"] is not None and op["response"] is not None and not op["is_malformed"]
+    return f"{text} ({MEANINGS[error_code(op)]})" if has_code and error_code(op) in MEANINGS else text
 
 
 def picture_of(run: Run, log: OperationLog, draw: Callable[[Run, dict], Any], must_respond: bool = False) -> Any:
@@ -211,7 +217,12 @@ def around(op: dict, related: list[dict], count: int = ROWS_MAX) -> list[dict]:
 
 
 def row_name(op: dict) -> str:
-    return f"#{op['number']} at {at(op['start'])}"
+    return f"#{op['number']} to {op['node']}"
+
+
+def start_notes(ops: list[dict]) -> dict[str, str]:
+    """Returns the start of each operation, which stands below the name of its row."""
+    return {row_name(op): at(op["start"]) for op in ops}
 
 
 def history(run: Run, title: str, op: dict, related: list[dict], texts: Callable[[dict], list[str]]) -> dict:
@@ -219,17 +230,18 @@ def history(run: Run, title: str, op: dict, related: list[dict], texts: Callable
     finding = op["finding"]
     causes = [cause["number"] for cause in finding.causes] if finding else []
     rows = {}
-    for other in around(op, related):
+    shown = around(op, related)
+    for other in shown:
         request, response = texts(other)
         tone = None if is_ok(other) else "dashed" if other["end"] is None else "faded"
         if other is op and finding:
             tone = finding.tone
         rows[row_name(other)] = [
-            other["node"],
             {"label": request, "tone": "solid" if other["number"] in causes else None},
-            {"label": response if is_ok(other) else failure_of(other), "tone": tone},
+            {"label": response if is_ok(other) else brief_failure_of(other), "tone": tone},
         ]
-    return {**table(title, ["sent to", "client's request", "node's response"], rows), "note": note_of(run, op, waiting_note(run, op))}
+    picture = table(title, ["request", "response"], rows)
+    return {**picture, "notes": start_notes(shown), "note": note_of(run, op, waiting_note(run, op))}
 
 
 def waiting_note(run: Run, op: dict) -> str | None:

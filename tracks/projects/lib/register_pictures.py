@@ -6,7 +6,7 @@ from lib.drawing import Run
 from lib.leader_pictures import with_leaders
 from lib.operation_log import Field, Finding, OperationLog, is_ok, kind_of, list_field, may_take_effect, precedes
 from lib.operation_queries import error_code
-from lib.project_pictures import ROWS_MAX, Traffic, failure_of, history, picture_of, short, table
+from lib.project_pictures import ROWS_MAX, Traffic, failure_of, history, picture_of, short
 
 VALUE_MAX = 12
 SHARDS = 12
@@ -135,7 +135,7 @@ def draw_key(run: Run, op: dict) -> dict:
 
 
 def draw_owners(run: Run, op: dict) -> dict:
-    """Draws the owners that nodes have named since the last change, below those from before it."""
+    """Draws the owners that a node has named, and those of nodes that disagree, below those before the last change."""
     ended = [other for other in index.on_key_of(op) if other["end"] is not None]
     changes = [other for other in ended if kind_of(other) != "query"]
     queries = [other for other in ended if kind_of(other) == "query" and is_ok(other)]
@@ -144,14 +144,16 @@ def draw_owners(run: Run, op: dict) -> dict:
     older = [other for other in queries if changes and precedes(other, changes[-1])]
     before = older[-1]["response"]["owners"] if older else None
     groups = {other["request"]["group"] for other in changes if older and not precedes(other, older[-1])}
+    owners = op["response"]["owners"]
     rows = {"before": owner_cells(before, None, groups)} if before else {}
     for query in queries[len(older):][1 - ROWS_MAX:]:
-        rows[query["node"]] = owner_cells(query["response"]["owners"], before, groups)
-    owners = op["response"]["owners"]
+        if query["node"] == op["node"] or query["response"]["owners"] != owners:
+            rows[query["node"]] = owner_cells(query["response"]["owners"], before, groups)
     note = ", ".join([f"{group} has {owners.count(group)}" for group in sorted(set(owners))[:ROWS_MAX]])
     title = f"The owner of each shard after {texts(changes[-1])[0]}" if changes else "The owner of each shard"
     moved = " Solid and marked shards have moved." if before else ""
-    return {**table(title, list(range(SHARDS)), rows), "note": f"As {op['node']} sees it, {note or 'no group has any'}.{moved}"}
+    picture = {"kind": "cells", "title": title, "rows": rows, "changes": False}
+    return {**picture, "note": f"As {op['node']} sees it, {note or 'no group has any'}.{moved}"}
 
 
 def change_texts(op: dict) -> list[str]:
@@ -160,10 +162,10 @@ def change_texts(op: dict) -> list[str]:
 
 def owner_cells(owners: list[str], before: list[str] | None, groups: set[str]) -> list[dict]:
     """Marks a shard that has moved although neither of its owners is one of the `groups` that have joined or left."""
-    cells = [{"label": owner, "color": owner} for owner in owners[:SHARDS]]
-    for cell, old in zip(cells, before or []):
-        if old != cell["label"]:
-            cell["tone"] = "solid" if groups & {old, cell["label"]} else "marked"
+    cells = [{"label": f"{shard} {owner}", "color": owner} for shard, owner in enumerate(owners[:SHARDS])]
+    for cell, old, new in zip(cells, before or [], owners):
+        if old != new:
+            cell["tone"] = "solid" if groups & {old, new} else "marked"
     return cells
 
 

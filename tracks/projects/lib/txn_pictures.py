@@ -6,7 +6,9 @@ from typing import Any
 
 from lib.drawing import Run
 from lib.operation_log import Field, Finding, OperationLog, is_ok, is_whole, may_take_effect, precedes
-from lib.project_pictures import around, at, deliveries, failure_of, note_of, picture_of, row_name, table, waiting_note
+from lib.project_pictures import (
+    around, at, brief_failure_of, deliveries, note_of, picture_of, row_name, start_notes, table, waiting_note,
+)
 from lib.transaction_passes import final_read, interrupted, interrupted_appends
 
 KEYS_MAX = 3
@@ -221,7 +223,8 @@ def draw(run: Run, op: dict) -> dict:
     rows = {row_name(other): [key_cell(other, key, colors, count) for key in sorted(keys)] for other in shown}
     if finding and (cell := rows[row_name(op)][sorted(keys).index(keys[0])]):
         cell["tone"] = finding.tone
-    notes = {row_name(other): other["node"] + ("" if is_ok(other) else f", {failure_of(other)}") for other in shown}
+    failures = {row_name(other): brief_failure_of(other) for other in shown if not is_ok(other)}
+    notes = {**start_notes(shown), **failures}
     picture = table("Transactions and their steps", [f"key {key}" for key in sorted(keys)], rows)
     return {**picture, "notes": notes, "note": note_of(run, op, waiting_note(run, op))}
 
