@@ -65,7 +65,8 @@ pub fn moment_sentences(trace: &Trace, event: EventId, moment: MomentKind) -> (S
         (MomentKind::Elected(process), _) => texts::elected(name(process)),
         (MomentKind::Healed, _) => texts::healed(),
         (MomentKind::FirstError(process), Some(EventKind::ProgramError { message, .. })) => {
-            (texts::handler_failed(name(process)), message.clone())
+            // A caption is plain text, so it leaves out the marks around code.
+            (texts::handler_failed(name(process)), message.replace('`', ""))
         }
         (_, Some(EventKind::FaultStart { kind: FaultKind::Cut { links }, .. })) => {
             cut_sentences(trace, links)

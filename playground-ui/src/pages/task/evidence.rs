@@ -1,7 +1,7 @@
 //! Draws the data of the learner's nodes beside a failure: their messages, their calls and their variables, handler by
 //! handler. A worker chooses the rows.
 
-use crate::components::{EvidenceProps, load_failure};
+use crate::components::{EvidenceProps, load_failure, render_code_spans};
 use crate::hooks::{FetchState, use_load, use_player};
 use crate::pages::asking::ask;
 use crate::services::use_services;
@@ -94,12 +94,14 @@ fn row(EvidenceRow { kind, label, old, value, is_wrong, .. }: &EvidenceRow) -> H
     };
     let is_change = *kind == EvidenceRowKind::Change;
     let value = if is_change && value.is_empty() { texts::REMOVED } else { value };
+    // Only an event's value is a sentence. A backtick in any other value is the learner's data.
+    let shown = if *kind == EvidenceRowKind::Event { render_code_spans(value) } else { Html::from(value) };
     html! {
         <li class={classes!(class, is_wrong.then_some("is-wrong"))}>
             <span>{ label }</span>{ " " }
             if !old.is_empty() { <samp class="evidence-old">{ old }</samp>{ " " } }
             if is_change { <span role="img" aria-label={texts::BECOMES}>{ "→" }</span>{ " " } }
-            if !value.is_empty() { <samp>{ value }</samp> }
+            if !value.is_empty() { <samp>{ shown }</samp> }
             if *is_wrong { <span class="evidence-cross" role="img" aria-label={texts::WRONG}>{ "×" }</span> }
         </li>
     }
