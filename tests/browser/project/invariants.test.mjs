@@ -74,6 +74,7 @@ test("an invariant that a hunt has broken is repeated, and the Run still passes"
   await openTask(page, open, "projects/unique-ids?stage=2");
   await runWith(page, "node.count < 90");
   await says(page, "verdict", "of the hunt");
+  await showReading(page, "Story");
   await says(page, "value-table", "89 → 90");
   await run(page);
   await says(page, "verdict", "earlier hunt");

@@ -2,7 +2,7 @@
 
 import { join } from "node:path";
 import { assertAccessible } from "../support/accessibility.mjs";
-import { openTask, run, setProgram, showColumn, toggleMenu } from "../support/course.mjs";
+import { openTask, run, setProgram, showColumn, showReading, toggleMenu } from "../support/course.mjs";
 import { temporaryFolder } from "../support/folders.mjs";
 import { BROADCAST, dropFiles, guest, guestPath, nativeRuns, tinyModule } from "../support/guests.mjs";
 import { expect, test } from "../support/harness.mjs";
@@ -51,6 +51,7 @@ test("a bug in Go is found by the hunt, shrunk, told, and gone in the next build
   await drop(page, guest("go-with-bug.wasm"));
   await run(page);
   await part(page, "verdict").filter({ hasText: "of the hunt fails" }).waitFor(LONG_WAIT);
+  await showReading(page, "Story");
   const copy = page.locator(".story-step", { hasText: "copy" }).first();
   await copy.click(LONG_WAIT);
   await expect(copy).toContainText("copy(");
