@@ -19,11 +19,15 @@ pub fn lines(JudgedRun { task, source, report }: &JudgedRun<'_>) -> Result<Strin
     let request = DebugRequest {
         run: RepeatedRun::planned(program, RunPlan::whole(&report.scenario, report.seed)),
         events: u64::from(moment.0) + 1,
-        query: DebugQuery::Evidence(check.outcome),
+        query: DebugQuery::Evidence {
+            check: check.name,
+            failure: check.outcome,
+            solution: task.solution.clone(),
+        },
     };
     let answer = guarded(|| judge::debug(&request)).map_err(|errors| format_diagnostics(&errors))?;
-    let DebugAnswer::Evidence(rows) = answer else { unreachable!("the answer fits its query") };
-    Ok(rows.iter().map(|row| line(&report.trace, row)).collect())
+    let DebugAnswer::Evidence(evidence) = answer else { unreachable!("the answer fits its query") };
+    Ok(evidence.rows.iter().map(|row| line(&report.trace, row)).collect())
 }
 
 fn line(trace: &Trace, row: &EvidenceRow) -> String {
@@ -41,6 +45,12 @@ fn line(trace: &Trace, row: &EvidenceRow) -> String {
         }
     };
     let at = trace.time_of(row.event).unwrap_or(Time::ZERO).as_ms();
-    let mark = if row.is_wrong { '✗' } else { ' ' };
+    let mark = if row.is_wrong {
+        '✗'
+    } else if row.stands_out {
+        '›'
+    } else {
+        ' '
+    };
     format!("\n{mark} {at:>6} ms  {}  {}", trace.process_name(row.process), text.trim())
 }

@@ -19,6 +19,7 @@ part!(glossary in course);
 part!(search in course);
 part!(track in course);
 part!(failure_evidence in evidence);
+part!(nudge_proof in evidence);
 part!(failure_text in run_tools);
 part!(finished_run in run_tools);
 part!(focus_pane in run_tools);
@@ -56,6 +57,7 @@ async fn load(part: AppPart) -> LoadedPart {
         AppPart::LanguageStarts => language_starts().await,
         AppPart::Linearizable => linearizable().await,
         AppPart::Manual => manual().await,
+        AppPart::NudgeProof => nudge_proof().await,
         AppPart::Projects => projects().await,
         AppPart::PuzzleList => puzzle_list().await,
         AppPart::Sandbox => sandbox().await,

@@ -49,6 +49,7 @@ pub enum AppPart {
     Linearizable,
     Manual,
     NotFound,
+    NudgeProof,
     Presenter,
     Projects,
     Puzzle,

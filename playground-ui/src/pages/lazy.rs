@@ -7,7 +7,7 @@ pub use crate::components::lazy::{AppPart, LOADER, LoadedPart, PartLoader, PartV
 use super::demo::{DemoExplanation, SharedDemoPage};
 use super::puzzle::PuzzlePage;
 use super::roads::{CourseLibrary, CoursePage};
-use super::task::{FailureEvidence, FailureText, FolderForm, LanguageStarts};
+use super::task::{FailureEvidence, FailureText, FolderForm, LanguageStarts, NudgeProof};
 use super::task_run::{DirectedRun, TaskRun};
 use super::{
     AssignPage, AssignmentPage, CasesPage, DemoList, DemosPage, FinishedRunPage, GlossaryPage, GradePage,
@@ -64,6 +64,7 @@ views! {
     Linearizable => linearizable: LinearizablePage,
     Manual => manual: ManualPage,
     NotFound => not_found: NotFound,
+    NudgeProof => nudge_proof: NudgeProof,
     Presenter => presenter: SessionPresenter,
     Projects => projects: ProjectsPage,
     Puzzle => puzzle: PuzzlePage,

@@ -24,6 +24,8 @@ const NO_BADGE: &str = "";
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RunSource {
     pub program: TaskProgram,
+    /// The worker needs our solution to choose the evidence of a failure.
+    pub solution: String,
     pub program_name: String,
     /// A shorter name, for the nodes that run it.
     pub node_label: String,

@@ -1,6 +1,8 @@
 //! Tests the rows that the page draws beside a failure. A shop sells items, and its learner writes `take`.
 
-use worker_api::debug::{DebugAnswer, DebugQuery, DebugRequest, EvidenceRow, EvidenceRowKind, RepeatedRun};
+use worker_api::debug::{
+    DebugAnswer, DebugQuery, DebugRequest, EvidenceRow, EvidenceRowKind, RepeatedRun, RunEvidence,
+};
 use worker_api::failure::{RunPlan, TaskProgram};
 use worker_api::{GivenFile, TaskSpec};
 
@@ -22,8 +24,12 @@ const SELLS_TOO_MANY: &str = "def take(item):
     return stock[item]
 ";
 
-/// The client takes one item twice, and then 30 others. `end` has the check.
 fn rows(source: &str, end: &str) -> Vec<EvidenceRow> {
+    evidence(source, source, end).rows
+}
+
+/// The client takes one item twice, and then 30 others. `end` has the check.
+fn evidence(source: &str, solution: &str, end: &str) -> RunEvidence {
     let scenarios = format!(
         r#"from sim import check, client, cluster, constant, scenario
 @scenario("A client shops", checks=["stock"])
@@ -44,10 +50,10 @@ async def shops():
             RunPlan::whole("shops", 1),
         ),
         events: u64::from(failure.moment(&report.trace).unwrap().0) + 1,
-        query: DebugQuery::Evidence(failure),
+        query: DebugQuery::Evidence { check: "stock".to_owned(), failure, solution: solution.to_owned() },
     };
-    let DebugAnswer::Evidence(rows) = judge::debug(&request).unwrap() else { panic!("expected rows") };
-    rows
+    let DebugAnswer::Evidence(evidence) = judge::debug(&request).unwrap() else { panic!("expected rows") };
+    evidence
 }
 
 fn texts(rows: &[EvidenceRow], is_wanted: impl Fn(&EvidenceRow) -> bool) -> Vec<String> {
@@ -105,4 +111,18 @@ fn a_witness_with_unknown_events_still_shows_the_learners_code_and_no_given_code
     let rows = rows(SELLS_TOO_MANY, r#"check("stock", False, "No.", [999999])"#);
     let calls = texts(&rows, |row| row.kind == EvidenceRowKind::Call);
     assert!(!calls.is_empty() && calls.iter().all(|call| call.starts_with("take(")), "{calls:?}");
+}
+
+#[test]
+fn the_call_that_decides_the_run_gets_the_room_and_a_right_response_of_the_witness_is_not_marked() {
+    let source = format!("{SELLS_TOO_MANY}def price(item):\n    return 3\n");
+    let solution = source.replace(">= 0", "> 0");
+    let end = r#"check("stock", all([op.body["left"] == 0 for op in ops]), "Not all have 0.", ops[-1])"#;
+    let RunEvidence { rows, proof } = evidence(&source, &solution, end);
+    assert_eq!(texts(&rows, |row| row.stands_out), [r#"stock["item-7"] | 0 | -1"#]);
+    let conditions = texts(&rows, |row| row.kind == EvidenceRowKind::Statement);
+    assert_eq!(conditions, ["if stock[item] >= 0 |  | 0 >= 0 → True"]);
+    assert!(rows.iter().all(|row| !row.is_wrong), "{rows:?}");
+    assert_eq!(proof.as_deref(), Some("This run passes with our `take` in place of yours."));
+    assert_eq!(evidence(SELLS_TOO_MANY, &solution, end).proof, None, "there is no other function");
 }

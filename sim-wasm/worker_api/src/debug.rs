@@ -52,7 +52,12 @@ pub enum DebugQuery {
     /// Finds the first event after which this Python expression is true.
     Condition(String),
     /// Chooses the data that has most to do with a failure, whose moment is the last of the request's events.
-    Evidence(Outcome),
+    Evidence {
+        check: String,
+        failure: Outcome,
+        /// The functions of our solution run in place of the learner's, to find the handlers that matter.
+        solution: String,
+    },
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -65,8 +70,15 @@ pub enum DebugAnswer {
         handlers: Vec<HandlerSteps>,
     },
     Condition(ConditionResult),
+    Evidence(RunEvidence),
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct RunEvidence {
     /// The rows are in the order of the run.
-    Evidence(Vec<EvidenceRow>),
+    pub rows: Vec<EvidenceRow>,
+    /// This sentence names the functions whose replacement makes the run pass, unless the task has no others.
+    pub proof: Option<String>,
 }
 
 /// One thing that a process got, computed or sent on the way to a failure. Values are in Python's notation.
@@ -82,6 +94,8 @@ pub struct EvidenceRow {
     pub value: String,
     /// The failed check objects to this value.
     pub is_wrong: bool,
+    /// This is the main effect of the handler that gets most of the room. It needn't be wrong.
+    pub stands_out: bool,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

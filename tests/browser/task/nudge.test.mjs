@@ -70,6 +70,18 @@ test("on a phone, an unknown mistake gets the next hint, until none is left", as
   await says(page, "nudge-text", "You have seen every hint");
 }, PHONE);
 
+test("a hint begins with the function whose replacement makes the run pass, also on a phone", async ({ page, open }) => {
+  await open(`#/${COMMIT}`);
+  await showReading(page, "Hints");
+  await runText(page, program(COMMIT, "solution").replace(/^def learn_commit\(.*\n/m, "$&    return\n"));
+  await expect(part(page, "nudge")).toBeVisible();
+  await expect(page.locator("#app")).not.toContainText("in place of yours");
+  await part(page, "nudge").tap();
+  while (!/^Hint/.test(await page.locator(".nudge-source").textContent())) await part(page, "nudge").press("Enter");
+  await says(page, "nudge-text", "This run passes with our learn_commit in place of yours.Hint 1 of");
+  await expect(part(page, "nudge-proof")).toBeInViewport(WHOLE);
+}, PHONE);
+
 test("the nudge of a project is a hint of its stage", async ({ page, open }) => {
   await openTask(page, open, "projects/unique-ids?stage=2");
   await runText(page, "from sim import node\n");

@@ -33,10 +33,11 @@ impl NudgeOffer<'_> {
         }
     }
 
-    pub fn text(&self) -> Html {
+    /// `proof` stands above a hint, which may be about code that is already right.
+    pub fn text(&self, proof: Html) -> Html {
         let content = self.shown.map(|step| match step {
             NudgeStep::Mistake | NudgeStep::Cure => self.mistakes(step == NudgeStep::Cure),
-            NudgeStep::Hint(index) => self.hint(index),
+            NudgeStep::Hint(index) => html! { <>{ proof }{ self.hint(index) }</> },
         });
         html! { <NudgeText shown={self.shown}>{ content.unwrap_or_default() }</NudgeText> }
     }

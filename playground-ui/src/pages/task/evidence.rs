@@ -1,28 +1,33 @@
 //! Draws the data of the learner's nodes beside a failure: their messages, their calls and their variables, handler by
-//! handler. A worker chooses the rows.
+//! handler. A worker chooses the rows. The same answer tells a nudge which function to name.
 
+use super::controller::TaskController;
 use crate::components::{EvidenceProps, load_failure, render_code_spans};
 use crate::hooks::{FetchState, use_load, use_player};
 use crate::pages::asking::ask;
 use crate::services::use_services;
+use crate::session::RunSource;
 use crate::state::{RunViewAction, SharedReport};
 use crate::strings::evidence as texts;
 use std::rc::Rc;
-use trace::Outcome;
-use worker_api::debug::{DebugAnswer, DebugQuery, DebugRequest, EvidenceRow, EvidenceRowKind, RepeatedRun};
+use trace::{CheckReport, Outcome, UNCAUGHT_ERROR};
+use worker_api::debug::{
+    DebugAnswer, DebugQuery, DebugRequest, EvidenceRow, EvidenceRowKind, RepeatedRun, RunEvidence,
+};
 use worker_api::{Request, Response};
 use yew::prelude::*;
 
 #[component]
 pub fn FailureEvidence(props: &EvidenceProps) -> Html {
-    let (rows, retry) = use_rows(props);
+    let (evidence, retry) =
+        use_evidence(props.report.clone(), props.source.clone(), props.opening, props.opened_check.clone());
     let passed = use_player(&props.player, |player| player.cursor().events);
-    let content = match &rows {
+    let content = match &evidence {
         _ if props.is_taken_over => html! { <p>{ texts::TAKEN_OVER }</p> },
         FetchState::Loading => html! { <p data-test="evidence-pending">{ texts::READING }</p> },
-        FetchState::Ready(rows) if rows.is_empty() => html! { <p>{ texts::NOTHING }</p> },
-        FetchState::Ready(rows) => {
-            let steps = rows.chunk_by(|one, other| one.event == other.event);
+        FetchState::Ready(evidence) if evidence.rows.is_empty() => html! { <p>{ texts::NOTHING }</p> },
+        FetchState::Ready(evidence) => {
+            let steps = evidence.rows.chunk_by(|one, other| one.event == other.event);
             html! { <div class="evidence-steps"><ol>{ for steps.map(|rows| step(props, rows, passed)) }</ol></div> }
         }
         FetchState::Failed(reason) => load_failure(texts::UNREAD, reason, &retry),
@@ -31,38 +36,59 @@ pub fn FailureEvidence(props: &EvidenceProps) -> Html {
     html! { <><h3>{ texts::TITLE }</h3>{ content }</> }
 }
 
+#[derive(Properties, PartialEq)]
+pub struct NudgeProofProps {
+    /// It must show a run that has failed.
+    pub controller: TaskController,
+}
+
+/// Asks by itself, because a phone may not show the rows. The hint doesn't wait for it, and the rows report its errors.
+#[component]
+pub fn NudgeProof(NudgeProofProps { controller }: &NudgeProofProps) -> Html {
+    let view = &controller.state.run_view;
+    let (report, source) = view.judged.clone().zip(controller.source.clone()).expect("a run is shown");
+    let opened_check = view.witness.as_ref().map(|witness| witness.check.clone());
+    let (evidence, _) = use_evidence(report, source, view.openings, opened_check);
+    let FetchState::Ready(evidence) = evidence else { return Html::default() };
+    html! { if let Some(proof) = &evidence.proof { <p data-test="nudge-proof">{ render_code_spans(proof) }</p> } }
+}
+
 #[hook]
-fn use_rows(props: &EvidenceProps) -> (FetchState<Vec<EvidenceRow>>, Callback<()>) {
+fn use_evidence(
+    report: SharedReport,
+    source: Rc<RunSource>,
+    opening: u32,
+    opened_check: Option<String>,
+) -> (FetchState<RunEvidence>, Callback<()>) {
     let services = use_services();
-    let EvidenceProps { report, source, opened_check, opening, .. } = props.clone();
     use_load(format!("{opening} {opened_check:?}"), move |_| {
-        let failure = shown_failure(&report, opened_check.as_deref());
+        let CheckReport { name: check, outcome: failure, .. } =
+            shown_failure(&report, opened_check.as_deref());
         let request = DebugRequest {
             run: RepeatedRun::planned(source.program.clone(), source.plan.clone()),
             events: failure.moment(&report.trace).map_or(0, |moment| u64::from(moment.0) + 1),
-            query: DebugQuery::Evidence(failure),
+            query: DebugQuery::Evidence { check, failure, solution: source.solution.clone() },
         };
         let services = services.clone();
         async move {
             let response = ask(&services, &Request::Debug(Box::new(request))).await?;
-            let Response::Debugged(DebugAnswer::Evidence(rows)) = response else {
+            let Response::Debugged(DebugAnswer::Evidence(evidence)) = response else {
                 unreachable!("the answer fits its query")
             };
-            Ok(Rc::new(rows))
+            Ok(Rc::new(evidence))
         }
     })
 }
 
 /// Returns the failure at which the run stops: the check that the learner has opened, an exception, or the first check.
-fn shown_failure(report: &SharedReport, opened: Option<&str>) -> Outcome {
+fn shown_failure(report: &SharedReport, opened: Option<&str>) -> CheckReport {
     let checks = report.checks_with_invariant();
     let opened = checks.into_iter().find(|check| Some(check.name.as_str()) == opened);
     let exception = || {
         let (error, event) = report.exception()?;
-        Some(Outcome::fail(vec![event?], error.message.clone()))
+        Some(CheckReport::new(UNCAUGHT_ERROR, Outcome::fail(vec![event?], error.message.clone())))
     };
-    let first = || Some(report.first_failure()?.outcome);
-    opened.map(|check| check.outcome).or_else(exception).or_else(first).expect("the run has failed")
+    opened.or_else(exception).or_else(|| report.first_failure()).expect("the run has failed")
 }
 
 /// `passed` is the number of events that the clock has passed.
@@ -81,7 +107,7 @@ fn step(props: &EvidenceProps, rows: &[EvidenceRow], passed: usize) -> Html {
     }
 }
 
-fn row(EvidenceRow { kind, label, old, value, is_wrong, .. }: &EvidenceRow) -> Html {
+fn row(EvidenceRow { kind, label, old, value, is_wrong, stands_out, .. }: &EvidenceRow) -> Html {
     let (class, label) = match kind {
         EvidenceRowKind::Received => ("is-message", texts::from(label)),
         EvidenceRowKind::Sent => ("is-message is-sent", texts::to(label)),
@@ -97,7 +123,7 @@ fn row(EvidenceRow { kind, label, old, value, is_wrong, .. }: &EvidenceRow) -> H
     // Only an event's value is a sentence. A backtick in any other value is the learner's data.
     let shown = if *kind == EvidenceRowKind::Event { render_code_spans(value) } else { Html::from(value) };
     html! {
-        <li class={classes!(class, is_wrong.then_some("is-wrong"))}>
+        <li class={classes!(class, is_wrong.then_some("is-wrong"), stands_out.then_some("is-main"))}>
             <span>{ label }</span>{ " " }
             if !old.is_empty() { <samp class="evidence-old">{ old }</samp>{ " " } }
             if is_change { <span role="img" aria-label={texts::BECOMES}>{ "→" }</span>{ " " } }

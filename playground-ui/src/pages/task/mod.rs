@@ -33,7 +33,7 @@ mod verdict_failure;
 mod verdict_pass;
 mod visits;
 
-pub use evidence::FailureEvidence;
+pub use evidence::{FailureEvidence, NudgeProof};
 pub use failure_text::FailureText;
 pub use folder::FolderForm;
 pub use starts::LanguageStarts;

@@ -2,7 +2,9 @@
 //!
 //! Architecture Invariant: it names no known mistake and gives no hint until the learner asks.
 
+use super::evidence::NudgeProofProps;
 use super::panes::Panes;
+use crate::components::lazy::{AppPart, Lazy, PartProps};
 use crate::components::{
     IconKind, NudgeOffer, TaskVerdict, VerdictTone, capitalized, has_story, hints_of, load_error_title,
     verdict_message, verdict_note, why_button,
@@ -52,11 +54,11 @@ impl Panes<'_> {
                 if !mended.is_empty() { { verdict_note(IconKind::Pass, verdict_message(&texts::mended(&mended))) } }
             </>
         };
-        Some(self.with_help(verdict))
+        Some(self.with_help(report, verdict))
     }
 
     /// An assignment without hints has no nudges either.
-    fn with_help(&self, verdict: TaskVerdict) -> TaskVerdict {
+    fn with_help(&self, report: &SharedReport, verdict: TaskVerdict) -> TaskVerdict {
         let state = &self.controller.state;
         let offer = NudgeOffer {
             mistakes: state.runs.recognised_mistakes(self.task),
@@ -70,7 +72,24 @@ impl Panes<'_> {
         let buttons = html! {
             <>if has_nudges { { offer.button(next, on_press) } }{ verdict.buttons }{ self.failure_text_button() }</>
         };
-        TaskVerdict { aside: html! { if has_nudges { { offer.text() } } }, buttons, ..verdict }
+        TaskVerdict {
+            aside: html! { if has_nudges { { offer.text(self.proof(report)) } } },
+            buttons,
+            ..verdict
+        }
+    }
+
+    /// Only a task with several functions leaves open which of them to read.
+    fn proof(&self, report: &SharedReport) -> Html {
+        let is_shown = self.controller.state.run_view.judged.as_ref() == Some(report)
+            && self.controller.source.is_some();
+        let has_failure = report.opening_event().is_some() && !report.was_aborted();
+        let props = PartProps::new(NudgeProofProps { controller: self.controller.clone() });
+        html! {
+            if is_shown && has_failure && self.task.functions.len() > 1 {
+                <Lazy part={AppPart::NudgeProof} placeholder={Html::default()} {props} />
+            }
+        }
     }
 
     /// Returns the moment of the failed check whose message stands in the verdict, so that the caption doesn't repeat it.

@@ -111,6 +111,7 @@ pub fn label(name: &ProgramName) -> String {
 pub fn run_source(task: &Task, name: &ProgramName, program: TaskProgram, plan: RunPlan) -> RunSource {
     RunSource {
         program,
+        solution: task.solution.clone(),
         program_name: label(name),
         node_label: if task.mistake(name).is_some() { texts::MISTAKE.to_owned() } else { label(name) },
         plan,

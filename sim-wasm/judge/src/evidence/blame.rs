@@ -3,7 +3,7 @@
 use super::past::{PastMessage, RunPast};
 use super::words::{value_words, words_of};
 use std::collections::BTreeMap;
-use trace::{EventId, EventKind, FailureSubject};
+use trace::{EventId, EventKind, FailureSubject, Trace};
 
 /// Only the last events of a long witness are followed.
 const FOLLOWED_MAX: usize = 8;
@@ -37,6 +37,17 @@ impl<'a> FailureFacts<'a> {
         let by_end = led_by(None);
         let symptom = subject.symptom.filter(|event| by_end.wrong.is_empty() && event.index() < past.end);
         symptom.map(|event| led_by(Some(event))).filter(|facts| !facts.wrong.is_empty()).unwrap_or(by_end)
+    }
+
+    /// A message that a passing run has too only shows the circumstances, or comes at the wrong time.
+    pub fn excuse_messages_of(&mut self, passing: &Trace, past: &RunPast) {
+        let is_sent = |own: PastMessage<'_>| {
+            passing.events.iter().any(|event| {
+                let EventKind::Send { from, to, payload, .. } = &event.kind else { return false };
+                *from == own.from && *to == own.to && **payload == *own.payload
+            })
+        };
+        self.wrong.retain(|event| !past.message(*event).is_some_and(is_sent));
     }
 
     fn following(

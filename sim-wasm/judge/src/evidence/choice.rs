@@ -47,7 +47,16 @@ impl HandlerRows {
     pub fn add(&mut self, kind: EvidenceRowKind, label: String, value: String, score: f32) -> &mut RatedRow {
         let origin = label.clone();
         let Self { event, process, .. } = *self;
-        let row = EvidenceRow { event, process, kind, label, old: String::new(), value, is_wrong: false };
+        let row = EvidenceRow {
+            event,
+            process,
+            kind,
+            label,
+            old: String::new(),
+            value,
+            is_wrong: false,
+            stands_out: false,
+        };
         self.rows.push_mut(RatedRow { row, score, parent: None, origin })
     }
 }

@@ -13,6 +13,7 @@ const READ: f32 = 4.0;
 const ASSIGNMENT: f32 = 3.5;
 /// A local variable that only repeats a field of the message says nothing new.
 const COPY: f32 = 1.0;
+const OTHER_FUNCTION: f32 = 0.3;
 const CALL_CHARS: usize = LINE_CHARS * 3 / 2;
 /// A value keeps at least this many characters beside a long label.
 const VALUE_CHARS_MIN: usize = 30;
@@ -35,11 +36,28 @@ struct CodeReader<'a> {
     told: Vec<&'a str>,
 }
 
-pub fn add(rows: &mut HandlerRows, steps: &HandlerSteps, source: &str, words: &FailureWords) {
+/// The rows of `other_functions` count less.
+pub fn add(
+    rows: &mut HandlerRows,
+    steps: &HandlerSteps,
+    source: &str,
+    words: &FailureWords,
+    other_functions: &[String],
+) {
     let lines = source.lines().collect();
     let mut reader = CodeReader { rows, steps, lines, words, entered: Vec::new(), told: Vec::new() };
     for step in &steps.steps {
+        let first = reader.rows.rows.len();
         reader.read(step);
+        let line = if is_definition(&step.code) {
+            Some(step.place.line)
+        } else {
+            reader.definition_around(step.place.line)
+        };
+        let name = line.and_then(|line| reader.lines.get(line as usize - 1)).map(|code| function_name(code));
+        if other_functions.iter().any(|other| Some(other.as_str()) == name) {
+            reader.rows.rows[first..].iter_mut().for_each(|rated| rated.score *= OTHER_FUNCTION);
+        }
     }
 }
 

@@ -9,7 +9,8 @@ use trace::{DiskOp, EventId, EventKind, Payload, Snapshot, Value};
 use worker_api::debug::EvidenceRowKind;
 
 const WRONG: f32 = 100.0;
-const WITNESSED: f32 = 9.0;
+pub const WITNESSED: f32 = 9.0;
+pub const WITHOUT_DATA: f32 = 0.6;
 const CRASH: f32 = 7.0;
 const SENT: f32 = 4.0;
 const DISK: f32 = 4.0;
@@ -81,7 +82,7 @@ fn add_message(
 /// Returns `None` unless the message is in the witness. One without data says little.
 fn message_score(message: PastMessage<'_>, failure: &FailureFacts<'_>) -> Option<f32> {
     let weight = failure.messages.get(&message.send)?;
-    Some(WITNESSED * weight * if data_fields(message.payload).is_empty() { 0.6 } else { 1.0 })
+    Some(WITNESSED * weight * if data_fields(message.payload).is_empty() { WITHOUT_DATA } else { 1.0 })
 }
 
 /// Messages of one type are similar. But the last two operations of a witness are best seen together.

@@ -4,16 +4,18 @@
 //! 1. `past` repeats the run up to the failure, and notes the handlers in which the learner's code ran.
 //! 2. `relevance` rates the handlers by their causal links to the witness, and by the `words` that they share with it.
 //! 3. A second replay records the best of them. `code_rows` and `event_rows` turn them into rated rows.
-//! 4. `choice` keeps the rows that fit.
+//! 4. In a task, `focus` prefers the call that the experiment of the story finds.
+//! 5. `choice` keeps the rows that fit.
 //!
-//! Architecture Invariant: every row is a fact of the learner's run, and the solution is never asked. A rating decides only
-//! which facts are shown. Only `blame` marks a row as wrong.
+//! Architecture Invariant: every row is a fact of the learner's run, and shows nothing of our solution. Ratings and the
+//! experiment decide only which facts are shown. Only `blame` marks a row as wrong.
 
 mod abridge;
 mod blame;
 mod choice;
 mod code_rows;
 mod event_rows;
+mod focus;
 mod past;
 mod relevance;
 mod words;
@@ -26,15 +28,25 @@ use python::RecordingScope;
 use relevance::HandlerRatings;
 use trace::{Diagnostic, EventId, Outcome};
 use words::FailureWords;
-use worker_api::debug::{DebugRequest, EvidenceRow, HandlerSteps};
+use worker_api::debug::{DebugRequest, HandlerSteps, RunEvidence};
 
 /// Fails like [`crate::run`]. An outcome that is no failure has no rows.
-pub fn rows(request: &DebugRequest, outcome: &Outcome) -> Result<Vec<EvidenceRow>, Vec<Diagnostic>> {
-    let Outcome::Fail { witness, reason, subject } = outcome else { return Ok(Vec::new()) };
+pub fn gather(
+    request: &DebugRequest,
+    check: &str,
+    outcome: &Outcome,
+    solution: &str,
+) -> Result<RunEvidence, Vec<Diagnostic>> {
+    let Outcome::Fail { witness, reason, subject } = outcome else { return Ok(RunEvidence::default()) };
     let past = RunPast::repeat(request)?;
-    let failure = FailureFacts::new(&past, witness, reason, subject);
+    let mut failure = FailureFacts::new(&past, witness, reason, subject);
     let words = FailureWords::new(&past, &failure);
-    let ratings = HandlerRatings::new(&past, &failure, &words);
+    let mut call = focus::find_call(&request.run, check, solution)?;
+    // A scenario can evaluate its check long after the moment of the failure.
+    call.handlers.retain(|handler| past.handlers.contains_key(handler));
+    failure.excuse_messages_of(&call.passing, &past);
+    let mut ratings = HandlerRatings::new(&past, &failure, &words);
+    ratings.prefer(&call.handlers);
     let recorded = record(request, ratings.best_with_own_code())?;
     let source = request.run.source().map_or("", String::as_str);
     let mut handlers = Vec::new();
@@ -42,13 +54,14 @@ pub fn rows(request: &DebugRequest, outcome: &Outcome) -> Result<Vec<EvidenceRow
         let mut rows = HandlerRows::new(event, past.handlers[&event].process, weight);
         event_rows::add_input(&mut rows, &past, &failure, &words);
         if let Some(steps) = recorded.iter().find(|steps| steps.event == event) {
-            code_rows::add(&mut rows, steps, source, &words);
+            code_rows::add(&mut rows, steps, source, &words, &call.other_functions);
         }
         event_rows::add_outputs(&mut rows, &past, &failure, &words);
+        focus::weigh(&mut rows, &call);
         handlers.push(rows);
     }
     handlers.extend(event_rows::incidents(&past, &failure));
-    Ok(choice::best_rows(handlers, &words))
+    Ok(RunEvidence { rows: choice::best_rows(handlers, &words), proof: call.proof })
 }
 
 fn record(request: &DebugRequest, wanted: Vec<EventId>) -> Result<Vec<HandlerSteps>, Vec<Diagnostic>> {

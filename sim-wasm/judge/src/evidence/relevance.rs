@@ -39,6 +39,11 @@ impl HandlerRatings {
         ratings
     }
 
+    /// Makes sure that these handlers are recorded.
+    pub fn prefer(&mut self, handlers: &[EventId]) {
+        self.own.extend(handlers.iter().map(|handler| (*handler, 1.0)));
+    }
+
     fn raise(&mut self, handler: EventId, weight: f32) {
         let known = self.linked.entry(handler).or_default();
         *known = known.max(weight);

@@ -34,7 +34,9 @@ pub fn debug(request: &DebugRequest) -> Result<DebugAnswer, Vec<Diagnostic>> {
             Ok(condition) => find_moment(request, condition)?,
             Err(message) => ConditionResult::Invalid(message),
         })),
-        DebugQuery::Evidence(failure) => Ok(DebugAnswer::Evidence(crate::evidence::rows(request, failure)?)),
+        DebugQuery::Evidence { check, failure, solution } => {
+            Ok(DebugAnswer::Evidence(crate::evidence::gather(request, check, failure, solution)?))
+        }
     }
 }
 

@@ -28,6 +28,7 @@ mod value;
 pub use clues::ClueMark;
 pub use comparison::compare;
 pub(crate) use sentences::describe_message;
+pub(crate) use takeover::{DecisiveCall, decisive_call};
 
 use crate::programs::prepared::PreparedTask;
 use clues::{ClueFacts, StoryCause};

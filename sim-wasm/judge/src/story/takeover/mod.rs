@@ -11,9 +11,12 @@
 //!
 //! Architecture Invariant: all these runs have the learner's code from earlier tasks, so it is never a difference.
 
+mod decisive;
 mod passing;
 mod program;
 mod trial;
+
+pub use decisive::{DecisiveCall, decisive_call};
 
 use super::clues::{ClueFacts, StoryCause};
 use super::difference::StepDifference;
@@ -64,15 +67,8 @@ pub fn find_fault<'a>(
 ) -> Result<FaultFinding<'a>, Vec<Diagnostic>> {
     let ProgramPair { own, reference } = programs;
     let run = facts.run;
-    let mixer = ProgramMixer::new(&own.source, &reference.source);
-    // A run that ends in an endless loop has no lines, and would take long to repeat.
-    if mixer.common.is_empty() || mixer.common.len() > FUNCTIONS_MAX || run.report.fatal_error().is_some() {
-        return Ok(FaultFinding::Unknown);
-    }
-    let Some(trial) = FailedTrial::new(own, &failing.check, failing.plan.clone()) else {
-        return Ok(FaultFinding::Unknown);
-    };
-    let whole = match &failing.plan {
+    let Some(mut search) = FaultSearch::new(programs, failing, run) else { return Ok(FaultFinding::Unknown) };
+    search.whole = match &failing.plan {
         RunPlan::Seeded { scenario, seed, .. } => {
             FailedTrial::new(own, &failing.check, RunPlan::whole(scenario, *seed))
         }
@@ -82,16 +78,16 @@ pub fn find_fault<'a>(
     let fails_with_solution = |whole: &FailedTrial<'_>| {
         whole.run(&reference.source).is_some_and(|end| end.has_failed && !end.has_passed)
     };
-    if has_earlier_code && whole.as_ref().is_some_and(fails_with_solution) {
+    if has_earlier_code && search.whole.as_ref().is_some_and(fails_with_solution) {
         return Ok(FaultFinding::Located(EARLIER_CAUSE.to_owned()));
     }
-    let search = FaultSearch { programs, mixer, trial, whole, run };
     let Some(functions) = search.faulty_functions() else { return Ok(FaultFinding::Unknown) };
-    let mut suspects = statements.to_vec();
-    suspects.retain(|it| {
-        search.mixer.function_at(*it.lines.start()).is_none_or(|name| functions.contains(&name))
-    });
-    search.verdict(&functions, suspects, facts)
+    search.verdict(&functions, search.suspects(&functions, statements), facts)
+}
+
+fn proof(functions: &[&str]) -> String {
+    let names = join_with_and(&Vec::from_iter(functions.iter().map(|name| format!("`{name}`"))));
+    format!("This run passes with our {names} in place of yours.")
 }
 
 struct Takeover {
@@ -111,6 +107,26 @@ struct FaultSearch<'p, 'a> {
 }
 
 impl<'p, 'a> FaultSearch<'p, 'a> {
+    fn new(programs: &'p ProgramPair, failing: &'p FailingRun, run: &'a SteppedRun) -> Option<Self> {
+        let mixer = ProgramMixer::new(&programs.own.source, &programs.reference.source);
+        // A run that ends in an endless loop has no lines, and would take long to repeat.
+        if mixer.common.is_empty() || mixer.common.len() > FUNCTIONS_MAX || run.report.fatal_error().is_some()
+        {
+            return None;
+        }
+        let trial = FailedTrial::new(&programs.own, &failing.check, failing.plan.clone())?;
+        Some(Self { programs, mixer, trial, whole: None, run })
+    }
+
+    /// Returns the statements of the faulty functions, and of the learner's helpers.
+    fn suspects(&self, functions: &[&str], statements: &[CodeStatement<'a>]) -> Vec<CodeStatement<'a>> {
+        let mut suspects = statements.to_vec();
+        suspects.retain(|it| {
+            self.mixer.function_at(*it.lines.start()).is_none_or(|name| functions.contains(&name))
+        });
+        suspects
+    }
+
     /// Another function can move a short run's faults by luck, so the whole scenario must pass too.
     fn is_repaired_by(&self, functions: &[&str]) -> bool {
         let source = self.mixer.mix(functions, TakeoverStart::default());
@@ -186,17 +202,13 @@ impl<'p, 'a> FaultSearch<'p, 'a> {
         let repaired = self.repaired_run(functions, start)?;
         let shared = shared_variables(&self.programs.reference, [run, &repaired], shares_data);
         let difference = StepDifference::first(run, &repaired, &shared);
-        // If only given code runs in the differing step, it works with what the faulty function did last.
-        let differing = difference.map(|difference| &run.steps[difference.own_step]);
-        let last = differing
-            .and_then(|it| late.iter().rfind(|step| step.process == it.process && step.event <= it.event));
+        let last = difference.and_then(|difference| last_before(&late, &run.steps[difference.own_step]));
         let difference = difference.filter(|_| last.is_some());
-        let names = join_with_and(&Vec::from_iter(functions.iter().map(|name| format!("`{name}`"))));
-        let proof = format!("This run passes with our {names} in place of yours.");
+        let proof = proof(functions);
         let ours = self.mixer.mix(functions, TakeoverStart::default());
         let harmless = harmless_topics(self.programs, &ours, shares_data)?;
         let call = FaultyCall { run, suspects: &suspects, late: &late, difference, harmless };
-        let found = last.or_else(|| late.first()).and_then(|step| call.cause_at(step));
+        let found = last.or_else(|| late.first().copied()).and_then(|step| call.cause_at(step));
         let in_suspects = |cause: &StoryCause| runs_any(&run.steps[cause.step], &suspects, None);
         let Some(mut cause) = found.or_else(|| facts.all_causes().map(|(_, cause)| cause).find(in_suspects))
         else {
@@ -252,6 +264,11 @@ impl FaultyCall<'_> {
         let continues = |later: &&RunStep| later.process == step.process && later.event > step.event;
         runs_any(step, self.suspects, Some(&["await"])) && self.late.iter().any(continues)
     }
+}
+
+/// If only given code runs in the differing step, it works with what the faulty function did last.
+fn last_before<'a>(late: &[&'a RunStep], differing: &RunStep) -> Option<&'a RunStep> {
+    late.iter().copied().rfind(|step| step.process == differing.process && step.event <= differing.event)
 }
 
 /// Returns whether a step runs one of the statements. With `wanted`, that statement must have one of those words.

@@ -55,7 +55,7 @@ pub fn harmless_topics(
     Ok(topics)
 }
 
-fn passes(task: &PreparedTask, plan: &RunPlan) -> bool {
+pub fn passes(task: &PreparedTask, plan: &RunPlan) -> bool {
     let limits = Limits { events_max: RUN_EVENTS_MAX, ..Limits::default() };
     PlannedRun::new(task, plan, limits).is_ok_and(|mut run| {
         while run.step() {}

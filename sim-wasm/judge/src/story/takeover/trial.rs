@@ -25,7 +25,7 @@ pub struct TrialEnd {
     pub has_failed: bool,
     pub has_passed: bool,
     evaluations: u64,
-    report: ScenarioReport,
+    pub report: ScenarioReport,
 }
 
 impl TrialEnd {

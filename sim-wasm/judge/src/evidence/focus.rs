@@ -1,0 +1,66 @@
+//! Gives most of the room to the call that decides a failing run, and the rest to the outcome.
+
+use super::choice::{HandlerRows, RatedRow, is_part_of};
+use super::event_rows::{WITHOUT_DATA, WITNESSED};
+use crate::story::{DecisiveCall, decisive_call};
+use trace::Diagnostic;
+use worker_api::debug::{EvidenceRowKind, RepeatedRun};
+use worker_api::failure::{FailingRun, ProgramPair, TaskProgram};
+
+/// The weights of the call's last handler, and of its earlier ones.
+const LAST_HANDLER: f32 = 1.6;
+const EARLIER_HANDLER: f32 = 0.9;
+/// These factors apply to the messages that lead the witness, to the rows of other handlers, and to the row that stands out.
+const OUTCOME: f32 = 3.0;
+const BACKGROUND: f32 = 0.15;
+const MAIN_EFFECT: f32 = 4.0;
+
+/// The call has no handlers if the experiment proves nothing.
+pub fn find_call(run: &RepeatedRun, check: &str, solution: &str) -> Result<DecisiveCall, Vec<Diagnostic>> {
+    let RepeatedRun::Planned(own, plan) = run else { return Ok(DecisiveCall::default()) };
+    let reference = TaskProgram { spec: own.spec.clone(), source: solution.to_owned() };
+    let programs = ProgramPair { own: TaskProgram::clone(own), reference };
+    let failing = FailingRun { plan: plan.clone(), check: check.to_owned() };
+    Ok(decisive_call(&programs, &failing)?.unwrap_or_default())
+}
+
+pub fn weigh(handler: &mut HandlerRows, call: &DecisiveCall) {
+    let Some(last) = call.handlers.last() else { return };
+    let is_of_call = call.handlers.contains(&handler.event);
+    for rated in &mut handler.rows {
+        let is_response = rated.row.kind == EvidenceRowKind::Sent && handler.weight >= 1.0;
+        if rated.score >= WITNESSED * if is_response { WITHOUT_DATA } else { 1.0 } {
+            rated.score *= OUTCOME;
+        } else if !is_of_call {
+            rated.score *= BACKGROUND;
+        }
+    }
+    if handler.event == *last {
+        handler.weight = LAST_HANDLER;
+        raise_main_effect(&mut handler.rows, call);
+    } else if is_of_call {
+        handler.weight = EARLIER_HANDLER;
+    }
+}
+
+/// The main effect is the last change of the first variable that differs in the repaired run. Otherwise it is the
+/// result of a call that has only this handler.
+fn raise_main_effect(rows: &mut [RatedRow], call: &DecisiveCall) {
+    let changes = |RatedRow { row, .. }: &RatedRow, name: &str| {
+        row.kind == EvidenceRowKind::Change && is_part_of(&row.label, name)
+    };
+    let variable =
+        rows.iter().find_map(|rated| call.differing_variables.iter().find(|name| changes(rated, name)));
+    let is_effect = |rated: &&mut RatedRow| match variable {
+        Some(name) => changes(rated, name),
+        None => {
+            let is_result = rated.row.kind == EvidenceRowKind::Call && !rated.row.value.is_empty();
+            is_result && call.handlers.len() == 1 && !call.other_functions.contains(&rated.origin)
+        }
+    };
+    // A new value says more than a removal.
+    if let Some(main) = rows.iter_mut().filter(is_effect).max_by_key(|rated| !rated.row.value.is_empty()) {
+        main.row.stands_out = true;
+        main.score *= MAIN_EFFECT;
+    }
+}
