@@ -89,6 +89,7 @@ test("the clock stops at a key moment and says why", async ({ page, open }) => {
 for (const gesture of ["click", "tap"]) {
   test(`a ${gesture} shows a node's variables and a message's content`, async ({ page, open }) => {
     const stage = await watch({ page, open }, FLOOD, "solution");
+    await waitForCaption(page, "Now try to break it");
     for (const key of ["Home", "ArrowRight"]) await stage.press(key);
     await stage.locator(".dot-request")[gesture]({ force: true });
     await part(page, "event-body").filter({ hasText: "topology" }).waitFor();

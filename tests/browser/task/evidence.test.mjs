@@ -48,6 +48,13 @@ test("the time of a step moves the clock there, and the rows stay", async ({ pag
   assert.deepEqual(await steps.allTextContents(), before);
 }, SMALL_LAPTOP);
 
+test("the starter's run leaves the room to the picture that the lesson speaks of", async ({ page, open }) => {
+  await openTask(page, open, BUCKET);
+  await run(page);
+  await expect(runPicture(page)).toBeInViewport(WHOLE);
+  await expect(part(page, "evidence")).toHaveCount(0);
+}, SMALL_LAPTOP);
+
 test("a failing project draws its data, and marks the ID that it gave out twice", async ({ page, open }) => {
   await openTask(page, open, "projects/unique-ids");
   await setProgram(page, SAME_ID);

@@ -242,7 +242,9 @@ fn repeat_row(StoryViewProps { state, context }: &StoryViewProps) -> Html {
         (_, None) => comparison_texts::EDIT_FIRST,
         (_, Some(_)) => "",
     };
-    let class = classes!("tool-row", edited.map(|_| "is-pinned"));
+    // A pinned row would cover the steps of a comparison.
+    let is_pinned = edited.is_some() && state.comparison.is_none();
+    let class = classes!("tool-row", is_pinned.then_some("is-pinned"));
     html! { <p {class}>{ context.button(comparison_texts::RUN, "", action) }<span class="quiet">{ note }</span></p> }
 }
 

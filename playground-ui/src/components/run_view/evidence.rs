@@ -21,10 +21,10 @@ pub struct EvidenceProps {
     pub on_action: Callback<RunViewAction>,
 }
 
-/// A lesson's figure isn't the learner's run, and the nodes of a fault schedule run none of their code.
+/// The nodes of a fault schedule run none of their code.
 pub fn evidence(report: &SharedReport, view: &RunViewProps, session: &LiveSession) -> Option<Html> {
     let source = view.source.clone().filter(|source| source.program.spec.submission == Submission::Node)?;
-    report.opening_event().filter(|_| view.origin.is_none() && !report.was_aborted())?;
+    report.opening_event().filter(|_| view.has_evidence && !report.was_aborted())?;
     let props = PartProps::new(EvidenceProps {
         report: report.clone(),
         source,

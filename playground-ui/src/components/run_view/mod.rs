@@ -45,6 +45,9 @@ pub struct RunViewProps {
     pub has_seed: bool,
     /// Says whose run this is, unless it is the learner's.
     pub origin: Option<&'static str>,
+    /// Whether a failure has the data of the nodes beside it.
+    #[prop_or_default]
+    pub has_evidence: bool,
     pub source: Option<Rc<RunSource>>,
     pub on_action: Callback<RunViewAction>,
     /// This is `None` if the variables of the program can't be read.

@@ -25,10 +25,14 @@ impl Panes<'_> {
         };
         let on_inspect =
             state.shown_run().filter(|(config, _)| !config.is_external()).map(|_| inspect.clone());
+        // The lesson says what to look for in the starter's run. In a case, the starter is the program with the bug.
+        let is_starter =
+            state.shown_run().is_some_and(|(config, _)| config.program.trim() == self.task.starter.trim());
+        let has_evidence = origin.is_none() && (!is_starter || self.task.case.is_some());
         html! {
             <div class="pane run-pane">
                 if state.run_view.run.is_some() {
-                    <RunView run_view={state.run_view.clone()} {has_seed} on_action={on_view_action} {on_inspect} {origin}
+                    <RunView run_view={state.run_view.clone()} {has_seed} on_action={on_view_action} {on_inspect} {origin} {has_evidence}
                         source={source.clone()} told_failure={self.told_failure()} {tools} on_pass={on_action.reform(TaskAction::TellPass)} />
                 } else {
                     { run_at_rest(self.task, state.runs.is_busy(), self.larger_button(Column::Run)) }
