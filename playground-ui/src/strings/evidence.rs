@@ -7,7 +7,6 @@ pub const READING: &str = "Reading their data…";
 pub const UNREAD: &str = "Couldn't read their data";
 pub const NOTHING: &str = "None of your functions has run by then.";
 pub const TAKEN_OVER: &str = "You have changed this run. Undo your actions to see the failure again.";
-pub const GO_THERE: &str = "Go to this moment";
 pub const REMOVED: &str = "removed";
 pub const BECOMES: &str = "becomes";
 pub const WRONG: &str = "The failed check names this.";

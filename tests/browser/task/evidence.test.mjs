@@ -37,14 +37,13 @@ test("a failure shows the learner's call above the wrong response, and a pass sh
   await expect(part(page, "evidence")).toHaveCount(0);
 }, SMALL_LAPTOP);
 
-test("the time of a step moves the clock there, and the rows stay", async ({ page, open }) => {
+test("the steps show where the clock is, and their rows stay", async ({ page, open }) => {
   await failWithWrongWait(page, open);
   const steps = part(page, "evidence").locator(".evidence-step");
   await expect(steps.last()).toHaveClass(/is-past/);
   const before = await steps.allTextContents();
-  await steps.first().getByRole("button").press("Enter");
+  await part(page, "stage").press("Home");
   await expect(steps.last()).not.toHaveClass(/is-past/);
-  await expect(steps.first()).toHaveClass(/is-past/);
   assert.deepEqual(await steps.allTextContents(), before);
 }, SMALL_LAPTOP);
 

@@ -4,7 +4,7 @@ use super::RunViewProps;
 use crate::components::lazy::{AppPart, Lazy, PartProps};
 use crate::player::Player;
 use crate::session::{LiveSession, RunSource};
-use crate::state::{RunViewAction, SharedReport};
+use crate::state::SharedReport;
 use std::rc::Rc;
 use worker_api::Submission;
 use yew::prelude::*;
@@ -18,7 +18,6 @@ pub struct EvidenceProps {
     pub opened_check: Option<String>,
     pub is_taken_over: bool,
     pub player: Player,
-    pub on_action: Callback<RunViewAction>,
 }
 
 /// The nodes of a fault schedule run none of their code.
@@ -32,7 +31,6 @@ pub fn evidence(report: &SharedReport, view: &RunViewProps, session: &LiveSessio
         opened_check: view.run_view.witness.as_ref().map(|witness| witness.check.clone()),
         is_taken_over: session.state().is_taken_over(),
         player: session.player.clone(),
-        on_action: view.on_action.clone(),
     });
     Some(html! {
         <div class="evidence" data-test="evidence"><Lazy part={AppPart::FailureEvidence} placeholder={Html::default()} {props} /></div>

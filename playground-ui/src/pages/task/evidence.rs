@@ -7,7 +7,7 @@ use crate::hooks::{FetchState, use_load, use_player};
 use crate::pages::asking::ask;
 use crate::services::use_services;
 use crate::session::RunSource;
-use crate::state::{RunViewAction, SharedReport};
+use crate::state::SharedReport;
 use crate::strings::evidence as texts;
 use std::rc::Rc;
 use trace::{CheckReport, Outcome, UNCAUGHT_ERROR};
@@ -28,7 +28,11 @@ pub fn FailureEvidence(props: &EvidenceProps) -> Html {
         FetchState::Ready(evidence) if evidence.rows.is_empty() => html! { <p>{ texts::NOTHING }</p> },
         FetchState::Ready(evidence) => {
             let steps = evidence.rows.chunk_by(|one, other| one.event == other.event);
-            html! { <div class="evidence-steps"><ol>{ for steps.map(|rows| step(props, rows, passed)) }</ol></div> }
+            html! {
+                <div class="evidence-steps" tabindex="0" role="group" aria-label={texts::TITLE}>
+                    <ol>{ for steps.map(|rows| step(props, rows, passed)) }</ol>
+                </div>
+            }
         }
         FetchState::Failed(reason) => load_failure(texts::UNREAD, reason, &retry),
         FetchState::NotFound => unreachable!("a worker either answers or fails"),
@@ -96,12 +100,9 @@ fn step(props: &EvidenceProps, rows: &[EvidenceRow], passed: usize) -> Html {
     let EvidenceRow { event, process, .. } = rows[0];
     let trace = &props.report.trace;
     let at = trace.time_of(event).unwrap_or_default();
-    let onclick = props.on_action.reform(move |_| RunViewAction::Select(event));
     html! {
         <li class={classes!("evidence-step", (event.index() < passed).then_some("is-past"))}>
-            <button type="button" title={texts::GO_THERE} {onclick}>
-                <span>{ texts::time(at.as_ms()) }</span>{ " " }<b>{ trace.process_name(process) }</b>
-            </button>
+            <p>{ texts::time(at.as_ms()) }{ " " }<b>{ trace.process_name(process) }</b></p>
             <ul>{ for rows.iter().map(row) }</ul>
         </li>
     }
