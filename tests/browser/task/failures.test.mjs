@@ -180,6 +180,7 @@ test("a project's failure is drawn as bars, told without the reference, and repe
 
   await explainFirstFailure(page);
   await expect(part(page, "shrink-status")).toContainText("shorter one with 1 node and 12 requests");
+  await says(page, "verdict-label", "Failed in a shorter run too");
   await says(page, "story", "memory");
   await expect(part(page, "story-cause")).not.toContainText("reference solution");
   const gap = part(page, "story-gap").first();

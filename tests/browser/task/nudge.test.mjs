@@ -77,7 +77,7 @@ test("a hint begins with the function whose replacement makes the run pass, also
   await expect(part(page, "nudge")).toBeVisible();
   await expect(page.locator("#app")).not.toContainText("in place of yours");
   await part(page, "nudge").tap();
-  while (!/^Hint/.test(await page.locator(".nudge-source").textContent())) await part(page, "nudge").press("Enter");
+  while (!(await page.locator(".nudge-source").textContent()).startsWith("Hint")) await part(page, "nudge").press("Enter");
   await says(page, "nudge-text", "This run passes with our learn_commit in place of yours.Hint 1 of");
   await expect(part(page, "nudge-proof")).toBeInViewport(WHOLE);
 }, PHONE);

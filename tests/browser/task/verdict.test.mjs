@@ -22,7 +22,7 @@ test("the story of a failure keeps the five nodes of its run", async ({ page, op
   await runProgram({ page, open }, COMMIT, `${program(COMMIT, "starter")}\n# Mine.\n`);
   await button(page, "Explain").click();
   await part(page, "story").waitFor();
-  await says(page, "verdict-label", "Failed in a shorter run too");
+  await expect(part(page, "shrink-status")).toContainText("5 nodes");
   await expect(page.locator(".stage [data-process^=n]"), "the story has the nodes that its message counts").toHaveCount(5);
 }, SMALL_LAPTOP);
 
