@@ -43,7 +43,8 @@ def failure_of(op: dict) -> str:
     """Returns the same with the meaning of an error's code, such as "error 11 (unavailable)"."""
     text = brief_failure_of(op)
     has_code = op["end"] is not None and op["response"] is not None and not op["is_malformed"]
-    return f"{text} ({MEANINGS[error_code(op)]})" if has_code and error_code(op) in MEANINGS else text
+    code = error_code(op) if has_code else None
+    return f"{text} ({MEANINGS[code]})" if code is not None and code in MEANINGS else text
 
 
 def picture_of(run: Run, log: OperationLog, draw: Callable[[Run, dict], Any], must_respond: bool = False) -> Any:
