@@ -31,13 +31,14 @@ fn rows(source: &str, end: &str) -> Vec<EvidenceRow> {
 /// The client takes one item twice, and then 30 others. `end` has the check.
 fn evidence(source: &str, solution: &str, end: &str) -> RunEvidence {
     let scenarios = format!(
-        r#"from sim import check, client, cluster, constant, scenario
+        r#"from sim import activity, check, client, cluster, constant, scenario
 @scenario("A client shops", checks=["stock"])
 async def shops():
     cluster(nodes=1, latency=constant(5))
     c = client()
     ops = [await c.call("n1", {{"type": "take", "item": f"item-{{n}}"}}, timeout=50) for n in [7, 7, *range(10, 40)]]
     {end}
+    activity(True, "")
 "#
     );
     let given = vec![GivenFile { name: "shop.py".to_owned(), text: GIVEN.to_owned() }];
@@ -121,7 +122,9 @@ fn the_call_that_decides_the_run_gets_the_room_and_a_right_response_of_the_witne
     let RunEvidence { rows, proof } = evidence(&source, &solution, end);
     assert_eq!(texts(&rows, |row| row.stands_out), [r#"stock["item-7"] | 0 | -1"#]);
     let conditions = texts(&rows, |row| row.kind == EvidenceRowKind::Statement);
-    assert_eq!(conditions, ["if stock[item] >= 0 |  | 0 >= 0 → True"]);
+    // These are the two sales of item-7. None of the 30 later sales gets a row.
+    let sales = ["if stock[item] >= 0 |  | 1 >= 0 → True", "if stock[item] >= 0 |  | 0 >= 0 → True"];
+    assert_eq!(conditions, sales);
     assert!(rows.iter().all(|row| !row.is_wrong), "{rows:?}");
     assert_eq!(proof.as_deref(), Some("This run passes with our `take` in place of yours."));
     assert_eq!(evidence(SELLS_TOO_MANY, &solution, end).proof, None, "there is no other function");
