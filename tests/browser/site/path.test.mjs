@@ -147,7 +147,7 @@ test("the path ends with the learner's own Raft, which a link carries to another
   await link(part(page, "verdict"), "Your own Raft").click();
   await expect(link(part(page, "path-ending"), "Project")).toHaveAttribute("href", `#/${path.next}`);
   await button(page, "Save as zip").waitFor();
-  await says(page, "ending-road", `${lessons.length} of ${path.tasks.length} steps done`);
+  await says(page, "ending-road", `All ${path.tasks.length} steps done`);
   const trial = part(page, "trial");
   const leader = page.locator(".stage [data-role=leader]");
   const first = await leader.getAttribute("data-process");
