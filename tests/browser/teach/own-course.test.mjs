@@ -35,6 +35,7 @@ test("serve shows an unfinished task beside ours, and a reload shows each change
     fillIn(cwd);
     await page.reload();
     expect(await build(), "an offline copy must not hide the change").not.toBe(before);
+    await page.goto(`${url}#/search`);
     await page.getByRole("searchbox").fill("zebra");
     await link(part(page, "search"), "Third-party").click();
     await setProgram(page, readFileSync(join(cwd, TASK, "solution.py"), "utf8"));
