@@ -97,7 +97,7 @@ test("no page makes a project's claim before the hunt, or while a bug is open", 
     await open("#/projects");
     await expectStanding(page.locator("[data-project=primary-backup]"), standing);
     await expect(page.locator("[data-project=primary-backup]")).toContainText("6 of 6 stages passed");
-    for (const [route, content] of [["course", "projects"], [id, "stages"]]) {
+    for (const [route, content] of [["course", "library"], [id, "stages"]]) {
       await open(`#/${route}`);
       await part(page, content).waitFor();
       await expect(page.getByText(project("primary-backup").achievement.split("** ")[1])).toHaveCount(standing === "survived" ? 1 : 0);
