@@ -22,7 +22,7 @@ pub async fn ask(services: &AppServices, request: &Request) -> Result<Response, 
 }
 
 /// Returns the last response to a request, or why there is none.
-async fn ask_worker(supervisor: &Supervisor, request: &Request) -> Result<Response, ContentError> {
+pub async fn ask_worker(supervisor: &Supervisor, request: &Request) -> Result<Response, ContentError> {
     let shared = Rc::new(RefCell::new((None, None, Waker::noop().clone())));
     let written = Rc::clone(&shared);
     let on_update = Callback::from(move |update| {

@@ -35,7 +35,7 @@ async function openWithStoppedClock(fixtures, route) {
 async function failedTask({ page, open }) {
   await openTask(page, open, "03-gossip/flood");
   await run(page);
-  await says(page, "caption", "failed check");
+  await says(page, "caption", "moment of the failure");
   await save(page, "task-failed");
 }
 

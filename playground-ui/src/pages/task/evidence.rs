@@ -4,7 +4,7 @@
 use super::controller::TaskController;
 use crate::components::{EvidenceProps, load_failure, render_code_spans};
 use crate::hooks::{FetchState, use_load, use_player};
-use crate::pages::asking::ask;
+use crate::pages::asking::ask_worker;
 use crate::services::use_services;
 use crate::session::RunSource;
 use crate::state::SharedReport;
@@ -65,7 +65,12 @@ fn use_evidence(
     opened_check: Option<String>,
 ) -> (FetchState<RunEvidence>, Callback<()>) {
     let services = use_services();
-    use_load(format!("{opening} {opened_check:?}"), move |_| {
+    let key = format!("{opening} {opened_check:?}");
+    // The experiment can take many seconds. It has a worker of its own, so that the next Run doesn't wait for it.
+    let worker = use_memo(key.clone(), |_| services.supervisor.sibling());
+    let closing = Rc::clone(&worker);
+    use_effect_with(key.clone(), move |_| move || closing.close());
+    use_load(key, move |_| {
         let CheckReport { name: check, outcome: failure, .. } =
             shown_failure(&report, opened_check.as_deref());
         let request = DebugRequest {
@@ -73,9 +78,9 @@ fn use_evidence(
             events: failure.moment(&report.trace).map_or(0, |moment| u64::from(moment.0) + 1),
             query: DebugQuery::Evidence { check, failure, solution: source.solution.clone() },
         };
-        let services = services.clone();
+        let worker = Rc::clone(&worker);
         async move {
-            let response = ask(&services, &Request::Debug(Box::new(request))).await?;
+            let response = ask_worker(&worker, &Request::Debug(Box::new(request))).await?;
             let Response::Debugged(DebugAnswer::Evidence(evidence)) = response else {
                 unreachable!("the answer fits its query")
             };
