@@ -6,7 +6,7 @@ import { buildSync } from "esbuild";
 // With this first line, Chromium compiles a script while it downloads, instead of piece by piece on the page's thread.
 const COMPILE_HINT = { js: "//# allFunctionsCalledOnLoad" };
 
-// A crash links to the place for reports, if the build knows one. GitHub's workflows name their repository themselves.
+// A crash and "Report a problem" lead to the place for reports, if the build knows one. GitHub's workflows name their repository themselves.
 const { NETSPLIT_REPOSITORY, GITHUB_SERVER_URL, GITHUB_REPOSITORY } = process.env;
 const repository = NETSPLIT_REPOSITORY ?? (GITHUB_SERVER_URL && GITHUB_REPOSITORY ? `${GITHUB_SERVER_URL}/${GITHUB_REPOSITORY}` : "");
 if (repository && !repository.startsWith("https://")) throw new Error("NETSPLIT_REPOSITORY must begin with https://");

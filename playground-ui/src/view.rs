@@ -43,6 +43,17 @@ extern "C" {
     pub fn history_entry() -> String;
 }
 
+// `www/boot/report.js` has these functions.
+#[wasm_bindgen(js_namespace = netsplitReport)]
+extern "C" {
+    #[wasm_bindgen(js_name = details)]
+    pub fn problem_details() -> String;
+
+    /// Opens the draft in a new tab. Returns false if the site knows no repository.
+    #[wasm_bindgen(js_name = openIssue)]
+    pub fn open_issue(title: &str, body: &str) -> bool;
+}
+
 // `www/browser/guest.js` has these functions.
 #[wasm_bindgen(js_namespace = netsplitGuest)]
 extern "C" {

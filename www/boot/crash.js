@@ -1,15 +1,13 @@
 // Covers the page after the app has crashed. The app then neither responds nor saves, so the notice is modal and can't be
 // closed. A modal dialog also stands above presenter mode and above the app's own dialogs.
 
-import { fragment } from "./address.js";
 import { bugReport, element, reloadButton } from "./notice.js";
+import { addressLine } from "./report.js";
 
 var TITLE = "Netsplit has stopped because of a bug";
 var ADVICE = "This page can no longer run or save anything. Copy the details below for a bug report, and then reload the page.";
 var RESCUE = "Copy your code first, in case your last changes are missing";
 var STACK_LINES = 6;
-// A long parameter can hold a learner's program, which doesn't belong in a public report.
-var LONG_VALUE = /=[^&]{80,}/g;
 
 var hasCrashed = false;
 
@@ -39,7 +37,7 @@ function open(notice) {
 }
 
 function reportWithAddress(cause) {
-  return bugReport(cause + "\naddress " + fragment().replace(LONG_VALUE, "=…"));
+  return bugReport(cause + "\n" + addressLine());
 }
 
 function showCrash(cause) {

@@ -25,6 +25,7 @@ pub mod posts;
 pub mod presenter;
 pub mod project;
 pub mod puzzle;
+pub mod report;
 pub mod roads;
 pub mod run_list;
 pub mod saving;

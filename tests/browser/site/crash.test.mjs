@@ -1,13 +1,11 @@
 // Tests the notice after a crash of the app, and the ways in which the app could crash or blame a program by itself.
 
-import { execFileSync } from "node:child_process";
 import { assertAccessible } from "../support/accessibility.mjs";
 import { fromMenu, openTask, program, setProgram } from "../support/course.mjs";
 import { workerDelays } from "../support/delays.mjs";
 import { takeOverFrames } from "../support/frames.mjs";
-import { temporaryFolder } from "../support/folders.mjs";
 import { expect, test } from "../support/harness.mjs";
-import { root } from "../support/paths.mjs";
+import { buildFor } from "../support/report.mjs";
 import { CLIPBOARD, LAPTOP, RAFT, button, keys, link, openSession, part, says } from "../support/session.mjs";
 import { ECHO } from "../support/work.mjs";
 import { addWorkerScript } from "../support/workers.mjs";
@@ -50,10 +48,7 @@ test("a panic names its place, offers the code, and ends all claims to save", as
 
 test("a crash links to the issues only if the build knows its repository", async ({ page, open }) => {
   for (const [repository, links] of [["https://example.org/netsplit.git", ["https://example.org/netsplit/issues"]], ["", []]]) {
-    const staging = temporaryFolder();
-    const env = { ...process.env, TRUNK_STAGING_DIR: staging, NETSPLIT_REPOSITORY: repository };
-    execFileSync(process.execPath, ["www/bundle.mjs"], { cwd: root, env });
-    await page.route(/generated\/boot\.js/, (route) => route.fulfill({ path: `${staging}/generated/boot.js` }));
+    await buildFor(page, repository);
     await page.goto("about:blank");
     await open("#/glossary");
     await page.evaluate(() => netsplitCrash("a test"));

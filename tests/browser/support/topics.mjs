@@ -66,6 +66,7 @@ export const SOURCES = {
   "site/path": "pages/home pages/path_demo path-step pages/itinerary /ending tracks/src/path",
   "site/place": "browser/place pages/itinerary",
   "site/program": "finished_run finished-run site/serve",
+  "site/report": "header/report boot/report strings/report support/report",
   "site/roads": "pages/roads/ strings/roads styles/course tracks/src/road",
   "site/run-list": "/run_list",
   "site/search": "www/search/ browser/search src/search pages/search_results",

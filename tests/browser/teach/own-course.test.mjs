@@ -6,12 +6,13 @@ import { existsSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { fileHash } from "../../../www/browser/file-hash.js";
-import { run, setProgram } from "../support/course.mjs";
+import { fromMenu, run, setProgram } from "../support/course.mjs";
 import { choose } from "../support/files.mjs";
 import { fillIn, temporaryFolder } from "../support/folders.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { dist, executable } from "../support/paths.mjs";
 import { netsplit } from "../support/program.mjs";
+import { REPORT, buildFor, noteNewTabs } from "../support/report.mjs";
 import { link, part, playStep, says, settled } from "../support/session.mjs";
 
 const TASK = "tracks/01-mine/double";
@@ -29,6 +30,8 @@ test("serve shows an unfinished task beside ours, and a reload shows each change
     const [url] = String(await once(server.stdout, "data")).match(/http:\S+/);
     const build = () => page.locator("meta[name=netsplit-build]").getAttribute("content");
     allowOrigin(url);
+    await buildFor(page, "https://example.org/netsplit");
+    const newTabs = await noteNewTabs(page);
     await page.goto(`${url}#/course`);
     await expect(page.locator("[data-track^='01-']")).toContainText(["Messages", "WRITE ME"]);
     const before = await build();
@@ -41,6 +44,10 @@ test("serve shows an unfinished task beside ours, and a reload shows each change
     await setProgram(page, readFileSync(join(cwd, TASK, "solution.py"), "utf8"));
     await run(page);
     await expect(part(page, "solved")).toBeVisible();
+    await fromMenu(page, REPORT);
+    await says(page, "report", "address #/01-mine/double");
+    expect(newTabs, "an author's course isn't named in the site's issues").toEqual([]);
+    await page.keyboard.press("Escape");
     netsplit(cwd, "new", "01-mine/fresh");
     await page.goto(`${url}#/01-mine/fresh`);
     await says(page, "outdated", "Netsplit has been updated");

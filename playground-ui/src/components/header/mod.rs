@@ -4,6 +4,7 @@ pub mod backup;
 pub mod footer;
 pub mod help;
 pub mod hunts;
+mod report;
 
 use super::controls::dom::{find_in_page, focus, targets};
 use super::controls::icon::{Icon, IconKind, MAGNIFIER};
@@ -19,6 +20,7 @@ use backup::BackupMenu;
 use gloo::events::EventListener;
 use help::Help;
 use hunts::HuntMenu;
+use report::ReportMenu;
 use wasm_bindgen::JsCast as _;
 use yew::prelude::*;
 
@@ -70,6 +72,7 @@ pub fn Header(props: &HeaderProps) -> Html {
             { props.tools.clone() }
             <MoreMenu node={menu.clone()} />
             <BackupMenu />
+            if !crate::prerender::IS_ACTIVE { <ReportMenu /> }
             <InMenu group={MenuGroup::Site}>
                 <button type="button" class="button" onclick={set_help.reform(|_| true)}>{ common::HELP }</button>
                 <div class="more-sections"><SectionLinks /><Link to={Route::Search}>{ strings::search::TITLE }</Link></div>
