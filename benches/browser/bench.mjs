@@ -40,29 +40,30 @@ function brotliKb(names) {
   return bytes.reduce((sum, size) => sum + size, 0) / 1000;
 }
 
-// Returns the files that a first visit requests on the way from the home page to a task. The offline copy is left out,
-// because nobody waits for it.
+// Returns the files that a first visit requests on the way from the home page to the first task's verdict. The offline copy
+// is left out, because nobody waits for it.
 async function filesOfFirstVisit(page, open) {
   const files = new Set();
   await withoutOfflineCopy(page.context());
   page.on("request", (request) => files.add(new URL(request.url()).pathname.slice(1) || "index.html"));
   await open("#/");
-  await page.locator("[data-test=start]").waitFor();
-  await open("#/01-messages/echo");
+  await page.locator("#app [data-playing=true]").first().waitFor();
+  await open(TASK);
   await page.locator("[data-test=editor][data-state=ready]").waitFor();
+  await run(page);
   return files;
 }
 
 async function measureSizes() {
   const requested = await inNewPage(filesOfFirstVisit);
-  const files = readdirSync(dist, { recursive: true }).filter((name) => /\.(html|js|wasm|css|pack|svg)$/.test(name));
+  const files = readdirSync(dist, { recursive: true }).filter((name) => !/\.(br|gz)$/.test(name));
   const [worker, liveWorker, homeWorker] = ["worker", "live-worker", "home-worker"].map((kind) =>
     files.filter((name) => name.startsWith(`netsplit-${kind}`)),
   );
-  const page = files.filter((name) => requested.has(name) && !/^netsplit-.*worker/.test(name));
+  const page = files.filter((name) => requested.has(name) && !/^netsplit-.*worker|\.woff2$/.test(name));
   const fonts = [...requested].filter((name) => name.endsWith(".woff2"));
   return [
-    { ...atMost("page before the first run, brotli", brotliKb(page), "KB", 1500), beside: { name: "fonts", value: brotliKb(fonts) } },
+    { ...atMost("page until the first verdict, brotli", brotliKb(page), "KB", 1320), beside: { name: "fonts", value: brotliKb(fonts) } },
     atMost("worker with Python, brotli", brotliKb(worker), "KB", 3400),
     atMost("worker without Python, brotli", brotliKb(liveWorker), "KB", 630),
     atMost("worker of the home page, brotli", brotliKb(homeWorker), "KB", 300),

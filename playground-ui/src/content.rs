@@ -2,7 +2,8 @@
 //! The demos share a few small packs.
 //!
 //! The home page needs only the index, `course.pack`, with one title per task. A track's pack arrives with its first
-//! page, and holds shared code once (`tracks::TrackPack`). The search arrives when the learner types.
+//! page, and holds shared code once (`tracks::TrackPack`). The course's first task also has a small pack of its own.
+//! The search arrives when the learner types.
 
 use crate::fetch::{self, Freshness};
 use crate::search::SiteSearch;
@@ -33,6 +34,7 @@ pub struct CourseLoader {
 struct CourseCache {
     course: Option<Rc<Course>>,
     search: Option<Rc<SiteSearch>>,
+    /// The keys are the names of the packs.
     tracks: BTreeMap<String, Rc<Track>>,
 }
 
@@ -67,23 +69,40 @@ impl CourseLoader {
     /// Returns a track with all its tasks. It checks the index first, so that a mistyped URL isn't reported
     /// as a network error.
     pub async fn track(&self, slug: &str) -> Result<Rc<Track>, ContentError> {
-        let cached = self.cache.borrow().tracks.get(slug).cloned();
-        if let Some(track) = cached {
-            return Ok(track);
-        }
         let is_listed = self.course().await?.tracks.iter().any(|track| track.slug == slug);
         // A player also has the tracks of its earlier posts, which may be from another course than its index.
         if !is_listed && !crate::view::is_player() {
             return Err(ContentError::NotFound);
         }
-        let pack: TrackPack = match fetch_pack(&tracks::pack_name(slug)).await {
+        self.track_in(tracks::pack_name(slug)).await
+    }
+
+    /// Returns a track that has at least this task, if the course has it.
+    pub async fn track_with(&self, slug: &str, task: &str) -> Result<Rc<Track>, ContentError> {
+        let course = self.course().await?;
+        let is_first = course.first_task() == Some(format!("{slug}/{task}"));
+        // A task's page resumes the hunts of its whole track.
+        let has_hunt = || course.task_ids().iter().any(|id| store::UnfinishedHunt::load(id).is_some());
+        let has_track = self.cache.borrow().tracks.contains_key(&tracks::pack_name(slug));
+        if is_first && !has_track && !crate::view::is_single_file() && !has_hunt() {
+            return self.track_in(tracks::FIRST_TASK_NAME.to_owned()).await;
+        }
+        self.track(slug).await
+    }
+
+    async fn track_in(&self, name: String) -> Result<Rc<Track>, ContentError> {
+        let cached = self.cache.borrow().tracks.get(&name).cloned();
+        if let Some(track) = cached {
+            return Ok(track);
+        }
+        let pack: TrackPack = match fetch_pack(&name).await {
             // A later build can lack the track. The page for unknown addresses then asks for a reload.
             Err(_) if fetch::freshness().await == Freshness::Outdated => return Err(ContentError::NotFound),
             result => result?,
         };
         let track = pack.into_track().inspect_err(|_| fetch::report_failure());
         let track = Rc::new(track.map_err(|error| ContentError::FetchFailed(error.to_string()))?);
-        self.cache.borrow_mut().tracks.insert(slug.to_owned(), Rc::clone(&track));
+        self.cache.borrow_mut().tracks.insert(name, Rc::clone(&track));
         Ok(track)
     }
 }

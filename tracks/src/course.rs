@@ -33,6 +33,14 @@ impl Course {
         self.demos.iter().filter(|demo| demo.is_challenge())
     }
 
+    /// Returns the ID of the task with which the course begins. A project doesn't count, because it can start from another one.
+    #[must_use]
+    pub fn first_task(&self) -> Option<String> {
+        let track = self.tracks.first()?;
+        let task = track.tasks.first().filter(|task| task.project.is_none())?;
+        Some(format!("{}/{}", track.slug, task.slug))
+    }
+
     /// Counts the demos that are no games.
     #[must_use]
     pub fn plain_demo_count(&self) -> usize {

@@ -74,7 +74,7 @@ pub use format::Replacement;
 #[cfg(not(target_arch = "wasm32"))]
 pub use lint::{ACTIVITY, HINT_COUNT, LESSON_WORDS_MAX, MISTAKES_MIN, PLACEHOLDER, is_slug, is_track_slug};
 pub use mistake_note::MistakeNote;
-pub use pack::{INDEX_NAME, PACKS_FOLDER, PackError, decode, encode, pack_name, pack_path};
+pub use pack::{FIRST_TASK_NAME, INDEX_NAME, PACKS_FOLDER, PackError, decode, encode, pack_name, pack_path};
 pub use parts::{
     ATTEMPTS_FOLDER, GuidedLesson, LessonPart, PART_SCENARIO_PREFIX, PartAttempt, PartChoice, PartQuestion,
     PartTrap, fails_like_trap,

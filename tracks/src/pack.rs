@@ -10,6 +10,10 @@ pub const PACKS_FOLDER: &str = "generated/packs";
 /// The file name of the pack that holds the [`crate::Course`].
 pub const INDEX_NAME: &str = "course.pack";
 
+/// The file name of the pack that holds the first track with only [its first task](crate::Course::first_task).
+/// A newcomer then needn't download the whole track before the first run.
+pub const FIRST_TASK_NAME: &str = "first-task.pack";
+
 /// Increase this number whenever the layout of a packed type changes.
 const FORMAT_VERSION: u8 = 11;
 

@@ -13,7 +13,7 @@ use crate::road::{ROADS_NAME, collect_roads};
 use crate::search::{SEARCH_INDEX_NAME, SearchIndex};
 use crate::syllabus::SYLLABI_NAME;
 use crate::{
-    Course, CourseScan, CourseSource, INDEX_NAME, MistakePrograms, Track, TrackPack, encode,
+    Course, CourseScan, CourseSource, FIRST_TASK_NAME, INDEX_NAME, MistakePrograms, Track, TrackPack, encode,
     has_mistakes_pack, mistakes_pack_name, pack_name,
 };
 use std::collections::BTreeMap;
@@ -83,6 +83,7 @@ impl CourseContent {
             paths: scan.paths,
             demos: demos.iter().map(|demo| demo.card.clone()).collect(),
         };
+        let first_task = course.first_task();
         let mut packs = vec![
             (INDEX_NAME.to_owned(), encode(&course)),
             (SEARCH_INDEX_NAME.to_owned(), search),
@@ -102,6 +103,10 @@ impl CourseContent {
             if has_mistakes_pack(&track.card.slug) {
                 let mistakes = take_test_programs(&mut track);
                 packs.push((mistakes_pack_name(&track.card.slug), encode(&mistakes)));
+            }
+            if let Some(task) = track.tasks.iter().find(|task| Some(&task.id) == first_task.as_ref()) {
+                let alone = Track { tasks: vec![task.clone()], ..track.clone() };
+                packs.push((FIRST_TASK_NAME.to_owned(), encode(&TrackPack::new(alone))));
             }
             packs.push((pack_name(&track.card.slug), encode(&TrackPack::new(track))));
         }

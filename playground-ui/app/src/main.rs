@@ -14,12 +14,14 @@ part!(projects in course);
 part!(game_list in course);
 part!(course in course);
 part!(course_library in course);
+part!(demo_list in session_list);
 part!(demos in course);
 part!(glossary in course);
 part!(search in course);
 part!(track in course);
 part!(failure_evidence in evidence);
 part!(nudge_proof in evidence);
+part!(event_details in run_tools);
 part!(failure_text in run_tools);
 part!(finished_run in run_tools);
 part!(focus_pane in run_tools);
@@ -32,6 +34,13 @@ part!(lecture in lecture);
 part!(linearizable in linearizable);
 part!(manual in manual);
 part!(part_text in lesson_parts);
+part!(file_buttons in project);
+part!(project_figures in project);
+part!(operation_bars in results);
+part!(output in results);
+part!(search_list in results);
+part!(solution in results);
+part!(tradeoff_chart in results);
 part!(sandbox in sandbox);
 part!(task_run in session_run);
 
@@ -48,9 +57,12 @@ async fn load(part: AppPart) -> LoadedPart {
         AppPart::DemoEditor => demo_editor().await,
         // Lessons need the same code, so a file of its own would save nothing.
         AppPart::DemoText => Ok(lazy::demo_text()),
+        AppPart::DemoList => demo_list().await,
         AppPart::Demos => demos().await,
+        AppPart::EventDetails => event_details().await,
         AppPart::FailureEvidence => failure_evidence().await,
         AppPart::FailureText => failure_text().await,
+        AppPart::FileButtons => file_buttons().await,
         AppPart::FinishedRun => finished_run().await,
         AppPart::FocusPane => focus_pane().await,
         AppPart::FolderForm => folder_form().await,
@@ -62,23 +74,22 @@ async fn load(part: AppPart) -> LoadedPart {
         AppPart::Linearizable => linearizable().await,
         AppPart::Manual => manual().await,
         AppPart::NudgeProof => nudge_proof().await,
+        AppPart::OperationBars => operation_bars().await,
+        AppPart::Output => output().await,
         AppPart::PartText => part_text().await,
+        AppPart::ProjectFigures => project_figures().await,
         AppPart::Projects => projects().await,
         AppPart::Sandbox => sandbox().await,
         AppPart::Search => search().await,
-        // The page of a task needs most of the same code.
-        AppPart::SessionEditor => Ok(lazy::session_editor()),
+        AppPart::SearchList => search_list().await,
+        AppPart::Solution => solution().await,
         AppPart::TaskRun => task_run().await,
         AppPart::Teach => teach().await,
         AppPart::TraceTab => trace_tab().await,
         AppPart::Track => track().await,
+        AppPart::TradeoffChart => tradeoff_chart().await,
         // Only the player is better off without these.
-        AppPart::ActionDialog => Ok(lazy::action_dialog()),
-        AppPart::ClusterLegend => Ok(lazy::cluster_legend()),
-        AppPart::ClusterText => Ok(lazy::cluster_text()),
-        AppPart::DemoList => Ok(lazy::demo_list()),
         AppPart::NotFound => Ok(lazy::not_found()),
-        AppPart::Presenter => Ok(lazy::presenter()),
         AppPart::SiteHeader => Ok(lazy::site_header()),
         _ => parts::load(part).await,
     }

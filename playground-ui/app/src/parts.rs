@@ -32,16 +32,26 @@ part!(challenge in session_challenge);
 part!(puzzle in session_puzzle);
 part!(shared_demo in session_file);
 part!(timeline in session_timeline);
+part!(action_dialog in session_tools);
+part!(cluster_legend in session_tools);
+part!(cluster_text in session_tools);
+part!(presenter in session_tools);
+part!(session_editor in session_editor);
 
 pub async fn load(part: AppPart) -> LoadedPart {
     match part {
+        AppPart::ActionDialog => action_dialog().await,
         AppPart::Challenge => challenge().await,
+        AppPart::ClusterLegend => cluster_legend().await,
+        AppPart::ClusterText => cluster_text().await,
         AppPart::DirectedRun => directed_run().await,
         AppPart::EmbedForm => embed_form().await,
         AppPart::JoinCode => join_code().await,
         AppPart::LiveFigure => live_figure().await,
+        AppPart::Presenter => presenter().await,
         AppPart::Puzzle => puzzle().await,
         AppPart::SessionDebugger => session_debugger().await,
+        AppPart::SessionEditor => session_editor().await,
         AppPart::SessionSlider => session_slider().await,
         AppPart::SharedDemo => shared_demo().await,
         AppPart::Timeline => timeline().await,

@@ -8,14 +8,9 @@ use playground_ui::{LoadedDecoder, decode_response};
 
 part!(backup_form in session_editor);
 part!(demo_text in session_text);
-part!(session_editor in session_editor);
 part!(demo_list in session_page);
 part!(not_found in session_page);
 part!(site_header in session_page);
-part!(action_dialog in session_tools);
-part!(cluster_legend in session_tools);
-part!(cluster_text in session_tools);
-part!(presenter in session_tools);
 
 #[cfg(feature = "split")]
 #[wasm_split_helpers::wasm_split(session_worker, fallible)]
@@ -32,13 +27,8 @@ async fn load(part: AppPart) -> LoadedPart {
     match part {
         AppPart::BackupForm => backup_form().await,
         AppPart::DemoText => demo_text().await,
-        AppPart::SessionEditor => session_editor().await,
-        AppPart::ActionDialog => action_dialog().await,
-        AppPart::ClusterLegend => cluster_legend().await,
-        AppPart::ClusterText => cluster_text().await,
         AppPart::DemoList => demo_list().await,
         AppPart::NotFound => not_found().await,
-        AppPart::Presenter => presenter().await,
         AppPart::SiteHeader => site_header().await,
         _ => parts::load(part).await,
     }

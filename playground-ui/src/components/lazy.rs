@@ -37,8 +37,10 @@ pub enum AppPart {
     DirectedRun,
     /// The Embed dialog has the encoder of animations.
     EmbedForm,
+    EventDetails,
     FailureEvidence,
     FailureText,
+    FileButtons,
     FinishedRun,
     FocusPane,
     /// The folder to keep has the package `sim`, and needs the writer of zip files.
@@ -56,12 +58,16 @@ pub enum AppPart {
     Manual,
     NotFound,
     NudgeProof,
+    OperationBars,
+    Output,
     PartText,
     Presenter,
+    ProjectFigures,
     Projects,
     Puzzle,
     Sandbox,
     Search,
+    SearchList,
     SessionDebugger,
     /// Few readers of an embed edit its code.
     SessionEditor,
@@ -70,11 +76,13 @@ pub enum AppPart {
     SharedDemo,
     /// An embed has only a bar with the logo.
     SiteHeader,
+    Solution,
     TaskRun,
     Teach,
     Timeline,
     TraceTab,
     Track,
+    TradeoffChart,
 }
 
 impl AppPart {
@@ -156,6 +164,11 @@ impl PartialEq for PartProps {
 /// `props` are those of the component that `pages::lazy` names for this part.
 pub fn lazy(part: AppPart, props: impl Any) -> Html {
     html! { <Lazy {part} props={PartProps::new(props)} /> }
+}
+
+/// Like [`lazy`], for a part that is only an addition to its page, and so shows nothing during the download.
+pub fn quietly(part: AppPart, props: impl Any) -> Html {
+    html! { <Lazy {part} props={PartProps::new(props)} placeholder={Some(Html::default())} /> }
 }
 
 /// Like [`lazy`], with an empty box of this class during the download. With `session-busy`, a still stays until then.

@@ -39,6 +39,7 @@ pub use controls::{dom, form, markdown};
 pub use debugger::{Debugger, DebuggerProps, debug_button, traced_lines, why_button};
 pub use drawing::DataDrawing;
 pub use editor::Editor;
+pub use editor::file_dialog::FileButtons;
 pub use editor::files::FilesPane;
 pub use editor::functions::FunctionList;
 pub use editor::module::{ModuleButtons, ModuleDrop};
@@ -49,8 +50,8 @@ pub use editor::widgets::{ApiReference, SolutionDiff};
 pub use embed::poster::RunPoster;
 pub use embed::{EmbedForm, EmbedMenu, EmbedStart, PictureButtons, link_box};
 pub use failures::{
-    FocusPane, FocusPaneProps, InvariantButton, InvariantOffer, SearchList, StorySteps, ToolContext,
-    hunt_news, hunt_progress,
+    FocusPane, FocusPaneProps, InvariantButton, InvariantOffer, OperationBars, SearchList, SearchListProps,
+    StorySteps, ToolContext, hunt_news, hunt_progress,
 };
 pub use header::backup::{BackupForm, lost_task_links};
 pub use header::footer::Footer;
@@ -60,7 +61,7 @@ pub use lesson::Lesson;
 pub use lesson::figure::FigureContext;
 pub use lesson::hints::{Hints, hints_of};
 pub use lesson::part::{PartLayout, PartText, PartTextProps};
-pub use lesson::solution::SolutionDialogs;
+pub use lesson::solution::{SolutionComparison, SolutionDialogs};
 pub use lesson::sources::SourceList;
 pub use lesson::stages::break_link;
 pub use lesson::terms::{GlossaryContext, TextWithTerms};
@@ -72,13 +73,15 @@ pub use results::figure_table::FigureTable;
 pub use results::node_programs::NodeProgramsSelect;
 pub use results::notices::{EarlyEnd, assisted_pass_message, early_end, load_error_title};
 pub use results::nudge::NudgeOffer;
-pub use results::output::{Output, OutputCount};
+pub use results::output::{Output, OutputCount, OutputProps};
 pub use results::run_bar::{RunBar, SeedField};
 pub use results::run_options::RunOptions;
 pub use results::scenario::ScenarioRow;
+pub use results::tradeoff::TradeoffChart;
 pub use results::verdict::{TaskVerdict, VerdictLine, VerdictTone, verdict_message, verdict_note};
 pub use run_view::RunView;
 pub use run_view::at_rest::RunAtRest;
+pub use run_view::details::EventDetails;
 pub use run_view::evidence::EvidenceProps;
 pub use run_view::trace_tab::TraceTab;
 pub use session::{

@@ -9,7 +9,7 @@ use super::demo::{DemoExplanation, SharedDemoPage};
 use super::lecture::LecturePage;
 use super::puzzle::PuzzlePage;
 use super::roads::{CourseLibrary, CoursePage};
-use super::task::{FailureEvidence, FailureText, FolderForm, LanguageStarts, NudgeProof};
+use super::task::{FailureEvidence, FailureText, FolderForm, LanguageStarts, NudgeProof, ProjectFigures};
 use super::task_run::{DirectedRun, TaskRun};
 use super::{
     AssignPage, AssignmentPage, CasesPage, DemoList, DemosPage, FinishedRunPage, GameList, GlossaryPage,
@@ -19,8 +19,10 @@ use super::{
 use crate::components::lazy::view_of;
 use crate::components::presenter::JoinCode;
 use crate::components::{
-    ActionDialog, BackupForm, ClusterLegend, ClusterText, Debugger, EmbedForm, FocusPane, Header, LiveFigure,
-    PartText, SessionDebugger, SessionEditor, SessionPresenter, SessionSlider, SessionTimeline, TraceTab,
+    ActionDialog, BackupForm, ClusterLegend, ClusterText, Debugger, EmbedForm, EventDetails, FileButtons,
+    FocusPane, Header, LiveFigure, OperationBars, Output, PartText, SearchList, SessionDebugger,
+    SessionEditor, SessionPresenter, SessionSlider, SessionTimeline, SolutionComparison, TraceTab,
+    TradeoffChart,
 };
 
 /// Defines a function that returns the view of each part, and the loader for prerendering, which has all parts at hand.
@@ -57,8 +59,10 @@ views! {
     Demos => demos: DemosPage,
     DirectedRun => directed_run: DirectedRun,
     EmbedForm => embed_form: EmbedForm,
+    EventDetails => event_details: EventDetails,
     FailureEvidence => failure_evidence: FailureEvidence,
     FailureText => failure_text: FailureText,
+    FileButtons => file_buttons: FileButtons,
     FinishedRun => finished_run: FinishedRunPage,
     FocusPane => focus_pane: FocusPane,
     FolderForm => folder_form: FolderForm,
@@ -73,20 +77,26 @@ views! {
     Manual => manual: ManualPage,
     NotFound => not_found: NotFound,
     NudgeProof => nudge_proof: NudgeProof,
+    OperationBars => operation_bars: OperationBars,
+    Output => output: Output,
     PartText => part_text: PartText,
     Presenter => presenter: SessionPresenter,
+    ProjectFigures => project_figures: ProjectFigures,
     Projects => projects: ProjectsPage,
     Puzzle => puzzle: PuzzlePage,
     Sandbox => sandbox: SandboxPage,
     Search => search: SearchPage,
+    SearchList => search_list: SearchList,
     SessionDebugger => session_debugger: SessionDebugger,
     SessionEditor => session_editor: SessionEditor,
     SessionSlider => session_slider: SessionSlider,
     SharedDemo => shared_demo: SharedDemoPage,
     SiteHeader => site_header: Header,
+    Solution => solution: SolutionComparison,
     TaskRun => task_run: TaskRun,
     Teach => teach: TeachPage,
     Timeline => timeline: SessionTimeline,
     TraceTab => trace_tab: TraceTab,
     Track => track: TrackPage,
+    TradeoffChart => tradeoff_chart: TradeoffChart,
 }

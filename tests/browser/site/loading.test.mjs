@@ -1,4 +1,4 @@
-// Tests how the page loads the simulator.
+// Tests how the page loads the simulator, and what it leaves for later.
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -6,6 +6,7 @@ import { openDebugger, run } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { WITH_COPY } from "../support/offline.mjs";
 import { dist } from "../support/paths.mjs";
+import { LAPTOP } from "../support/session.mjs";
 import { addWorkerScript } from "../support/workers.mjs";
 
 async function assertRuns(page, open) {
@@ -26,6 +27,19 @@ test("the simulator loads from a host that sends the wrong content type", async 
     route.fulfill({ path: join(dist, "netsplit-worker_bg.wasm"), contentType: "application/octet-stream" }));
   await assertRuns(page, open);
 }, { ...WITH_COPY, serviceWorkers: "block" });
+
+test("a newcomer's first verdict needs neither the rest of the track nor the home page's lower pictures", async ({ page, open, site }) => {
+  const downloads = (pattern) => site.requests.filter((path) => pattern.test(path)).length;
+  await open("#/");
+  await page.locator("#app [data-playing]").first().waitFor();
+  await assertRuns(page, open);
+  expect(downloads(/01-messages\.pack|\.png/)).toBe(0);
+  await open("#/01-messages/init");
+  await expect.poll(() => downloads(/01-messages\.pack/)).toBe(1);
+  await open("#/");
+  await page.locator(".offer-picture").first().scrollIntoViewIfNeeded();
+  await expect.poll(() => downloads(/learn-light\.png/)).toBe(1);
+}, LAPTOP);
 
 // Only the published site is split.
 if (existsSync(join(dist, "parts"))) {

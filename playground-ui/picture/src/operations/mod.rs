@@ -64,14 +64,21 @@ pub struct OrderTick {
 }
 
 impl OperationChart {
-    /// Returns `None` if there is no order to show: the witness has no operation, or only one and no fault.
+    /// There is no order to show if the witness has no operation, or only one and no fault.
+    #[must_use]
+    pub fn exists(trace: &Trace, witness: &[EventId]) -> bool {
+        let operations = selection::operations(trace, witness).0;
+        selection::faults(trace, &operations).is_some_and(|faults| operations.len() + faults.0.len() >= 2)
+    }
+
+    /// Returns `None` unless a chart [exists](Self::exists).
     #[must_use]
     pub fn of(trace: &Trace, witness: &[EventId], columns: usize) -> Option<Self> {
-        let (operations, more_operations) = selection::operations(trace, witness);
-        let (faults, more_faults) = selection::faults(trace, &operations)?;
-        if operations.len() + faults.len() < 2 {
+        if !Self::exists(trace, witness) {
             return None;
         }
+        let (operations, more_operations) = selection::operations(trace, witness);
+        let (faults, more_faults) = selection::faults(trace, &operations)?;
         let columns = columns.max(COLUMNS_MIN);
         let scale = OrderScale::new(&operations, &faults, columns);
         let ticks = scale.ticks(trace, &operations);

@@ -3,10 +3,11 @@
 
 use super::Editor;
 use super::empty::empty_program;
-use super::file_dialog::FileButtons;
+use super::file_dialog::FileButtonsProps;
 use super::module::module_card;
 use super::pane::{EditorFooter, EditorPaneProps};
 use crate::components::controls::dom::reveal;
+use crate::components::lazy::{AppPart, quietly};
 use crate::editor::{EditorCommand, EditorEvent, EditorHandle, EditorMark, TracedLine};
 use crate::state::{EditorFile, EditorFiles, FileLines, LineJump, TaskAction, file_name};
 use crate::store;
@@ -164,7 +165,7 @@ pub fn FilesPane(props: &FilesPaneProps) -> Html {
                 <div ref={tabs} class="pane-tabs own-files" role="group" aria-label={editor_texts::FILES}>
                     { for files.list().iter().map(|file| tab(props, &editors, file)) }
                 </div>
-                <FileButtons editors={&editors} path={shown.path.clone()} base={props.base.clone()} />
+                { quietly(AppPart::FileButtons, FileButtonsProps { editors: Rc::clone(&editors), path: shown.path.clone().into(), base: props.base.clone() }) }
                 { pane.larger_button.clone() }
             </header>
             <div class="editor-files">

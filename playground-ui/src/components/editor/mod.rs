@@ -2,7 +2,7 @@
 //! CodeMirror keeps its state there.
 
 mod empty;
-mod file_dialog;
+pub mod file_dialog;
 pub mod files;
 pub mod functions;
 pub mod module;

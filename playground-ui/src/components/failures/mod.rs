@@ -11,8 +11,8 @@ mod story_keys;
 
 pub use hunt::{hunt_news, hunt_progress};
 pub use invariant::{InvariantButton, InvariantOffer, value_table};
-pub use operations::OperationBars;
-pub use search::SearchList;
+pub use operations::{OperationBars, OperationBarsProps};
+pub use search::{SearchList, SearchListProps};
 pub use story::StorySteps;
 
 use super::controls::dom;

@@ -5,6 +5,7 @@ use crate::components::SolutionDiff;
 use crate::components::controls::code::CodeBlock;
 use crate::components::controls::copy::CopyButton;
 use crate::components::controls::dialog::Dialog;
+use crate::components::lazy::{AppPart, lazy};
 use crate::editor::EditorHandle;
 use crate::state::{SolutionVisibility, TaskAction, file_name, program_files};
 use crate::strings::task::lesson as texts;
@@ -51,7 +52,7 @@ pub fn SolutionDialogs(props: &SolutionDialogsProps) -> Html {
             </Dialog>
             <Dialog title={if props.task.project.is_some() { project::SOLUTION } else { texts::SOLUTION }} open={is_shown}
                 on_close={close(is_shown)}>
-                if is_shown { <Comparison ..props.clone() /> }
+                if is_shown { { lazy(AppPart::Solution, props.clone()) } }
             </Dialog>
         </>
     }
@@ -84,7 +85,7 @@ fn SolutionFiles(SolutionFilesProps { program }: &SolutionFilesProps) -> Html {
 }
 
 #[component]
-fn Comparison(props: &SolutionDialogsProps) -> Html {
+pub fn SolutionComparison(props: &SolutionDialogsProps) -> Html {
     let solution = AttrValue::from(props.task.solution.clone());
     let on_replace = use_callback(props.clone(), |_: MouseEvent, props| {
         props.editor.replace(&props.task.solution);

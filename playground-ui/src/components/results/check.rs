@@ -3,7 +3,8 @@
 
 use crate::components::controls::icon::{Icon, IconKind};
 use crate::components::controls::markdown::render_code_spans;
-use crate::components::failures::OperationBars;
+use crate::components::failures::OperationBarsProps;
+use crate::components::lazy::{AppPart, quietly};
 use crate::components::protect_code;
 use crate::state::SharedReport;
 use crate::strings::failures::{EXPLAIN, EXPLAIN_TITLE, invariant};
@@ -46,12 +47,22 @@ pub fn CheckRow(props: &CheckRowProps) -> Html {
                     }
                 </p>
                 { reason(props) }
-                if outcome.is_fail() {
-                    <OperationBars report={props.report.clone()} check={name.clone()} on_select={&props.on_select} />
-                }
+                { operation_bars(props) }
             </div>
         </li>
     }
+}
+
+fn operation_bars(props: &CheckRowProps) -> Option<Html> {
+    let Outcome::Fail { witness, .. } = &props.check.outcome else { return None };
+    picture::OperationChart::exists(&props.report.trace, witness).then(|| {
+        let bars = OperationBarsProps {
+            report: props.report.clone(),
+            check: props.check.name.clone(),
+            on_select: props.on_select.clone(),
+        };
+        quietly(AppPart::OperationBars, bars)
+    })
 }
 
 /// Returns the icon, the label and the class of a verdict, and its name for tests.

@@ -2,8 +2,9 @@
 
 use super::check::CheckRow;
 use super::diagnostics::Diagnostics;
-use super::tradeoff::TradeoffChart;
+use super::tradeoff::TradeoffChartProps;
 use crate::components::controls::icon::{Icon, IconKind};
+use crate::components::lazy::{AppPart, quietly};
 use crate::editor::EditorHandle;
 use crate::state::{RunFigures, RunViewAction, ScenarioResult, ScenarioStatus, SharedReport, TaskAction};
 use crate::store::BestResult;
@@ -63,10 +64,17 @@ pub fn ScenarioRow(props: &ScenarioRowProps) -> Html {
                     on_frame={&props.on_frame} />
                 { check_list(props, report) }
                 <p key="tools" class="scenario-tools">{ props.tools.clone() }</p>
-                <TradeoffChart key="trade" runs={props.figures.clone()} best={props.best.clone()} />
+                <key="trade">{ tradeoff_chart(&props.figures, &props.best) }</>
             }
         </li>
     }
+}
+
+fn tradeoff_chart(runs: &[RunFigures], best: &[BestResult]) -> Option<Html> {
+    let has_figures = !runs.is_empty() || !best.is_empty();
+    has_figures.then(|| {
+        quietly(AppPart::TradeoffChart, TradeoffChartProps { runs: runs.to_vec(), best: best.to_vec() })
+    })
 }
 
 fn other_diagnostics(props: &ScenarioRowProps, report: &SharedReport) -> Vec<Diagnostic> {
@@ -155,7 +163,7 @@ pub fn ScenarioPreview(props: &ScenarioPreviewProps) -> Html {
         <li class="scenario is-preview" data-scenario={props.info.name.clone()} data-outcome="not-run">
             <span class="scenario-title">{ props.info.title.clone() }</span>
             <ul class="names">{ for props.info.checks.iter().map(check) }</ul>
-            <TradeoffChart runs={Vec::new()} best={props.best.clone()} />
+            { tradeoff_chart(&[], &props.best) }
         </li>
     }
 }

@@ -29,7 +29,7 @@ use crate::state::{IndexedRun, RunViewAction, RunViewState, RunViewTab, SharedRe
 use crate::strings::presenter::PRESENT;
 use crate::strings::task::view as texts;
 use crate::view::PageView;
-use details::EventDetails;
+use details::EventDetailsProps;
 use picture::ClusterTarget;
 use run_animator::use_run_session;
 use statistics::StatisticsLine;
@@ -127,9 +127,14 @@ fn use_body(props: &OpenRunProps, controls: &Rc<SessionControls>) -> Html {
     let details = html! { <>
         { evidence }
         if run_view.tab != RunViewTab::Disk && (!is_cluster || picked.is_some()) {
-            <EventDetails run={run.clone()} selected={run_view.selected} on_inspect={on_inspect.clone()}
-                inspection={run_view.inspection.clone()} on_select={on_action.reform(RunViewAction::Select)}
-                node={picked.filter(|_| is_cluster).and_then(ClusterTarget::process)} />
+            { lazy(AppPart::EventDetails, EventDetailsProps {
+                run: run.clone(),
+                selected: run_view.selected,
+                node: picked.filter(|_| is_cluster).and_then(ClusterTarget::process),
+                inspection: run_view.inspection.clone(),
+                on_select: on_action.reform(RunViewAction::Select),
+                on_inspect: on_inspect.clone(),
+            }) }
             if is_cluster { { icon_button(IconKind::Close, texts::DETAILS_CLOSE, on_close) } }
         }
     </> };

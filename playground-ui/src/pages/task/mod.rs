@@ -38,6 +38,7 @@ mod visits;
 
 pub use evidence::{FailureEvidence, NudgeProof};
 pub use failure_text::FailureText;
+pub use figures::ProjectFigures;
 pub use folder::FolderForm;
 pub use starts::LanguageStarts;
 
@@ -47,7 +48,7 @@ use super::NotInCourse;
 use super::frame::{loading_note, status_page};
 use crate::components::load_failure;
 use crate::editor::load_bundle;
-use crate::hooks::{FetchState, use_track};
+use crate::hooks::{FetchState, use_load};
 use crate::services::use_services;
 use crate::strings::task as texts;
 use layout::TaskLayout;
@@ -69,9 +70,15 @@ impl TaskPageProps {
 
 #[component]
 pub fn TaskPage(props: &TaskPageProps) -> Html {
-    let (track, retry) = use_track(&props.track);
-    resumed_hunts::use_resumed_hunts(&track);
     let services = use_services();
+    let content = services.content.clone();
+    let address = props.clone();
+    let (track, retry) = use_load(props.id(), move |_| {
+        let content = content.clone();
+        let address = address.clone();
+        async move { content.track_with(&address.track, &address.task).await }
+    });
+    resumed_hunts::use_resumed_hunts(&track);
     use_memo((), move |()| {
         // The editor and the simulator download beside the task instead of after it.
         load_bundle(Callback::noop());

@@ -1,12 +1,12 @@
 //! The tabs of the left column that are about a run: the results, the output, the story and the debugger.
 
 use super::controller::TaskController;
-use super::figures::ProjectFigures;
+use super::figures::ProjectFiguresProps;
 use super::panes::Panes;
-use crate::components::lazy::lazy;
+use crate::components::lazy::{lazy, quietly};
 use crate::components::{
-    DebuggerProps, FocusPaneProps, IconKind, Output, Results, SearchList, ToolContext, hunt_progress,
-    icon_button,
+    DebuggerProps, FocusPaneProps, IconKind, OutputProps, Results, SearchListProps, ToolContext,
+    hunt_progress, icon_button,
 };
 use crate::pages::AppPart;
 use crate::route::Route;
@@ -36,7 +36,7 @@ impl Panes<'_> {
                 </section>
                 <div class="reading" hidden={is_hidden(Reading::Output)}>
                     if !is_hidden(Reading::Output) {
-                        <Output report={self.shown_report()} selected={state.run_view.selected} on_show={on_action} />
+                        { lazy(AppPart::Output, OutputProps { report: self.shown_report(), selected: state.run_view.selected, on_show: on_action.clone() }) }
                     }
                 </div>
                 <div class="reading reading-story" hidden={is_hidden(Reading::Story)}>{ self.focus() }</div>
@@ -117,7 +117,8 @@ impl Panes<'_> {
         let seed = state.runs.config.as_ref().filter(|config| is_finish && config.is_unassisted())?.seed;
         let reports = state.runs.scenarios.iter().filter_map(|result| result.report.clone());
         let reports: Vec<_> = reports.filter(|report| !report.figures.is_empty()).collect();
-        Some(html! { <ProjectFigures task={self.task} {reports} {seed} {best} /> })
+        let figures = ProjectFiguresProps { task: self.task.clone(), reports, seed, best: best.clone() };
+        Some(quietly(AppPart::ProjectFigures, figures))
     }
 
     fn tool_context(&self) -> ToolContext {
@@ -175,7 +176,7 @@ impl Panes<'_> {
             html! {
                 <section class="rare-failures" aria-label={search::PANE} data-test="rare-failures">
                     <header class="pane-head"><h2>{ search::PANE }</h2></header>
-                    <SearchList {searches} {search} context={self.tool_context()} />
+                    { lazy(AppPart::SearchList, SearchListProps { searches, search, context: self.tool_context() }) }
                 </section>
             }
         })
