@@ -45,6 +45,8 @@ pub enum Advice {
     OpensAtException(String),
     /// The trap of the part with this number plays in a run that is too busy to watch.
     BusyPart { number: usize, messages: usize },
+    /// The reference model of this hunt expects a variable that the solution lacks.
+    IdleModel { hunt: String, reason: String },
 }
 
 impl fmt::Display for Advice {
@@ -80,6 +82,10 @@ impl fmt::Display for Advice {
                 f,
                 "The trap of part {number} plays in a run of {messages} messages, and {WATCHED_MESSAGES_ADVISED} are enough to \
                  watch. Begin its goal with a smaller scenario."
+            ),
+            Self::IdleModel { hunt, reason } => write!(
+                f,
+                "The hunt {hunt} tests nothing in the solution. {reason} Compare the names in `variables()` with the given code."
             ),
             Self::CheckRepeated(check) => write!(
                 f,

@@ -8,10 +8,14 @@ use crate::verify::probe::{ProbeResult, TaskContext};
 use crate::verify::problem::Problem;
 use crate::{files, hunt};
 use std::path::Path;
-use trace::Severity;
+use trace::{Outcome, RunVerdict, ScenarioReport, Severity};
+use tracks::prose::Advice;
 use tracks::{Mistake, Task};
 use worker_api::failure::{HUNT_EVENTS, HuntPlan, TaskProgram, Variation, VariationRules};
 use worker_api::{FIRST_SEED, SEEDS_PER_RUN, ScenarioInfo};
+
+/// `tracks/lib/node_model.py` begins its reason with these words.
+const NO_MOVE: &str = "The reference model made no move";
 
 #[must_use]
 pub fn probe(context: &TaskContext<'_>) -> ProbeResult {
@@ -21,14 +25,18 @@ pub fn probe(context: &TaskContext<'_>) -> ProbeResult {
         return ProbeResult::default();
     };
     let mut problems = Vec::new();
+    let mut advice = None;
     for hunt in hunts {
-        problems.extend(find_problem(context, &hunt.name).err().map(|text| Problem::Hunt(hunt.name, text)));
+        match try_solution(context, &hunt.name) {
+            Ok(found) => advice = advice.or(found),
+            Err(text) => problems.push(Problem::Hunt(hunt.name, text)),
+        }
     }
     if let Some(rules) = &context.spec.variation {
         let unknown = unknown_names(context, rules, &scenarios).into_iter();
         problems.extend(unknown.map(|text| Problem::Hunt("of task.toml".to_owned(), text)));
     }
-    ProbeResult { problems, cpu_time: clock.elapsed(), ..ProbeResult::default() }
+    ProbeResult { problems, advice, cpu_time: clock.elapsed(), ..ProbeResult::default() }
 }
 
 /// A misspelled name would silently change what the hunt does.
@@ -67,13 +75,14 @@ fn names_type(source: &str, kind: &str) -> bool {
     })
 }
 
-fn find_problem(context: &TaskContext<'_>, name: &str) -> Result<(), String> {
+fn try_solution(context: &TaskContext<'_>, name: &str) -> Result<Option<Advice>, String> {
     // A task has many hunts, and another probe tries its scenarios with more seeds.
     let seeds = match Variation::parse(name) {
         Some((_, Variation::Seeds)) => 0,
         Some(_) => 1,
         None => SEEDS_PER_RUN as usize,
     };
+    let mut advice = None;
     for seed in (FIRST_SEED..).take(seeds) {
         let report = guarded(|| judge::run(&context.spec, &context.task.solution, name, seed))
             .map_err(|errors| format!("the solution can't be run:\n{}", format_diagnostics(&errors)))?;
@@ -87,11 +96,22 @@ fn find_problem(context: &TaskContext<'_>, name: &str) -> Result<(), String> {
         if let Some(reason) = crate::invariant::problem(&report) {
             return Err(format!("the solution has a problem with seed {seed}: {reason}"));
         }
-        if !report.passed() && !is_only_undecided {
+        if let Some(reason) = why_model_is_idle(&report) {
+            advice = Some(Advice::IdleModel { hunt: name.to_owned(), reason: reason.to_owned() });
+        } else if !report.passed() && !is_only_undecided {
             return Err(format!("the solution doesn't pass with seed {seed}: {}", failure_reason(&report)));
         }
     }
-    Ok(())
+    Ok(advice)
+}
+
+/// Release 1.1 accepted a task whose model makes no move, so that is no problem.
+fn why_model_is_idle(report: &ScenarioReport) -> Option<&str> {
+    let reason = report.checks.iter().find_map(|check| match &check.outcome {
+        Outcome::Unknown { reason } if reason.starts_with(NO_MOVE) => Some(reason.as_str()),
+        Outcome::Unknown { .. } | Outcome::Fail { .. } | Outcome::Pass => None,
+    });
+    reason.filter(|_| report.verdict() == RunVerdict::Undecided)
 }
 
 fn program_of(task: &Task, mistake: &Mistake) -> TaskProgram {

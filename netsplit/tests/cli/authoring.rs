@@ -34,6 +34,40 @@ fn a_new_course_uses_the_built_in_library_and_keeps_the_built_in_tasks_in_reach(
     folder.expect("verify triple", 1, PLACEHOLDER);
 }
 
+const MODEL: &str = r#"
+from lib.node_model import NodeModel, model_hunt
+
+class DoubleModel(NodeModel):
+    def moves(self):
+        return [self.double]
+
+    def variables(self):
+        return {"factor": 2}
+
+    async def double(self):
+        await self.ask({"type": "double", "value": 4})
+        self.expect_response(self.user.name, "double_ok", value=8)
+
+model_hunt(DoubleModel)
+"#;
+
+#[test]
+fn a_model_that_misses_a_variable_gives_no_verdict_and_verify_names_it() {
+    let folder = with_finished_task("idle-model");
+    let scenarios = "tracks/01-mine/double/scenarios.py";
+    folder.write(scenarios, folder.read(scenarios) + MODEL);
+    let cause = "made no move, because n2 has no variable `factor` at its start.";
+    let hunt = format!("run double {SOLUTION} --hunt --budget 5k");
+    let text = folder.run(&hunt, 0);
+    assert!(!text.contains("Survived") && text.contains("had no verdict, first hunt_model"), "{text}");
+    folder.expect(&format!("run double {SOLUTION} --scenario hunt_model"), 2, cause);
+    folder.expect("verify double", 0, cause);
+    let given = "tracks/01-mine/double/given/double.py";
+    folder.write(given, folder.read(given) + "factor = 2\n");
+    folder.expect(&hunt, 0, "Survived ");
+    assert!(!folder.run("verify double", 0).contains("no move"));
+}
+
 #[test]
 fn a_new_task_has_a_hunt_and_verify_names_the_errors_in_its_table() {
     let folder = with_finished_task("hunt");
