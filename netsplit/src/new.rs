@@ -36,7 +36,7 @@ level = 1
 minutes = 15
 concepts = ["WRITE ME: the field's term"]
 functions = ["double"]
-{hints}
+{help}
 [checks]
 doubled = "WRITE ME: what must be true, in one sentence."
 
@@ -50,6 +50,9 @@ const HINTS: &str = r#"hints = [
     "WRITE ME: nearly the solution",
 ]
 "#;
+
+/// The question of a part is about a paused picture. This one fits any task.
+const PICTURE: &str = "picture = \"drawing.messages\"\n";
 
 const LESSON: &str = "# WRITE ME: what the learner builds
 
@@ -211,7 +214,7 @@ fn unused(path: PathBuf) -> Result<PathBuf, String> {
 
 fn files_of_task(task: &str, has_parts: bool) -> Vec<(String, String)> {
     let given = format!("given/{}.py", task.replace('-', "_"));
-    let settings = TASK.replace("{hints}", if has_parts { "" } else { HINTS });
+    let settings = TASK.replace("{help}", if has_parts { PICTURE } else { HINTS });
     let lesson = [if has_parts { GUIDED_LESSON } else { LESSON }, RECIPE].concat();
     let scenarios = [SCENARIOS, if has_parts { PART_SCENARIO } else { "" }].concat();
     let fixed = [

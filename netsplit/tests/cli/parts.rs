@@ -92,12 +92,17 @@ fn verify_proves_that_goals_traps_and_attempts_fit_together() {
 }
 
 #[test]
+fn a_new_guided_task_can_be_drawn() {
+    with_guided_task("parts-new-picture").expect("draw double --parts", 0, "double_ok from n1");
+}
+
+#[test]
 fn a_paused_picture_must_be_up_to_date() {
     let folder = with_guided_task("parts-picture");
     let settings = format!("{TASK}/task.toml");
     folder.write(
         &settings,
-        format!("picture = 'request_pictures.correlation_ids'\n{}", folder.read(&settings)),
+        folder.read(&settings).replace("drawing.messages", "request_pictures.correlation_ids"),
     );
     folder.run("verify double --bless", 0);
     expect_problem(
