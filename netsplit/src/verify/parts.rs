@@ -47,7 +47,20 @@ impl ProbeRunner<'_> {
         let Some(lesson) = self.context.task.guided_lesson() else { return };
         let parts =
             Vec::from_iter((1..).zip(&lesson.parts).map(|(number, part)| NumberedPart { number, part }));
+        self.report_missing_attempts(&parts);
         let (Ok(()) | Err(GaveUp)) = self.prove(&parts);
+    }
+
+    /// Only an attempt proves that the next part has something to teach. So the last part needs none.
+    fn report_missing_attempts(&mut self, parts: &[NumberedPart<'_>]) {
+        let attempts = &self.context.task.attempts;
+        for &numbered in parts.iter().filter(|numbered| numbered.number < parts.len()) {
+            if attempts.iter().all(|attempt| attempt.part != numbered.number) {
+                let file = format!("{ATTEMPTS_FOLDER}/{}.py", numbered.number);
+                let fix = "Write the whole program that a learner is likely to have when this part is done";
+                self.add_part_problem(numbered, format!("{file} is missing. {fix}"));
+            }
+        }
     }
 
     fn prove(&mut self, parts: &[NumberedPart<'_>]) -> Result<(), GaveUp> {

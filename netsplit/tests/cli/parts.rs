@@ -56,6 +56,14 @@ fn verify_names_each_flaw_in_the_text_of_a_part() {
 }
 
 #[test]
+fn verify_names_a_missing_attempt() {
+    let folder = with_guided_task("parts-no-attempt");
+    std::fs::remove_file(folder.0.join(TASK).join("attempts/1.py")).unwrap();
+    folder.expect("verify double", 1, "In part 1, attempts/1.py is missing");
+    folder.expect(&format!("run double {TASK}/solution.py --part 1"), 0, "1 passed");
+}
+
+#[test]
 fn verify_proves_that_goals_traps_and_attempts_fit_together() {
     let folder = with_guided_task("parts-runs");
     let wrong = "msg[\"body\"][\"value\"] + 1";
