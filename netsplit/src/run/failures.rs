@@ -13,6 +13,7 @@ use serde_json::{Value as Json, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 use std::ops::ControlFlow;
+use std::sync::Once;
 use trace::{Diagnostic, Outcome};
 use worker_api::failure::{FailingRun, ProgramPair, RunPlan, SearchEnd, SearchReport, SeedResult};
 use worker_api::{ScenarioInfo, TaskSpec};
@@ -74,9 +75,25 @@ fn try_seeds(
         results.push(result);
         ControlFlow::Continue(())
     };
-    let prepare = || SeedRunner::for_scenario(programs, options.scenario.as_deref());
+    // Each core prepares its own runner.
+    let note = Once::new();
+    let prepare = || {
+        let runner = SeedRunner::for_scenario(programs, options.scenario.as_deref())?;
+        note.call_once(|| note_left_out(&runner.left_out));
+        Ok(runner)
+    };
     run_seeds(options.first_seed(), count.into(), prepare, SeedRunner::run, keep)?;
     Ok(results)
+}
+
+/// A program that fails only these scenarios would otherwise seem to pass them all.
+fn note_left_out(scenarios: &[String]) {
+    if !scenarios.is_empty() {
+        let names = scenarios.join(", ");
+        terminal::note(&format!(
+            "note: --seeds leaves out the scenarios that ask for one seed: {names}. Run without --seeds to test them."
+        ));
+    }
 }
 
 /// Tells the story of the first failed check. A run that fails without one, or only with an exception, is reported as usual.

@@ -195,6 +195,21 @@ fn many_seeds_keep_to_the_scenario_and_name_it() {
 }
 
 #[test]
+fn many_seeds_name_the_scenarios_that_they_leave_out() {
+    let folder = crate::authoring::with_written_task("seeds-left-out");
+    let path = "tracks/01-mine/double/scenarios.py";
+    let run = "run double tracks/01-mine/double/solution.py --seeds 4";
+    assert!(!folder.run(run, 0).contains("leaves out"));
+    let staged =
+        "@scenario('Staged', checks=['doubled'], seeds=1)\nasync def staged():\n    cluster(nodes=1)\n";
+    folder.write(path, folder.read(path) + staged);
+    let text = folder.run(run, 0);
+    assert_eq!(text.matches("leaves out the scenarios that ask for one seed: staged.").count(), 1, "{text}");
+    let text = folder.run(&format!("{run} --scenario staged"), 0);
+    assert!(text.contains("4 runs") && !text.contains("leaves out"), "{text}");
+}
+
+#[test]
 #[ignore = "slow: ./dev test --all runs it"]
 fn a_failed_scenario_with_a_flood_ends_the_run() {
     let folder = UserFolder::empty("flood");

@@ -13,6 +13,8 @@ pub struct SeedRunner {
     reference: PreparedTask,
     /// Each scenario with the limits for its runs.
     scenarios: Vec<(String, Limits)>,
+    /// The names of the scenarios that don't run, because they ask for one seed.
+    pub left_out: Vec<String>,
 }
 
 impl SeedRunner {
@@ -38,13 +40,16 @@ impl SeedRunner {
         });
         let has_random = declarations.iter().any(|declaration| declaration.seeds > 1);
         let mut scenarios = Vec::new();
+        let mut left_out = Vec::new();
         for declaration in declarations {
-            if declaration.kind != ScenarioKind::Search && (declaration.seeds > 1 || !has_random) {
+            if has_random && declaration.seeds <= 1 {
+                left_out.push(declaration.name);
+            } else if declaration.kind != ScenarioKind::Search {
                 let limits = limits_for_both(&declaration.name, &own, &reference);
                 scenarios.push((declaration.name, limits));
             }
         }
-        Ok(Self { own, reference, scenarios })
+        Ok(Self { own, reference, scenarios, left_out })
     }
 
     /// # Errors
