@@ -114,6 +114,27 @@ fn a_check_with_a_subject_marks_its_symptom_and_not_the_promise() {
 }
 
 #[test]
+fn a_right_confirmation_is_not_marked_because_an_earlier_poll_contradicts_it() {
+    let source = r#"@node.on("poll")
+def poll(msg):
+    reply(msg, {"type": "poll_ok", "msgs": {"k": [[0, "unsaved"]]}})
+@node.on("send")
+def append(msg):
+    if msg["body"]["msg"] == "saved":
+        reply(msg, {"type": "send_ok", "offset": 0})
+def take(item):
+    return 0
+"#;
+    let end = r#"unsaved = await c.call("n1", {"type": "send", "key": "k", "msg": "unsaved"}, timeout=50)
+    poll = await c.call("n1", {"type": "poll", "offsets": {"k": 0}})
+    saved = await c.call("n1", {"type": "send", "key": "k", "msg": "saved"})
+    check.kafka("stock", [unsaved, poll, saved])"#;
+    let rows = rows(source, end);
+    assert_eq!(rows.last().unwrap().value, "send_ok(offset=0)");
+    assert!(rows.iter().all(|row| !row.is_wrong), "{rows:?}");
+}
+
+#[test]
 fn a_variable_that_only_our_function_changes_shows_the_value_that_it_keeps() {
     let source = "sold = 0\ndef take(item):\n    return sold\n";
     let solution = "sold = 0\ndef take(item):\n    global sold\n    sold += 1\n    return sold\n";

@@ -10,6 +10,8 @@ const FOLLOWED_MAX: usize = 8;
 /// Each earlier operation or message of a witness matters this much less.
 const DECAY: f32 = 0.8;
 const PROMISE_WEIGHT: f32 = 0.95;
+/// In these anomalies of a log, two responses contradict each other, and either can be the wrong one.
+const CONTRADICTIONS: [&str; 2] = ["inconsistent-offsets", "duplicate"];
 
 #[derive(Clone, Copy)]
 pub struct WeightedEvent {
@@ -82,7 +84,8 @@ fn wrong_event(
     };
     let FailureSubject { anomaly, value, promise, symptom, .. } = subject;
     let has_subject = anomaly.is_some() || value.is_some() || promise.is_some();
-    let is_symptom = has_subject && *symptom == Some(last) && symptom != promise;
+    let is_contradiction = anomaly.as_deref().is_some_and(|name| CONTRADICTIONS.contains(&name));
+    let is_symptom = has_subject && !is_contradiction && *symptom == Some(last) && symptom != promise;
     differs.unwrap_or(is_symptom).then(|| message.map_or(last, |message| message.send))
 }
 
