@@ -56,6 +56,13 @@ fn draw_prints_text_and_writes_svg() {
 }
 
 #[test]
+fn a_right_gateway_has_no_status_that_is_marked_as_wrong() {
+    let draw = "draw 11-proxies/service-discovery --scenario wrong_order --frames";
+    let text = UserFolder::empty("draw-right-status").run(draw, 0);
+    assert!(text.contains("(503") && !text.contains(", bad"), "{text}");
+}
+
+#[test]
 fn draw_says_why_a_demo_stops_before_its_picture() {
     let folder = UserFolder::empty("draw-stops");
     let step = "{ text = 'A', result = 'B', within_ms = 1, until = [{ responses = 'type = never' }] }";

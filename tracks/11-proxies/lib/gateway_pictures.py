@@ -98,6 +98,9 @@ def instances(run: Run) -> list[dict]:
     requests = []
     for name, op, call in exchanges(run, 7):
         item = {**status(run, op), "id": name, "label": call["node"] if call else "none", "note": result(op, "status", "…")}
+        if item["tone"] == "bad":
+            # A right gateway also responds with 503 or 504, if no instance is live or none responds.
+            item["tone"] = "marked"
         if loss(run, op):
             item.update({"note": "lost", "tone": "faded"})
         requests.append(item if op["response"] else unless_lost(call, item))
