@@ -39,9 +39,9 @@ pub fn render_page(
     fragment: &str,
     source: std::rc::Rc<dyn crate::prerender::PageSource>,
 ) -> crate::prerender::RenderedPage {
-    use crate::prerender::{RenderedPage, finish, stand_in};
+    use crate::prerender::{RenderedPage, StandInOutput, finish, stand_in};
     lazy::LOADER.set(Some(|part| Box::pin(lazy::linked(part))));
-    let (html, page) = stand_in(fragment, source, || {
+    let StandInOutput { result: html, page } = stand_in(fragment, source, || {
         let renderer = yew::LocalServerRenderer::<App>::with_props(AppProps { page: site_page.into() });
         finish(renderer.hydratable(false).render())
     });
@@ -57,7 +57,7 @@ pub fn record_demo(
 ) -> Option<String> {
     use crate::prerender::{finish, stand_in};
     let record = || finish(crate::pages::recorder::record(demo, build, AppServices::start()));
-    stand_in("#/demo?view=embed", source, record).0
+    stand_in("#/demo?view=embed", source, record).result
 }
 
 #[derive(Properties, PartialEq)]

@@ -34,34 +34,38 @@ const KEYWORDS: [&str; 32] = [
     "or", "pass", "raise", "return", "try", "while", "with", "yield",
 ];
 
+pub struct SyntaxToken<'a> {
+    pub kind: SyntaxKind,
+    pub text: &'a str,
+}
+
 /// Splits code into tokens without dropping any characters.
-pub fn tokenize(code: &str) -> Vec<(SyntaxKind, &str)> {
-    let mut tokens: Vec<(SyntaxKind, &str)> = Vec::new();
+pub fn tokenize(code: &str) -> Vec<SyntaxToken<'_>> {
+    let mut tokens = Vec::new();
     let mut rest = code;
     let mut in_definition = false;
     while !rest.is_empty() {
-        let (kind, length) = next_token(rest, in_definition);
-        let (token, remainder) = rest.split_at(length);
-        match kind {
-            SyntaxKind::Keyword => in_definition = matches!(token, "def" | "class"),
-            SyntaxKind::Plain if token.trim().is_empty() => {}
+        let token = next_token(rest, in_definition);
+        match token.kind {
+            SyntaxKind::Keyword => in_definition = matches!(token.text, "def" | "class"),
+            SyntaxKind::Plain if token.text.trim().is_empty() => {}
             _ => in_definition = false,
         }
-        tokens.push((kind, token));
-        rest = remainder;
+        rest = &rest[token.text.len()..];
+        tokens.push(token);
     }
     tokens
 }
 
-/// Returns the kind of the first token and its length in bytes.
-fn next_token(code: &str, in_definition: bool) -> (SyntaxKind, usize) {
+fn next_token(code: &str, in_definition: bool) -> SyntaxToken<'_> {
     let until = |stop: fn(char) -> bool| code.find(stop).unwrap_or(code.len());
     let is_word = |character: char| character.is_alphanumeric() || character == '_';
+    let token = |kind, length: usize| SyntaxToken { kind, text: &code[..length] };
     match code.chars().next().unwrap_or(' ') {
-        '#' => (SyntaxKind::Comment, until(|character| character == '\n')),
-        '@' => (SyntaxKind::Decorator, until(|character| character == '\n' || character == '(')),
-        quote @ ('"' | '\'') => (SyntaxKind::String, string_length(code, quote)),
-        digit if digit.is_ascii_digit() => (
+        '#' => token(SyntaxKind::Comment, until(|character| character == '\n')),
+        '@' => token(SyntaxKind::Decorator, until(|character| character == '\n' || character == '(')),
+        quote @ ('"' | '\'') => token(SyntaxKind::String, string_length(code, quote)),
+        digit if digit.is_ascii_digit() => token(
             SyntaxKind::Number,
             until(|character| !character.is_ascii_alphanumeric() && character != '.' && character != '_'),
         ),
@@ -73,19 +77,22 @@ fn next_token(code: &str, in_definition: bool) -> (SyntaxKind, usize) {
         _ => {
             let is_plain =
                 |character: char| !is_word(character) && !matches!(character, '#' | '@' | '"' | '\'');
-            (SyntaxKind::Plain, code.find(|character| !is_plain(character)).unwrap_or(code.len()))
+            token(SyntaxKind::Plain, code.find(|character| !is_plain(character)).unwrap_or(code.len()))
         }
     }
 }
 
-fn scan_word(code: &str, length: usize, in_definition: bool) -> (SyntaxKind, usize) {
+fn scan_word(code: &str, length: usize, in_definition: bool) -> SyntaxToken<'_> {
     let (word, remainder) = code.split_at(length);
     // A prefix such as `f` or `rb` is part of the string literal.
     if word.len() <= 2
         && word.chars().all(|character| "rbfuRBFU".contains(character))
         && let Some(quote @ ('"' | '\'')) = remainder.chars().next()
     {
-        return (SyntaxKind::String, length + string_length(remainder, quote));
+        return SyntaxToken {
+            kind: SyntaxKind::String,
+            text: &code[..length + string_length(remainder, quote)],
+        };
     }
     let kind = match word {
         "True" | "False" | "None" => SyntaxKind::Number,
@@ -93,7 +100,7 @@ fn scan_word(code: &str, length: usize, in_definition: bool) -> (SyntaxKind, usi
         _ if in_definition => SyntaxKind::Definition,
         _ => SyntaxKind::Plain,
     };
-    (kind, length)
+    SyntaxToken { kind, text: word }
 }
 
 /// Returns the length of a string literal, including its quotes. An unterminated literal ends with its line,
@@ -121,7 +128,8 @@ mod tests {
     use super::{SyntaxKind, tokenize};
 
     fn kinds(code: &str) -> Vec<(SyntaxKind, &str)> {
-        tokenize(code).into_iter().filter(|(kind, _)| *kind != SyntaxKind::Plain).collect()
+        let marked = tokenize(code).into_iter().filter(|token| token.kind != SyntaxKind::Plain);
+        marked.map(|token| (token.kind, token.text)).collect()
     }
 
     #[test]
@@ -147,7 +155,7 @@ mod tests {
     #[test]
     fn concatenated_tokens_equal_the_source() {
         for code in ["", "x = 'never closed\ny", "\"\"\"open", "ü = '\\'' @ 3_000.5 \\", "def", "r'"] {
-            assert_eq!(tokenize(code).iter().map(|(_, token)| *token).collect::<String>(), code);
+            assert_eq!(tokenize(code).iter().map(|token| token.text).collect::<String>(), code);
         }
     }
 }

@@ -40,17 +40,19 @@ thread_local! {
     static OUTPUT: RefCell<RenderedPage> = RefCell::default();
 }
 
-/// Returns the result of `work`, and the title and the files that it has noted.
 #[cfg(not(target_arch = "wasm32"))]
-pub fn stand_in<T>(
-    fragment: &str,
-    source: Rc<dyn PageSource>,
-    work: impl FnOnce() -> T,
-) -> (T, RenderedPage) {
+pub struct StandInOutput<T> {
+    pub result: T,
+    /// The title and the files that the work has noted.
+    pub page: RenderedPage,
+}
+
+#[cfg(not(target_arch = "wasm32"))]
+pub fn stand_in<T>(fragment: &str, source: Rc<dyn PageSource>, work: impl FnOnce() -> T) -> StandInOutput<T> {
     INPUT.set(Some((fragment.to_owned(), source)));
     let result = work();
     INPUT.set(None);
-    (result, OUTPUT.take())
+    StandInOutput { result, page: OUTPUT.take() }
 }
 
 #[cfg(not(target_arch = "wasm32"))]

@@ -2,6 +2,7 @@
 
 use super::playback::Playback;
 use crate::describe::cluster::moment_sentences;
+use crate::strings::cluster::MomentSentences;
 use picture::{MomentKind, RunCursor};
 use trace::EventId;
 
@@ -48,25 +49,32 @@ impl MomentTone {
     }
 }
 
+pub struct MomentMark {
+    pub cursor: RunCursor,
+    pub tone: MomentTone,
+}
+
 impl Playback {
     /// Returns the places of all key moments, in no particular order. Simultaneous moments count as one.
-    pub fn moment_marks(&self) -> impl Iterator<Item = (RunCursor, MomentTone)> {
+    pub fn moment_marks(&self) -> impl Iterator<Item = MomentMark> {
         let simultaneous =
             self.index.moments().chunk_by(|one, other| self.after(one.0).at == self.after(other.0).at);
         let found = simultaneous
             .filter_map(<[_]>::last)
-            .map(|(event, kind)| (self.after(*event), MomentTone::of(*kind)));
-        found.chain(self.added_moments.iter().map(|moment| (moment.cursor, moment.tone)))
+            .map(|(event, kind)| MomentMark { cursor: self.after(*event), tone: MomentTone::of(*kind) });
+        found.chain(
+            self.added_moments.iter().map(|moment| MomentMark { cursor: moment.cursor, tone: moment.tone }),
+        )
     }
 
     /// Returns the last key moment that the clock has reached.
     pub fn latest_moment(&self) -> Option<RunCursor> {
-        self.moment_marks().map(|(cursor, _)| cursor).filter(|cursor| *cursor <= self.playhead.cursor).max()
+        self.moment_marks().map(|mark| mark.cursor).filter(|cursor| *cursor <= self.playhead.cursor).max()
     }
 
     pub(super) fn neighbouring_moment(&self, forward: bool) -> Option<RunCursor> {
         let now = self.playhead.cursor;
-        let places = self.moment_marks().map(|(cursor, _)| cursor);
+        let places = self.moment_marks().map(|mark| mark.cursor);
         if forward {
             places.filter(|place| *place > now).min()
         } else {
@@ -83,8 +91,9 @@ impl Playback {
         let last = moments.iter().rposition(|(event, _)| self.after(*event) == cursor)?;
         let first = moments.partition_point(|(event, _)| self.after(*event).at < cursor.at);
         let named = &moments[first.max((last + 1).saturating_sub(TITLES_MAX))..=last];
+        let sentences = named.iter().map(|(event, kind)| moment_sentences(self.trace(), *event, *kind));
         let (mut titles, mut texts): (Vec<_>, Vec<_>) =
-            named.iter().map(|(event, kind)| moment_sentences(self.trace(), *event, *kind)).unzip();
+            sentences.map(|MomentSentences { title, text }| (title, text)).unzip();
         titles.dedup();
         Some(KeyMoment {
             cursor,

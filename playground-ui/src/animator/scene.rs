@@ -25,10 +25,18 @@ impl<K: PartialEq, V> Remembered<K, V> {
     }
 }
 
-/// The revision of the run, and its picture.
-pub(super) type ColorsKey = (u32, Option<Rc<Value>>);
-/// The sentence, and the revision and the moment at which the clock stands.
-pub(super) type EmphasisKey = (Sentence, Option<(u32, RunCursor)>);
+#[derive(PartialEq)]
+pub(super) struct ColorsKey {
+    revision: u32,
+    picture: Option<Rc<Value>>,
+}
+
+#[derive(PartialEq)]
+pub(super) struct EmphasisKey {
+    sentence: Sentence,
+    /// The revision of the run, and the moment at which the clock stands.
+    moment: Option<(u32, RunCursor)>,
+}
 
 impl Animator {
     /// Lets the scene show a later moment until the clock runs.
@@ -57,7 +65,8 @@ impl Animator {
         let picture = self.picture();
         let playback = self.playback();
         let compute = || RunColors::new(playback.trace(), &playback.index, picture.as_deref());
-        playback.colors.borrow_mut().get((playback.revision, picture.clone()), compute)
+        let key = ColorsKey { revision: playback.revision, picture: picture.clone() };
+        playback.colors.borrow_mut().get(key, compute)
     }
 
     /// Returns the sentence of the open step, of the caption at this moment, or else of the latest failure. That of a pass
@@ -96,7 +105,7 @@ impl Animator {
             Emphasis::new(&sentence, drawing.as_ref(), things)
         };
         let moment = is_still.then(|| (playback.revision, self.shown().cursor));
-        playback.emphasis.borrow_mut().get((sentence.clone(), moment), compute)
+        playback.emphasis.borrow_mut().get(EmphasisKey { sentence: sentence.clone(), moment }, compute)
     }
 
     /// Returns the message of the latest failed check that the clock has reached.

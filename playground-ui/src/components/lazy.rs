@@ -202,9 +202,9 @@ async fn load(part: AppPart) -> Result<Rc<PartView>, ContentError> {
 pub fn Lazy(props: &LazyProps) -> Html {
     let part = props.part;
     let view = use_load((part as u8).to_string(), move |_| load(part));
-    if let (FetchState::Loading, Some(placeholder)) = (&view.0, &props.placeholder) {
+    if let (FetchState::Loading, Some(placeholder)) = (&view.state, &props.placeholder) {
         return placeholder.clone();
     }
     let content = when_loaded(&view, |view| view.emit(props.props.clone()));
-    if view.0.ready().is_none() && part.is_page() { status_page(content) } else { content }
+    if view.state.ready().is_none() && part.is_page() { status_page(content) } else { content }
 }

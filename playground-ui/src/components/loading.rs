@@ -1,7 +1,7 @@
 //! Shows the state of a download in the place of its content.
 
 use super::{load_failure, player_header};
-use crate::hooks::FetchState;
+use crate::hooks::{FetchState, Fetched};
 use crate::strings::{common, widgets};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -16,10 +16,7 @@ pub fn loading_note(text: &'static str) -> Html {
 }
 
 /// Shows the content once it has arrived, and until then the state of its download.
-pub fn when_loaded<T>(
-    (state, retry): &(FetchState<T>, Callback<()>),
-    show: impl FnOnce(&Rc<T>) -> Html,
-) -> Html {
+pub fn when_loaded<T>(Fetched { state, retry }: &Fetched<T>, show: impl FnOnce(&Rc<T>) -> Html) -> Html {
     match state {
         FetchState::Ready(content) => show(content),
         FetchState::Loading => loading_note(widgets::LOADING),

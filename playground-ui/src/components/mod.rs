@@ -66,7 +66,7 @@ pub use lesson::sources::SourceList;
 pub use lesson::stages::break_link;
 pub use lesson::terms::{GlossaryContext, TextWithTerms};
 pub use results::Results;
-pub use results::check::{check_description, has_story, outcome_look};
+pub use results::check::{OutcomeLook, check_description, has_story, outcome_look};
 pub use results::diagnostics::{Diagnostics, capitalized};
 pub use results::earlier_code::{EarlierCodeSwitch, earlier_fault};
 pub use results::figure_table::FigureTable;

@@ -1,7 +1,7 @@
 //! The parts of a sequence diagram in which time runs downwards. A puzzle has one, and so has the timeline on a projector.
 
 use super::load_failure;
-use crate::hooks::{FetchState, use_load};
+use crate::hooks::{FetchState, Fetched, use_load};
 use crate::strings::session::demos;
 use crate::styles;
 use picture::{DrawnPoint, Hue};
@@ -13,7 +13,7 @@ pub const STYLES: &str = "generated/puzzle.css";
 /// Returns what stands in for a diagram until its styles apply.
 #[hook]
 pub fn use_styles(placeholder: fn() -> Html) -> Option<Html> {
-    let (styles, retry) = use_load(String::new(), |_| {
+    let Fetched { state: styles, retry } = use_load(String::new(), |_| {
         let download = styles::load(STYLES);
         async move { download.await.map(Rc::new) }
     });

@@ -1,7 +1,7 @@
 //! The words in the cluster view: labels of messages and clients, and the sentences of key moments.
 
 use super::EventDescriber;
-use crate::strings::cluster as texts;
+use crate::strings::cluster::{self as texts, MomentSentences};
 use picture::{ClientCall, CutShape, Flight, MomentKind, TraceIndex, classify_cut};
 use trace::{
     EventId, EventKind, FaultKind, OpOutcome, Payload, ProcessId, ProcessKind, StreamEvent, Trace, Value,
@@ -55,8 +55,7 @@ pub fn fault_name(trace: &Trace, start: EventId) -> String {
     kind.target().map_or(label.clone(), |process| format!("{}: {label}", trace.process_name(process)))
 }
 
-/// Returns a sentence that says what happened, and one that says what it means.
-pub fn moment_sentences(trace: &Trace, event: EventId, moment: MomentKind) -> (String, String) {
+pub fn moment_sentences(trace: &Trace, event: EventId, moment: MomentKind) -> MomentSentences {
     let name = |process| trace.process_name(process);
     match (moment, kind_of(trace, event)) {
         (MomentKind::Down(process, reason), _) => texts::went_down(name(process), reason),
@@ -66,7 +65,7 @@ pub fn moment_sentences(trace: &Trace, event: EventId, moment: MomentKind) -> (S
         (MomentKind::Healed, _) => texts::healed(),
         (MomentKind::FirstError(process), Some(EventKind::ProgramError { message, .. })) => {
             // A caption is plain text, so it leaves out the marks around code.
-            (texts::handler_failed(name(process)), message.replace('`', ""))
+            MomentSentences { title: texts::handler_failed(name(process)), text: message.replace('`', "") }
         }
         (_, Some(EventKind::FaultStart { kind: FaultKind::Cut { links }, .. })) => {
             cut_sentences(trace, links)
@@ -75,7 +74,7 @@ pub fn moment_sentences(trace: &Trace, event: EventId, moment: MomentKind) -> (S
     }
 }
 
-fn cut_sentences(trace: &Trace, links: &[(ProcessId, ProcessId)]) -> (String, String) {
+fn cut_sentences(trace: &Trace, links: &[(ProcessId, ProcessId)]) -> MomentSentences {
     let name = |process: &ProcessId| trace.process_name(*process);
     match (links, classify_cut(links)) {
         ([(from, to)], _) => texts::cut_one_way(name(from), name(to)),

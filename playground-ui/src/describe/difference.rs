@@ -53,19 +53,24 @@ fn links(traces: [&Trace; 2]) -> impl Iterator<Item = [Vec<TimedTraffic<'_>>; 2]
     links.into_values()
 }
 
-/// Returns the first pair that differs, and the place of the earlier one.
-fn first_mismatch(link: [Vec<TimedTraffic<'_>>; 2]) -> Option<(RunCursor, [Option<TimedTraffic<'_>>; 2])> {
+struct TrafficMismatch<'a> {
+    /// The place of the earlier one of the pair.
+    cursor: RunCursor,
+    pair: [Option<TimedTraffic<'a>>; 2],
+}
+
+fn first_mismatch(link: [Vec<TimedTraffic<'_>>; 2]) -> Option<TrafficMismatch<'_>> {
     let pairs = link[0].iter().zip(&link[1]);
     let shared = pairs
         .take_while(|(one, other)| (one.cursor.at, one.traffic) == (other.cursor.at, other.traffic))
         .count();
     let pair = link.map(|side| side.get(shared).copied());
-    Some((pair.iter().flatten().map(|item| item.cursor).min()?, pair))
+    Some(TrafficMismatch { cursor: pair.iter().flatten().map(|item| item.cursor).min()?, pair })
 }
 
 pub fn first_difference(traces: [&Trace; 2]) -> Option<MessageDifference> {
-    let (RunCursor { at, .. }, pair) =
-        links(traces).filter_map(first_mismatch).min_by_key(|(cursor, _)| *cursor)?;
+    let TrafficMismatch { cursor: RunCursor { at, .. }, pair } =
+        links(traces).filter_map(first_mismatch).min_by_key(|mismatch| mismatch.cursor)?;
     let own = pair[0].map(|item| item.cursor).filter(|cursor| cursor.at == at);
     let traffic = pair.map(|item| item.map(|item| item.traffic));
     let (LinkTraffic::Sent(process, ..) | LinkTraffic::Received(process, _)) = traffic[0].or(traffic[1])?;

@@ -34,6 +34,12 @@ pub struct EventDescriber<'a> {
     pub trace_index: &'a TraceIndex,
 }
 
+pub struct AddressedPayload<'a> {
+    pub from: ProcessId,
+    pub to: ProcessId,
+    pub payload: &'a Payload,
+}
+
 impl<'a> EventDescriber<'a> {
     pub fn event(&self, id: EventId) -> Option<&'a Event> {
         self.trace.events.get(id.index())
@@ -44,10 +50,11 @@ impl<'a> EventDescriber<'a> {
         self.trace.process_name(process)
     }
 
-    /// Returns the (sender, receiver, payload) of a message.
-    pub fn sent_message(&self, message: MessageId) -> Option<(ProcessId, ProcessId, &'a Payload)> {
+    pub fn sent_message(&self, message: MessageId) -> Option<AddressedPayload<'a>> {
         match &self.event(self.trace_index.send_event(message)?)?.kind {
-            EventKind::Send { from, to, payload, .. } => Some((*from, *to, payload)),
+            EventKind::Send { from, to, payload, .. } => {
+                Some(AddressedPayload { from: *from, to: *to, payload })
+            }
             _ => None,
         }
     }
@@ -58,7 +65,7 @@ impl<'a> EventDescriber<'a> {
             EventKind::Deliver { altered: Some(payload), .. } => Some(payload),
             EventKind::Copy { message, .. }
             | EventKind::Deliver { message, .. }
-            | EventKind::Drop { message, .. } => self.sent_message(*message).map(|(_, _, payload)| payload),
+            | EventKind::Drop { message, .. } => self.sent_message(*message).map(|sent| sent.payload),
             EventKind::Return { outcome: OpOutcome::Ok(body) | OpOutcome::Refused { body, .. }, .. } => {
                 Some(body)
             }

@@ -12,7 +12,7 @@ impl EventDescriber<'_> {
                 EventKind::Copy { message, .. }
                 | EventKind::Deliver { message, .. }
                 | EventKind::Drop { message, .. },
-            ) => self.sent_message(*message).map_or_else(Vec::new, |(from, to, _)| vec![from, to]),
+            ) => self.sent_message(*message).map_or_else(Vec::new, |sent| vec![sent.from, sent.to]),
             Some(EventKind::Invoke { client, node, .. }) => vec![*client, *node],
             Some(EventKind::Stream { connection, detail }) => self.stream_participants(*connection, detail),
             Some(EventKind::FaultStart { kind, .. }) => kind.processes(),

@@ -44,8 +44,13 @@ impl<T> Clone for FetchState<T> {
     }
 }
 
+pub struct Fetched<T> {
+    pub state: FetchState<T>,
+    pub retry: Callback<()>,
+}
+
 #[hook]
-pub fn use_load<T, F, Fut>(key: String, fetch: F) -> (FetchState<T>, Callback<()>)
+pub fn use_load<T, F, Fut>(key: String, fetch: F) -> Fetched<T>
 where
     T: PartialEq + 'static,
     F: Fn(String) -> Fut + 'static,
@@ -68,7 +73,7 @@ where
         state
     });
     let current = state.borrow().clone();
-    (current, Callback::from(move |()| attempt.set(*attempt + 1)))
+    Fetched { state: current, retry: Callback::from(move |()| attempt.set(*attempt + 1)) }
 }
 
 /// Content that has arrived already is part of the first render.
@@ -83,9 +88,9 @@ fn finish_now_or_later(mut load: Pin<Box<dyn Future<Output = ()>>>, update: UseF
 
 /// The progress follows other tabs and imported backups.
 #[hook]
-pub fn use_course_progress() -> (FetchState<CourseProgress>, Callback<()>) {
+pub fn use_course_progress() -> Fetched<CourseProgress> {
     let content = use_services().content;
-    let (course, retry) = use_load(String::new(), move |_| {
+    let Fetched { state: course, retry } = use_load(String::new(), move |_| {
         let content = content.clone();
         async move { content.course().await }
     });
@@ -98,11 +103,11 @@ pub fn use_course_progress() -> (FetchState<CourseProgress>, Callback<()>) {
         FetchState::NotFound => FetchState::NotFound,
         FetchState::Loading => FetchState::Loading,
     });
-    ((*progress).clone(), retry)
+    Fetched { state: (*progress).clone(), retry }
 }
 
 #[hook]
-pub fn use_search() -> (FetchState<SiteSearch>, Callback<()>) {
+pub fn use_search() -> Fetched<SiteSearch> {
     let content = use_services().content;
     use_load(String::new(), move |_| {
         let content = content.clone();
@@ -111,7 +116,7 @@ pub fn use_search() -> (FetchState<SiteSearch>, Callback<()>) {
 }
 
 #[hook]
-pub fn use_track(slug: &str) -> (FetchState<Track>, Callback<()>) {
+pub fn use_track(slug: &str) -> Fetched<Track> {
     let content = use_services().content;
     use_load(slug.to_owned(), move |slug| {
         let content = content.clone();
@@ -120,7 +125,7 @@ pub fn use_track(slug: &str) -> (FetchState<Track>, Callback<()>) {
 }
 
 #[hook]
-pub fn use_demo(slug: &str) -> (FetchState<Demo>, Callback<()>) {
+pub fn use_demo(slug: &str) -> Fetched<Demo> {
     let recording = use_services().recording;
     use_load(slug.to_owned(), move |slug| {
         let recorded = recording.as_ref().map(|recording| &recording.demo);
@@ -130,18 +135,18 @@ pub fn use_demo(slug: &str) -> (FetchState<Demo>, Callback<()>) {
 }
 
 #[hook]
-pub fn use_demo_list() -> (FetchState<Vec<DemoCard>>, Callback<()>) {
+pub fn use_demo_list() -> Fetched<Vec<DemoCard>> {
     use_load(String::new(), |_| content::demo_list())
 }
 
 #[hook]
-pub fn use_pack<T: DeserializeOwned + PartialEq + 'static>(name: &str) -> (FetchState<T>, Callback<()>) {
+pub fn use_pack<T: DeserializeOwned + PartialEq + 'static>(name: &str) -> Fetched<T> {
     use_load(name.to_owned(), |name| async move { content::fetch_pack(&name).await.map(Rc::new) })
 }
 
 /// The result is `NotFound` if the course lacks one of the tasks or stages.
 #[hook]
-pub fn use_graded_tasks(ids: Vec<String>) -> (FetchState<Vec<GradedTask>>, Callback<()>) {
+pub fn use_graded_tasks(ids: Vec<String>) -> Fetched<Vec<GradedTask>> {
     let content = use_services().content;
     use_load(ids.join(" "), move |_| {
         let content = content.clone();
@@ -162,11 +167,11 @@ pub fn use_graded_tasks(ids: Vec<String>) -> (FetchState<Vec<GradedTask>>, Callb
 /// Only a page that `--open` has written has such a run.
 #[hook]
 pub fn use_finished_run() -> FetchState<FinishedRun> {
-    let (run, _) = use_load(FinishedRun::FILE.to_owned(), |path| async move {
+    let fetched = use_load(FinishedRun::FILE.to_owned(), |path| async move {
         let bytes = fetch::bytes(&path).await.or(Err(ContentError::NotFound))?;
         postcard::from_bytes(&bytes)
             .map(Rc::new)
             .map_err(|error| ContentError::FetchFailed(error.to_string()))
     });
-    run
+    fetched.state
 }

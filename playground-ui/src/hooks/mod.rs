@@ -28,8 +28,8 @@ pub use freshness::use_freshness;
 pub use job::{ExtraWorker, use_job};
 pub use latest::use_latest;
 pub use load::{
-    FetchState, use_course_progress, use_demo, use_demo_list, use_finished_run, use_graded_tasks, use_load,
-    use_pack, use_search, use_track,
+    FetchState, Fetched, use_course_progress, use_demo, use_demo_list, use_finished_run, use_graded_tasks,
+    use_load, use_pack, use_search, use_track,
 };
 pub use module::{ModuleInput, ModuleStatus, use_module_check};
 pub use page::{HEADING_ID, has_navigated, use_page};

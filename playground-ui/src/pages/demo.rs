@@ -15,7 +15,9 @@ use crate::components::{
     BesideRun, DemoOnPath, GuidePanel, Notice, NoticeLevel, SessionProps, SessionView, TextWithTerms,
     load_failure, player_header, third_party_tag,
 };
-use crate::hooks::{FetchState, HEADING_ID, use_demo, use_new_session, use_page, use_session, use_view};
+use crate::hooks::{
+    FetchState, Fetched, HEADING_ID, use_demo, use_new_session, use_page, use_session, use_view,
+};
 use crate::route::{Route, use_fragment};
 use crate::services::use_services;
 use crate::session::{LiveSession, SessionOptions};
@@ -31,7 +33,7 @@ use yew::prelude::*;
 
 #[component]
 pub fn DemoPage(SlugProps { slug }: &SlugProps) -> Html {
-    let (demo, retry) = use_demo(slug);
+    let Fetched { state: demo, retry } = use_demo(slug);
     use_page(demo.ready().as_ref().map_or(texts::TITLE, |demo| &demo.card.title));
     let header = use_context::<Option<DemoOnPath>>().flatten().map(|path| path.header);
     let content = match demo {
@@ -73,12 +75,12 @@ pub fn SharedDemoPage() -> Html {
     let link = parameter(&use_fragment(), "file").map(str::to_owned);
     let file = use_memo(link, |link| read_link(link.as_deref().unwrap_or_default()));
     let view = use_view();
-    use_page((*file).as_ref().map_or(texts::TITLE, |(demo, _)| &demo.card.title));
+    use_page((*file).as_ref().map_or(texts::TITLE, |linked| &linked.demo.card.title));
     session_page(match (*file).clone() {
         Err(reason) => html! {
             <Notice level={NoticeLevel::Error} title={authoring::UNREADABLE} test_id="bad-demo"><p>{ reason }</p></Notice>
         },
-        Ok((demo, text)) => {
+        Ok(LinkedDemo { demo, text }) => {
             let onclick = move |_| go_to(&store::demos::add(&text));
             let footer = html! {
                 if !is_player() && !view.is_embed() {
@@ -120,12 +122,17 @@ fn read_text(link: &str) -> Result<String, String> {
     DemoText::decode(&bytes).map_err(|error| error.to_string())
 }
 
-/// Returns the demo and its text.
-fn read_link(link: &str) -> Result<(Rc<Demo>, String), String> {
+#[derive(Clone)]
+struct LinkedDemo {
+    demo: Rc<Demo>,
+    text: String,
+}
+
+fn read_link(link: &str) -> Result<LinkedDemo, String> {
     let text = read_text(link)?;
     let demo = Demo::from_text(&text).map_err(|error| error.to_string())?;
     let is_published = prerender::IS_ACTIVE || is_published_file();
-    Ok((if is_published { published(demo) } else { Rc::new(demo) }, text))
+    Ok(LinkedDemo { demo: if is_published { published(demo) } else { Rc::new(demo) }, text })
 }
 
 fn published(mut demo: Demo) -> Rc<Demo> {

@@ -3,7 +3,7 @@
 use super::demo::{loading, session_heading};
 use super::outdated::UnlessOutdated;
 use crate::components::{DataDrawing, Footer, Header, Notice, NoticeLevel, load_failure, third_party_tag};
-use crate::hooks::{FetchState, use_demo_list, use_page};
+use crate::hooks::{FetchState, Fetched, use_demo_list, use_page};
 use crate::route::{Link, Route};
 use crate::strings::posts::{POSTS, SitePost};
 use crate::strings::session::{demos as texts, sandbox};
@@ -35,7 +35,7 @@ pub struct DemoListProps {
 
 #[component]
 pub fn DemoList(props: &DemoListProps) -> Html {
-    let (cards, retry) = use_demo_list();
+    let Fetched { state: cards, retry } = use_demo_list();
     use_page(texts::TITLE);
     let list = match cards {
         _ if props.is_searching => Html::default(),

@@ -4,7 +4,7 @@ use super::demo::{loading, session_heading};
 use super::game_page::caption;
 use super::sketch::sketch;
 use crate::components::{Footer, Header, Icon, IconKind, load_failure, third_party_tag};
-use crate::hooks::{FetchState, use_course_progress, use_page};
+use crate::hooks::{FetchState, Fetched, use_course_progress, use_page};
 use crate::route::{Link, Route, use_fragment};
 use crate::state::CourseProgress;
 use crate::strings::{challenge, home, puzzle};
@@ -13,7 +13,7 @@ use yew::prelude::*;
 
 #[component]
 pub fn GameList() -> Html {
-    let (progress, retry) = use_course_progress();
+    let Fetched { state: progress, retry } = use_course_progress();
     let route = Route::parse(&use_fragment());
     let has_puzzles = route == Route::Puzzles;
     let (title, lead) =

@@ -24,7 +24,7 @@ pub fn caption(text: &str) -> Html {
 pub fn use_recorded_services(props: &DemoProps) -> Option<Rc<AppServices>> {
     let known = use_services();
     let is_of_site = matches!(props.route, Route::Demo { .. });
-    let (services, _) = use_load(props.demo.card.slug.clone(), move |slug| {
+    let services = use_load(props.demo.card.slug.clone(), move |slug| {
         let mut services = known.clone();
         async move {
             if is_of_site && services.recording.is_none() {
@@ -33,7 +33,7 @@ pub fn use_recorded_services(props: &DemoProps) -> Option<Rc<AppServices>> {
             Ok(Rc::new(services))
         }
     });
-    services.ready()
+    services.state.ready()
 }
 
 /// Returns the parameters that open the game, without a separator before the first one. `state` is empty or `&name=value`.

@@ -14,7 +14,7 @@ use yew::prelude::*;
 #[component]
 pub fn GlossaryPage() -> Html {
     let fetched = use_pack::<Glossary>(GLOSSARY_NAME);
-    let progress = use_course_progress().0.ready();
+    let progress = use_course_progress().state.ready();
     let query = use_state_eq(|| text_parameter("term"));
     let oninput = use_callback(query.setter(), |event: InputEvent, query| {
         query.set(event.target_unchecked_into::<HtmlInputElement>().value())
@@ -66,7 +66,7 @@ struct GlossaryProviderProps {
 
 #[component]
 fn GlossaryProvider(GlossaryProviderProps { task, children }: &GlossaryProviderProps) -> Html {
-    let glossary = use_pack::<Glossary>(GLOSSARY_NAME).0.ready().unwrap_or_default();
+    let glossary = use_pack::<Glossary>(GLOSSARY_NAME).state.ready().unwrap_or_default();
     let chosen = use_state(|| None);
     let open = use_state(|| false);
     let on_open = use_callback((chosen.setter(), open.setter()), |term: GlossaryTerm, (chosen, open)| {
@@ -94,6 +94,6 @@ struct TermCardProps {
 
 #[component]
 fn TermCard(TermCardProps { term, is_taught_here }: &TermCardProps) -> Html {
-    let progress = use_course_progress().0.ready().filter(|_| !is_taught_here);
+    let progress = use_course_progress().state.ready().filter(|_| !is_taught_here);
     html! { <>{ definition(term, progress.as_deref()) }<p><a href="#/glossary">{ texts::ALL }</a></p></> }
 }

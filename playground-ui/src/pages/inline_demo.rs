@@ -4,7 +4,7 @@
 
 use super::demo::loading;
 use crate::components::{ClusterStill, SessionView, load_failure, render_code_spans};
-use crate::hooks::{FetchState, use_demo, use_new_session, use_session};
+use crate::hooks::{FetchState, Fetched, use_demo, use_new_session, use_session};
 use crate::route::{Link, Route};
 use crate::session::{LiveSession, SessionOptions, StepMode};
 use crate::strings::session::demos;
@@ -20,7 +20,7 @@ pub struct InlineDemoProps {
 
 #[component]
 pub fn InlineDemo(InlineDemoProps { slug }: &InlineDemoProps) -> Html {
-    let (demo, retry) = use_demo(slug);
+    let Fetched { state: demo, retry } = use_demo(slug);
     let title = demo.ready().map(|demo| format!("{}. ", demo.card.title));
     let session = use_new_session(
         demo.ready(),
@@ -48,7 +48,7 @@ pub fn InlineDemo(InlineDemoProps { slug }: &InlineDemoProps) -> Html {
 /// The [`InlineDemo`] on the same page reports a failed download.
 #[component]
 pub fn DemoPictures(InlineDemoProps { slug }: &InlineDemoProps) -> Html {
-    let (demo, _) = use_demo(slug);
+    let demo = use_demo(slug).state;
     let Some(demo) = demo.ready() else { return Html::default() };
     let section = |picture: &DemoPicture| {
         let demo = Rc::new(demo.for_picture(picture));

@@ -91,7 +91,7 @@ pub fn use_was_open(progress: Option<&CourseProgress>, id: &str) -> bool {
 /// The neighbours of a task are missing until the course has loaded.
 #[hook]
 pub fn use_itinerary(track: &TrackCard, task: &Task, stage: Option<usize>) -> Itinerary {
-    let progress = use_course_progress().0.ready();
+    let progress = use_course_progress().state.ready();
     let id = stage.map_or_else(|| task.id.clone(), |number| stage_id(&task.id, number));
     use_memo(progress.is_some(), |_| progress.as_deref().map(enter_course));
     let was_open = use_was_open(progress.as_deref(), &id);

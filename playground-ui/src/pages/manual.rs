@@ -22,7 +22,7 @@ pub fn ManualPage(SlugProps { slug }: &SlugProps) -> Html {
     let search = use_page_search(SearchForm::Text);
     let is_searching = search.query.has_text();
     let root = use_node_ref();
-    let manual = fetched.0.ready();
+    let manual = fetched.state.ready();
     let moved = MOVED_CHAPTERS.iter().find(|(old, _)| old == slug);
     let slug = &moved.map_or_else(|| slug.clone(), |(_, new)| (*new).into());
     let chapter = manual.iter().flat_map(|manual| &manual.chapters).find(|chapter| chapter.slug == *slug);

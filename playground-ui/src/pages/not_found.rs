@@ -58,7 +58,7 @@ pub struct NotInCourseProps {
 
 #[component]
 pub fn NotInCourse(NotInCourseProps { id }: &NotInCourseProps) -> Html {
-    let progress = use_course_progress().0.ready();
+    let progress = use_course_progress().state.ready();
     let new_id = progress.as_ref().and_then(|progress| renumbered(id, &progress.course));
     use_effect_with(new_id.clone(), |new_id| new_id.iter().for_each(|id| view::redirect(id)));
     if new_id.is_some() {

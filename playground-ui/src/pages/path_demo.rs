@@ -25,7 +25,7 @@ use yew::prelude::*;
 #[component]
 pub fn PathDemo(SlugProps { slug }: &SlugProps) -> Html {
     let id = format!("demo/{slug}");
-    let progress = use_course_progress().0.ready();
+    let progress = use_course_progress().state.ready();
     use_memo(progress.is_some(), |_| progress.as_deref().map(enter_course));
     let next = NextGame(progress.as_ref().and_then(|progress| next_game(&progress.course, slug)));
     let card =

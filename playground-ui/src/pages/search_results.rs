@@ -3,7 +3,7 @@
 use super::course::tasks::task_row;
 use super::search_query::{PageSearch, TaskLimits};
 use crate::components::{load_failure, markdown, render_code_spans};
-use crate::hooks::{FetchState, use_course_progress, use_search};
+use crate::hooks::{FetchState, Fetched, use_course_progress, use_search};
 use crate::search::{SearchHit, count_keywords};
 use crate::state::CourseProgress;
 use crate::strings::search as texts;
@@ -22,8 +22,8 @@ pub struct SearchResultListProps {
 
 #[component]
 pub fn SearchResultList(props: &SearchResultListProps) -> Html {
-    let (search, retry) = use_search();
-    let (progress, retry_course) = use_course_progress();
+    let Fetched { state: search, retry } = use_search();
+    let Fetched { state: progress, retry: retry_course } = use_course_progress();
     let retry = Callback::from(move |()| [&retry, &retry_course].iter().for_each(|again| again.emit(())));
     let query = &props.search.query;
     let mut is_loading = false;

@@ -41,7 +41,7 @@ pub fn StepMenu(props: &StepMenuProps) -> Html {
 
 #[component]
 fn StepList(StepMenuProps { list, steps, position, chapters, .. }: &StepMenuProps) -> Html {
-    let progress = use_course_progress().0.ready();
+    let progress = use_course_progress().state.ready();
     let current = use_node_ref();
     use_effect_with((current.clone(), progress.is_some()), |(current, _)| {
         current.cast::<Element>().inspect(|link| dom::scroll_within(link, ".step-list", 0.4));

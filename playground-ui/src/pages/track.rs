@@ -8,7 +8,7 @@ use super::course::tasks::{choose_list, link, link_row, start_row, task_row};
 use super::frame::{SlugProps, loading_note, status_page};
 use super::inline_demo::{DemoPictures, InlineDemo};
 use crate::components::{Header, SourceList, achievement, load_failure};
-use crate::hooks::{FetchState, HEADING_ID, use_course_progress, use_page, use_track};
+use crate::hooks::{FetchState, Fetched, HEADING_ID, use_course_progress, use_page, use_track};
 use crate::route::{Link, Route};
 use crate::state::CourseProgress;
 use crate::strings::{home, task, track as texts};
@@ -18,7 +18,7 @@ use yew::prelude::*;
 
 #[component]
 pub fn TrackPage(props: &SlugProps) -> Html {
-    let (track, retry) = use_track(&props.slug);
+    let Fetched { state: track, retry } = use_track(&props.slug);
     match track {
         FetchState::Loading => status_page(loading_note(task::LOADING)),
         FetchState::Failed(reason) => status_page(load_failure(texts::FAILED, &reason, &retry)),
@@ -35,7 +35,7 @@ struct TrackContentProps {
 #[component]
 fn TrackContent(props: &TrackContentProps) -> Html {
     let track = &props.track;
-    let (progress, _) = use_course_progress();
+    let progress = use_course_progress().state;
     use_page(&track.card.title);
     html! {
         <>

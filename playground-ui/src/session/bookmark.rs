@@ -1,7 +1,7 @@
 //! Remembers where a viewer is, so that the page can play the steps for a while and then bring the viewer back.
 
-use super::StepPhase;
 use super::state::{SeekGoal, SessionState};
+use super::steps::OpenStep;
 use trace::Time;
 use worker_api::live::{Place, RecordHistory};
 
@@ -10,7 +10,7 @@ pub struct SessionBookmark {
     history: RecordHistory,
     place: Place,
     seen_until: Time,
-    open_step: (usize, StepPhase),
+    open_step: OpenStep,
     /// A result and the start of the next step have the same place, so only this tells them apart.
     is_result_read: bool,
     prediction: Option<(usize, usize)>,

@@ -1,6 +1,7 @@
 //! The open step of a demo as the page shows it.
 
 use super::SessionState;
+use super::steps::OpenStep;
 use picture::Sentence;
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -83,8 +84,8 @@ impl StepCard {
 
 impl SessionState {
     pub fn step_card(&self) -> StepCard {
-        let (index, phase) = self.steps.open.clone();
-        let has_acted = !self.actions_by_hand().1.is_empty();
+        let OpenStep { index, phase } = self.steps.open.clone();
+        let has_acted = !self.actions_by_hand().is_empty();
         let is_experiment = has_acted && !self.steps.has_resumed;
         let slider = self.slider_position().map(|position| &self.demo.slider[position].step);
         let Some(step) = slider.or(self.demo.steps.get(index)) else {

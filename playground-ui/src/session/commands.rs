@@ -150,7 +150,7 @@ impl SessionState {
         let place = self.place();
         let replaces = self.has_future();
         let demo = Rc::clone(&self.demo);
-        if let Some(button) = demo.buttons.get(index).filter(|button| self.button(button).1) {
+        if let Some(button) = demo.buttons.get(index).filter(|button| self.button(button).is_enabled) {
             self.replace_future(|guide, run| guide.press(run, place, button))?;
             self.adopt_as_step(place);
             self.branch(replaces.then(|| texts::REPLACED.to_owned()));
@@ -171,8 +171,9 @@ impl SessionState {
     fn show_result(&mut self, index: usize) -> Result<(), TooManyActions> {
         let count = index.saturating_add(1).min(self.demo.steps.len());
         let mut record = self.run.record().clone();
-        let has_held_actions =
-            self.steps.open.1 == StepPhase::Ready && self.steps.is_guided() && self.steps.open.0 < count;
+        let has_held_actions = self.steps.open.phase == StepPhase::Ready
+            && self.steps.is_guided()
+            && self.steps.open.index < count;
         if record.has_own_actions() || has_held_actions || self.slider_position().is_some() {
             record = SessionRecord::new(self.start().clone());
         }

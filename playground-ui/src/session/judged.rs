@@ -128,7 +128,7 @@ impl JudgedStart {
     pub fn badges_request(&self, demo: &Demo) -> Option<Request> {
         let report = &self.report;
         let source = self.source.as_ref().filter(|_| !self.report.was_aborted())?;
-        let mut exact = Vec::from_iter(report.exception().and_then(|(_, event)| event));
+        let mut exact = Vec::from_iter(report.exception().and_then(|exception| exception.event));
         exact.extend(source.figure.as_ref().map(|(event, _)| *event));
         exact.extend(&source.stops);
         exact.extend(source.pass.as_ref().and_then(|plan| plan.figure_event));
@@ -171,7 +171,7 @@ impl JudgedStart {
         let opened = self.opened_check.as_ref();
         let checks = report.checks_with_invariant();
         let (first, rest): (Vec<_>, Vec<_>) = checks.iter().partition(|check| Some(&check.name) == opened);
-        let exception = report.exception().and_then(|(_, event)| event).filter(|_| opened.is_none());
+        let exception = report.exception().and_then(|exception| exception.event).filter(|_| opened.is_none());
         let failures = first.into_iter().chain(rest).filter_map(|check| self.failure(check));
         failures.filter(|moment| exception.is_none() || moment.cursor.last_event() > exception).collect()
     }

@@ -26,9 +26,10 @@ pub use address::SessionOptions;
 pub use card::{StepCard, StepPhase};
 pub use commands::SessionCommand;
 pub use judged::{JudgedStart, RunOffer, RunPreview, RunSource};
-pub use state::SessionState;
+pub use state::{DemoButtonState, SessionState};
 pub use steps::StepMode;
 pub use still_addresses::{FIGURE_SHOWS, StillAddresses, ranges_with_button};
+pub use stops::SinceLastStop;
 pub use touches::Touch;
 
 use crate::animator::{Animator, AnimatorSubscription, PictureBox};

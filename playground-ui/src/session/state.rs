@@ -67,6 +67,12 @@ pub(super) enum SeekGoal {
     Scene,
 }
 
+pub struct DemoButtonState {
+    pub label: String,
+    /// Whether pressing the button would do something.
+    pub is_enabled: bool,
+}
+
 impl SessionState {
     pub(super) fn new(
         demo: Rc<Demo>,
@@ -143,11 +149,13 @@ impl SessionState {
         self.start().cluster().is_some_and(|setup| setup.program.as_ref() != self.demo.own_program())
     }
 
-    /// Returns the label of a demo's button, and whether pressing it would do something.
-    pub fn button(&self, button: &DemoButton) -> (String, bool) {
+    pub fn button(&self, button: &DemoButton) -> DemoButtonState {
         let mut guide = self.guide.borrow_mut();
         let place = self.place();
-        (guide.text(&self.run, place, &button.label), guide.is_enabled(&self.run, place, button))
+        DemoButtonState {
+            label: guide.text(&self.run, place, &button.label),
+            is_enabled: guide.is_enabled(&self.run, place, button),
+        }
     }
 
     /// Returns the time up to which the run should be known. It includes all actions, so that the page can

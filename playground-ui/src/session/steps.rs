@@ -25,6 +25,12 @@ pub enum StepMode {
     Off,
 }
 
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) struct OpenStep {
+    pub index: usize,
+    pub phase: StepPhase,
+}
+
 pub struct StepProgress {
     mode: StepMode,
     /// A guide is fast only while it moves forward. This one stays at the start of the open step.
@@ -37,16 +43,28 @@ pub struct StepProgress {
     pub(super) is_result_read: bool,
     /// The indices of a step and of the choice that the viewer picked.
     pub(super) prediction: Option<(usize, usize)>,
-    pub(super) open: (usize, StepPhase),
+    pub(super) open: OpenStep,
     /// The viewer has gone on with the steps since their own last action.
     pub(super) has_resumed: bool,
     stop: Option<RunCursor>,
 }
 
+struct FoundStep {
+    open: OpenStep,
+    /// The next place at which the animator stops.
+    stop: Option<Place>,
+}
+
+impl FoundStep {
+    const fn new(index: usize, phase: StepPhase, stop: Option<Place>) -> Self {
+        Self { open: OpenStep { index, phase }, stop }
+    }
+}
+
 impl StepProgress {
     pub fn new(demo: &Rc<Demo>, mode: StepMode, is_result_read: bool) -> Self {
         let guide = RefCell::new(Guide::new(Rc::clone(demo)));
-        let open = (0, StepPhase::Ready);
+        let open = OpenStep { index: 0, phase: StepPhase::Ready };
         Self {
             mode,
             guide,
@@ -78,12 +96,12 @@ impl StepProgress {
 impl SessionState {
     /// Returns the index of the open step, unless the session is still on its way there.
     pub fn open_step(&self) -> Option<usize> {
-        self.is_settled().then_some(self.steps.open.0)
+        self.is_settled().then_some(self.steps.open.index)
     }
 
     /// Returns whether the viewer has yet to finish the steps.
     pub fn has_open_step(&self) -> bool {
-        self.steps.open.0 < self.demo.steps.len()
+        self.steps.open.index < self.demo.steps.len()
     }
 
     /// Returns the result of the last step before the cursor.
@@ -94,38 +112,39 @@ impl SessionState {
         }
     }
 
-    /// Returns the time at which the steps last stopped, and the actions from that step up to the cursor.
-    pub fn actions_by_hand(&self) -> (Time, &[PlacedAction]) {
+    /// Returns the actions from the last step up to the cursor.
+    pub fn actions_by_hand(&self) -> &[PlacedAction] {
         let record = self.run.record();
         let first = record.steps.last().map_or(0, |step| step.actions.end);
         let last = record.actions.partition_point(|action| action.place <= self.place());
-        (self.halt_time(), record.actions.get(first..last).unwrap_or_default())
+        record.actions.get(first..last).unwrap_or_default()
     }
 
     /// Returns the scene at which the open step waits.
     fn open_scene(&self) -> Option<&StepScene> {
-        let (index, phase) = &self.steps.open;
+        let OpenStep { index, phase } = &self.steps.open;
         let has_started = self.steps.outcome.as_ref().is_some_and(|(count, _)| index < count);
         self.steps.scene.as_ref().filter(|_| has_started && *phase == StepPhase::Ready)
     }
 
     /// Returns the time of the open scene, or else of the last started step's end.
-    fn halt_time(&self) -> Time {
+    pub fn halt_time(&self) -> Time {
         let end = self.steps.outcome.as_ref().and_then(|(_, outcome)| outcome.end());
         self.open_scene().map(|scene| scene.place).or(end).unwrap_or(self.place()).at
     }
 
     /// Returns whether a question is open, and the viewer hasn't begun to explore on their own.
     pub fn awaits_prediction(&self) -> bool {
-        let (index, phase) = &self.steps.open;
-        let (start, actions) = self.actions_by_hand();
+        let OpenStep { index, phase } = &self.steps.open;
+        let start = self.halt_time();
+        let actions = self.actions_by_hand();
         let has_question = self.demo.steps.get(*index).is_some_and(|step| step.question.is_some());
         let is_exploring = self.animator.is_playing() || self.place().at != start || !actions.is_empty();
         has_question && *phase == StepPhase::Ready && !is_exploring
     }
 
     pub(super) fn predict(&mut self, choice: usize) {
-        if let (index, StepPhase::Ready | StepPhase::Running) = self.steps.open {
+        if let OpenStep { index, phase: StepPhase::Ready | StepPhase::Running } = self.steps.open {
             self.steps.prediction = Some((index, choice));
         }
     }
@@ -169,15 +188,16 @@ impl SessionState {
     pub(super) fn proceed(&mut self) -> Result<(), TooManyActions> {
         self.follow_steps();
         self.steps.has_resumed = true;
-        match self.steps.open {
-            (index, StepPhase::Ready) if index < self.demo.steps.len() => self.run_step()?,
-            (index, StepPhase::Running) => {
+        let index = self.steps.open.index;
+        match self.steps.open.phase {
+            StepPhase::Ready if index < self.demo.steps.len() => self.run_step()?,
+            StepPhase::Running => {
                 self.destination = Some(SeekGoal::AfterSteps(index + 1));
                 self.animator.pause();
             }
             // The command may have waited behind an action that has left the steps, so there is no next one.
-            (_, StepPhase::OffScript | StepPhase::Slider(_)) => {}
-            (index, _) => {
+            StepPhase::OffScript | StepPhase::Slider(_) => {}
+            _ => {
                 self.steps.is_result_read = true;
                 self.set_scene()?;
                 let runs_at_once =
@@ -295,10 +315,10 @@ impl SessionState {
             self.stop_animator_at(None);
             return false;
         }
-        let (open, stop) = if self.slider_position().is_some() {
+        let FoundStep { open, stop } = if self.slider_position().is_some() {
             self.find_slider()
         } else if self.has_left_fixed_run() {
-            ((self.run.record().steps.len().saturating_sub(1), StepPhase::OffScript), None)
+            FoundStep::new(self.run.record().steps.len().saturating_sub(1), StepPhase::OffScript, None)
         } else {
             self.follow_plain_stops();
             self.find_step()
@@ -310,32 +330,33 @@ impl SessionState {
         has_changed
     }
 
-    /// Returns the open step with its phase, and the next place at which the animator stops.
-    fn find_step(&mut self) -> ((usize, StepPhase), Option<Place>) {
+    fn find_step(&mut self) -> FoundStep {
         let place = self.place();
         let starts = &self.run.record().steps;
         let started = starts.partition_point(|start| start.place <= place).min(self.demo.steps.len());
         let is_last = started == starts.len();
         let outcome = self.outcome_after(started);
-        let Some(index) = started.checked_sub(1) else { return ((0, StepPhase::Ready), None) };
+        let Some(index) = started.checked_sub(1) else { return FoundStep::new(0, StepPhase::Ready, None) };
         if let Some(scene) = self.steps.scene.as_ref().filter(|_| is_last) {
             let is_paused_there = place.at == scene.place.at && !self.animator.is_playing();
             let is_over = outcome.end().is_some_and(|end| end <= place);
             if !scene.held_actions.is_empty() || (is_paused_there && !is_over) {
-                return ((index, StepPhase::Ready), (place < scene.place).then_some(scene.place));
+                return FoundStep::new(index, StepPhase::Ready, (place < scene.place).then_some(scene.place));
             }
         }
         let end = outcome.end();
         match outcome {
-            _ if end.is_none_or(|end| place < end) => ((index, StepPhase::Running), end.filter(|_| is_last)),
-            _ if self.steps.is_result_read || !is_last => ((started, StepPhase::Ready), None),
-            StepOutcome::Reached { result, .. } => ((index, StepPhase::Reached(result)), None),
-            _ => ((index, StepPhase::Missed), None),
+            _ if end.is_none_or(|end| place < end) => {
+                FoundStep::new(index, StepPhase::Running, end.filter(|_| is_last))
+            }
+            _ if self.steps.is_result_read || !is_last => FoundStep::new(started, StepPhase::Ready, None),
+            StepOutcome::Reached { result, .. } => FoundStep::new(index, StepPhase::Reached(result), None),
+            _ => FoundStep::new(index, StepPhase::Missed, None),
         }
     }
 
     /// Like [`Self::find_step`]. The step that the viewer has left for the slider stays the open one.
-    fn find_slider(&mut self) -> ((usize, StepPhase), Option<Place>) {
+    fn find_slider(&mut self) -> FoundStep {
         let outcome = self.outcome_after(self.run.record().steps.len());
         let stop = outcome.end().filter(|end| self.place() < *end);
         let result = match outcome {
@@ -343,7 +364,7 @@ impl SessionState {
             StepOutcome::Missed { .. } if stop.is_none() => guide::MISSED.to_owned(),
             _ => String::new(),
         };
-        ((self.steps.open.0, StepPhase::Slider(result)), stop)
+        FoundStep::new(self.steps.open.index, StepPhase::Slider(result), stop)
     }
 
     fn stop_animator_at(&mut self, stop: Option<RunCursor>) {

@@ -2,9 +2,18 @@
 //! the cursor wherever the viewer drags it, and end when the viewer acts.
 
 use super::state::{SeekGoal, SessionState};
+use super::steps::OpenStep;
 use trace::Time;
 use tracks::demo::{DemoStep, StepMoment, StepOutcome};
 use worker_api::live::{Place, PlacedAction, SessionRecord, StepStart};
+
+pub struct SinceLastStop {
+    /// How many steps have ended before the cursor.
+    pub ended_steps: usize,
+    /// The time at which the last of them ended.
+    pub start: Time,
+    pub actions: Vec<PlacedAction>,
+}
 
 impl SessionState {
     /// Returns whether the viewer has changed a run whose steps name fixed moments.
@@ -14,12 +23,11 @@ impl SessionState {
 
     /// Returns the moment of the step whose result is on screen, if that moment is fixed.
     pub(super) fn shown_moment(&self) -> Option<StepMoment> {
-        let (index, super::StepPhase::Reached(_)) = &self.steps.open else { return None };
+        let OpenStep { index, phase: super::StepPhase::Reached(_) } = &self.steps.open else { return None };
         self.demo.steps[*index].stop_at
     }
 
-    /// Returns how many steps have ended before the cursor, the time of the last end, and the actions since then.
-    pub fn since_last_stop(&self) -> (usize, Time, Vec<PlacedAction>) {
+    pub fn since_last_stop(&self) -> SinceLastStop {
         let record = self.run.record();
         let place = self.place();
         let scripted = record.steps.last().map_or(0, |step| step.actions.end);
@@ -31,7 +39,11 @@ impl SessionState {
         let first = ends.len().checked_sub(1).map_or(0, |last| record.steps[last].actions.end);
         let actions =
             record.actions[first..].iter().take_while(|action| action.place <= place).cloned().collect();
-        (ends.len(), ends.last().map_or(Time::ZERO, |end| end.at), actions)
+        SinceLastStop {
+            ended_steps: ends.len(),
+            start: ends.last().map_or(Time::ZERO, |end| end.at),
+            actions,
+        }
     }
 
     /// No step goes on after the end of a judged run.
@@ -46,7 +58,7 @@ impl SessionState {
 
     /// Moves to the end of the previous step, if the next one is fixed and the cursor is elsewhere. Returns whether it has moved.
     pub(super) fn return_to_fixed_start(&mut self) -> bool {
-        let index = self.steps.open.0;
+        let index = self.steps.open.index;
         let started = self.run.record().steps.len();
         let is_fixed =
             self.demo.steps.get(index).is_some_and(|step| step.stop_at.or(step.scene_at).is_some());

@@ -71,6 +71,12 @@ pub fn stages_passed(id: &str, card: &TaskCard, progress_of: impl Fn(&str) -> Op
     (1..=card.last_stage()).rfind(|number| is_passed(&stage_id(id, *number))).unwrap_or(0)
 }
 
+pub struct ResumedTask {
+    pub task: CourseTask,
+    /// Whether the learner has begun the course.
+    pub has_begun: bool,
+}
+
 impl CourseProgress {
     pub fn new(
         course: Rc<Course>,
@@ -173,16 +179,16 @@ impl CourseProgress {
         with_bug.min_by_key(|task| Some(task.id.as_str()) != last_opened)
     }
 
-    /// Returns the first task that isn't passed, from the last opened one on, and whether the learner has begun. In a
-    /// browser that only has a backup, the furthest tried task counts as the last opened one. A learner who
-    /// follows a path stays on it, and one who works on a project returns to it.
-    pub fn resume(&self, last_opened: Option<&str>, path: Option<&str>) -> Option<(CourseTask, bool)> {
+    /// Returns the first task that isn't passed, from the last opened one on. In a browser that only has a backup, the
+    /// furthest tried task counts as the last opened one. A learner who follows a path stays on it, and one who works
+    /// on a project returns to it.
+    pub fn resume(&self, last_opened: Option<&str>, path: Option<&str>) -> Option<ResumedTask> {
         let is_last = |task: &CourseTask| Some(task.id.as_str()) == last_opened;
         let is_open = |task: &&CourseTask| !task.progress.is_solved();
         let on_path = path.zip(last_opened).and_then(|(slug, id)| self.resume_path(self.path(slug)?, id));
         if let Some(task) = on_path.or_else(|| self.all().filter(|task| is_last(task)).find(is_open).cloned())
         {
-            return Some((task, true));
+            return Some(ResumedTask { task, has_begun: true });
         }
         let start = self
             .tasks
@@ -192,10 +198,11 @@ impl CourseProgress {
         if start.is_none()
             && let Some(first) = self.course.paths.first().and_then(|path| path.tasks.first())
         {
-            return Some((self.find_on_path(first)?, false));
+            return Some(ResumedTask { task: self.find_on_path(first)?, has_begun: false });
         }
         let (earlier, later) = self.tasks.split_at(start.unwrap_or_default());
-        Some((later.iter().chain(earlier).find(is_open)?.clone(), start.is_some()))
+        let task = later.iter().chain(earlier).find(is_open)?.clone();
+        Some(ResumedTask { task, has_begun: start.is_some() })
     }
 
     /// After the end of a path come the tasks that the learner has skipped, and then the path's next step.
@@ -229,7 +236,7 @@ mod tests {
             let progress_of = |id: &str| solved.contains(id).then(|| TaskProgress::default().with_run(3));
             let progress = CourseProgress::new(Rc::clone(&course), progress_of, |_| HuntRecord::default());
             assert_eq!(
-                progress.resume(last, None).as_ref().map(|(task, has_begun)| (task.id.as_str(), *has_begun)),
+                progress.resume(last, None).as_ref().map(|next| (next.task.id.as_str(), next.has_begun)),
                 expected
             );
         }

@@ -178,6 +178,17 @@ impl EditorFiles {
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct FileLines(Rc<[(String, u32)]>);
 
+pub struct LineInFile<'a> {
+    pub path: &'a str,
+    pub line: u32,
+}
+
+#[derive(Debug, PartialEq, Eq)]
+pub struct ShownLine<'a> {
+    pub file: Option<&'a str>,
+    pub line: u32,
+}
+
 impl FileLines {
     pub fn of(program: &str) -> Self {
         let start = |file: &ProgramFile<'_>| (file.path.to_owned(), file.line_offset.try_into().unwrap_or(0));
@@ -185,9 +196,12 @@ impl FileLines {
     }
 
     /// Returns the path of a line's file, and its number there. A `# file:` line counts as the file's first line.
-    pub fn locate(&self, line: u32) -> (&str, u32) {
+    pub fn locate(&self, line: u32) -> LineInFile<'_> {
         let start = self.0.iter().filter(|(_, offset)| *offset <= line).max_by_key(|(_, offset)| offset);
-        start.map_or(("", line), |(path, offset)| (path, (line - offset).max(1)))
+        start.map_or(LineInFile { path: "", line }, |(path, offset)| LineInFile {
+            path,
+            line: (line - offset).max(1),
+        })
     }
 
     pub fn line_in_program(&self, path: &str, line: u32) -> u32 {
@@ -196,12 +210,12 @@ impl FileLines {
 
     /// Returns the file's name and the line for the learner. A program of one file needs no name, and a line of the
     /// `given` file keeps its number.
-    pub fn place<'a>(&'a self, given: Option<&'a str>, line: u32) -> (Option<&'a str>, u32) {
+    pub fn place<'a>(&'a self, given: Option<&'a str>, line: u32) -> ShownLine<'a> {
         if given.is_some() {
-            return (given, line);
+            return ShownLine { file: given, line };
         }
-        let (path, line) = self.locate(line);
-        ((self.0.len() > 1).then(|| file_name(path)), line)
+        let LineInFile { path, line } = self.locate(line);
+        ShownLine { file: (self.0.len() > 1).then(|| file_name(path)), line }
     }
 }
 
@@ -271,10 +285,13 @@ mod tests {
     #[test]
     fn a_line_of_the_program_is_found_in_its_file() {
         let lines = FileLines::of(PROGRAM);
-        let found = [1, 2, 4, 6].map(|line| lines.locate(line));
+        let found = [1, 2, 4, 6].map(|line| lines.locate(line)).map(|found| (found.path, found.line));
         assert_eq!(found, [("", 1), ("log.py", 1), ("log.py", 2), ("ring.py", 1)]);
         assert_eq!(lines.line_in_program("log.py", 2), 4);
-        assert_eq!(lines.place(None, 1), (Some("main.py"), 1));
-        assert_eq!(FileLines::of("# file: main.py\nx = 1\n").place(None, 2), (None, 1));
+        assert_eq!(lines.place(None, 1), ShownLine { file: Some("main.py"), line: 1 });
+        assert_eq!(
+            FileLines::of("# file: main.py\nx = 1\n").place(None, 2),
+            ShownLine { file: None, line: 1 }
+        );
     }
 }

@@ -61,6 +61,13 @@ pub struct StandIn<'a> {
     pub until: usize,
 }
 
+#[derive(Debug, PartialEq)]
+pub struct GoalTest<'a> {
+    /// The index of the part whose goal is being tested.
+    pub part: usize,
+    pub config: &'a RunConfig,
+}
+
 impl LessonGuide {
     /// The lesson may have changed since `place` was stored.
     pub fn new(lesson: GuidedLesson, mut place: LessonPlace, is_solved: bool) -> Self {
@@ -109,10 +116,13 @@ impl LessonGuide {
         self.done <= part && part < self.done_max
     }
 
-    /// Returns the part whose goal is being tested, with the inputs of that test.
-    pub fn test(&self) -> Option<(usize, &RunConfig)> {
+    /// Returns the test that is running.
+    pub fn test(&self) -> Option<GoalTest<'_>> {
         let runs = self.goals.last().filter(|_| self.is_testing)?;
-        Some((self.goals.len() - 1, runs.config.as_ref().expect("a test has started")))
+        Some(GoalTest {
+            part: self.goals.len() - 1,
+            config: runs.config.as_ref().expect("a test has started"),
+        })
     }
 
     /// Returns `None` unless the goals were tested, which follows a Run that fails.

@@ -1,6 +1,7 @@
 //! Tests the parts of a guided task, through the reducer of its page.
 
 use super::*;
+use crate::state::guide::GoalTest;
 use crate::state::report::sample_report;
 use crate::state::{NudgeStep, StandIn, TaskAction, TouchedPlace, VisitAction};
 use crate::store::{Draft, LessonPlace, TaskProgress};
@@ -82,7 +83,7 @@ impl Page {
         self.start();
         self.finish("whole", Some("it is unfinished"));
         for failure in goals {
-            let (part, _) = self.guide().test().expect("a goal is due");
+            let part = self.guide().test().expect("a goal is due").part;
             self.finish(&lesson().parts[part].goal[0], *failure);
         }
         assert!(!self.0.is_running());
@@ -108,7 +109,7 @@ fn a_run_that_fails_lasts_until_its_goals_are_tested_with_our_stand_ins() {
     let mut page = Page::new();
     page.start();
     page.finish("whole", Some("it is unfinished"));
-    let (part, config) = page.guide().test().unwrap();
+    let GoalTest { part, config } = page.guide().test().unwrap();
     assert_eq!((part, &config.reference[..], &config.kind), (0, &["count".to_owned()][..], &RunKind::Goal));
     assert!(page.0.is_running());
     assert_eq!(page.shown(), None, "the whole Run would show the traps of later parts");

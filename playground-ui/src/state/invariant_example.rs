@@ -20,14 +20,14 @@ pub fn invariant_example(program: &str, given: &[GivenFile]) -> String {
     let texts = [program].into_iter().chain(given.iter().map(|file| file.text.as_str()));
     let all: Vec<_> = texts.flat_map(source::statements).filter_map(variable).collect();
     // A name that several files define is no field of a node.
-    let is_unique = |name: &str| all.iter().filter(|(other, _)| *other == name).count() == 1;
+    let is_unique = |name: &str| all.iter().filter(|other| other.name == name).count() == 1;
     let mut usable: Vec<_> =
-        all.iter().copied().filter(|(name, _)| is_used(name) && is_unique(name)).collect();
-    usable.sort_by_key(|(_, value)| *value);
-    usable.push(("id", StartingValue::Other));
+        all.iter().copied().filter(|found| is_used(found.name) && is_unique(found.name)).collect();
+    usable.sort_by_key(|found| found.value);
+    usable.push(DeclaredVariable { name: "id", value: StartingValue::Other });
     let fields: String =
-        usable.iter().take(LISTED_VARIABLES_MAX).flat_map(|(name, _)| ["#   node.", name, "\n"]).collect();
-    let (name, value) = usable[0];
+        usable.iter().take(LISTED_VARIABLES_MAX).flat_map(|found| ["#   node.", found.name, "\n"]).collect();
+    let DeclaredVariable { name, value } = usable[0];
     let rule = match value {
         StartingValue::Collection => "len(after) >= len(before)",
         StartingValue::Number => "after >= before",
@@ -43,8 +43,14 @@ fn is_in_name(letter: char) -> bool {
     letter.is_alphanumeric() || letter == '_'
 }
 
+#[derive(Clone, Copy)]
+struct DeclaredVariable<'a> {
+    name: &'a str,
+    value: StartingValue,
+}
+
 /// Reads a statement such as `counts: dict = {}`. Constants don't count, and neither do objects such as mailboxes.
-fn variable(statement: &str) -> Option<(&str, StartingValue)> {
+fn variable(statement: &str) -> Option<DeclaredVariable<'_>> {
     let (target, value) =
         statement.lines().find(|line| !line.is_empty() && !line.starts_with('#'))?.split_once('=')?;
     let name = target.split(':').next()?.trim_end();
@@ -57,7 +63,8 @@ fn variable(statement: &str) -> Option<(&str, StartingValue)> {
         'A'..='Z' | '"' | '\'' => StartingValue::Other,
         _ => return None,
     };
-    (name.starts_with(char::is_lowercase) && name.chars().all(is_in_name)).then_some((name, kind))
+    (name.starts_with(char::is_lowercase) && name.chars().all(is_in_name))
+        .then_some(DeclaredVariable { name, value: kind })
 }
 
 #[cfg(test)]

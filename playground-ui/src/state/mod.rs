@@ -27,22 +27,22 @@ mod versions;
 mod workbench;
 
 pub use attention::{LateResult, TouchedPlace};
-pub use course::{CourseProgress, CourseTask, stages_passed};
+pub use course::{CourseProgress, CourseTask, ResumedTask, stages_passed};
 pub use culprit::CulpritSearch;
 pub use debugger::{
-    DebugOutcome, DebugSearch, DebuggerAction, DebuggerState, RunHandlers, StepAnchor, StepTarget,
+    DebugOutcome, DebugSearch, DebuggerAction, DebuggerState, RunHandlers, ShownStep, StepAnchor, StepTarget,
 };
 pub use failures::{
-    FailureAction, FailureFocus, PlayAction, PlayState, SearchPanel, StoryAction, StoryPhase, StoryState,
-    ToolProblem,
+    FailureAction, FailureFocus, PlayAction, PlayState, SearchPanel, StoryAction, StoryLink, StoryPhase,
+    StoryState, ToolProblem,
 };
 pub use figure::{AwaitedFigure, FigurePlan};
-pub use files::{EditorFile, EditorFiles, FileLines, file_name, program_files};
+pub use files::{EditorFile, EditorFiles, FileLines, LineInFile, ShownLine, file_name, program_files};
 pub use guide::{GuideAction, LessonGuide, PartVerdict, StandIn};
 pub use hunt::{HuntAction, HuntPhase, HuntState};
 pub use invariant_example::invariant_example;
 pub use nudges::NudgeStep;
-pub use report::{OutputLine, SharedReport, with_whole_reports};
+pub use report::{LeadingException, OutputLine, SharedReport, with_whole_reports};
 pub use run_config::{RunConfig, RunKind};
 pub use run_pause::RunPause;
 pub use run_view::{
@@ -51,7 +51,7 @@ pub use run_view::{
 };
 pub use runs::{RunFigures, RunResults, RunStatus, ScenarioResult, ScenarioStatus};
 pub use standing::Standing;
-pub use task::{LineJump, SolutionVisibility, TaskAction, TaskState};
+pub use task::{LineJump, RunInputs, SolutionVisibility, TaskAction, TaskState};
 pub use task_visits::{BugReplay, VisitAction};
 pub use verdict::FailureCause;
 pub use versions::ProgramVersions;

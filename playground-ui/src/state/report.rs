@@ -44,6 +44,12 @@ impl Deref for SharedReport {
     }
 }
 
+pub struct LeadingException<'a> {
+    pub error: &'a Diagnostic,
+    /// The event that reports the error.
+    pub event: Option<EventId>,
+}
+
 impl SharedReport {
     /// Ties the report to the program and the options that have produced it.
     pub fn made_by(self, config: &RunConfig) -> Self {
@@ -90,13 +96,13 @@ impl SharedReport {
         self.diagnostics.iter().any(|error| error.severity == Severity::Fatal && !is_exception(error))
     }
 
-    /// Returns the error that leads the verdict, and the event that reports it.
-    pub fn exception(&self) -> Option<(&Diagnostic, Option<EventId>)> {
+    /// Returns the error that leads the verdict.
+    pub fn exception(&self) -> Option<LeadingException<'_>> {
         let exception = self.leading_error()?;
         let line = OutputLine::all(self).find(|line| line.is_error && line.text == exception.message);
         // Most notes on a missing `await` are no events, but they know the step that made the call.
         let step = exception.event.filter(|_| exception.is_missing_await());
-        Some((exception, line.map(|line| line.event).or(step)))
+        Some(LeadingException { error: exception, event: line.map(|line| line.event).or(step) })
     }
 
     pub fn fails_early(&self) -> bool {
@@ -104,7 +110,7 @@ impl SharedReport {
     }
 
     pub fn opening_event(&self) -> Option<EventId> {
-        self.exception().and_then(|(_, event)| event).or_else(|| self.failure_moment())
+        self.exception().and_then(|exception| exception.event).or_else(|| self.failure_moment())
     }
 }
 

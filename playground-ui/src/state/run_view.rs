@@ -169,7 +169,10 @@ impl RunViewState {
             RunViewAction::Pick(event) => self.select(event),
             RunViewAction::Follow(event) => self.follow(event),
             RunViewAction::Tab(tab) => self.open_tab(tab),
-            RunViewAction::Live(live) => self.show_live(live),
+            RunViewAction::Live(live) => {
+                let (report, record) = live.unzip();
+                self.show_live(report, record);
+            }
             RunViewAction::Step(rows, delta) => self.step(&rows, delta),
             RunViewAction::Inspect(event) => self.inspection = Inspection::Pending(event),
             RunViewAction::Move(change) => self.move_viewport(change),
@@ -206,8 +209,7 @@ impl RunViewState {
     }
 
     /// The viewport stays where it is. A live run has no folds, because they would move as it grows.
-    fn show_live(&mut self, live: Option<(SharedReport, Rc<SessionRecord>)>) {
-        let (report, record) = live.unzip();
+    fn show_live(&mut self, report: Option<SharedReport>, record: Option<Rc<SessionRecord>>) {
         let is_new = |report: &SharedReport| self.run.as_ref().is_none_or(|run| run.report != *report);
         let Some(report) = report.or_else(|| self.judged.clone()).filter(is_new) else { return };
         let whole = match record {

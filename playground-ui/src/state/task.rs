@@ -158,6 +158,12 @@ pub enum TaskAction {
     SetSolution(SolutionVisibility),
 }
 
+/// Everything that a worker needs to repeat a run.
+pub struct RunInputs {
+    pub config: RunConfig,
+    pub plan: RunPlan,
+}
+
 impl TaskState {
     pub fn new(draft: Draft, seed: u64, progress: TaskProgress) -> Self {
         Self {
@@ -314,27 +320,25 @@ impl TaskState {
         self.workbench.current = Column::Lesson;
     }
 
-    /// Returns what a worker needs to repeat the run of the run view.
-    pub fn shown_run(&self) -> Option<(RunConfig, RunPlan)> {
+    /// Returns the inputs of the run in the run view.
+    pub fn shown_run(&self) -> Option<RunInputs> {
         let report = self.run_view.judged.as_ref()?;
         let plan =
             self.shown_plan().cloned().unwrap_or_else(|| RunPlan::whole(&report.scenario, report.seed));
-        Some((report.config()?.clone(), plan))
+        Some(RunInputs { config: report.config()?.clone(), plan })
     }
 
     /// Like [`Self::shown_run`], but with the viewer's actions.
     pub fn repeated_run(&self, task: &Task) -> Option<RepeatedRun> {
         match self.run_view.record.as_deref() {
             Some(record) => Some(RepeatedRun::Live(Box::new(record.clone()))),
-            None => {
-                self.shown_run().map(|(config, plan)| RepeatedRun::planned(config.programs(task).own, plan))
-            }
+            None => self.shown_run().map(|run| RepeatedRun::planned(run.config.programs(task).own, run.plan)),
         }
     }
 
     /// Returns whether the editor no longer has the program of the run view's run.
     pub fn is_shown_run_edited(&self) -> bool {
-        self.shown_run().is_some_and(|(config, _)| *config.program != self.program())
+        self.shown_run().is_some_and(|run| *run.config.program != self.program())
     }
 
     /// Returns the plan of the run view's run, if a figure or one of the failure tools has opened it.

@@ -222,7 +222,7 @@ fn finish_run(state: &mut TaskState) {
 }
 
 fn shown_program(state: &TaskState) -> String {
-    state.shown_run().unwrap().0.program.to_string()
+    state.shown_run().unwrap().config.program.to_string()
 }
 
 /// Returns a page that shows a run of `pass`, while a Run of `x = 1` is under way.

@@ -1,6 +1,7 @@
 //! How the story and the debugger open and close, and which run stands beside them.
 
 use super::attention::{Attention, Awaited, LateResult};
+use super::failures::RunToShow;
 use super::{
     Column, DebuggerAction, FailureAction, Reading, RunViewAction, RunViewState, SharedReport, StoryAction,
     TaskState,
@@ -18,7 +19,7 @@ impl TaskState {
         self.shown_figure().is_none()
             && !self.shows_our_try()
             && !self.is_run_held()
-            && self.shown_run().is_none_or(|(config, _)| !config.is_external())
+            && self.shown_run().is_none_or(|run| !run.config.is_external())
     }
 
     pub(super) fn update_debugger(&mut self) {
@@ -153,11 +154,13 @@ impl TaskState {
             self.workbench.show_reading(Reading::Story);
         }
         // Otherwise the learner is using the run in view, and each step of the story leads to this one.
-        let Some((planned, event)) = run.filter(|_| self.attention.has_room_for(Awaited::Story)) else {
+        let Some(RunToShow { planned, selected }) =
+            run.filter(|_| self.attention.has_room_for(Awaited::Story))
+        else {
             return;
         };
         self.run_view.show(&planned.report);
-        if let Some(event) = event {
+        if let Some(event) = selected {
             self.run_view.apply(if plays {
                 RunViewAction::Play(event)
             } else {

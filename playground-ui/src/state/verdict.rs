@@ -48,7 +48,9 @@ impl TaskState {
             .or_else(|| {
                 report.check_beside_error().filter(|_| may_be_symptom).cloned().map(FailureCause::Check)
             })
-            .or_else(|| report.exception().map(|(error, event)| FailureCause::Error(error.clone(), event)))
+            .or_else(|| {
+                report.exception().map(|leading| FailureCause::Error(leading.error.clone(), leading.event))
+            })
             .or_else(|| find(&|check| check.outcome.is_fail()))
             .or_else(|| find(&|check| matches!(check.outcome, Outcome::Unknown { .. })))
     }

@@ -10,16 +10,21 @@ pub fn encode(task: &str, program: &str) -> String {
     format!("{task}:{}", links::encode_bytes(program.as_bytes()))
 }
 
-fn decode(value: &str) -> Option<(&str, String)> {
+struct CarriedProgram<'a> {
+    task: &'a str,
+    program: String,
+}
+
+fn decode(value: &str) -> Option<CarriedProgram<'_>> {
     let (task, program) = value.split_once(':')?;
     let is_id = task.chars().all(|letter| letter.is_ascii_alphanumeric() || "/-_".contains(letter));
     let program = String::from_utf8(links::decode_bytes(program).ok()?).ok()?;
-    is_id.then_some((task, program))
+    is_id.then_some(CarriedProgram { task, program })
 }
 
 /// Moves the program from the address into the storage. As with other parameters, a damaged one is ignored.
 pub fn receive() {
-    if let Some((task, program)) = parameter(&fragment(), PARAMETER).and_then(decode) {
+    if let Some(CarriedProgram { task, program }) = parameter(&fragment(), PARAMETER).and_then(decode) {
         DraftVersions::update(task, |versions| versions.keep(&program));
         // If this fails, a reload adds the same version again.
         _ = set_parameter(PARAMETER, "");

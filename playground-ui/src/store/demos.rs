@@ -10,11 +10,17 @@ pub fn draft_id(origin: &str) -> String {
     format!("{PREFIX}{origin}")
 }
 
-/// Returns the origin and the text of each draft.
-pub fn drafts() -> Vec<(String, String)> {
+pub struct StoredDemo {
+    pub origin: String,
+    pub text: String,
+}
+
+pub fn drafts() -> Vec<StoredDemo> {
     local::tasks()
         .iter()
-        .filter_map(|id| Some((id.strip_prefix(PREFIX)?.to_owned(), Draft::load(id)?.text)))
+        .filter_map(|id| {
+            Some(StoredDemo { origin: id.strip_prefix(PREFIX)?.to_owned(), text: Draft::load(id)?.text })
+        })
         .collect()
 }
 

@@ -147,7 +147,14 @@ pub fn network_shape(links: &str) -> String {
 
 // ---- key moments: what happened, and what it means ----
 
-pub fn went_down(name: &str, reason: DowntimeReason) -> (String, String) {
+pub struct MomentSentences {
+    /// Says what happened.
+    pub title: String,
+    /// Says what it means.
+    pub text: String,
+}
+
+pub fn went_down(name: &str, reason: DowntimeReason) -> MomentSentences {
     let (verb, meaning) = match reason {
         DowntimeReason::Killed | DowntimeReason::Exited => {
             (reason.word(), "Its memory is gone, and messages to it are lost.")
@@ -155,55 +162,70 @@ pub fn went_down(name: &str, reason: DowntimeReason) -> (String, String) {
         DowntimeReason::Left => ("left the cluster", "It won't return."),
         DowntimeReason::Paused => ("is paused", "It keeps its memory, and messages to it wait."),
     };
-    (format!("{name} {verb}."), meaning.to_owned())
+    MomentSentences { title: format!("{name} {verb}."), text: meaning.to_owned() }
 }
 
-pub fn restarted(name: &str) -> (String, String) {
-    (format!("{name} restarted."), "It remembers only what it saved to its disk.".to_owned())
+pub fn restarted(name: &str) -> MomentSentences {
+    MomentSentences {
+        title: format!("{name} restarted."),
+        text: "It remembers only what it saved to its disk.".to_owned(),
+    }
 }
 
-pub fn resumed(name: &str) -> (String, String) {
-    (format!("{name} runs again."), format!("{name} now handles the messages and timers that waited."))
+pub fn resumed(name: &str) -> MomentSentences {
+    MomentSentences {
+        title: format!("{name} runs again."),
+        text: format!("{name} now handles the messages and timers that waited."),
+    }
 }
 
-pub fn elected(name: &str) -> (String, String) {
-    (format!("{name} became the leader."), "The other nodes find out when its messages arrive.".to_owned())
+pub fn elected(name: &str) -> MomentSentences {
+    MomentSentences {
+        title: format!("{name} became the leader."),
+        text: "The other nodes find out when its messages arrive.".to_owned(),
+    }
 }
 
-pub fn healed() -> (String, String) {
-    (
-        "A cut in the network healed.".to_owned(),
-        "It no longer stops messages, but lost ones stay lost.".to_owned(),
-    )
+pub fn healed() -> MomentSentences {
+    MomentSentences {
+        title: "A cut in the network healed.".to_owned(),
+        text: "It no longer stops messages, but lost ones stay lost.".to_owned(),
+    }
 }
 
-pub fn cut_one_way(from: &str, to: &str) -> (String, String) {
-    (format!("The link from {from} to {to} is cut."), "Messages in this direction are lost.".to_owned())
+pub fn cut_one_way(from: &str, to: &str) -> MomentSentences {
+    MomentSentences {
+        title: format!("The link from {from} to {to} is cut."),
+        text: "Messages in this direction are lost.".to_owned(),
+    }
 }
 
-pub fn cut_link(one: &str, other: &str) -> (String, String) {
-    (
-        format!("The link between {one} and {other} is cut."),
-        "Messages in both directions are lost.".to_owned(),
-    )
+pub fn cut_link(one: &str, other: &str) -> MomentSentences {
+    MomentSentences {
+        title: format!("The link between {one} and {other} is cut."),
+        text: "Messages in both directions are lost.".to_owned(),
+    }
 }
 
-pub fn cut_links() -> (String, String) {
-    ("Several links are cut.".to_owned(), "Messages on these links are lost.".to_owned())
+pub fn cut_links() -> MomentSentences {
+    MomentSentences {
+        title: "Several links are cut.".to_owned(),
+        text: "Messages on these links are lost.".to_owned(),
+    }
 }
 
-pub fn partitioned(smallest_side: &[&str], sides: usize) -> (String, String) {
+pub fn partitioned(smallest_side: &[&str], sides: usize) -> MomentSentences {
     let meaning = match sides {
         2 if smallest_side.len() <= 5 => {
             format!("{} can't reach the other side.", join_with_and(smallest_side))
         }
         _ => format!("No message passes between its {sides} sides."),
     };
-    ("The network is partitioned.".to_owned(), meaning)
+    MomentSentences { title: "The network is partitioned.".to_owned(), text: meaning }
 }
 
-pub fn fault_began(name: &str) -> (String, String) {
-    ("A fault began:".to_owned(), format!("{name}."))
+pub fn fault_began(name: &str) -> MomentSentences {
+    MomentSentences { title: "A fault began:".to_owned(), text: format!("{name}.") }
 }
 
 pub fn handler_failed(name: &str) -> String {

@@ -63,7 +63,7 @@ pub fn handles(node: &str, kind: Option<&str>, from: &str) -> String {
     format!("{node} handles {} from {from}", kind.unwrap_or("a message"))
 }
 
-pub fn place((file, line): (Option<&str>, u32)) -> String {
+pub fn place(file: Option<&str>, line: u32) -> String {
     file.map_or_else(|| format!("Line {line}"), |file| format!("{file}, line {line}"))
 }
 

@@ -109,7 +109,8 @@ pub mod operations {
     }
 
     pub fn bar(
-        (client, node): (Option<&str>, Option<&str>),
+        client: Option<&str>,
+        node: Option<&str>,
         label: &str,
         from: Time,
         to: Option<Time>,

@@ -160,11 +160,10 @@ pub mod outcomes {
         "Reload the page to use the new version. Your code is saved.",
     );
 
-    pub fn load_failed(reason: &str) -> (String, String) {
-        (
-            "Couldn't load the simulator.".to_owned(),
-            format!("Check your connection, and press Run to try again. Your code is still here. ({reason})"),
-        )
+    pub const LOAD_FAILED: &str = "Couldn't load the simulator.";
+
+    pub fn load_advice(reason: &str) -> String {
+        format!("Check your connection, and press Run to try again. Your code is still here. ({reason})")
     }
 
     pub const BUG: (&str, &str) = (

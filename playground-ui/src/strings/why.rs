@@ -23,7 +23,7 @@ pub const INPUTS: &str = "This line used";
 pub const CONDITIONS: &str = "It ran after";
 pub const RELATED: &str = "Related lines";
 
-pub fn line((file, line): (Option<&str>, u32)) -> String {
+pub fn line(file: Option<&str>, line: u32) -> String {
     file.map_or_else(|| format!("line {line}"), |file| format!("line {line} of {file}"))
 }
 

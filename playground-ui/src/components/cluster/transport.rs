@@ -63,18 +63,26 @@ fn percent(position: u64) -> String {
     format!("{}%", position as f64 * 100.0 / SLIDER_STEPS as f64)
 }
 
-/// Returns the slider's scale, and a callback that holds it during a drag.
+struct SliderScale {
+    scale: TimeScale,
+    /// Keeps the scale as it is during a drag.
+    hold: Callback<bool>,
+}
+
 #[hook]
-fn use_scale(animator: &Animator) -> (TimeScale, Callback<bool>) {
+fn use_scale(animator: &Animator) -> SliderScale {
     let current = use_animator(animator, |animator| animator.playback().scale);
     let held = use_state_eq(|| None);
-    (held.unwrap_or(current), Callback::from(move |is_held: bool| held.set(is_held.then_some(current))))
+    SliderScale {
+        scale: held.unwrap_or(current),
+        hold: Callback::from(move |is_held: bool| held.set(is_held.then_some(current))),
+    }
 }
 
 #[component]
 fn Scrubber(props: &AnimatorProps) -> Html {
     let animator = &props.animator;
-    let (scale, hold) = use_scale(animator);
+    let SliderScale { scale, hold } = use_scale(animator);
     let (position, ms) = use_animator(animator, move |animator| {
         let cursor = animator.cursor();
         (slider_position(animator, &scale, cursor), cursor.at.as_ms())
@@ -140,8 +148,8 @@ fn moment_marks(animator: &Animator, scale: &TimeScale) -> Html {
     let playback = animator.playback();
     let marks: BTreeSet<_> = playback
         .moment_marks()
-        .filter(|(cursor, _)| cursor.at <= playback.slider_end())
-        .map(|(cursor, tone)| (tone, slider_position(animator, scale, cursor)))
+        .filter(|mark| mark.cursor.at <= playback.slider_end())
+        .map(|mark| (mark.tone, slider_position(animator, scale, mark.cursor)))
         .collect();
     let mark = |(tone, position): (MomentTone, u64)| {
         let (y1, y2) = if tone == MomentTone::Failure { ("5", "27") } else { ("11", "21") };

@@ -16,9 +16,9 @@ pub struct CodeBlockProps {
 pub fn CodeBlock(props: &CodeBlockProps) -> Html {
     let text = props.text.trim_end_matches('\n');
     let content: Html = if props.python {
-        let token = |(kind, token): (highlight::SyntaxKind, &str)| match kind.css_class() {
-            Some(class) => html! { <span {class}>{ token.to_owned() }</span> },
-            None => html! { { token.to_owned() } },
+        let token = |token: highlight::SyntaxToken<'_>| match token.kind.css_class() {
+            Some(class) => html! { <span {class}>{ token.text.to_owned() }</span> },
+            None => html! { { token.text.to_owned() } },
         };
         highlight::tokenize(text).into_iter().map(token).collect()
     } else {

@@ -12,7 +12,7 @@ pub fn render_message(text: &str) -> Html {
 }
 
 pub fn protect_code(text: &str) -> Html {
-    let part = |(text, is_code): (&str, bool)| {
+    let part = |MessagePart { text, is_code }| {
         if is_code {
             html! { <samp role="none" translate="no">{ text }</samp> }
         } else {
@@ -28,8 +28,12 @@ pub fn is_exception(message: &str) -> bool {
     class.chars().all(|letter| is_in_word(letter) || letter == '.')
 }
 
-/// Returns the parts of the text, and for each whether it is code.
-fn split_code(text: &str) -> Vec<(&str, bool)> {
+struct MessagePart<'a> {
+    text: &'a str,
+    is_code: bool,
+}
+
+fn split_code(text: &str) -> Vec<MessagePart<'_>> {
     let mut parts = Vec::new();
     let mut prose_start = 0;
     let mut position = 0;
@@ -37,15 +41,16 @@ fn split_code(text: &str) -> Vec<(&str, bool)> {
         let rest = &text[position..];
         let is_apostrophe = first == '\'' && text[..position].ends_with(is_in_word);
         if let Some(length) = code_length(rest).filter(|_| !is_apostrophe) {
-            parts.extend([(&text[prose_start..position], false), (&rest[..length], true)]);
+            parts.push(MessagePart { text: &text[prose_start..position], is_code: false });
+            parts.push(MessagePart { text: &rest[..length], is_code: true });
             position += length;
             prose_start = position;
         } else {
             position += first_word(rest).len().max(first.len_utf8());
         }
     }
-    parts.push((&text[prose_start..], false));
-    parts.retain(|(part, _)| !part.is_empty());
+    parts.push(MessagePart { text: &text[prose_start..], is_code: false });
+    parts.retain(|part| !part.text.is_empty());
     parts
 }
 
@@ -108,8 +113,9 @@ mod tests {
             r#"It returned «["long…»"#,
         ] {
             let text = expected.replace(['«', '»'], "");
-            let mark =
-                |(part, is_code): (&str, bool)| if is_code { format!("«{part}»") } else { part.to_owned() };
+            let mark = |super::MessagePart { text: part, is_code }| {
+                if is_code { format!("«{part}»") } else { part.to_owned() }
+            };
             assert_eq!(split_code(&text).into_iter().map(mark).collect::<String>(), expected);
         }
     }

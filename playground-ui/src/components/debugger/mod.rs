@@ -159,9 +159,9 @@ fn title(debugger: &DebuggerState) -> Option<Html> {
     let summary = describer.summary(id);
     let delivery = match (&event.kind, describer.payload(id)) {
         (EventKind::Deliver { message, .. }, Some(Payload::Body(body))) => {
-            describer.sent_message(*message).map(|(from, ..)| {
+            describer.sent_message(*message).map(|sent| {
                 let kind = body.get("type").and_then(Value::as_text);
-                (texts::handles(&summary.process, kind, describer.name(from)), body.to_json())
+                (texts::handles(&summary.process, kind, describer.name(sent.from)), body.to_json())
             })
         }
         _ => None,

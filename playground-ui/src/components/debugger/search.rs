@@ -74,7 +74,8 @@ fn summary(debugger: &DebuggerState, lines: &FileLines) -> Option<Html> {
         DebugOutcome::Failed => texts::SEARCH_FAILED.to_owned(),
         DebugOutcome::NoStatement => texts::NO_STATEMENT.to_owned(),
         DebugOutcome::Visits(found) => {
-            let place = texts::place(lines.place(found.statement.file.as_deref(), found.statement.line));
+            let shown = lines.place(found.statement.file.as_deref(), found.statement.line);
+            let place = texts::place(shown.file, shown.line);
             texts::visits(&place, found.count(), found.is_cut)
         }
         DebugOutcome::Condition(ConditionResult::NeverHolds) => texts::NEVER_HOLDS.to_owned(),
@@ -114,8 +115,8 @@ fn VisitList(props: &SearchPanelProps) -> Html {
         <>
             if start > 0 { { more(texts::EARLIER, start.saturating_sub(step)..end) } }
             <ol ref={list} class="debugger-visits" data-test="debugger-visits">
-                { for shown.map(|(index, visit)| html! {
-                    <li key={index} data-nearest={(index == nearest).then_some("")}>{ visit_button(props, visit) }</li>
+                { for shown.map(|(index, (target, visit))| html! {
+                    <li key={index} data-nearest={(index == nearest).then_some("")}>{ visit_button(props, target, visit) }</li>
                 }) }
             </ol>
             if end < visits.len() { { more(texts::LATER, start..end + step) } }
@@ -123,7 +124,7 @@ fn VisitList(props: &SearchPanelProps) -> Html {
     }
 }
 
-fn visit_button(props: &SearchPanelProps, (target, step): &(StepTarget, LineStep)) -> Option<Html> {
+fn visit_button(props: &SearchPanelProps, target: &StepTarget, step: &LineStep) -> Option<Html> {
     let run = props.debugger.run()?;
     let event = target.handler;
     let target = target.clone();

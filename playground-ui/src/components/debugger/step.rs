@@ -5,7 +5,9 @@ use super::values::value_row;
 use crate::components::controls::markdown::render_code_spans;
 use crate::components::protect_code;
 use crate::editor::TracedLine;
-use crate::state::{DebuggerAction, DebuggerState, FileLines, RunHandlers, StepAnchor, StepTarget};
+use crate::state::{
+    DebuggerAction, DebuggerState, FileLines, RunHandlers, ShownStep, StepAnchor, StepTarget,
+};
 use crate::strings::debugger as texts;
 use crate::strings::why;
 use std::collections::BTreeMap;
@@ -19,7 +21,7 @@ use yew::prelude::*;
 pub fn traced_lines(debugger: &DebuggerState, file: Option<&str>) -> Vec<TracedLine> {
     let handler = debugger.handler();
     let step = debugger.step();
-    let (Some(handler), Some((current, _))) = (handler, step) else {
+    let (Some(handler), Some(ShownStep { index: current, .. })) = (handler, step) else {
         let place = debugger.place().filter(|place| place.file.as_deref() == file);
         return Vec::from_iter(place.map(|place| TracedLine {
             line: place.line,
@@ -60,15 +62,18 @@ pub fn result(step: &LineStep) -> String {
 pub fn current_line(props: &DebuggerProps, lines: &FileLines) -> Html {
     let DebuggerProps { debugger, on_action, .. } = props;
     let line = |place: &CodeLine, code: &str, note: String| {
+        let shown = lines.place(place.file.as_deref(), place.line);
         html! {
             <>
-                <span class="debugger-place">{ texts::place(lines.place(place.file.as_deref(), place.line)) }</span>{ " " }
+                <span class="debugger-place">{ texts::place(shown.file, shown.line) }</span>{ " " }
                 <code role="none">{ code }</code>{ " " }<code role="none" class="debugger-note">{ note }</code>
             </>
         }
     };
     let content = match (debugger.handler(), debugger.step()) {
-        (Some(handler), Some((index, step))) => line(&step.place, &step.code, note(handler, index)),
+        (Some(handler), Some(ShownStep { index, step })) => {
+            line(&step.place, &step.code, note(handler, index))
+        }
         _ if let Some(hop) = debugger.hop() => line(&hop.place, &hop.code, String::new()),
         (Some(_), None) => html! { { texts::NO_LINES } },
         (None, _) if debugger.has_failed => html! {
@@ -113,7 +118,7 @@ const fn whole(root: ValueRoot) -> WhyTopic {
 
 fn step_values(debugger: &DebuggerState, on_action: &Callback<DebuggerAction>) -> Option<Html> {
     let handler = debugger.handler()?;
-    let (index, step) = debugger.step()?;
+    let ShownStep { index, step } = debugger.step()?;
     let variable = |(name, value): &(u32, u32)| {
         let name = handler.text(*name);
         let question = debugger.question(whole(ValueRoot::Variable(name.to_owned())));

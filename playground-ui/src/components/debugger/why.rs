@@ -61,7 +61,8 @@ impl AnswerView<'_> {
     }
 
     fn place(&self, line: &CodeLine) -> String {
-        texts::line(self.lines.place(line.file.as_deref(), line.line))
+        let shown = self.lines.place(line.file.as_deref(), line.line);
+        texts::line(shown.file, shown.line)
     }
 
     fn status(&self) -> Option<Html> {

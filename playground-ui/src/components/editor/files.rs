@@ -9,7 +9,7 @@ use super::pane::{EditorFooter, EditorPaneProps};
 use crate::components::controls::dom::reveal;
 use crate::components::lazy::{AppPart, quietly};
 use crate::editor::{EditorCommand, EditorEvent, EditorHandle, EditorMark, TracedLine};
-use crate::state::{EditorFile, EditorFiles, FileLines, LineJump, TaskAction, file_name};
+use crate::state::{EditorFile, EditorFiles, FileLines, LineInFile, LineJump, TaskAction, file_name};
 use crate::store;
 use crate::strings::project::files as texts;
 use crate::strings::task::editor as editor_texts;
@@ -82,7 +82,7 @@ impl FileEditors {
         self.update.force_update();
     }
 
-    fn go_to(&self, (path, line): (&str, u32)) {
+    fn go_to(&self, LineInFile { path, line }: LineInFile<'_>) {
         self.show(|file| file.path == path);
         let jump = LineJump::after(self.jump.get().map(|(_, jump)| jump), line);
         self.jump.set(Some((self.shown_key(), jump)));
@@ -91,7 +91,7 @@ impl FileEditors {
     /// The editor of a new file doesn't exist yet, so it takes the focus by a jump.
     pub fn enter_shown(&self) {
         let path = self.files.borrow().shown().path.clone();
-        self.go_to((&path, 1));
+        self.go_to(LineInFile { path: &path, line: 1 });
     }
 
     fn lines(&self) -> FileLines {
@@ -213,7 +213,7 @@ fn use_file_editors(props: &FilesPaneProps) -> Rc<FileEditors> {
     use_effect_with((current, Rc::clone(&editors)), |(current, editors)| {
         let Some(line) = *current else { return };
         let lines = editors.lines();
-        editors.show(|file| file.path == lines.locate(line).0);
+        editors.show(|file| file.path == lines.locate(line).path);
     });
     editors
 }
@@ -236,7 +236,7 @@ fn tab(props: &FilesPaneProps, editors: &Rc<FileEditors>, file: &EditorFile) -> 
 
 fn marks(props: &FilesPaneProps, file: &EditorFile) -> Vec<EditorMark> {
     let in_file = |mark: &EditorMark| {
-        let (path, line) = props.run_lines.locate(mark.line);
+        let LineInFile { path, line } = props.run_lines.locate(mark.line);
         (path == file.path).then(|| EditorMark { line, ..mark.clone() })
     };
     props.pane.marks.iter().filter_map(in_file).collect()
@@ -244,7 +244,7 @@ fn marks(props: &FilesPaneProps, file: &EditorFile) -> Vec<EditorMark> {
 
 fn traced_lines(pane: &EditorPaneProps, lines: &FileLines, file: &EditorFile) -> Vec<TracedLine> {
     let in_file = |traced: &TracedLine| {
-        let (path, line) = lines.locate(traced.line);
+        let LineInFile { path, line } = lines.locate(traced.line);
         (path == file.path).then(|| TracedLine { line, ..traced.clone() })
     };
     pane.trace.iter().filter_map(in_file).collect()

@@ -72,7 +72,8 @@ pub fn Editor(props: &EditorProps) -> Html {
     let bundle = use_bundle();
     let dark = use_context::<Theme>().is_some_and(|theme| theme.dark);
     let on_event = use_latest(noting_edits(props));
-    use_open_editor(props, dark, *bundle, (&host, &area), &on_event, bundle.setter());
+    let nodes = EditorNodes { host: host.clone(), area: area.clone() };
+    use_open_editor(props, dark, *bundle, nodes, &on_event, bundle.setter());
     use_jump(props, *bundle);
     use_test_hook(&frame, &props.editor);
     use_effect_with((props.editor.clone(), dark, *bundle), |(editor, dark, _)| editor.set_dark(*dark));
@@ -80,7 +81,8 @@ pub fn Editor(props: &EditorProps) -> Html {
     use_effect_with(marks, |(editor, marks, _)| editor.set_marks(marks));
     let tags = (props.editor.clone(), props.tags.clone(), *bundle);
     use_effect_with(tags, |(editor, tags, _)| editor.set_tags(tags));
-    let (on_input, on_key_down) = text_area_callbacks(on_event);
+    let on_input = on_event.reform(edited_event);
+    let on_key_down = run_shortcut(on_event);
     let state = match *bundle {
         BundleStatus::Loading => "loading",
         BundleStatus::Loaded => "ready",
@@ -128,18 +130,18 @@ fn use_bundle() -> UseStateHandle<BundleStatus> {
     bundle
 }
 
-/// Returns the input and key handlers that make the fallback report the same events as CodeMirror.
-fn text_area_callbacks(on_event: Callback<EditorEvent>) -> (Callback<InputEvent>, Callback<KeyboardEvent>) {
-    let on_input = on_event.reform(|event: InputEvent| {
-        EditorEvent::Edited(event.target_unchecked_into::<HtmlTextAreaElement>().value())
-    });
-    let on_key_down = Callback::from(move |event: KeyboardEvent| {
+/// The fallback reports the same events as CodeMirror.
+fn edited_event(event: InputEvent) -> EditorEvent {
+    EditorEvent::Edited(event.target_unchecked_into::<HtmlTextAreaElement>().value())
+}
+
+fn run_shortcut(on_event: Callback<EditorEvent>) -> Callback<KeyboardEvent> {
+    Callback::from(move |event: KeyboardEvent| {
         if event.key() == "Enter" && (event.ctrl_key() || event.meta_key()) {
             event.prevent_default();
             on_event.emit(EditorEvent::Run);
         }
-    });
-    (on_input, on_key_down)
+    })
 }
 
 fn editor_config(props: &EditorProps, dark: bool, on_event: Callback<EditorEvent>) -> EditorConfig<'_> {
@@ -166,18 +168,23 @@ fn first_function(task: &Task, program: &str) -> Option<(usize, usize)> {
     functions.filter(|lines| !lines.is_empty()).map(|lines| (lines.start + 1, lines.end)).min()
 }
 
+struct EditorNodes {
+    /// CodeMirror opens in this element.
+    host: NodeRef,
+    /// The text area of the fallback.
+    area: NodeRef,
+}
+
 /// Opens CodeMirror or the fallback once loading has finished, and closes it on unmount.
 #[hook]
 fn use_open_editor(
     props: &EditorProps,
     dark: bool,
     bundle: BundleStatus,
-    nodes: (&NodeRef, &NodeRef),
+    nodes: EditorNodes,
     on_event: &Callback<EditorEvent>,
     set_bundle: UseStateSetter<BundleStatus>,
 ) {
-    let host = nodes.0.clone();
-    let area = nodes.1.clone();
     let on_event = on_event.clone();
     let props = props.clone();
     use_effect_with(bundle, move |bundle| {
@@ -186,13 +193,13 @@ fn use_open_editor(
         match bundle {
             BundleStatus::Loading => {}
             BundleStatus::Loaded => {
-                let opened = host.cast::<Element>().is_some_and(|host| editor.open(&host, &config));
+                let opened = nodes.host.cast::<Element>().is_some_and(|host| editor.open(&host, &config));
                 if !opened {
                     set_bundle.set(BundleStatus::Failed);
                 }
             }
             BundleStatus::Failed => {
-                if let Some(area) = area.cast::<HtmlTextAreaElement>() {
+                if let Some(area) = nodes.area.cast::<HtmlTextAreaElement>() {
                     editor.open_plain(area, &config);
                 }
             }

@@ -170,7 +170,8 @@ impl<'a> ChartPainter<'a> {
         let time = |event: EventId| self.props.report.trace.time_of(event);
         let label = bar.label.iter().map(|line| line.concat()).collect::<Vec<_>>().join(" ");
         texts::bar(
-            (client, bar.node.as_deref()),
+            client,
+            bar.node.as_deref(),
             &label,
             time(bar.from).unwrap_or_default(),
             bar.to.and_then(time),

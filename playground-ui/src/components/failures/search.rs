@@ -4,7 +4,7 @@ use super::ToolContext;
 use crate::components::controls::icon::Icon;
 use crate::components::dom;
 use crate::components::protect_code;
-use crate::components::results::check::outcome_look;
+use crate::components::results::check::{OutcomeLook, outcome_look};
 use crate::components::results::diagnostics::Diagnostics;
 use crate::state::{FailureAction, SearchPanel};
 use crate::strings::failures::{self, search as texts};
@@ -87,7 +87,7 @@ fn search_result(search: &SearchPanel, context: &ToolContext) -> Html {
 }
 
 fn property_row(property: &PropertyReport, search: &SearchPanel, context: &ToolContext) -> Html {
-    let (icon, label, class, _) = outcome_look(&property.outcome);
+    let OutcomeLook { icon, label, class, .. } = outcome_look(&property.outcome);
     let reason = match &property.outcome {
         Outcome::Pass => None,
         Outcome::Fail { reason, .. } | Outcome::Unknown { reason } => Some(reason),

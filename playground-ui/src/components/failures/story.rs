@@ -7,7 +7,7 @@ use crate::components::controls::copy::CopyButton;
 use crate::components::controls::dom;
 use crate::components::controls::icon::{Icon, IconKind};
 use crate::components::{protect_code, render_message};
-use crate::state::{FailureAction, FileLines, StoryAction, StoryPhase, StoryState};
+use crate::state::{FailureAction, FileLines, ShownLine, StoryAction, StoryLink, StoryPhase, StoryState};
 use crate::strings::failures::{DEBUG_STEP, comparison as comparison_texts, story as texts};
 use std::rc::Rc;
 use trace::{BrokenInvariant, EventId};
@@ -220,7 +220,7 @@ fn StoryLines(StoryLinesProps { rows, state, context }: &StoryLinesProps) -> Htm
     let mut last_file = None;
     let row = |(line, text): (u32, String)| {
         let editor = context.editor.clone();
-        let (file, number) = lines.place(None, line);
+        let ShownLine { file, line: number } = lines.place(None, line);
         let new_file = file.filter(|file| last_file.replace(*file) != Some(file));
         html! {
             <>
@@ -261,7 +261,7 @@ fn size_view(shrunk: &ShrinkProgress) -> Html {
     }
 }
 
-fn link_view((text, has_program): &(String, bool), context: &ToolContext) -> Html {
+fn link_view(StoryLink { text, has_program }: &StoryLink, context: &ToolContext) -> Html {
     let url = context.route.url(&format!("?failure={text}"));
     html! {
         <details class="story-fold" data-test="story-link">

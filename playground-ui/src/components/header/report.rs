@@ -30,7 +30,7 @@ struct ReportProps {
 
 #[component]
 fn CourseReport(ReportProps { route, .. }: &ReportProps) -> Html {
-    let progress = use_course_progress().0.ready();
+    let progress = use_course_progress().state.ready();
     let is_ours = progress.is_some_and(|progress| is_ours(&progress.course, route));
     html! { <ReportButton route={route.clone()} is_third_party={!is_ours} /> }
 }

@@ -35,7 +35,7 @@ pub struct CheckRowProps {
 #[component]
 pub fn CheckRow(props: &CheckRowProps) -> Html {
     let CheckReport { name, outcome, .. } = &props.check;
-    let (icon, label, class, slug) = outcome_look(outcome);
+    let OutcomeLook { icon, label, class, slug } = outcome_look(outcome);
     let description = check_description(&props.task, name);
     html! {
         <li class={classes!("check", class)} data-check={name.clone()} data-outcome={slug}>
@@ -65,12 +65,28 @@ fn operation_bars(props: &CheckRowProps) -> Option<Html> {
     })
 }
 
-/// Returns the icon, the label and the class of a verdict, and its name for tests.
-pub const fn outcome_look(outcome: &Outcome) -> (IconKind, &'static str, &'static str, &'static str) {
+pub struct OutcomeLook {
+    pub icon: IconKind,
+    pub label: &'static str,
+    pub class: &'static str,
+    /// The name that tests look for.
+    pub slug: &'static str,
+}
+
+pub const fn outcome_look(outcome: &Outcome) -> OutcomeLook {
     match outcome {
-        Outcome::Pass => (IconKind::Pass, texts::PASS, "is-pass", "pass"),
-        Outcome::Fail { .. } => (IconKind::Fail, texts::FAIL, "is-fail", "fail"),
-        Outcome::Unknown { .. } => (IconKind::Unknown, texts::UNKNOWN, "is-unknown", "unknown"),
+        Outcome::Pass => {
+            OutcomeLook { icon: IconKind::Pass, label: texts::PASS, class: "is-pass", slug: "pass" }
+        }
+        Outcome::Fail { .. } => {
+            OutcomeLook { icon: IconKind::Fail, label: texts::FAIL, class: "is-fail", slug: "fail" }
+        }
+        Outcome::Unknown { .. } => OutcomeLook {
+            icon: IconKind::Unknown,
+            label: texts::UNKNOWN,
+            class: "is-unknown",
+            slug: "unknown",
+        },
     }
 }
 

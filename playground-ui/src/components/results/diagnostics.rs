@@ -3,7 +3,7 @@
 use crate::components::controls::message::is_exception;
 use crate::components::{protect_code, render_message};
 use crate::editor::EditorHandle;
-use crate::state::FileLines;
+use crate::state::{FileLines, ShownLine};
 use crate::strings::task::results as texts;
 use trace::{Diagnostic, Origin, Severity, TracebackFrame};
 use yew::prelude::*;
@@ -74,8 +74,8 @@ fn location(props: &DiagnosticsProps, lines: &FileLines, frame: &TracebackFrame)
     };
     let test_id = if frame.file.is_some() { "given-line" } else { "line-link" };
     let line = match lines.place(frame.file.as_deref(), frame.line) {
-        (Some(file), line) => format!("{file}, {}", texts::line(line)),
-        (None, line) => texts::line(line),
+        ShownLine { file: Some(file), line } => format!("{file}, {}", texts::line(line)),
+        ShownLine { file: None, line } => texts::line(line),
     };
     html! {
         <button type="button" class="diagnostic-location" data-test={test_id} disabled={on_click.is_none()} onclick={on_click}>

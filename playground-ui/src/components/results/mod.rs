@@ -131,7 +131,7 @@ fn Requirements(props: &ResultsProps) -> Html {
 
 #[component]
 fn ScenarioList(props: &ResultsProps) -> Html {
-    let leading = props.runs.run_with_exception().and_then(|report| Some(report.exception()?.0.clone()));
+    let leading = props.runs.run_with_exception().and_then(|report| Some(report.exception()?.error.clone()));
     let row = |result: &ScenarioResult| {
         let name = &result.info.name;
         let selected = props.selected.as_ref() == Some(name);

@@ -7,7 +7,7 @@ use super::node_programs::SwappedPrograms;
 use super::passed::passed_notice;
 use crate::components::controls::icon::{Icon, IconKind};
 use crate::components::controls::notice::{BugReport, Notice, NoticeLevel};
-use crate::state::{OutputLine, RunConfig, RunStatus, TaskAction};
+use crate::state::{LeadingException, OutputLine, RunConfig, RunStatus, TaskAction};
 use crate::strings::common;
 use crate::strings::failures::{DEBUG_STEP, invariant};
 use crate::strings::task::{node_programs, outcomes, results as texts};
@@ -50,7 +50,7 @@ pub fn RunNotices(props: &ResultsProps) -> Html {
 /// An exception comes first, because the failed checks are usually its consequences.
 fn exception_notice(props: &ResultsProps) -> Option<Html> {
     let report = props.runs.run_with_exception()?;
-    let (exception, event) = report.exception()?;
+    let LeadingException { error: exception, event } = report.exception()?;
     let has_lines = report.config().is_some_and(|config| !config.is_external());
     let moment = event.and_then(|event| OutputLine::of(report, event)).map(|line| {
         let action = TaskAction::DebugEvent(report.clone(), line.event);
@@ -141,7 +141,9 @@ pub fn early_end(outcome: &JobOutcome) -> Option<EarlyEnd> {
         JobOutcome::OutOfMemory => (NoticeLevel::Error, owned(outcomes::OUT_OF_MEMORY)),
         JobOutcome::StackOverflow => (NoticeLevel::Error, owned(outcomes::STACK_OVERFLOW)),
         JobOutcome::Outdated => (NoticeLevel::Warning, owned(outcomes::OUTDATED)),
-        JobOutcome::LoadFailed(reason) => (NoticeLevel::Error, outcomes::load_failed(reason)),
+        JobOutcome::LoadFailed(reason) => {
+            (NoticeLevel::Error, (outcomes::LOAD_FAILED.to_owned(), outcomes::load_advice(reason)))
+        }
         JobOutcome::InternalError(_) => (NoticeLevel::Error, owned(outcomes::BUG)),
     };
     Some(EarlyEnd { level, title, advice })

@@ -136,8 +136,8 @@ fn Variables(props: &EventDetailsProps) -> Html {
                 nodes.iter().partition(|(name, _)| Some(name) == process.as_ref());
             html! {
                 <div class="variables" data-test="variables">
-                    { for own.iter().map(|node| node_variables(node, true)) }
-                    { for others.iter().map(|node| node_variables(node, own.is_empty())) }
+                    { for own.iter().map(|(name, variables)| node_variables(name, variables, true)) }
+                    { for others.iter().map(|(name, variables)| node_variables(name, variables, own.is_empty())) }
                 </div>
             }
         }
@@ -155,7 +155,7 @@ fn Variables(props: &EventDetailsProps) -> Html {
     }
 }
 
-fn node_variables((name, variables): &(String, Vec<Variable>), open: bool) -> Html {
+fn node_variables(name: &str, variables: &[Variable], open: bool) -> Html {
     let row = |variable: &Variable| {
         let notation = variable.value.as_text().filter(|_| variable.is_notation);
         html! {
@@ -166,8 +166,8 @@ fn node_variables((name, variables): &(String, Vec<Variable>), open: bool) -> Ht
         }
     };
     html! {
-        <details key={name.clone()} {open}>
-            <summary>{ texts::VARIABLES }{ " " }<span class="event-process">{ name.clone() }</span></summary>
+        <details key={name} {open}>
+            <summary>{ texts::VARIABLES }{ " " }<span class="event-process">{ name }</span></summary>
             if variables.is_empty() {
                 <p class="quiet">{ texts::VARIABLES_NONE }</p>
             } else {

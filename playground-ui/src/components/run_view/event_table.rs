@@ -40,7 +40,7 @@ pub fn EventTable(props: &EventTableProps) -> Html {
     let frame = use_node_ref();
     let canvas = use_node_ref();
     let window = use_node_ref();
-    let (visible, on_scroll) = use_visible_rows(&frame);
+    let ScrolledRows { visible, on_scroll } = use_visible_rows(&frame);
     let first = visible.first.saturating_sub(OVERSCAN_ROWS).min(rows.len());
     let end = (visible.first + visible.count + OVERSCAN_ROWS).min(rows.len());
     use_layout(&canvas, &window, rows.len(), first);
@@ -138,9 +138,14 @@ const fn kind_class(kind: &EventKind) -> &'static str {
     }
 }
 
-/// Returns the visible rows, and the scroll handler that keeps them up to date.
+struct ScrolledRows {
+    visible: VisibleRows,
+    /// Keeps `visible` up to date.
+    on_scroll: Callback<Event>,
+}
+
 #[hook]
-fn use_visible_rows(frame: &NodeRef) -> (VisibleRows, Callback<Event>) {
+fn use_visible_rows(frame: &NodeRef) -> ScrolledRows {
     let visible = use_state(|| VisibleRows { first: 0, count: 40 });
     let on_scroll = {
         let visible = visible.clone();
@@ -153,7 +158,7 @@ fn use_visible_rows(frame: &NodeRef) -> (VisibleRows, Callback<Event>) {
             }
         })
     };
-    (*visible, on_scroll)
+    ScrolledRows { visible: *visible, on_scroll }
 }
 
 fn visible_rows(frame: &NodeRef) -> Option<VisibleRows> {

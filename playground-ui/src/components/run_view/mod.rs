@@ -109,7 +109,7 @@ fn use_body(props: &OpenRunProps, controls: &Rc<SessionControls>) -> Html {
     let OpenRunProps { run, view, .. } = props;
     let session = &controls.session;
     let RunViewProps { run_view, on_action, on_inspect, .. } = view;
-    let (picked, on_pick) = use_picked(&session.animator, view);
+    let Picking { picked, on_pick } = use_picked(&session.animator, view);
     let setter = picked.setter();
     let picked = *picked;
     let root = controls.root.clone();
@@ -226,12 +226,14 @@ fn tab_content(props: &OpenRunProps, controls: &SessionControls) -> Html {
     lazy(AppPart::TraceTab, trace_tab)
 }
 
+struct Picking {
+    picked: UseStateHandle<Option<ClusterTarget>>,
+    on_pick: Callback<ClusterPick>,
+}
+
 /// Picking a message shows its content, and picking a node shows its variables.
 #[hook]
-fn use_picked(
-    animator: &Animator,
-    view: &RunViewProps,
-) -> (UseStateHandle<Option<ClusterTarget>>, Callback<ClusterPick>) {
+fn use_picked(animator: &Animator, view: &RunViewProps) -> Picking {
     let picked = use_state_eq(|| None);
     let setter = picked.setter();
     let on_action = view.on_action.clone();
@@ -250,7 +252,7 @@ fn use_picked(
             _ => on_inspect.iter().for_each(|inspect| inspect.emit(event)),
         }
     });
-    (picked, on_pick)
+    Picking { picked, on_pick }
 }
 
 /// Steps through the events that show why a check failed. In the cluster view, the caption has the reason.

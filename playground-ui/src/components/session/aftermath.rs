@@ -25,8 +25,7 @@ struct RunNews {
 #[component]
 pub fn Aftermath(SessionProps { session }: &SessionProps) -> Html {
     let animator = &session.animator;
-    let acted_at =
-        session.state().actions_by_hand().1.last().map(|action| action.place.at).unwrap_or_default();
+    let acted_at = session.state().actions_by_hand().last().map(|action| action.place.at).unwrap_or_default();
     let news = use_animator(animator, move |animator| {
         let moment = animator.playback().latest_moment().unwrap_or_default();
         let now = animator.cursor();

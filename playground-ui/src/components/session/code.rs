@@ -150,17 +150,22 @@ fn on_editor_event(
     })
 }
 
-/// Returns the names of the nodes that can run the program, and the chosen one if it is among them.
-fn candidates(props: &CodePanelProps) -> (Vec<String>, Option<&str>) {
+/// Returns the names of the nodes that can run the program.
+fn candidates(props: &CodePanelProps) -> Vec<String> {
     let session = &props.controls.session;
     let mut names = session.demo.editable.clone();
     names.retain(|name| session.state().setup().nodes.iter().any(|node| node.name == *name));
-    let chosen = props.editor.node.as_ref().filter(|name| names.contains(name) && has_module(props));
-    (names, chosen.map(String::as_str))
+    names
+}
+
+fn chosen_node<'a>(props: &'a CodePanelProps, candidates: &[String]) -> Option<&'a str> {
+    let chosen = props.editor.node.as_ref().filter(|name| candidates.contains(name) && has_module(props));
+    chosen.map(String::as_str)
 }
 
 fn replay_intent(props: &CodePanelProps, program: &str) -> ViewerIntent {
-    let (names, chosen) = candidates(props);
+    let names = candidates(props);
+    let chosen = chosen_node(props, &names);
     let module = props.controls.session.state().module().map(|file| file.text());
     let program = module.as_deref().unwrap_or(program);
     let is_edited =
@@ -182,7 +187,8 @@ fn built_in_intent(session: &LiveSession) -> Option<ViewerIntent> {
 
 fn head(props: &CodePanelProps, editor: &EditorHandle) -> Html {
     let controls = &props.controls;
-    let (names, chosen) = candidates(props);
+    let names = candidates(props);
+    let chosen = chosen_node(props, &names);
     let covers_all = names.len() == controls.session.state().setup().nodes.len();
     let all = if covers_all { texts::ALL_NODES.to_owned() } else { names.join(", ") };
     let on_change = controls.callback(|controls, event: Event| {

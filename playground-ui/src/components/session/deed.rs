@@ -6,6 +6,7 @@ use crate::components::cluster::{latest_moment, timed_sentence};
 use crate::describe::actions::action_phrase;
 use crate::describe::cluster::moment_sentences;
 use crate::session::LiveSession;
+use crate::strings::cluster::MomentSentences;
 use crate::strings::session::status;
 use picture::MomentKind;
 use worker_api::live::{LiveAction, PlacedAction};
@@ -15,7 +16,7 @@ use yew::prelude::*;
 pub fn latest_deed(session: &LiveSession) -> Option<Html> {
     let state = session.state();
     let playback = session.animator.playback();
-    let PlacedAction { place, action } = match state.actions_by_hand().1 {
+    let PlacedAction { place, action } = match state.actions_by_hand() {
         // A button can do many things at once, and the key moment sums them up.
         [.., other, last] if other.place == last.place => return latest_moment(&session.animator),
         [.., last] if playback.latest_moment().is_none_or(|moment| moment.at <= last.place.at) => last,
@@ -24,10 +25,10 @@ pub fn latest_deed(session: &LiveSession) -> Option<Html> {
     let trace = playback.trace();
     let mut moments = playback.index.moments().iter();
     let own = moments.rfind(|(event, kind)| trace.time_of(*event) == Some(place.at) && causes(action, *kind));
-    let meaning = own.map(|&(event, kind)| match moment_sentences(trace, event, kind) {
+    let meaning = own.map(|&(event, kind)| {
+        let MomentSentences { title, text } = moment_sentences(trace, event, kind);
         // One more cut link can partition the network.
-        (title, text) if kind == MomentKind::Fault => format!("{title} {text}"),
-        (_, text) => text,
+        if kind == MomentKind::Fault { format!("{title} {text}") } else { text }
     });
     let deed = status::acted(&action_phrase(trace, action), "");
     Some(timed_sentence(place.at, deed.trim_end(), &meaning.unwrap_or_default()))

@@ -73,13 +73,12 @@ pub fn ActionDialog(ActionDialogProps { controls, kind, beside }: &ActionDialogP
             }
         }
     };
-    let (title, submit) = kind.labels();
     html! {
-        <Dialog title={title.trim_end_matches('…')} open=true test_id="action-dialog"
+        <Dialog title={kind.title().trim_end_matches('…')} open=true test_id="action-dialog"
             on_close={controls.callback(|controls, ()| controls.follow(ViewerIntent::Close))}>
             <form ref={form} class="form" novalidate=true onsubmit={on_submit}>
                 { kind.content(controls, beside.as_ref()) }
-                if let Some(label) = submit {
+                if let Some(label) = kind.submit_label() {
                     <div class="dialog-buttons">
                         <p class="form-error" role="alert">{ protect_code(*error) }</p>
                         <button class="button is-primary">{ label }</button>
@@ -94,17 +93,24 @@ pub fn ActionDialog(ActionDialogProps { controls, kind, beside }: &ActionDialogP
 pub type FormResult = Result<Vec<LiveAction>, &'static str>;
 
 impl DialogKind {
-    /// Returns the title, and the label of the button that submits the form.
-    const fn labels(&self) -> (&'static str, Option<&'static str>) {
+    const fn title(&self) -> &'static str {
         match self {
-            Self::Split => (menu::SPLIT, Some(texts::APPLY)),
-            Self::Loss => (live_run::LOSS, Some(texts::APPLY)),
-            Self::Request(_) | Self::Resend(_) => (menu::REQUEST, Some(texts::SEND)),
-            Self::Network => (menu::NETWORK, Some(texts::APPLY)),
-            Self::Clock(_) => (menu::CLOCK, Some(texts::APPLY)),
-            Self::Keys => (menu::KEYS, None),
-            Self::Text => (AS_TEXT, None),
-            Self::Link(_) => (menu::COPY_LINK, None),
+            Self::Split => menu::SPLIT,
+            Self::Loss => live_run::LOSS,
+            Self::Request(_) | Self::Resend(_) => menu::REQUEST,
+            Self::Network => menu::NETWORK,
+            Self::Clock(_) => menu::CLOCK,
+            Self::Keys => menu::KEYS,
+            Self::Text => AS_TEXT,
+            Self::Link(_) => menu::COPY_LINK,
+        }
+    }
+
+    const fn submit_label(&self) -> Option<&'static str> {
+        match self {
+            Self::Split | Self::Loss | Self::Network | Self::Clock(_) => Some(texts::APPLY),
+            Self::Request(_) | Self::Resend(_) => Some(texts::SEND),
+            Self::Keys | Self::Text | Self::Link(_) => None,
         }
     }
 

@@ -50,7 +50,7 @@ pub fn FigureBar(FigureBarProps { session, control, root, has_popup }: &FigureBa
         FigureControl::Slider if !session.demo.slider.is_empty() => slider(session),
         _ if prerender::IS_ACTIVE => Some(still_buttons(session, &card)),
         FigureControl::Play | FigureControl::Slider => {
-            let (label, command) = play_action(session, &card, steps);
+            let PlayButton { label, command } = play_action(session, &card, steps);
             Some(button(session, label, command))
         }
         FigureControl::Loop => Some(html! {
@@ -61,7 +61,7 @@ pub fn FigureBar(FigureBarProps { session, control, root, has_popup }: &FigureBa
     let sentence = if is_changed { latest_deed(session) } else { sentence(session, &card) };
     html! {
         <section class="figure-bar" data-test="figure" data-step={(card.index + 1).to_string()}
-            data-steps={session.demo.steps.len().to_string()} data-phase={super::guide::main_button(&card, 0).0}
+            data-steps={session.demo.steps.len().to_string()} data-phase={super::guide::phase_name(&card.phase)}
             data-loops={loops.then_some("")}>
             <div class="figure-sentence" aria-live={(!loops).then_some("polite")} tabindex="0">{ sentence }</div>{ control }
         </section>
@@ -127,7 +127,7 @@ fn still_buttons(session: &Rc<LiveSession>, card: &StepCard) -> Html {
     let mut ranges_by_label = BTreeMap::<String, Vec<String>>::new();
     for range in ranges_with_button(card.index + 1) {
         let options = SessionOptions::parse(&format!("?view=embed&controls=play&steps={range}"));
-        let (label, _) = play_action(session, card, shown_steps(session, &options));
+        let label = play_action(session, card, shown_steps(session, &options)).label;
         ranges_by_label.entry(label).or_default().push(range);
     }
     let play_button = |(label, ranges): (String, Vec<String>)| {
@@ -143,23 +143,24 @@ fn still_buttons(session: &Rc<LiveSession>, card: &StepCard) -> Html {
     }
 }
 
-/// Returns the label and the command of the button that plays these steps.
-fn play_action(
-    session: &LiveSession,
-    card: &StepCard,
-    steps: RangeInclusive<usize>,
-) -> (String, Option<SessionCommand>) {
+struct PlayButton {
+    label: String,
+    command: Option<SessionCommand>,
+}
+
+/// Returns the button that plays these steps.
+fn play_action(session: &LiveSession, card: &StepCard, steps: RangeInclusive<usize>) -> PlayButton {
     let (first, last) = steps.into_inner();
     match card.phase {
-        _ if session.animator.is_playing() => (PAUSE.to_owned(), None),
-        StepPhase::Reached(_) | StepPhase::Missed if card.index < last => (
-            texts::next(card.index + 1 - first, last + 1 - first),
-            Some(SessionCommand::PlayStep(card.index + 1)),
-        ),
+        _ if session.animator.is_playing() => PlayButton { label: PAUSE.to_owned(), command: None },
+        StepPhase::Reached(_) | StepPhase::Missed if card.index < last => PlayButton {
+            label: texts::next(card.index + 1 - first, last + 1 - first),
+            command: Some(SessionCommand::PlayStep(card.index + 1)),
+        },
         StepPhase::Reached(_) | StepPhase::Missed => {
-            (texts::AGAIN.to_owned(), Some(SessionCommand::PlayStep(first)))
+            PlayButton { label: texts::AGAIN.to_owned(), command: Some(SessionCommand::PlayStep(first)) }
         }
-        _ => (PLAY.to_owned(), None),
+        _ => PlayButton { label: PLAY.to_owned(), command: None },
     }
 }
 

@@ -45,7 +45,8 @@ pub fn GuidePanel(SessionProps { session }: &SessionProps) -> Html {
         return html! { <section class="guide"><div class="guide-body"><GuideEnding {session} /></div></section> };
     }
     let Some(card) = &shown else { return html! { <section class="guide" /> } };
-    let (phase, label, command) = main_button(card, session.demo.steps.len());
+    let phase = phase_name(&card.phase);
+    let GuideButton { label, command } = main_button(card, session.demo.steps.len());
     let marks = path
         .as_ref()
         .map(|path| path.marks.emit(StepMarksProps { session: Rc::clone(session), open: card.index }));
@@ -96,33 +97,49 @@ pub fn use_card(session: &Rc<LiveSession>) -> Option<StepCard> {
     card
 }
 
-/// Returns the name of the phase, and the label and the command of the button.
-pub fn main_button(card: &StepCard, total: usize) -> (&'static str, &str, SessionCommand) {
-    let (phase, label, command) = script_button(card, total);
+/// Returns the value of `data-phase`.
+pub const fn phase_name(phase: &StepPhase) -> &'static str {
+    match phase {
+        StepPhase::Ready => "ready",
+        StepPhase::OffScript => "off-script",
+        StepPhase::Running => "running",
+        StepPhase::Reached(_) => "reached",
+        StepPhase::Missed => "missed",
+        StepPhase::Finished => "finished",
+        StepPhase::Slider(_) => "slider",
+    }
+}
+
+pub struct GuideButton<'a> {
+    pub label: &'a str,
+    pub command: SessionCommand,
+}
+
+pub fn main_button(card: &StepCard, total: usize) -> GuideButton<'_> {
     if card.is_experiment {
-        (phase, texts::PLAY_ON, SessionCommand::PlayToChange)
+        GuideButton { label: texts::PLAY_ON, command: SessionCommand::PlayToChange }
     } else {
-        (phase, label, command)
+        script_button(card, total)
     }
 }
 
 /// Like [`main_button`], but the button leads on through the steps even after the viewer has acted.
-fn script_button(card: &StepCard, total: usize) -> (&'static str, &str, SessionCommand) {
+fn script_button(card: &StepCard, total: usize) -> GuideButton<'_> {
     let next = if card.index + 1 == total { texts::FINISH } else { texts::NEXT };
+    let button = |label, command| GuideButton { label, command };
     match card.phase {
-        StepPhase::Ready => ("ready", &card.button, SessionCommand::Proceed),
-        StepPhase::OffScript => ("off-script", texts::RETURN, SessionCommand::ReturnToScript(card.index)),
-        StepPhase::Running => ("running", texts::SKIP, SessionCommand::Proceed),
-        StepPhase::Reached(_) => ("reached", next, SessionCommand::Proceed),
-        StepPhase::Missed => ("missed", next, SessionCommand::Proceed),
-        StepPhase::Finished => ("finished", texts::AGAIN, SessionCommand::GoToStep(0)),
-        StepPhase::Slider(_) => ("slider", texts::LEAVE_SLIDER, SessionCommand::GoToStep(card.index)),
+        StepPhase::Ready => button(card.button.as_str(), SessionCommand::Proceed),
+        StepPhase::OffScript => button(texts::RETURN, SessionCommand::ReturnToScript(card.index)),
+        StepPhase::Running => button(texts::SKIP, SessionCommand::Proceed),
+        StepPhase::Reached(_) | StepPhase::Missed => button(next, SessionCommand::Proceed),
+        StepPhase::Finished => button(texts::AGAIN, SessionCommand::GoToStep(0)),
+        StepPhase::Slider(_) => button(texts::LEAVE_SLIDER, SessionCommand::GoToStep(card.index)),
     }
 }
 
 /// During an experiment, the steps are the second choice.
 fn way_back(session: &Rc<LiveSession>, card: &StepCard) -> Option<Html> {
-    let (_, label, command) = script_button(card, session.demo.steps.len());
+    let GuideButton { label, command } = script_button(card, session.demo.steps.len());
     card.is_experiment.then(|| html! { <button type="button" class="link" data-test="script" onclick={on_click(session, command)}>{ label }</button> })
 }
 
@@ -157,7 +174,7 @@ pub fn follow_remote(session: &Rc<LiveSession>, event: &KeyboardEvent) -> bool {
         "." => session.animator.toggle(),
         "PageUp" => session.send(SessionCommand::GoToStep(card.previous_index())),
         _ if leaves && card.phase == StepPhase::Finished => {}
-        _ => session.send(main_button(&card, total).2),
+        _ => session.send(main_button(&card, total).command),
     }
     if leaves {
         return_keys();

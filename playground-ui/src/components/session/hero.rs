@@ -5,7 +5,7 @@ use super::{plain_cluster, presented};
 use crate::animator::PictureBox;
 use crate::hooks::{prefers_reduced_motion, use_animator, use_new_session, use_session};
 use crate::route::Route;
-use crate::session::{LiveSession, SessionCommand, SessionOptions, StepMode};
+use crate::session::{DemoButtonState, LiveSession, SessionCommand, SessionOptions, StepMode};
 use crate::strings::home::hero as texts;
 use crate::view::PageView;
 use std::rc::Rc;
@@ -103,7 +103,7 @@ fn first_crash(record: &SessionRecord) -> Option<NodeCrash> {
 fn buttons(controls: &Rc<SessionControls>) -> Html {
     let session = &controls.session;
     let press = |index: usize| {
-        let (label, is_enabled) = session.state().button(session.demo.buttons.get(index)?);
+        let DemoButtonState { label, is_enabled } = session.state().button(session.demo.buttons.get(index)?);
         let can_press = is_enabled || !session.state().is_settled();
         Some(controls.button("", &label, can_press.then(|| SessionCommand::Press(index).into())))
     };

@@ -44,13 +44,18 @@ impl Reducible for InspectedRun {
     }
 }
 
+struct InspectedRunHandle {
+    state: UseReducerHandle<InspectedRun>,
+    on_action: Callback<RunViewAction>,
+}
+
 /// Keeps the selected event and the clock in step. `settle` completes each change.
 #[hook]
 fn use_inspected_run(
     session: &Rc<LiveSession>,
     follows_play: bool,
     settle: fn(&mut InspectedRun),
-) -> (UseReducerHandle<InspectedRun>, Callback<RunViewAction>) {
+) -> InspectedRunHandle {
     let state = use_reducer(|| {
         let judged = session.state().judged.as_ref().map(|judged| judged.report.clone());
         // On this axis, idle time takes no room, and messages without latency don't overlap.
@@ -85,7 +90,7 @@ fn use_inspected_run(
             animator.pause();
         }
     });
-    (state, on_action)
+    InspectedRunHandle { state, on_action }
 }
 
 #[component]
@@ -99,7 +104,7 @@ pub fn SessionTimeline(props: &SessionToolProps) -> Html {
 
 #[component]
 fn LaneTimeline(SessionToolProps { session, .. }: &SessionToolProps) -> Html {
-    let (state, on_action) = use_inspected_run(session, true, |_| {});
+    let InspectedRunHandle { state, on_action } = use_inspected_run(session, true, |_| {});
     let node = use_node_ref();
     let width = use_width(&node, 0.0);
     let span = width / EVENT_WIDTH;
@@ -130,10 +135,11 @@ fn show_events(run_view: &mut RunViewState, span: f64) {
 
 #[component]
 pub fn SessionDebugger(SessionToolProps { session, on_trace, .. }: &SessionToolProps) -> Html {
-    let (state, _) = use_inspected_run(session, false, |InspectedRun { run_view, debugger }| {
-        debugger.is_open = true;
-        debugger.follow(run_view);
-    });
+    let InspectedRunHandle { state, .. } =
+        use_inspected_run(session, false, |InspectedRun { run_view, debugger }| {
+            debugger.is_open = true;
+            debugger.follow(run_view);
+        });
     let on_action = use_callback(state.dispatcher(), |action: DebuggerAction, dispatcher| {
         dispatcher.dispatch(Box::new(move |state| state.debugger.apply(action, &mut state.run_view)));
     });

@@ -3,7 +3,7 @@
 use super::controls::{SessionControls, ViewerIntent};
 use super::dialogs::DialogKind;
 use crate::describe::cluster::flight_label;
-use crate::session::{LiveSession, SessionCommand};
+use crate::session::{DemoButtonState, LiveSession, SessionCommand};
 use crate::strings::session::{menu as texts, status};
 use crate::strings::{cluster, live_run, presenter};
 use crate::view::PageView;
@@ -133,7 +133,7 @@ fn digit(index: usize) -> &'static str {
 /// Presenter mode has no room for the demo's own buttons, so its menu lists them.
 fn demo_items(session: &LiveSession) -> Vec<MenuItem> {
     let to_item = |(index, button)| {
-        let (label, is_enabled) = session.state().button(button);
+        let DemoButtonState { label, is_enabled } = session.state().button(button);
         item("", &label, SessionCommand::Press(index).into()).only_if(is_enabled)
     };
     session.demo.buttons.iter().enumerate().map(to_item).collect()

@@ -2,13 +2,13 @@
 //! demo's buttons and its slider act on the running cluster.
 
 use super::figure::{sentence, shown_steps, use_earlier_result};
-use super::guide::{main_button, use_card};
+use super::guide::{phase_name, use_card};
 use super::live_slider::{live_slider, use_touches};
 use super::looping::{FigureLoop, use_loop};
 use crate::components::cluster::latest_moment;
 use crate::components::controls::icon::{Icon, IconKind};
 use crate::hooks::prefers_reduced_motion;
-use crate::session::{LiveSession, SessionCommand, SessionOptions, Touch};
+use crate::session::{DemoButtonState, LiveSession, SessionCommand, SessionOptions, Touch};
 use crate::strings::cluster::{PAUSE, PLAY};
 use crate::strings::embed::figure as texts;
 use crate::strings::session::status::RESTART;
@@ -49,7 +49,7 @@ pub fn LiveFigure(LiveFigureProps { session, root, has_popup }: &LiveFigureProps
     html! {
         <section class="figure-bar" data-test="figure" data-step={(card.index + 1).to_string()}
             data-steps={session.demo.steps.len().to_string()} data-loops={(!is_touched).then_some("")}
-            data-phase={if is_touched { "live" } else { main_button(&card, 0).0 }}>
+            data-phase={if is_touched { "live" } else { phase_name(&card.phase) }}>
             <div class="figure-sentence" aria-live={is_touched.then_some("polite")} tabindex="0">{ text }</div>
             <div class="live-controls">{ controls(session, clock, on_restart) }</div>
             <p class="live-notice" role="status">{ has_restarted.then_some(texts::RESTARTED) }</p>
@@ -121,7 +121,7 @@ fn controls(session: &Rc<LiveSession>, clock: FigureLoop, on_restart: Option<Cal
 }
 
 fn demo_button(session: &Rc<LiveSession>, index: usize, button: &DemoButton) -> Html {
-    let (label, is_enabled) = session.state().button(button);
+    let DemoButtonState { label, is_enabled } = session.state().button(button);
     let session = Rc::clone(session);
     let onclick = is_enabled.then(|| Callback::from(move |_| session.touch(Touch::Press(index))));
     html! {

@@ -1,7 +1,7 @@
 //! The slider with `do`, which acts on the running cluster. Its knob also follows what the steps set.
 
 use super::SessionProps;
-use super::slider::slider_input;
+use super::slider::{SliderKnob, slider_input};
 use crate::hooks::use_session;
 use crate::session::{LiveSession, Touch};
 use std::rc::Rc;
@@ -24,7 +24,10 @@ pub fn use_touches(session: &Rc<LiveSession>) {
 
 pub fn live_slider(session: &Rc<LiveSession>) -> Option<Html> {
     let slider = session.demo.live_slider.as_ref()?;
-    let knob = session.state().knob().map(|position| (position, &slider.positions[position].label));
+    let knob = session
+        .state()
+        .knob()
+        .map(|position| SliderKnob { position, text: &slider.positions[position].label });
     let touched = Rc::clone(session);
     let on_slide = Callback::from(move |position| touched.touch(Touch::Slide(position)));
     Some(slider_input(&slider.label, slider.positions.len(), knob, &on_slide))

@@ -47,7 +47,7 @@ use super::{ClusterPick, EmbedMenu, Icon, IconKind, InMenu, MenuGroup, PlainGrou
 use crate::editor::TracedLine;
 use crate::hooks::{ProgramSlot, use_carried_program, use_session};
 use crate::route::Route;
-use crate::session::{LiveSession, SessionCommand};
+use crate::session::{DemoButtonState, LiveSession, SessionCommand};
 use crate::strings::cluster::WHILE_PLAYING;
 use crate::strings::presenter::{AT_START, MENU, PRESENT};
 use crate::strings::session::{demos, menu as texts};
@@ -334,7 +334,7 @@ fn buttons(controls: &Rc<SessionControls>) -> Html {
     let session = &controls.session;
     let mut buttons = Vec::new();
     for (index, button) in session.demo.buttons.iter().enumerate() {
-        let (label, is_enabled) = session.state().button(button);
+        let DemoButtonState { label, is_enabled } = session.state().button(button);
         let intent = is_enabled.then(|| SessionCommand::Press(index).into());
         buttons.push(controls.button(if button.is_fault() { "is-stop" } else { "" }, &label, intent));
     }

@@ -28,25 +28,32 @@ fn requests(state: &SessionState) -> Vec<(Time, LiveAction)> {
     let mut all =
         scenario_requests(&state.judged.as_ref().expect("only a judged run has a scenario").report.trace);
     // A scenario also sends long lists for its checks, which nobody would edit by hand.
-    let is_handy = |(_, request): &(Time, LiveAction)| parts(request).2.len() <= HANDY_BYTES_MAX;
+    let is_handy = |(_, request): &(Time, LiveAction)| parts(request).text.len() <= HANDY_BYTES_MAX;
     if all.iter().any(is_handy) {
         all.retain(is_handy);
     }
     all
 }
 
-/// Returns the sender and the receiver, and the label and the text of the field.
-fn parts(request: &LiveAction) -> ([ProcessId; 2], &'static str, String) {
+struct RequestParts {
+    from: ProcessId,
+    to: ProcessId,
+    /// The label of the field that holds `text`.
+    label: &'static str,
+    text: String,
+}
+
+fn parts(request: &LiveAction) -> RequestParts {
     match request {
         LiveAction::Request { client: from, node: to, body }
         | LiveAction::Send { from, to, content: SentContent::Body(body) } => {
-            ([*from, *to], forms::BODY, body.clone())
+            RequestParts { from: *from, to: *to, label: forms::BODY, text: body.clone() }
         }
         LiveAction::Send { from, to, content: SentContent::Line(line) } => {
-            ([*from, *to], texts::LINE, line.clone())
+            RequestParts { from: *from, to: *to, label: texts::LINE, text: line.clone() }
         }
         LiveAction::Send { from, to, content: SentContent::Bytes(bytes) } => {
-            ([*from, *to], texts::BYTES, bytes.escape_ascii().to_string())
+            RequestParts { from: *from, to: *to, label: texts::BYTES, text: bytes.escape_ascii().to_string() }
         }
         _ => unreachable!("a scenario's request sends something"),
     }
@@ -61,17 +68,20 @@ pub fn ResendFields(ResendProps { session, process }: &ResendProps) -> Html {
     let now = all.partition_point(|(at, _)| *at <= state.place().at);
     let nearby = now.saturating_sub(NEARBY_MAX)..all.len().min(now + NEARBY_MAX);
     let mut by_distance = (nearby.start..now).rev().chain(now..nearby.end);
-    let own = by_distance.clone().find(|index| parts(&all[*index].1).0.contains(process));
+    let own = by_distance.clone().find(|index| {
+        let RequestParts { from, to, .. } = parts(&all[*index].1);
+        [from, to].contains(process)
+    });
     let Some(index) = chosen.or(own).or_else(|| by_distance.next()) else {
         return html! { <p>{ texts::NO_REQUESTS }</p> };
     };
     let option = |other: usize| {
-        let ([from, _], _, text) = parts(&all[other].1);
+        let RequestParts { from, text, .. } = parts(&all[other].1);
         let label =
             format!("{} ms, {}: {}", all[other].0.as_ms(), trace.process_name(from), shorten(&text, 60));
         select_option(&other.to_string(), &label, other == index)
     };
-    let ([_, to], label, text) = parts(&all[index].1);
+    let RequestParts { to, label, text, .. } = parts(&all[index].1);
     let is_node = trace.processes.get(process.index()).is_some_and(|info| info.kind == ProcessKind::Node);
     let to = if is_node && chosen.or(own).is_none() { *process } else { to };
     let servers = trace.processes.iter().enumerate().filter(|(_, info)| info.kind != ProcessKind::Client);
@@ -98,7 +108,7 @@ pub fn read_resend(state: &SessionState, values: &FormValues) -> Option<FormResu
 }
 
 fn changed(original: &LiveAction, to: ProcessId, text: String) -> Result<LiveAction, &'static str> {
-    let ([from, _], ..) = parts(original);
+    let from = parts(original).from;
     let content = match original {
         LiveAction::Send { content: SentContent::Line(_), .. } => SentContent::Line(text),
         LiveAction::Send { content: SentContent::Bytes(_), .. } => {

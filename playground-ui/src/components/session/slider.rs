@@ -25,20 +25,29 @@ pub fn slider(session: &Rc<LiveSession>) -> Option<Html> {
         return Some(awaited(AppPart::SessionSlider, props, "demo-slider session-busy"));
     }
     let demo = Rc::clone(&session.demo);
-    let knob = session.state().slider_position().map(|position| (position, &demo.slider[position].shows));
+    let knob = session
+        .state()
+        .slider_position()
+        .map(|position| SliderKnob { position, text: &demo.slider[position].shows });
     let on_slide = Callback::from(move |position| session.send(SessionCommand::Slide(position)));
     Some(slider_input(&demo.slider.first()?.label, demo.slider.len(), knob, &on_slide))
 }
 
-/// `knob` is the position among `count`, with its value as text.
+#[derive(Clone, Copy)]
+pub struct SliderKnob<'a> {
+    pub position: usize,
+    /// The value at that position.
+    pub text: &'a str,
+}
+
 pub fn slider_input(
     label: &str,
     count: usize,
-    knob: Option<(usize, &String)>,
+    knob: Option<SliderKnob<'_>>,
     on_slide: &Callback<usize>,
 ) -> Html {
-    let (index, shown) = knob.map_or((0, texts::TRY_SLIDER), |(index, shown)| (index, shown));
-    let shown = AttrValue::from(shown.to_owned());
+    let index = knob.map_or(0, |knob| knob.position);
+    let shown = AttrValue::from(knob.map_or(texts::TRY_SLIDER, |knob| knob.text).to_owned());
     let slide = on_slide
         .reform(|event: Event| event.target_unchecked_into::<HtmlInputElement>().value_as_number() as usize);
     html! {

@@ -91,7 +91,8 @@ impl SlideDeck {
     /// A step's text can be false after the presenter's own action, such as a crash of the leader that it names.
     fn is_after_action(&self, card: &StepCard) -> bool {
         let state = self.session.state();
-        let (step_end, actions) = state.actions_by_hand();
+        let step_end = state.halt_time();
+        let actions = state.actions_by_hand();
         match card.phase {
             _ if !card.preview.is_empty() => false,
             _ if card.is_experiment => true,
@@ -125,7 +126,7 @@ impl SlideDeck {
             _ if self.is_exploring(card) => PAUSE,
             _ if self.leaves_lecture_part(card, true) => texts::NEXT,
             _ if card.phase == StepPhase::Finished && is_framed() && !card.is_experiment => guide::DONE,
-            total => main_button(card, total).1,
+            total => main_button(card, total).label,
         }
     }
 
@@ -154,7 +155,7 @@ impl SlideDeck {
                 self.edges.leave(true)
             }
             PresenterMove::Next => {
-                session.send(main_button(&card, total).2);
+                session.send(main_button(&card, total).command);
                 if is_framed() && card.is_at_edge(true, total) {
                     self.edges.leave(true);
                 }

@@ -2,7 +2,7 @@
 
 use super::scene::DayScene;
 use crate::content::ContentError;
-use crate::hooks::{FetchState, use_load};
+use crate::hooks::{FetchState, Fetched, use_load};
 use crate::pages::asking::ask;
 use crate::route::Route;
 use crate::services::{AppServices, use_services};
@@ -120,7 +120,7 @@ pub fn use_game(demo: &Rc<Demo>, route: &Route) -> ChallengeGame {
     let wanted = (choices.round > 0).then(|| choices.setting.clone());
     let key = wanted.as_ref().map(|setting| challenge.link_text(setting)).unwrap_or_default();
     let inputs = (Rc::clone(demo), Rc::clone(&challenge), wanted, services.clone());
-    let (day, retry) = use_load(key, move |_| {
+    let Fetched { state: day, retry } = use_load(key, move |_| {
         let (demo, challenge, wanted, services) = inputs.clone();
         async move {
             let run = play(&challenge, &wanted.ok_or(ContentError::NotFound)?, &services).await?;

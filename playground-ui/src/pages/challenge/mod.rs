@@ -22,7 +22,7 @@ use super::game_page::{game_tools, use_recorded_services};
 use crate::components::dom::reveal;
 use crate::components::load_failure;
 use crate::components::presenter::use_deck_edges;
-use crate::hooks::{FetchState, use_load, use_view, use_width};
+use crate::hooks::{FetchState, Fetched, use_load, use_view, use_width};
 use crate::route::{Route, use_fragment};
 use crate::services::AppServices;
 use crate::strings::session::demos;
@@ -44,7 +44,7 @@ const UPRIGHT_WIDTH_MAX: f64 = 599.0;
 pub fn ChallengePage(props: &DemoProps) -> Html {
     let fragment = use_fragment();
     let services = use_recorded_services(props);
-    let (styles, retry) = use_load(String::new(), |_| {
+    let Fetched { state: styles, retry } = use_load(String::new(), |_| {
         let download = styles::load(STYLES);
         async move { download.await.map(Rc::new) }
     });

@@ -93,8 +93,13 @@ struct StripCell {
     row: usize,
 }
 
+struct StripGrid {
+    cells: Vec<StripCell>,
+    columns: usize,
+}
+
 /// A request stands where it was planned, so no square moves when the day arrives.
-fn cells(day: &ChallengeDay) -> (Vec<StripCell>, usize) {
+fn grid(day: &ChallengeDay) -> StripGrid {
     let requests = day.requests();
     let columns = (requests.len() / 2).clamp(1, COLUMNS_MAX);
     let mut heights = vec![0; columns];
@@ -105,11 +110,11 @@ fn cells(day: &ChallengeDay) -> (Vec<StripCell>, usize) {
         heights[column] += 1;
         StripCell { column, row }
     });
-    (cells.collect(), columns)
+    StripGrid { cells: cells.collect(), columns }
 }
 
 fn squares(game: &ChallengeGame, known_until: Option<Time>, marks_story: bool) -> Html {
-    let (cells, columns) = cells(&game.scene.design.day);
+    let StripGrid { cells, columns } = grid(&game.scene.design.day);
     let rows = cells.iter().map(|cell| cell.row + 1).fold(ROWS_MIN, usize::max);
     let run = game.scene.run.as_ref();
     let outline = |is_included: &dyn Fn(usize) -> bool| {

@@ -160,7 +160,7 @@ fn GradeResults(props: &GradeResultsProps) -> Html {
                 <progress hidden={done == total} aria-label={texts::PROGRESS} max={total.to_string()} value={done.to_string()} />
                 { save_button(grader, props, done < total) }
             </div>
-            { outage }{ roster.map(|roster| import_card(roster, &book, &props.title, &column)) }
+            { outage }{ roster.map(|(file, roster)| import_card(file, roster, &book, &props.title, &column)) }
             { common_failures(&book) }{ table(&book, &on_open) }{ details(&book, *open_cell, &on_open) }
         </section>
     }

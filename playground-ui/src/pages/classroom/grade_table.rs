@@ -10,20 +10,22 @@ use yew::prelude::*;
 /// Highlighting a longer program would block the page.
 const SHOWN_CHARS_MAX: usize = 100_000;
 
-/// The row and the column whose details are shown.
-type OpenCell = Option<(usize, usize)>;
+/// The cell whose details are shown.
+#[derive(Clone, Copy)]
+pub struct OpenCell {
+    row: usize,
+    column: usize,
+}
 
-pub fn table(book: &Gradebook, on_open: &Callback<OpenCell>) -> Html {
+pub fn table(book: &Gradebook, on_open: &Callback<Option<OpenCell>>) -> Html {
     let head = |(column, graded): (usize, &GradedTask)| {
         let passed = book.rows.iter().filter(|row| row.grades[column].has_passed()).count();
         html! { <th scope="col" title={graded.id.clone()}>{ &graded.title }<small>{ texts::share(passed, book.rows.len()) }</small></th> }
     };
     let row = |(index, row): (usize, &StudentRow)| {
-        let cells = row
-            .grades
-            .iter()
-            .enumerate()
-            .map(|(column, grade)| cell(grade, on_open.reform(move |_| Some((index, column)))));
+        let cells = row.grades.iter().enumerate().map(|(column, grade)| {
+            cell(grade, on_open.reform(move |_| Some(OpenCell { row: index, column })))
+        });
         html! {
             <tr>
                 <th scope="row">
@@ -83,8 +85,8 @@ pub fn common_failures(book: &Gradebook) -> Html {
     }
 }
 
-pub fn details(book: &Gradebook, open: OpenCell, on_open: &Callback<OpenCell>) -> Html {
-    let shown = open.and_then(|(index, column)| {
+pub fn details(book: &Gradebook, open: Option<OpenCell>, on_open: &Callback<Option<OpenCell>>) -> Html {
+    let shown = open.and_then(|OpenCell { row: index, column }| {
         let row = book.rows.get(index)?;
         let graded = book.tasks.get(column)?;
         let program = book.program((index, column));

@@ -48,6 +48,11 @@ fn doubt(task: &CourseTask, versions: &ProgramVersions, verdicts: &Verdicts) -> 
     }
 }
 
+struct ProgramOffer {
+    button_label: &'static str,
+    program: String,
+}
+
 impl HandInTask {
     pub fn load_all(
         progress: &CourseProgress,
@@ -109,12 +114,13 @@ impl HandInTask {
         }
     }
 
-    /// Returns a better program than the current one, after the label of its button.
-    fn offer(&self, demands_hunt: bool) -> Option<(&'static str, String)> {
+    /// Returns a better program than the current one.
+    fn offer(&self, demands_hunt: bool) -> Option<ProgramOffer> {
         if demands_hunt && let Some(program) = self.versions.other_that_survived(self.stage()) {
-            return Some((texts::USE_SURVIVED, program.to_owned()));
+            return Some(ProgramOffer { button_label: texts::USE_SURVIVED, program: program.to_owned() });
         }
-        Some((texts::USE_PASSED, self.versions.other_that_passed(self.stage())?.to_owned()))
+        let program = self.versions.other_that_passed(self.stage())?;
+        Some(ProgramOffer { button_label: texts::USE_PASSED, program: program.to_owned() })
     }
 
     fn row(&self, demands_hunt: bool) -> Html {
@@ -136,8 +142,8 @@ impl HandInTask {
                 if has_others {
                     <p>{ texts::versions(versions.others.len() + 1) }</p>
                     <div class="saving-buttons">
-                        if let Some((label, program)) = self.offer(demands_hunt) {
-                            <button type="button" class="button is-small" onclick={on_use.reform(move |_| program.clone())}>{ label }</button>
+                        if let Some(ProgramOffer { button_label, program }) = self.offer(demands_hunt) {
+                            <button type="button" class="button is-small" onclick={on_use.reform(move |_| program.clone())}>{ button_label }</button>
                         }
                         <VersionList label={texts::CHOOSE} {versions} shows_current=true on_use={&on_use} />
                     </div>

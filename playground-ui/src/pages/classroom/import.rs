@@ -11,7 +11,8 @@ use yew::prelude::*;
 type ChosenColumn = UseStateHandle<Option<ColumnChoice>>;
 
 pub fn import_card(
-    (file, roster): &(String, Roster),
+    file: &str,
+    roster: &Roster,
     book: &Gradebook,
     title: &str,
     chosen: &ChosenColumn,

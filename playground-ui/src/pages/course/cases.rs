@@ -14,7 +14,7 @@ use yew::prelude::*;
 #[component]
 pub fn CasesPage(SlugProps { slug: track }: &SlugProps) -> Html {
     let fetched = use_course_progress();
-    let progress = fetched.0.ready();
+    let progress = fetched.state.ready();
     let found = progress.iter().flat_map(|progress| &progress.course.tracks).find(|card| card.slug == *track);
     let (title, lead) = found.map_or((texts::TITLE, ""), |card| (&card.title, &card.summary));
     use_page(title);

@@ -4,7 +4,7 @@ use super::tasks::{level, link, link_row, task_route};
 use crate::components::{
     Header, load_failure, render_code_spans, standing_bar, standing_counts, standing_label,
 };
-use crate::hooks::{FetchState, use_course_progress, use_page};
+use crate::hooks::{FetchState, Fetched, use_course_progress, use_page};
 use crate::pages::demo::session_heading;
 use crate::pages::frame::loading_note;
 use crate::route::Route;
@@ -14,7 +14,7 @@ use yew::prelude::*;
 
 #[component]
 pub fn ProjectsPage() -> Html {
-    let (progress, retry) = use_course_progress();
+    let Fetched { state: progress, retry } = use_course_progress();
     use_page(texts::TITLE);
     let content = match &progress {
         FetchState::Loading => loading_note(home::LOADING),

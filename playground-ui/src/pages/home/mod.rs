@@ -10,9 +10,9 @@ use super::demo::loading;
 use super::frame::loading_note;
 use super::{AppPart, Lazy};
 use crate::components::{Footer, Header, HeroSession, Notice, NoticeLevel, load_failure};
-use crate::hooks::{FetchState, HEADING_ID, use_course_progress, use_demo, use_page};
+use crate::hooks::{FetchState, Fetched, HEADING_ID, use_course_progress, use_demo, use_page};
 use crate::route::{Link, Route};
-use crate::state::CourseProgress;
+use crate::state::{CourseProgress, ResumedTask};
 use crate::store;
 use crate::strings::session::demos;
 use crate::strings::{self, common, home as texts};
@@ -21,7 +21,7 @@ use yew::prelude::*;
 
 #[component]
 pub fn Home() -> Html {
-    let (progress, retry) = use_course_progress();
+    let Fetched { state: progress, retry } = use_course_progress();
     let has_storage = use_memo((), |()| store::is_available());
     use_page(strings::TAGLINE);
     let content = progress.ready().as_deref().and_then(sections);
@@ -51,7 +51,7 @@ pub fn Home() -> Html {
 
 #[component]
 fn HeroDemo() -> Html {
-    let (demo, retry) = use_demo(HOME_DEMO);
+    let Fetched { state: demo, retry } = use_demo(HOME_DEMO);
     let content = match demo {
         FetchState::Ready(demo) => html! { <HeroSession {demo} /> },
         FetchState::Failed(reason) => load_failure(demos::FAILED, &reason, &retry),
@@ -96,9 +96,11 @@ fn next_step(progress: &CourseProgress) -> Html {
     let last_opened = store::read_text(store::LAST_TASK_KEY);
     let bug = progress.open_bug(last_opened.as_deref());
     let resumed = progress.resume(last_opened.as_deref(), store::followed_path().as_deref());
-    let is_newcomer = matches!(resumed, Some((_, false)));
+    let is_newcomer = matches!(resumed, Some(ResumedTask { has_begun: false, .. }));
     let mut offers = Vec::from_iter(bug.map(|task| (task.id.clone(), texts::open_bug(&task.card.title))));
-    if let Some((task, has_begun)) = resumed.filter(|(task, _)| bug.is_none_or(|bug| bug.id != task.id)) {
+    if let Some(ResumedTask { task, has_begun }) =
+        resumed.filter(|next| bug.is_none_or(|bug| bug.id != next.task.id))
+    {
         let separator = if task.id.contains('?') { '&' } else { '?' };
         let start = (format!("{}{separator}from=start", task.id), texts::START.to_owned());
         offers.push(if has_begun { (task.id, texts::resume(&task.card.title)) } else { start });

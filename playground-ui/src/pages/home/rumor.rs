@@ -2,7 +2,7 @@
 
 use crate::components::{CodeBlock, LoopingScene, load_failure, render_code_spans};
 use crate::content::{self, ContentError};
-use crate::hooks::{FetchState, use_is_on_screen, use_load};
+use crate::hooks::{FetchState, Fetched, use_is_on_screen, use_load};
 use crate::recording::DemoRecording;
 use crate::route::{Link, Route};
 use crate::services::{AppServices, use_services};
@@ -41,7 +41,7 @@ fn handler() -> &'static str {
 #[component]
 fn RumorCluster() -> Html {
     let services = use_services();
-    let (session, retry) = use_load(String::new(), move |_| open(services.clone()));
+    let Fetched { state: session, retry } = use_load(String::new(), move |_| open(services.clone()));
     match session {
         FetchState::Ready(session) => html! { <LoopingScene {session} label={texts::PICTURE} /> },
         FetchState::Failed(reason) => load_failure(demos::FAILED, &reason, &retry),

@@ -6,7 +6,7 @@ use super::outline::title_of;
 use crate::components::drawing::group;
 use crate::components::{Header, SideTitle, load_failure, markdown};
 use crate::content::ContentError;
-use crate::hooks::{FetchState, use_load, use_page};
+use crate::hooks::{FetchState, Fetched, use_load, use_page};
 use crate::pages::demo::session_heading;
 use crate::pages::game_page::caption;
 use crate::pages::recorder::until_idle;
@@ -33,7 +33,7 @@ pub fn Handout(HandoutProps { lecture }: &HandoutProps) -> Html {
     use_page(&lecture.title);
     let services = use_services();
     let parts = lecture.parts.clone();
-    let (sections, retry) =
+    let Fetched { state: sections, retry } =
         use_load(lecture.source.parameter(), move |_| all_sections(parts.clone(), services.clone()));
     let onclick = |_| crate::view::window().iter().for_each(|window| _ = window.print());
     let content = match &sections {

@@ -15,7 +15,7 @@ use super::task_run::TaskOrRunPage;
 use crate::components::dom::{find_in_page, has_modifier};
 use crate::components::load_failure;
 use crate::components::presenter::LectureSeat;
-use crate::hooks::{FetchState, use_load};
+use crate::hooks::{FetchState, Fetched, use_load};
 use crate::route::use_fragment;
 use crate::services::use_services;
 use crate::strings::lecture as texts;
@@ -34,7 +34,8 @@ pub fn LecturePage() -> Html {
     let source = LectureSource::of(&fragment);
     let services = use_services();
     let key = source.as_ref().map(LectureSource::parameter).unwrap_or_default();
-    let (loaded, retry) = use_load(key, move |_| loading::load(source.clone(), services.clone()));
+    let Fetched { state: loaded, retry } =
+        use_load(key, move |_| loading::load(source.clone(), services.clone()));
     let lecture = match loaded {
         FetchState::Ready(loaded) => match &*loaded {
             LoadedLecture::Open(lecture) => Rc::clone(lecture),

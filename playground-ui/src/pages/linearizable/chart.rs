@@ -19,9 +19,9 @@ pub fn chart(placement: &UseStateHandle<PointPlacement>, wrong: Option<usize>) -
             </div>
         }
     };
-    let changes = placement.order().into_iter().filter(|(_, before, after)| before != after);
+    let changes = placement.order().into_iter().filter(|call| call.value_before != call.value_after);
     let values =
-        [(0, 0)].into_iter().chain(changes.map(|(index, _, after)| (placement.points[index], after)));
+        [(0, 0)].into_iter().chain(changes.map(|call| (placement.points[call.index], call.value_after)));
     let span = |(at, value): (u32, u8)| html! { <span ~style={format!("left: {at}%")} data-value={value.to_string()}>{ value }</span> };
     html! {
         <div key={placement.puzzle} class="history-chart">

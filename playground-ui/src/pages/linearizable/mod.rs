@@ -38,7 +38,7 @@ pub fn LinearizablePage() -> Html {
 fn HistoryExercise() -> Html {
     let placement = use_state(|| PointPlacement::new(0));
     let solved = use_mut_ref(BTreeSet::new);
-    let (verdict, answer) = use_checker(&placement);
+    let PointsChecker { verdict, answer } = use_checker(&placement);
     let current = placement.puzzle;
     let is_right = matches!(verdict, Some(PuzzleVerdict::Right(_)));
     solved.borrow_mut().extend(is_right.then_some(current));
@@ -91,9 +91,15 @@ fn message(verdict: PuzzleVerdict, placement: &PointPlacement) -> Html {
     }
 }
 
-/// Returns the verdict on the current points, and a callback that takes the learner's claim: do these points work?
+struct PointsChecker {
+    /// The verdict on the current points.
+    verdict: Option<PuzzleVerdict>,
+    /// Takes the learner's claim: do these points work?
+    answer: Callback<bool>,
+}
+
 #[hook]
-fn use_checker(placement: &PointPlacement) -> (Option<PuzzleVerdict>, Callback<bool>) {
+fn use_checker(placement: &PointPlacement) -> PointsChecker {
     let services = use_services();
     let judged = use_state(|| None);
     use_effect_with(services.supervisor.clone(), Supervisor::preload);
@@ -111,7 +117,7 @@ fn use_checker(placement: &PointPlacement) -> (Option<PuzzleVerdict>, Callback<b
         });
         services.supervisor.submit(&Request::CheckHistories(histories), on_update);
     };
-    (verdict, answer.into())
+    PointsChecker { verdict, answer: answer.into() }
 }
 
 fn read_verdict(update: JobUpdate, placement: &PointPlacement, claims_points: bool) -> Option<PuzzleVerdict> {
@@ -126,8 +132,8 @@ fn read_verdict(update: JobUpdate, placement: &PointPlacement, claims_points: bo
     Some(match (claims_points, results.iter().position(|is_linearizable| !is_linearizable)) {
         (true, None) => PuzzleVerdict::Right(texts::RIGHT_POINTS),
         (true, Some(rank)) => {
-            let (index, value, _) = placement.order()[rank];
-            PuzzleVerdict::WrongPoint(index, value)
+            let call = placement.order()[rank];
+            PuzzleVerdict::WrongPoint(call.index, call.value_before)
         }
         (false, None) => PuzzleVerdict::Remark(texts::WRONG_IMPOSSIBLE),
         (false, Some(_)) => PuzzleVerdict::Right(texts::RIGHT_IMPOSSIBLE),

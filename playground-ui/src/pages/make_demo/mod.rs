@@ -22,7 +22,7 @@ use crate::view::{EmbedControls, PageView, parameter};
 use editors::DemoEditors;
 use origin::{EXAMPLE, OriginMenu, original};
 use publishing::PublishMenu;
-use state::{DraftPreview, use_demo_draft};
+use state::{DraftPreview, PreviewedDraft, use_demo_draft};
 use std::rc::Rc;
 use tracks::demo::NEW_DEMO;
 use yew::prelude::*;
@@ -55,7 +55,7 @@ struct DemoMakerProps {
 #[component]
 fn DemoCopy(props: &DemoMakerProps) -> Html {
     let demo = use_demo(original(&props.origin));
-    if demo.0 == FetchState::NotFound {
+    if demo.state == FetchState::NotFound {
         return html! { <DemoList is_fallback=true /> };
     }
     session_page(when_loaded(&demo, |demo| html! { <DemoMaker starter={demo.to_text()} ..props.clone() /> }))
@@ -64,7 +64,7 @@ fn DemoCopy(props: &DemoMakerProps) -> Html {
 #[component]
 fn DemoMaker(DemoMakerProps { origin, on_open, starter }: &DemoMakerProps) -> Html {
     let slot = ProgramSlot::new(&store::demos::draft_id(origin), starter);
-    let (draft, DraftPreview { sessions, notice }) = use_demo_draft(&slot);
+    let PreviewedDraft { draft, preview: DraftPreview { sessions, notice } } = use_demo_draft(&slot);
     let session = sessions.as_ref().map(|sessions| Rc::clone(&sessions.first));
     let game = draft.demo.as_ref().and_then(|demo| {
         let part = game_part(demo)?;

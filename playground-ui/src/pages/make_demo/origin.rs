@@ -68,13 +68,13 @@ fn OriginLists(OriginListsProps { on_choose }: &OriginListsProps) -> Html {
     let cards = use_demo_list();
     let drafts = demos::drafts();
     let link = |origin: &str, title: &str| html! { <li><a href={format!("#/{}", draft_id(origin))} onclick={on_choose}>{ title }</a></li> };
-    let draft = |(origin, text): &(String, String)| {
+    let draft = |demos::StoredDemo { origin, text }: &demos::StoredDemo| {
         link(origin, &Demo::from_text(text).map_or_else(|_| origin.clone(), |demo| demo.card.title))
     };
     // A second copy of the same demo gets a number.
     let copy = |slug: &str, title: &str| {
         let mut names = [slug.to_owned()].into_iter().chain((2..).map(|number| format!("{slug}.{number}")));
-        link(&names.find(|name| drafts.iter().all(|(taken, _)| taken != name)).unwrap_or_default(), title)
+        link(&names.find(|name| drafts.iter().all(|draft| draft.origin != *name)).unwrap_or_default(), title)
     };
     let copies = when_loaded(&cards, |cards| {
         html! { <ul class="link-columns">{ copy(EXAMPLE, texts::EXAMPLE) }{ for cards.iter().map(|card| copy(&card.slug, &card.title)) }</ul> }

@@ -4,7 +4,7 @@ use super::state::DraftEdit;
 use super::step_buttons::AddButtonsProps;
 use crate::components::form::labelled;
 use crate::hooks::use_animator;
-use crate::session::{LiveSession, SessionCommand};
+use crate::session::{LiveSession, SessionCommand, SinceLastStop};
 use crate::strings::authoring as texts;
 use std::rc::Rc;
 use tracks::demo::{DemoStep, SettingsEditor, StepMoment, record_steps};
@@ -44,7 +44,9 @@ pub fn SentenceEditor(props: &AddButtonsProps) -> Html {
                 if let Some(session) = &props.session { <AddStepButton {session} /> }
                 <p class="form-error" role="alert">{ *refusal }</p>
             </form>
-            <ol>{ for settings.steps().enumerate().map(|(index, step)| step_item(props, index, step, refusal.setter())) }</ol>
+            <ol>{ for settings.steps().enumerate().map(|(index, (result, moment))| {
+                step_item(props, index, result, moment, refusal.setter())
+            }) }</ol>
         </div>
     }
 }
@@ -63,7 +65,8 @@ fn AddStepButton(AddStepButtonProps { session }: &AddStepButtonProps) -> Html {
 fn step_item(
     props: &AddButtonsProps,
     index: usize,
-    (result, moment): (&str, Option<StepMoment>),
+    result: &str,
+    moment: Option<StepMoment>,
     set_refusal: UseStateSetter<&'static str>,
 ) -> Html {
     let on_change = edit(props, move |settings, event: Event| {
@@ -106,7 +109,7 @@ fn add(
     sentence: &str,
 ) -> Result<(), &'static str> {
     let session = session.as_ref().filter(|session| session.state().is_settled() && draft.is_current());
-    let (index, steps) = record(session.ok_or(texts::NOT_READY)?, sentence)?;
+    let NewSteps { index, text: steps } = record(session.ok_or(texts::NOT_READY)?, sentence)?;
     let settings = SettingsEditor::new(&draft.parts.settings).ok_or(texts::NO_SENTENCES)?;
     let text = settings.with_steps(index, &steps).ok_or(texts::STEPS_IN_A_LIST)?;
     let added =
@@ -138,9 +141,14 @@ fn move_step(
     Ok(())
 }
 
-/// Returns the index of the new step, and its text.
-fn record(session: &LiveSession, sentence: &str) -> Result<(usize, String), &'static str> {
-    let (index, start, actions) = session.state().since_last_stop();
+struct NewSteps {
+    /// The index of the first one among the steps of the demo.
+    index: usize,
+    text: String,
+}
+
+fn record(session: &LiveSession, sentence: &str) -> Result<NewSteps, &'static str> {
+    let SinceLastStop { ended_steps: index, start, actions } = session.state().since_last_stop();
     let next = session.demo.steps.get(index);
     if sentence.is_empty() {
         return Err(texts::EMPTY_SENTENCE);
@@ -152,5 +160,6 @@ fn record(session: &LiveSession, sentence: &str) -> Result<(usize, String), &'st
         return Err(texts::ACTS_BEFORE_STEP);
     }
     let state = session.state();
-    Ok((index, record_steps(&state.run.trace, &actions, (start, state.place()), Some(sentence))?))
+    let text = record_steps(&state.run.trace, &actions, (start, state.place()), Some(sentence))?;
+    Ok(NewSteps { index, text })
 }

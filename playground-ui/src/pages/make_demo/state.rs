@@ -1,6 +1,6 @@
 //! The text of a demo while it is edited, and the last version of it that could run.
 
-use crate::hooks::{FetchState, ProgramSlot, use_new_session};
+use crate::hooks::{FetchState, Fetched, ProgramSlot, use_new_session};
 use crate::pages::demo::loading;
 use crate::pages::task_run::{RunSessions, run_failure, use_opened_runs, use_run_sessions};
 use crate::session::{SessionOptions, StepPhase};
@@ -88,7 +88,7 @@ pub fn use_preview(demo: Option<Rc<Demo>>, step: usize, shows_result: bool) -> D
     let options = SessionOptions { step, shows_result, ..SessionOptions::default() };
     let of_cluster = use_new_session(demo.clone().filter(|demo| demo.cluster().is_some()), options.clone());
     let address = demo.as_ref().and_then(|demo| demo.run().cloned());
-    let (runs, retry) = use_opened_runs(address.clone(), demo.clone());
+    let Fetched { state: runs, retry } = use_opened_runs(address.clone(), demo.clone());
     let of_run = use_run_sessions(runs.ready(), demo, options);
     let notice = match runs {
         FetchState::Loading => loading(),
@@ -98,9 +98,14 @@ pub fn use_preview(demo: Option<Rc<Demo>>, step: usize, shows_result: bool) -> D
     DraftPreview { sessions: of_cluster.map(|first| RunSessions { first, beside: None }).or(of_run), notice }
 }
 
+pub struct PreviewedDraft {
+    pub draft: UseReducerHandle<DemoDraft>,
+    pub preview: DraftPreview,
+}
+
 /// The preview stays at the step that the author is working on.
 #[hook]
-pub fn use_demo_draft(slot: &ProgramSlot) -> (UseReducerHandle<DemoDraft>, DraftPreview) {
+pub fn use_demo_draft(slot: &ProgramSlot) -> PreviewedDraft {
     let draft =
         use_reducer(|| DemoDraft::default().edit(DraftEdit::File(slot.text())).edit(DraftEdit::Apply(0)));
     let preview = use_preview(draft.demo.clone(), draft.opens_at.0, draft.opens_at.1);
@@ -122,5 +127,5 @@ pub fn use_demo_draft(slot: &ProgramSlot) -> (UseReducerHandle<DemoDraft>, Draft
         let timer = (!is_current).then(|| Timeout::new(PAUSE_MS, apply));
         move || drop(timer)
     });
-    (draft, preview)
+    PreviewedDraft { draft, preview }
 }

@@ -50,7 +50,8 @@ fn add(
 
 fn record(session: &LiveSession, is_step: bool) -> Result<String, &'static str> {
     let state = session.state();
-    let (start, actions) = state.actions_by_hand();
+    let start = state.halt_time();
+    let actions = state.actions_by_hand();
     let now = state.place().at;
     if actions.is_empty() && (!is_step || now <= start) {
         Err(texts::NOTHING_DONE)

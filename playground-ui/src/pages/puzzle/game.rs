@@ -1,7 +1,7 @@
 //! The state of a puzzle in the page: the reader's moves, and the run that follows from them.
 
 use crate::content::ContentError;
-use crate::hooks::{FetchState, use_load};
+use crate::hooks::{FetchState, Fetched, use_load};
 use crate::pages::asking::ask;
 use crate::route::Route;
 use crate::services::{AppServices, use_services};
@@ -124,7 +124,7 @@ pub fn use_game(demo: &Rc<Demo>) -> PuzzleGame {
     let choices =
         use_state(|| PuzzleChoices::from_address(demo.puzzle.as_ref().expect("the demo is a puzzle")));
     let inputs = (Rc::clone(demo), choices.attempt.clone(), services);
-    let (run, retry) = use_load(link_text(&choices.attempt), move |_| {
+    let Fetched { state: run, retry } = use_load(link_text(&choices.attempt), move |_| {
         let (demo, attempt, services) = inputs.clone();
         async move { play(&demo, &attempt, &services).await }
     });

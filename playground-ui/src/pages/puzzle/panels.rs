@@ -37,7 +37,7 @@ pub fn program(game: &PuzzleGame) -> Html {
         let is_changed = !is_known(index) && !is_known(index.saturating_sub(1));
         let tokens = highlight::tokenize(line)
             .into_iter()
-            .map(|(kind, token)| html! { <span class={kind.css_class()}>{ token }</span> });
+            .map(|token| html! { <span class={token.kind.css_class()}>{ token.text }</span> });
         html! { <span class={is_changed.then_some("is-changed")} title={is_changed.then_some(texts::CHANGED_LINE)}>{ for tokens }{ "\n" }</span> }
     };
     html! { <pre class="code" tabindex="0"><code>{ for lines.iter().enumerate().map(line) }</code></pre> }

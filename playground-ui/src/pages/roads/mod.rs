@@ -41,7 +41,7 @@ pub fn CoursePage(SlugProps { slug }: &SlugProps) -> Html {
             crate::view::redirect(Route::Search.to_path().trim_start_matches('/'));
         }
     });
-    match (progress.0.ready(), roads.0.ready()) {
+    match (progress.state.ready(), roads.state.ready()) {
         _ if is_search => status_page(Html::default()),
         (None, _) => status_page(when_loaded(&progress, |_| Html::default())),
         (_, None) => status_page(when_loaded(&roads, |_| Html::default())),
@@ -82,7 +82,7 @@ fn CourseView(CourseViewProps { progress, roads, slug }: &CourseViewProps) -> Ht
 /// The home page of a course without paths shows this part.
 #[component]
 pub fn CourseLibrary() -> Html {
-    let progress = use_course_progress().0.ready();
+    let progress = use_course_progress().state.ready();
     let files = use_load(String::new(), |_| files::load());
     let content = |progress: Rc<CourseProgress>| {
         html! { <div class="course-page">{ current_assignment(&progress) }{ overview(&progress) }</div> }

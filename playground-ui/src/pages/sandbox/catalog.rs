@@ -1,6 +1,6 @@
 //! Asks the worker which modules, services and workloads a setup can name.
 
-use crate::hooks::FetchState;
+use crate::hooks::{FetchState, Fetched};
 use crate::services::use_services;
 use crate::supervisor::JobUpdate;
 use std::rc::Rc;
@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 /// Asks each time that `is_due` turns true, until it has the catalog. The callback asks again after a failure.
 #[hook]
-pub fn use_catalog(is_due: bool) -> (FetchState<Catalog>, Callback<()>) {
+pub fn use_catalog(is_due: bool) -> Fetched<Catalog> {
     let catalog = use_state(|| FetchState::Loading);
     let services = use_services();
     let setter = catalog.setter();
@@ -33,5 +33,5 @@ pub fn use_catalog(is_due: bool) -> (FetchState<Catalog>, Callback<()>) {
             services.live_supervisor.submit(&Request::Catalog, on_update);
         }
     });
-    ((*catalog).clone(), Callback::from(move |()| attempt.set(*attempt + 1)))
+    Fetched { state: (*catalog).clone(), retry: Callback::from(move |()| attempt.set(*attempt + 1)) }
 }

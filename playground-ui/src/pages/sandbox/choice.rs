@@ -5,7 +5,7 @@ use crate::components::form::{labelled, select_option};
 use crate::components::{
     Header, ModuleButtons, ModuleDrop, Notice, NoticeLevel, PlainGroup, load_failure, render_code_spans,
 };
-use crate::hooks::{FetchState, ProgramSlot, use_demo_list, use_page, use_storage_revision};
+use crate::hooks::{FetchState, Fetched, ProgramSlot, use_demo_list, use_page, use_storage_revision};
 use crate::pages::demo::{loading, session_heading};
 use crate::pages::demo_list::thumbnail;
 use crate::pages::outdated::UnlessOutdated;
@@ -31,7 +31,7 @@ pub fn SandboxChoice(props: &SandboxChoiceProps) -> Html {
     let slot = ProgramSlot::of_demo(&start::with_module(""));
     let label = if slot.program() == slot.starter { texts::WRITE } else { texts::CONTINUE };
     let own = html! { <><p class="quiet">{ texts::OWN_DETAILS }{ " " }<ModuleButtons has_module=false /></p>{ link(label, &SandboxStart::OwnCode, true) }</> };
-    let (fetched, retry) = use_demo_list();
+    let Fetched { state: fetched, retry } = use_demo_list();
     let demo_choice = match &fetched {
         FetchState::Ready(cards) => html! { <DemoChoice {cards} /> },
         FetchState::Failed(reason) => load_failure(demos::LIST_FAILED, reason, &retry),

@@ -3,7 +3,7 @@
 use super::choice::SandboxChoice;
 use super::project::demo_of;
 use crate::components::{SessionView, load_failure, markdown};
-use crate::hooks::{FetchState, use_new_session, use_page, use_track, use_view};
+use crate::hooks::{FetchState, Fetched, use_new_session, use_page, use_track, use_view};
 use crate::pages::demo::{loading, session_heading, session_page, use_session_options};
 use crate::pages::frame::SlugProps;
 use crate::route::Route;
@@ -15,7 +15,7 @@ use yew::prelude::*;
 
 #[component]
 pub fn IncidentSandbox(SlugProps { slug }: &SlugProps) -> Html {
-    let (fetched, retry) = use_track(INCIDENTS);
+    let Fetched { state: fetched, retry } = use_track(INCIDENTS);
     let track = fetched.ready();
     let options = use_session_options();
     let view = use_view();

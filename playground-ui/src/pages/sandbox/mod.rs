@@ -18,7 +18,9 @@ use super::demo::{loading, session_heading, session_page, use_session_options};
 use super::frame::SlugProps;
 use crate::components::form::{FormValues, labelled, select_option};
 use crate::components::{ModuleDrop, SessionProps, SessionView, load_failure};
-use crate::hooks::{FetchState, ProgramSlot, use_demo, use_new_session, use_page, use_session, use_view};
+use crate::hooks::{
+    FetchState, Fetched, ProgramSlot, use_demo, use_new_session, use_page, use_session, use_view,
+};
 use crate::route::{Route, use_fragment};
 use crate::session::{LiveSession, SessionCommand};
 use crate::strings::session::{demos, sandbox as texts};
@@ -64,7 +66,7 @@ pub fn SandboxPage() -> Html {
 
 #[component]
 fn DemoSandbox(props: &SlugProps) -> Html {
-    let (fetched, retry) = use_demo(&props.slug);
+    let Fetched { state: fetched, retry } = use_demo(&props.slug);
     let demo = use_memo(fetched.ready(), |demo| {
         demo.as_ref().filter(|demo| demo.card.has_code()).map(|demo| Rc::new(start::with_demo_code(demo)))
     });
@@ -119,7 +121,7 @@ fn run_module(session: &Rc<LiveSession>, module: Option<ExternalFile>) {
 fn use_session_catalog(session: &Rc<LiveSession>) -> Option<Rc<Catalog>> {
     use_session(session, false);
     let is_settled = session.state().is_settled();
-    use_catalog(is_settled).0.ready()
+    use_catalog(is_settled).state.ready()
 }
 
 /// Every change applies at once, so the form always shows the setup of the cluster beside it. Without fields, it only

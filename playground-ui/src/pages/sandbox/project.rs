@@ -5,7 +5,7 @@ use super::choice::SandboxChoice;
 use super::setup::with_workload;
 use super::start::{DEFAULT_MODULE, with_module, with_setup};
 use crate::components::{Notice, NoticeLevel, load_failure};
-use crate::hooks::{FetchState, ProgramSlot, use_track};
+use crate::hooks::{FetchState, Fetched, ProgramSlot, use_track};
 use crate::pages::demo::{loading, session_heading, session_page, use_session_options};
 use crate::pages::frame::SlugProps;
 use crate::route::{Link, Route};
@@ -22,7 +22,7 @@ use yew::prelude::*;
 
 #[component]
 pub fn ProjectSandbox(SlugProps { slug }: &SlugProps) -> Html {
-    let (fetched, retry) = use_track(PROJECTS);
+    let Fetched { state: fetched, retry } = use_track(PROJECTS);
     let is_shared = use_session_options().link.is_some();
     let track = fetched.ready();
     let project = track.iter().flat_map(|track| &track.tasks).find(|task| task.card.slug == *slug);

@@ -7,7 +7,7 @@ use super::{setup, use_setup_form};
 use crate::components::form::{FormValues, checkbox};
 use crate::components::{SessionProps, SessionView, latency_fields, load_failure};
 use crate::hooks::{
-    FetchState, prefers_reduced_motion, use_demo, use_new_session, use_page, use_session, use_view,
+    FetchState, Fetched, prefers_reduced_motion, use_demo, use_new_session, use_page, use_session, use_view,
 };
 use crate::pages::demo::{loading, session_heading, session_page, use_session_options};
 use crate::pages::frame::SlugProps;
@@ -23,7 +23,7 @@ use yew::prelude::*;
 
 #[component]
 pub fn ReadySandbox(SlugProps { slug }: &SlugProps) -> Html {
-    let (fetched, retry) = use_demo(slug);
+    let Fetched { state: fetched, retry } = use_demo(slug);
     let demo = use_memo(fetched.ready(), |demo| {
         let demo = demo.as_ref()?;
         ReadyCluster::of(&demo.card.slug)?.build(demo).map(Rc::new)

@@ -2,7 +2,7 @@
 //! viewer's last action. Ending it is an action too, so links and undo keep that verdict. Only the largest worker has
 //! the checks.
 
-use crate::components::{Icon, IconKind, outcome_look, render_message};
+use crate::components::{Icon, IconKind, OutcomeLook, outcome_look, render_message};
 use crate::hooks::{use_job, use_session};
 use crate::session::{LiveSession, SessionCommand};
 use crate::strings::session::verdict as texts;
@@ -21,7 +21,11 @@ use yew::prelude::*;
 const LAST_ACTION_LASTS: Time = Time::from_ms(1_000);
 
 /// A record that was sent to the worker, with its verdict, or with the cause of the worker's failure.
-type Judgement = (SessionRecord, Result<LoadVerdict, String>);
+#[derive(Clone)]
+struct Judgement {
+    record: SessionRecord,
+    verdict: Result<LoadVerdict, String>,
+}
 
 #[derive(Properties, PartialEq)]
 pub struct LoadVerdictPanelProps {
@@ -41,25 +45,29 @@ pub fn LoadVerdictPanel(LoadVerdictPanelProps { session, workload, view }: &Load
     // An embed doesn't make its readers download the checks until they ask for them.
     let is_due = has_load && !(is_running && view.is_embed());
     let follows_load = use_mut_ref(|| false);
-    let (judgement, retry) = use_judging(session, is_due.then(|| record.clone()), &follows_load);
+    let Judging { latest: judgement, retry } =
+        use_judging(session, is_due.then(|| record.clone()), &follows_load);
     let acted = Rc::clone(session);
     let end_load = Callback::from(move |_| {
         follows_load.replace(true);
         acted.send(SessionCommand::Act(vec![LiveAction::EndLoad]));
     });
-    let is_current = judgement.as_ref().is_some_and(|(judged, _)| *judged == record);
+    let is_current = judgement.as_ref().is_some_and(|judged| judged.record == record);
     let (note, button) = match (has_load, is_running) {
         (false, _) if workload.is_none() => return Html::default(),
         (false, _) => (texts::INVITATION, None),
-        (true, true) => (if is_due { texts::ASSUMED } else { texts::RUNNING }, Some((texts::END, end_load))),
+        (true, true) => {
+            (if is_due { texts::ASSUMED } else { texts::RUNNING }, Some(status_button(texts::END, end_load)))
+        }
         (true, false) => (texts::ENDED, None),
     };
     // The previous verdict keeps its place until the next one is ready, so that the arena doesn't jump.
-    let content = match judgement.filter(|(judged, _)| is_current || load_of(judged) == load_of(&record)) {
+    let shown = judgement.filter(|judged| is_current || load_of(&judged.record) == load_of(&record));
+    let content = match shown.map(|judged| judged.verdict) {
         _ if !is_due => Html::default(),
-        Some((_, Ok(verdict))) => render_verdict(session, &verdict, is_current),
-        Some((_, Err(cause))) if is_current => {
-            status(&with_cause(texts::FAILED, &cause), Some((common::RETRY, retry)))
+        Some(Ok(verdict)) => render_verdict(session, &verdict, is_current),
+        Some(Err(cause)) if is_current => {
+            status(&with_cause(texts::FAILED, &cause), Some(status_button(common::RETRY, retry)))
         }
         _ => status(texts::CHECKING, None),
     };
@@ -82,14 +90,18 @@ fn assumed_end(record: &SessionRecord) -> Option<PlacedAction> {
     record.load_end().is_none().then_some(end)
 }
 
-/// Returns the latest judgement, and a callback that tries again. If `follows_load` is set when a verdict arrives, the
-/// session moves to the end of the load.
+struct Judging {
+    latest: Option<Judgement>,
+    retry: Callback<MouseEvent>,
+}
+
+/// If `follows_load` is set when a verdict arrives, the session moves to the end of the load.
 #[hook]
 fn use_judging(
     session: &Rc<LiveSession>,
     record: Option<SessionRecord>,
     follows_load: &Rc<RefCell<bool>>,
-) -> (Option<Judgement>, Callback<MouseEvent>) {
+) -> Judging {
     let judgement = use_state(|| None::<Judgement>);
     let attempt = use_state(|| 0_u32);
     let setter = judgement.setter();
@@ -112,7 +124,7 @@ fn use_judging(
         if let (true, Ok(LoadVerdict::Judged { ended_at, .. })) = (follows_load.take(), &verdict) {
             session.send(SessionCommand::Seek(Place { at: *ended_at, offset: u32::MAX }));
         }
-        setter.set(judged.clone().map(|record| (record, verdict)));
+        setter.set(judged.clone().map(|record| Judgement { record, verdict }));
     });
     // The viewer may end the load just where it was assumed to end, and the session must follow it then too.
     let key = record.clone().map(|record| (record, is_ended, *attempt));
@@ -122,16 +134,18 @@ fn use_judging(
         judgement.set(None);
         attempt.set(*attempt + 1);
     };
-    (latest, Callback::from(retry))
+    Judging { latest, retry: Callback::from(retry) }
 }
 
-fn status(text: &str, button: Option<(&'static str, Callback<MouseEvent>)>) -> Html {
+fn status_button(label: &'static str, onclick: Callback<MouseEvent>) -> Html {
+    html! { <button type="button" class="button is-small" {onclick}>{ label }</button> }
+}
+
+fn status(text: &str, button: Option<Html>) -> Html {
     html! {
         <div class="session-verdict-status">
             <p class="quiet">{ text }</p>
-            if let Some((label, onclick)) = button {
-                <button type="button" class="button is-small" {onclick}>{ label }</button>
-            }
+            { button }
         </div>
     }
 }
@@ -155,7 +169,7 @@ fn render_verdict(session: &Rc<LiveSession>, verdict: &LoadVerdict, is_current: 
 
 fn check_row(session: &Rc<LiveSession>, check: &LoadCheck, is_current: bool) -> Html {
     let CheckReport { name, outcome, blind_spots } = &check.report;
-    let (icon, label, class, slug) = outcome_look(outcome);
+    let OutcomeLook { icon, label, class, slug } = outcome_look(outcome);
     let blind_spots = blind_spots.join(" ");
     let reason = match outcome {
         Outcome::Pass => (!blind_spots.is_empty()).then_some(&blind_spots),

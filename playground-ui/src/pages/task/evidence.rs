@@ -3,11 +3,11 @@
 
 use super::controller::TaskController;
 use crate::components::{EvidenceProps, load_failure, render_code_spans};
-use crate::hooks::{FetchState, use_animator, use_load};
+use crate::hooks::{FetchState, Fetched, use_animator, use_load};
 use crate::pages::asking::ask_worker;
 use crate::services::use_services;
 use crate::session::RunSource;
-use crate::state::SharedReport;
+use crate::state::{LeadingException, SharedReport};
 use crate::strings::evidence as texts;
 use std::rc::Rc;
 use trace::{CheckReport, Outcome, UNCAUGHT_ERROR};
@@ -19,7 +19,7 @@ use yew::prelude::*;
 
 #[component]
 pub fn FailureEvidence(props: &EvidenceProps) -> Html {
-    let (evidence, retry) =
+    let Fetched { state: evidence, retry } =
         use_evidence(props.report.clone(), props.source.clone(), props.opening, props.opened_check.clone());
     let passed = use_animator(&props.animator, |animator| animator.cursor().events);
     let content = match &evidence {
@@ -52,7 +52,7 @@ pub fn NudgeProof(NudgeProofProps { controller }: &NudgeProofProps) -> Html {
     let view = &controller.state.run_view;
     let (report, source) = view.judged.clone().zip(controller.source.clone()).expect("a run is shown");
     let opened_check = view.witness.as_ref().map(|witness| witness.check.clone());
-    let (evidence, _) = use_evidence(report, source, view.openings, opened_check);
+    let evidence = use_evidence(report, source, view.openings, opened_check).state;
     let FetchState::Ready(evidence) = evidence else { return Html::default() };
     html! { if let Some(proof) = &evidence.proof { <p data-test="nudge-proof">{ render_code_spans(proof) }</p> } }
 }
@@ -63,7 +63,7 @@ fn use_evidence(
     source: Rc<RunSource>,
     opening: u32,
     opened_check: Option<String>,
-) -> (FetchState<RunEvidence>, Callback<()>) {
+) -> Fetched<RunEvidence> {
     let services = use_services();
     let key = format!("{opening} {opened_check:?}");
     // The experiment can take many seconds. It has a worker of its own, so that the next Run doesn't wait for it.
@@ -94,7 +94,7 @@ fn shown_failure(report: &SharedReport, opened: Option<&str>) -> CheckReport {
     let checks = report.checks_with_invariant();
     let opened = checks.into_iter().find(|check| Some(check.name.as_str()) == opened);
     let exception = || {
-        let (error, event) = report.exception()?;
+        let LeadingException { error, event } = report.exception()?;
         Some(CheckReport::new(UNCAUGHT_ERROR, Outcome::fail(vec![event?], error.message.clone())))
     };
     opened.or_else(exception).or_else(|| report.first_failure()).expect("the run has failed")

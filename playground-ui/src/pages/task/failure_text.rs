@@ -9,7 +9,7 @@ use super::verdict_failure::with_advice;
 use crate::components::lazy::lazy;
 use crate::components::{CodeBlock, CopyButton, Dialog, Icon, IconKind, check_description, copy};
 use crate::pages::AppPart;
-use crate::state::{FileLines, RunConfig, SharedReport, TaskAction, TaskState};
+use crate::state::{FileLines, RunConfig, SharedReport, ShownLine, TaskAction, TaskState};
 use crate::strings::project;
 use crate::strings::task::results;
 use crate::strings::task::verdict::{COPY, failure_text as texts};
@@ -160,7 +160,7 @@ fn run_text(task: &Task, report: &SharedReport, lines: &FileLines) -> String {
 /// The other frames of a traceback can be lines of our solution.
 fn error_text(error: &Diagnostic, lines: &FileLines) -> String {
     let place = error.own_frame().filter(|_| error.origin == Origin::Program).map(|frame| {
-        let (file, line) = lines.place(None, frame.line);
+        let ShownLine { file, line } = lines.place(None, frame.line);
         let file = file.map(|file| format!("{file}, ")).unwrap_or_default();
         format!("{file}{}: {}\n", results::line(line), frame.code)
     });

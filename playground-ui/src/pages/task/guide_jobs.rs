@@ -49,7 +49,7 @@ fn use_saved_place(task: &Task, place: Option<&LessonPlace>) {
 fn use_goal_test(task: &Rc<Task>, state: &UseReducerHandle<TaskState>, jobs: PageJobs) {
     let task = Rc::clone(task);
     let state = state.clone();
-    let test = state.guide.as_ref().and_then(LessonGuide::test).map(|(part, config)| (part, config.clone()));
+    let test = state.guide.as_ref().and_then(LessonGuide::test).map(|test| (test.part, test.config.clone()));
     use_effect_with(test, move |test| {
         let Some(((part, config), guide)) = test.as_ref().zip(state.guide.as_ref()) else { return };
         let request = Request::Judge {

@@ -121,6 +121,12 @@ struct SeedQueue {
     unshown: RefCell<Vec<HuntAction>>,
 }
 
+/// The work ends when this is dropped.
+struct HuntWork {
+    _workers: Vec<ExtraWorker>,
+    _progress_timer: Interval,
+}
+
 impl SeedQueue {
     fn new(job: &Rc<HuntJob>, hunt: &HuntState) -> Self {
         let positions = RefCell::new(hunt.whole().runs as u32..u32::MAX);
@@ -128,13 +134,12 @@ impl SeedQueue {
         Self { job: Rc::clone(job), job_number: hunt.job, scenarios, positions, unshown: RefCell::default() }
     }
 
-    /// The work ends when the result is dropped.
-    fn start(self, supervisor: &Supervisor, on_action: Callback<HuntAction>) -> (Vec<ExtraWorker>, Interval) {
+    fn start(self, supervisor: &Supervisor, on_action: Callback<HuntAction>) -> HuntWork {
         let queue = Rc::new(self);
         let workers: Vec<_> = (0..queue.job.workers).map(|_| ExtraWorker(supervisor.sibling())).collect();
         workers.iter().for_each(|worker| Rc::clone(&queue).feed(worker.0.clone()));
         let show = move || queue.unshown.take().into_iter().for_each(|action| on_action.emit(action));
-        (workers, Interval::new(PROGRESS_MS, show))
+        HuntWork { _workers: workers, _progress_timer: Interval::new(PROGRESS_MS, show) }
     }
 
     fn feed(self: Rc<Self>, supervisor: Supervisor) {

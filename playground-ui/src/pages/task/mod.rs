@@ -48,7 +48,7 @@ use super::NotInCourse;
 use super::frame::{loading_note, status_page};
 use crate::components::load_failure;
 use crate::editor::load_bundle;
-use crate::hooks::{FetchState, use_load};
+use crate::hooks::{FetchState, Fetched, use_load};
 use crate::services::use_services;
 use crate::strings::task as texts;
 use layout::TaskLayout;
@@ -73,7 +73,7 @@ pub fn TaskPage(props: &TaskPageProps) -> Html {
     let services = use_services();
     let content = services.content.clone();
     let address = props.clone();
-    let (track, retry) = use_load(props.id(), move |_| {
+    let Fetched { state: track, retry } = use_load(props.id(), move |_| {
         let content = content.clone();
         let address = address.clone();
         async move { content.track_with(&address.track, &address.task).await }

@@ -60,7 +60,7 @@ impl Panes<'_> {
             let is_edited = state.is_shown_run_edited();
             let failure = state.failure_question();
             let debugger = DebuggerProps { debugger: state.debugger.clone(), has_given, is_edited, failure, on_action };
-            let config = state.shown_run().map(|(config, _)| config);
+            let config = state.shown_run().map(|run| run.config);
             let panel = lazy(AppPart::Debugger, debugger);
             html! { <><h2 class="visually-hidden">{ debugger::TITLE }</h2>{ self.with_lines(config.as_ref(), panel) }{ close }</> }
         })

@@ -29,7 +29,7 @@ impl Panes<'_> {
     /// In parts, the learner's runs alternate with ours, so both are labelled.
     fn origin(&self) -> Option<&'static str> {
         let state = &self.controller.state;
-        let (config, _) = state.shown_run()?;
+        let config = state.shown_run()?.config;
         let is_own = config.kind == RunKind::Goal || config.is_unassisted();
         match state.shown_figure() {
             _ if state.shows_our_try() => Some(parts::OUR_TRY),
@@ -49,11 +49,10 @@ impl Panes<'_> {
                 { self.larger_button(Column::Run) }
             </>
         };
-        let on_inspect =
-            state.shown_run().filter(|(config, _)| !config.is_external()).map(|_| inspect.clone());
+        let on_inspect = state.shown_run().filter(|run| !run.config.is_external()).map(|_| inspect.clone());
         // The lesson says what to look for in the starter's run. In a case, the starter is the program with the bug.
         let is_starter =
-            state.shown_run().is_some_and(|(config, _)| config.program.trim() == self.task.starter.trim());
+            state.shown_run().is_some_and(|run| run.config.program.trim() == self.task.starter.trim());
         // The picture of a question keeps its size when the answer plays.
         let is_own = state.shown_figure().is_none() && state.run_view.pause.is_none();
         let has_evidence = is_own && (!is_starter || self.task.case.is_some());

@@ -2,7 +2,7 @@
 
 use crate::pages::task_run::run_source;
 use crate::session::RunSource;
-use crate::state::{FailureFocus, RunConfig, RunKind, TaskState};
+use crate::state::{FailureFocus, RunConfig, RunInputs, RunKind, TaskState};
 use links::FailureLink;
 use picture::RunCursor;
 use std::rc::Rc;
@@ -19,7 +19,7 @@ pub fn use_run_source(task: &Task, state: &TaskState) -> Option<Rc<RunSource>> {
 }
 
 fn source(task: &Task, state: &TaskState) -> Option<RunSource> {
-    let (config, plan) = state.shown_run()?;
+    let RunInputs { config, plan } = state.shown_run()?;
     let program = config.programs(task).own;
     let shown = state.run_view.judged.as_ref()?;
     let name = match (&config.kind, state.shown_figure()) {

@@ -10,7 +10,8 @@ use crate::components::{
     load_error_title, verdict_message, verdict_note, why_button,
 };
 use crate::state::{
-    BugReplay, Column, FailureCause, FailureFocus, Reading, SharedReport, TaskAction, WorkbenchAction,
+    BugReplay, Column, FailureCause, FailureFocus, LeadingException, Reading, SharedReport, ShownLine,
+    TaskAction, WorkbenchAction,
 };
 use crate::store::assignment;
 use crate::strings::failures::{DEBUG_STEP, EXPLAIN, hunt, invariant};
@@ -123,8 +124,8 @@ impl Panes<'_> {
     fn place_of(&self, error: &Diagnostic) -> Option<String> {
         let lines = self.file_lines(self.controller.state.runs.config.as_ref());
         let place = match lines.place(None, error.line()?) {
-            (Some(file), line) => format!("{file}, {}", results::line(line)),
-            (None, line) => results::line(line),
+            ShownLine { file: Some(file), line } => format!("{file}, {}", results::line(line)),
+            ShownLine { file: None, line } => results::line(line),
         };
         Some(texts::error_in(&place))
     }
@@ -152,7 +153,8 @@ impl Panes<'_> {
 
     /// The exception keeps its explanation and its button, below the check that began to fail before it.
     fn with_error(&self, report: &SharedReport, verdict: TaskVerdict) -> TaskVerdict {
-        let Some((error, event)) = report.exception().filter(|_| report.check_beside_error().is_some())
+        let Some(LeadingException { error, event }) =
+            report.exception().filter(|_| report.check_beside_error().is_some())
         else {
             return verdict;
         };

@@ -3,7 +3,7 @@
 use super::opening::OpenedRuns;
 use super::sessions::{RunSessions, use_opened_runs, use_run_sessions};
 use crate::components::load_failure;
-use crate::hooks::FetchState;
+use crate::hooks::{FetchState, Fetched};
 use crate::pages::demo::{DemoProps, demo_heading, demo_view, loading, use_session_options};
 use crate::pages::outdated::UnlessOutdated;
 use crate::services::use_services;
@@ -19,7 +19,7 @@ pub fn DirectedRun(props: &DemoProps) -> Html {
     // A still can show the run only if it is recorded.
     let is_recorded = use_services().recording.is_some();
     let address = demo.run().cloned().filter(|_| is_recorded || !crate::prerender::IS_ACTIVE);
-    let (runs, retry) = use_opened_runs(address, file.clone());
+    let Fetched { state: runs, retry } = use_opened_runs(address, file.clone());
     let options = use_session_options();
     let sessions = use_run_sessions(runs.ready(), file, options);
     let content = match sessions {

@@ -19,7 +19,7 @@ use super::demo::{StepInAddress, loading, session_page, use_session_options};
 use super::task::{TaskPage, TaskPageProps};
 use super::{AppPart, Lazy, NotInCourse, PartProps};
 use crate::components::{GuidePanel, RunPoster, SessionView, load_failure, third_party_tag};
-use crate::hooks::{FetchState, HEADING_ID, use_page, use_track, use_view};
+use crate::hooks::{FetchState, Fetched, HEADING_ID, use_page, use_track, use_view};
 use crate::route::use_fragment;
 use crate::services::use_services;
 use crate::session::SessionOptions;
@@ -39,7 +39,7 @@ pub fn TaskOrRunPage(props: &TaskPageProps) -> Html {
 
 #[component]
 fn TaskRunPage(props: &TaskPageProps) -> Html {
-    let (track, retry) = use_track(&props.track);
+    let Fetched { state: track, retry } = use_track(&props.track);
     let services = use_services();
     use_memo((), |()| services.supervisor.preload());
     let task = use_memo(track.ready(), |track| {
@@ -72,7 +72,7 @@ pub struct TaskRunProps {
 #[component]
 pub fn TaskRun(TaskRunProps { task }: &TaskRunProps) -> Html {
     let address = address_of(task, &use_fragment());
-    let (runs, retry) = use_opened_runs(Some(address.clone()), None);
+    let Fetched { state: runs, retry } = use_opened_runs(Some(address.clone()), None);
     use_page(&task.card.title);
     // The last run stays until the next one is ready.
     let shown = use_mut_ref(|| None);

@@ -68,7 +68,7 @@ pub async fn open(
     }
     let mut opened = OpenedRuns { task: whole_task, address, scenarios, runs };
     if file.is_some() || script::needs_pictures(&opened) {
-        let demo = file.unwrap_or_else(|| Rc::new(script::derive(&opened).0));
+        let demo = file.unwrap_or_else(|| Rc::new(script::derive(&opened).demo));
         for run in &mut opened.runs {
             run.badges = fetch_badges(run, &demo, &services).await?;
         }

@@ -15,8 +15,13 @@ use worker_api::failure::RunPlan;
 /// Comparing two pictures means drawing both, so a pair that stays equal is given up after this many changes.
 const COMPARISONS_MAX: usize = 400;
 
-/// Returns the demo of a run, and one offer for each of its sides.
-pub fn derive(opened: &OpenedRuns) -> (Demo, Vec<RunOffer>) {
+pub struct RunScript {
+    pub demo: Demo,
+    /// One for each side of the run.
+    pub offers: Vec<RunOffer>,
+}
+
+pub fn derive(opened: &OpenedRuns) -> RunScript {
     let OpenedRuns { task, address, runs, .. } = opened;
     let headings = headings(opened, None);
     let sides: Vec<_> = (0..runs.len())
@@ -52,7 +57,7 @@ pub fn derive(opened: &OpenedRuns) -> (Demo, Vec<RunOffer>) {
         .map(Rc::new),
         problem: task.problem_address().filter(|_| address.programs == [ProgramName::Solution]),
     };
-    (demo, (0..sides.len()).map(offer).collect())
+    RunScript { demo, offers: (0..sides.len()).map(offer).collect() }
 }
 
 fn without_steps(OpenedRuns { task, address, .. }: &OpenedRuns) -> Demo {

@@ -3,9 +3,10 @@
 use super::headings::headings;
 use super::opening::{self, OpenedRuns};
 use super::script;
+use super::script::RunScript;
 use crate::components::{BesideRun, ScenePair};
 use crate::content::ContentError;
-use crate::hooks::{ExtraWorker, FetchState, use_load};
+use crate::hooks::{ExtraWorker, Fetched, use_load};
 use crate::services::{AppServices, use_services};
 use crate::session::{JudgedStart, LiveSession, RunOffer, SessionOptions, StepMode};
 use std::rc::Rc;
@@ -21,10 +22,7 @@ pub struct RunSessions {
 
 /// The result is `NotFound` as long as there is no address.
 #[hook]
-pub fn use_opened_runs(
-    address: Option<RunAddress>,
-    file: Option<Rc<Demo>>,
-) -> (FetchState<OpenedRuns>, Callback<()>) {
+pub fn use_opened_runs(address: Option<RunAddress>, file: Option<Rc<Demo>>) -> Fetched<OpenedRuns> {
     let services = use_services();
     use_load(address.as_ref().map(ToString::to_string).unwrap_or_default(), move |_| {
         let address = address.clone();
@@ -81,10 +79,10 @@ fn open_sessions(
     options: &SessionOptions,
     [services, second_services]: [AppServices; 2],
 ) -> RunSessions {
-    let (demo, offers) = match file {
+    let RunScript { demo, offers } = match file {
         Some(demo) => {
             let offer = |heading| RunOffer { heading, ..RunOffer::default() };
-            (demo.clone(), headings(opened, file).into_iter().map(offer).collect())
+            RunScript { demo: demo.clone(), offers: headings(opened, file).into_iter().map(offer).collect() }
         }
         None => script::derive(opened),
     };

@@ -83,6 +83,13 @@ pub enum DebuggerAction {
     GoBack,
 }
 
+#[derive(Clone, Copy)]
+pub struct ShownStep<'a> {
+    /// The position among the steps of the handler.
+    pub index: usize,
+    pub step: &'a LineStep,
+}
+
 impl DebuggerState {
     pub fn apply(&mut self, action: DebuggerAction, run_view: &mut RunViewState) {
         let before = self.target.as_ref().map(|target| target.handler);
@@ -180,9 +187,9 @@ impl DebuggerState {
         self.recorded.get(&self.target.as_ref()?.handler)
     }
 
-    pub fn step(&self) -> Option<(usize, &LineStep)> {
+    pub fn step(&self) -> Option<ShownStep<'_>> {
         let StepAnchor::Index(index) = self.target.as_ref()?.anchor else { return None };
-        Some((index, self.handler()?.steps.get(index)?))
+        Some(ShownStep { index, step: self.handler()?.steps.get(index)? })
     }
 
     /// Returns where a line button leads. At the edge of a handler, it goes on with the same node. It passes over
@@ -190,7 +197,7 @@ impl DebuggerState {
     pub fn next(&self, forward: bool) -> Option<StepTarget> {
         let event = self.handler()?.event;
         let stops = handlers::stops(self.handler()?, self.shows_given);
-        let index = self.step().map_or(0, |(index, _)| index);
+        let index = self.step().map_or(0, |shown| shown.index);
         let stop = if forward {
             stops.iter().copied().find(|at| *at > index)
         } else {
@@ -254,16 +261,16 @@ impl DebuggerState {
     fn latest_own_line(&self, all: &RunHandlers) -> Option<StepTarget> {
         let current = self.handler()?;
         let step = self.step();
-        if step
-            .is_some_and(|(_, step)| step.place.file.is_none() || step.effects.contains(&StepEffect::Error))
-        {
+        if step.is_some_and(|ShownStep { step, .. }| {
+            step.place.file.is_none() || step.effects.contains(&StepEffect::Error)
+        }) {
             return None;
         }
         let mut earlier = all.around(current.event, FIRST_REACH);
         earlier.retain(|event| *event <= current.event);
         earlier.sort_unstable();
         earlier.into_iter().rev().find_map(|event| {
-            let end = step.filter(|_| event == current.event).map_or(usize::MAX, |(index, _)| index);
+            let end = step.filter(|_| event == current.event).map_or(usize::MAX, |shown| shown.index);
             let index = last_own_step(self.recorded.get(&event)?, end)?;
             Some(StepTarget { handler: event, anchor: StepAnchor::Index(index) })
         })

@@ -115,7 +115,7 @@ impl DebuggedPage {
     }
 
     fn place(&self) -> Option<(u32, u32)> {
-        Some((self.debugger.handler()?.event.0, self.debugger.step()?.1.place.line))
+        Some((self.debugger.handler()?.event.0, self.debugger.step()?.step.place.line))
     }
 
     fn step(&mut self, forward: bool) -> Option<(u32, u32)> {

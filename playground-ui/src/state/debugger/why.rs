@@ -1,6 +1,6 @@
 //! The debugger's questions "Why?": the pending one, the shown answer, and the way back.
 
-use super::{DebuggerState, StepAnchor, StepTarget};
+use super::{DebuggerState, ShownStep, StepAnchor, StepTarget};
 use crate::supervisor::JobUpdate;
 use std::rc::Rc;
 use worker_api::Response;
@@ -43,12 +43,12 @@ impl DebuggerState {
 
     /// A hop has its line before its handler is recorded, and also where the debugger has no steps.
     pub fn place(&self) -> Option<&CodeLine> {
-        self.step().map(|(_, step)| &step.place).or_else(|| Some(&self.hop()?.place))
+        self.step().map(|shown| &shown.step.place).or_else(|| Some(&self.hop()?.place))
     }
 
     /// Returns a question about the current line.
     pub fn question(&self, topic: WhyTopic) -> Option<WhyQuestion> {
-        let Some((_, step)) = self.step() else { return Some(self.hop()?.question(topic)) };
+        let Some(ShownStep { step, .. }) = self.step() else { return Some(self.hop()?.question(topic)) };
         let point = if step.phase == LinePhase::Begin { HandlerPoint::Before } else { HandlerPoint::After };
         Some(WhyQuestion {
             point: point(step.place.clone(), step.visit),

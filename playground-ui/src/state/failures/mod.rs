@@ -10,7 +10,7 @@ mod story;
 
 pub use play::{PlayAction, PlayState};
 pub use search::SearchPanel;
-pub use story::{StoryAction, StoryPhase, StoryState};
+pub use story::{StoryAction, StoryLink, StoryPhase, StoryState};
 
 use super::{RunConfig, RunKind, SharedReport};
 use crate::supervisor::{JobOutcome, JobUpdate};
@@ -49,8 +49,12 @@ pub struct PlannedReport {
     pub plan: RunPlan,
 }
 
-/// A run that the run view must open, and the event to select.
-pub type RunToShow = Option<(PlannedReport, Option<EventId>)>;
+/// A run that the run view must open.
+#[derive(Debug, PartialEq)]
+pub struct RunToShow {
+    pub planned: PlannedReport,
+    pub selected: Option<EventId>,
+}
 
 /// The reason why a tool has no result.
 #[derive(Debug, Clone, PartialEq)]
@@ -88,7 +92,7 @@ pub enum FailureAction {
 }
 
 impl FailureTools {
-    pub fn apply(&mut self, action: FailureAction) -> RunToShow {
+    pub fn apply(&mut self, action: FailureAction) -> Option<RunToShow> {
         match action {
             FailureAction::Explain(config, run) => {
                 self.open(FailureFocus::Story(StoryState::shrinking(config, run).into()))
@@ -124,7 +128,7 @@ impl FailureTools {
         self.openings += 1;
     }
 
-    fn apply_to_focus(&mut self, action: FailureAction) -> RunToShow {
+    fn apply_to_focus(&mut self, action: FailureAction) -> Option<RunToShow> {
         let job = &mut self.focus_job;
         match (self.focus.as_mut()?, action) {
             (FailureFocus::Story(story), FailureAction::Story(action)) => story.apply(action, job),

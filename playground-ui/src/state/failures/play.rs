@@ -78,7 +78,7 @@ impl PlayState {
         }
     }
 
-    pub(super) fn handle(&mut self, update: JobUpdate) -> RunToShow {
+    pub(super) fn handle(&mut self, update: JobUpdate) -> Option<RunToShow> {
         self.problem = self.problem.take().or_else(|| ToolProblem::of(&update));
         match update {
             JobUpdate::Response(response) => match *response {
@@ -88,7 +88,7 @@ impl PlayState {
                         report: SharedReport::from(*report).made_by(&self.config),
                         plan: self.plan(),
                     };
-                    return Some((planned, last));
+                    return Some(RunToShow { planned, selected: last });
                 }
                 Response::NextMoves(next) => self.next = Some(Rc::new(next)),
                 Response::Suggested(suggestion) => self.suggestion = Some(suggestion),

@@ -42,6 +42,12 @@ pub enum StoryAction {
     ShowEdited(EventId),
 }
 
+pub struct StoryLink {
+    /// The text for an address.
+    pub text: String,
+    pub has_program: bool,
+}
+
 impl StoryState {
     pub fn shrinking(config: RunConfig, run: FailingRun) -> Self {
         Self { phase: StoryPhase::Shrinking, ..Self::explaining(config, run) }
@@ -66,8 +72,7 @@ impl StoryState {
         }
     }
 
-    /// Returns the text for an address, and whether it has the program.
-    pub fn link(&self) -> Option<(String, bool)> {
+    pub fn link(&self) -> Option<StoryLink> {
         let RunConfig { program, node_programs, reference, earlier, .. } = self.config.clone();
         // A link holds one program, so the learner's earlier code stands at its top.
         let link = FailureLink {
@@ -77,19 +82,23 @@ impl StoryState {
             reference,
         };
         if let Some(text) = link.encode() {
-            return Some((text, true));
+            return Some(StoryLink { text, has_program: true });
         }
         let without_program = FailureLink { program: None, ..link };
-        Some((without_program.encode()?, false))
+        Some(StoryLink { text: without_program.encode()?, has_program: false })
     }
 
-    pub(super) fn apply(&mut self, action: StoryAction, job: &mut u32) -> RunToShow {
+    pub(super) fn apply(&mut self, action: StoryAction, job: &mut u32) -> Option<RunToShow> {
         self.phase = match (action, &self.phase) {
             (StoryAction::StopShrinking, StoryPhase::Shrinking) => StoryPhase::Explaining,
             (StoryAction::StopShrinking, _) => return None,
             (StoryAction::Compare(edited), _) => StoryPhase::Comparing(edited),
-            (StoryAction::ShowOriginal(event), _) => return Some((self.story.clone()?.1, Some(event))),
-            (StoryAction::ShowEdited(event), _) => return Some((self.comparison.clone()?.1, Some(event))),
+            (StoryAction::ShowOriginal(event), _) => {
+                return Some(RunToShow { planned: self.story.clone()?.1, selected: Some(event) });
+            }
+            (StoryAction::ShowEdited(event), _) => {
+                return Some(RunToShow { planned: self.comparison.clone()?.1, selected: Some(event) });
+            }
         };
         self.comparison = None;
         self.problem = None;
@@ -97,7 +106,7 @@ impl StoryState {
         None
     }
 
-    pub(super) fn handle(&mut self, update: JobUpdate, job: &mut u32) -> RunToShow {
+    pub(super) fn handle(&mut self, update: JobUpdate, job: &mut u32) -> Option<RunToShow> {
         self.problem = self.problem.take().or_else(|| ToolProblem::of(&update));
         match update {
             JobUpdate::Response(response) => return self.handle_response(*response),
@@ -111,7 +120,7 @@ impl StoryState {
         None
     }
 
-    fn handle_response(&mut self, response: Response) -> RunToShow {
+    fn handle_response(&mut self, response: Response) -> Option<RunToShow> {
         match (response, &self.phase) {
             (Response::Shrunk(progress), _) => {
                 (self.run, self.shrunk) = (Rc::new(progress.smallest.clone()), Some(Rc::new(progress)))
@@ -128,7 +137,7 @@ impl StoryState {
                 let told = story.marked_step().or(failing).or(story.steps.last()).map(|step| step.event);
                 let opening = planned.report.broken_invariant.as_ref().map(|broken| broken.event).or(told);
                 self.story = Some((Rc::new(story), planned.clone()));
-                return Some((planned, opening));
+                return Some(RunToShow { planned, selected: opening });
             }
             (Response::Compared(comparison), StoryPhase::Comparing(edited)) => {
                 let planned = PlannedReport {
@@ -136,7 +145,7 @@ impl StoryState {
                     plan: comparison.plan.clone(),
                 };
                 self.comparison = Some((Rc::new(comparison), planned.clone()));
-                return Some((planned, None));
+                return Some(RunToShow { planned, selected: None });
             }
             _ => {}
         }

@@ -48,7 +48,7 @@ fn stopping_explains_the_smallest_run_so_far() {
 
 #[test]
 fn a_link_brings_its_program_and_a_damaged_one_is_reported() {
-    let (text, has_program) = StoryState::explaining(config(), failing(7)).link().unwrap();
+    let StoryLink { text, has_program } = StoryState::explaining(config(), failing(7)).link().unwrap();
     let mut tools = FailureTools::default();
     let other = RunConfig { program: "y = 2".into(), ..config() };
     tools.apply(FailureAction::OpenLink(other.clone(), text.clone()));

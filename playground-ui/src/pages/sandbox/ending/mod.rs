@@ -13,7 +13,7 @@ use crate::components::{
     CopyButton, Header, Icon, IconKind, Notice, NoticeLevel, load_failure, markdown, with_menu,
 };
 use crate::hooks::{
-    FetchState, ProgramSlot, prefers_reduced_motion, use_course_progress, use_new_session, use_page,
+    FetchState, Fetched, ProgramSlot, prefers_reduced_motion, use_course_progress, use_new_session, use_page,
     use_track, use_view,
 };
 use crate::pages::AppPart;
@@ -44,7 +44,7 @@ pub fn ending_href(path: &str) -> String {
 
 #[component]
 pub fn PathEndingPage(SlugProps { slug }: &SlugProps) -> Html {
-    let (fetched, retry) = use_course_progress();
+    let Fetched { state: fetched, retry } = use_course_progress();
     let progress = match fetched {
         FetchState::Ready(progress) => progress,
         FetchState::Failed(reason) => return session_page(load_failure(task::FAILED, &reason, &retry)),
@@ -84,7 +84,7 @@ struct BuiltSystem {
 
 #[component]
 fn OwnSystem(props: &OwnSystemProps) -> Html {
-    let (fetched, retry) = use_track(props.last.split('/').next().unwrap_or_default());
+    let Fetched { state: fetched, retry } = use_track(props.last.split('/').next().unwrap_or_default());
     let track = fetched.ready();
     let options = use_session_options();
     let view = use_view();

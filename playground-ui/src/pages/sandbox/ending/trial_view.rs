@@ -5,7 +5,7 @@ use super::trial::{EndingTrial, TrialStep};
 use crate::components::{Icon, IconKind, SessionView, dom};
 use crate::hooks::use_session;
 use crate::route::Route;
-use crate::session::{LiveSession, SessionCommand};
+use crate::session::{DemoButtonState, LiveSession, SessionCommand};
 use crate::strings::ending as texts;
 use crate::strings::project::session::CRASH_LEADER;
 use crate::view::PageView;
@@ -120,21 +120,26 @@ fn panel(props: &TrialViewProps, buttons: StepButtons, steps: &[TrialStep; 3]) -
                 <div class="trial-text">{ props.text.clone() }</div>
                 <ol aria-live="polite">{ for steps.iter().enumerate().map(row) }</ol>
             </div>
-            { main_button(props, open.map(|index| (buttons[index], &steps[index]))) }
+            { main_button(props, open.map(|index| OpenTrialStep { button: buttons[index], step: &steps[index] })) }
         </section>
     }
 }
 
-/// `open` has the index of the demo's button for the open step, and that step.
-fn main_button(props: &TrialViewProps, open: Option<(usize, &TrialStep)>) -> Html {
+struct OpenTrialStep<'a> {
+    /// The index of the demo's button for this step.
+    button: usize,
+    step: &'a TrialStep,
+}
+
+fn main_button(props: &TrialViewProps, open: Option<OpenTrialStep<'_>>) -> Html {
     let session = Rc::clone(&props.session);
     let (label, onclick) = match open {
         None => {
             let label = if props.is_own { texts::TAKE_ALONG } else { texts::START };
             (label.to_owned(), Some(Callback::from(|_| dom::go_to(".path-ending"))))
         }
-        Some((index, step)) => {
-            let (label, is_enabled) = session.state().button(&session.demo.buttons[index]);
+        Some(OpenTrialStep { button: index, step }) => {
+            let DemoButtonState { label, is_enabled } = session.state().button(&session.demo.buttons[index]);
             if is_enabled && !step.is_waiting {
                 (label, Some(Callback::from(move |_| session.send(SessionCommand::Press(index)))))
             } else if session.animator.is_playing() {
