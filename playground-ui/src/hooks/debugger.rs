@@ -25,7 +25,7 @@ pub fn use_debugger_jobs(
             })))
         }
     };
-    let job = debugger.recording_job;
+    let job = debugger.steps_job;
     let wanted = debugger.requested.as_ref();
     use_job(
         debugger.is_open.then_some(job),

@@ -49,7 +49,7 @@ pub const GIF_FAILED: &str =
 pub const NO_CLUSTER: &str = "There is no cluster to draw on the screen. Press Run, and show the cluster.";
 pub const PICTURE_FAILED: &str = "This browser couldn't draw the picture. Try the other format.";
 
-pub fn recording(step: usize, total: usize) -> String {
+pub fn export_progress(step: usize, total: usize) -> String {
     format!("Recording step {step} of {total}. Close this dialog to stop.")
 }
 

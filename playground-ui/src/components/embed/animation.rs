@@ -64,11 +64,11 @@ struct AnimationRecorder<'a> {
 }
 
 impl AnimationRecorder<'_> {
-    /// Returns `false` if the viewer has stopped the recording.
+    /// Returns `false` if the viewer has stopped the export.
     async fn record_steps(&mut self) -> Result<bool, &'static str> {
         let total = self.session.demo.steps.len();
         for index in 0..total {
-            let progress = texts::recording(index + 1, total);
+            let progress = texts::export_progress(index + 1, total);
             (self.goes_on)(progress.clone());
             self.perform(SessionCommand::ReturnToScript(index)).await?;
             let start = self.session.animator.cursor();

@@ -28,7 +28,7 @@ pub struct PictureButtonsProps {
 #[derive(Clone, PartialEq)]
 enum ExportStatus {
     Idle,
-    Recording(String),
+    Exporting(String),
     Failed(String),
 }
 
@@ -36,7 +36,7 @@ enum ExportStatus {
 pub fn PictureButtons(PictureButtonsProps { slug, title, session }: &PictureButtonsProps) -> Html {
     let status = use_state_eq(|| ExportStatus::Idle);
     let open_dialog = use_memo((), |()| ());
-    let is_busy = matches!(*status, ExportStatus::Recording(_));
+    let is_busy = matches!(*status, ExportStatus::Exporting(_));
     let button = |(extension, label): (&'static str, &str)| {
         let name = format!("netsplit-{slug}.{extension}");
         let title = title.clone();
@@ -51,7 +51,7 @@ pub fn PictureButtons(PictureButtonsProps { slug, title, session }: &PictureButt
             let dialog = dialog.clone();
             spawn_local(async move {
                 let goes_on = |progress: String| {
-                    status.set(ExportStatus::Recording(progress));
+                    status.set(ExportStatus::Exporting(progress));
                     dialog.strong_count() > 0
                 };
                 let saved = match session.filter(|_| extension == "gif") {
@@ -66,7 +66,7 @@ pub fn PictureButtons(PictureButtonsProps { slug, title, session }: &PictureButt
     let has_steps = session.as_ref().is_some_and(|session| !session.demo.steps.is_empty());
     let (class, text) = match &*status {
         ExportStatus::Idle => ("quiet", texts::PICTURE),
-        ExportStatus::Recording(progress) => ("quiet", progress.as_str()),
+        ExportStatus::Exporting(progress) => ("quiet", progress.as_str()),
         ExportStatus::Failed(reason) => ("form-error", reason.as_str()),
     };
     html! {

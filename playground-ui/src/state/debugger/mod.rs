@@ -42,12 +42,12 @@ pub struct DebuggerState {
     pub target: Option<StepTarget>,
     /// Whether a replay failed, or went another way than the run.
     pub has_failed: bool,
-    /// The handlers that the worker is recording.
+    /// The handlers whose steps the worker has been asked for.
     pub requested: Option<Rc<[EventId]>>,
     pub search: Option<DebugSearch>,
     pub why: WhyState,
     /// These numbers change with each request, so that an answer to an older one is ignored.
-    pub recording_job: u32,
+    pub steps_job: u32,
     pub search_job: u32,
     pub why_job: u32,
     recorded: Rc<BTreeMap<EventId, Rc<HandlerSteps>>>,
@@ -106,7 +106,7 @@ impl DebuggerState {
                 self.shows_search = true;
                 self.search_job += 1;
             }
-            DebuggerAction::Recorded(job, update) if job == self.recording_job => self.store(update),
+            DebuggerAction::Recorded(job, update) if job == self.steps_job => self.store(update),
             DebuggerAction::Searched(job, update) if job == self.search_job => self.finish_search(update),
             DebuggerAction::Ask(question) => {
                 self.open(run_view);
@@ -163,14 +163,14 @@ impl DebuggerState {
     }
 
     fn reset(&mut self, is_open: bool) {
-        let recording_job = self.recording_job + 1;
+        let steps_job = self.steps_job + 1;
         let search_job = self.search_job + 1;
         let shows_given = self.shows_given;
         let revision = self.revision + 1;
         *self = Self {
             is_open,
             shows_given,
-            recording_job,
+            steps_job,
             search_job,
             why_job: self.why_job + 1,
             revision,
@@ -245,7 +245,7 @@ impl DebuggerState {
         };
         if let Some(wanted) = wanted.filter(|wanted| !wanted.is_empty()) {
             self.requested = Some(wanted.into());
-            self.recording_job += 1;
+            self.steps_job += 1;
         }
         if let Some(handler) = self.handler()
             && let Some(index) = target.anchor.resolve(handler, &handlers::stops(handler, self.shows_given))
@@ -291,7 +291,7 @@ impl DebuggerState {
         self.has_failed = !has_first || !recorded.iter().all(is_faithful);
         // The job's last update must not count as a failure of the next one.
         self.requested = None;
-        self.recording_job += 1;
+        self.steps_job += 1;
         let known = Rc::make_mut(&mut self.recorded);
         if let Some(target) = self.target.as_ref().filter(|_| known.len() > RECORDED_MAX) {
             let near = all.around(target.handler, FULL_REACH);

@@ -36,7 +36,7 @@ fn report() -> SharedReport {
 }
 
 /// The learner's line 1 calls the given line 50, and line 2 sends a message.
-fn recording(event: EventId) -> HandlerSteps {
+fn handler_steps(event: EventId) -> HandlerSteps {
     let step = |file: Option<&str>, line, phase, effects| LineStep {
         place: CodeLine { file: file.map(str::to_owned), line },
         code: String::new(),
@@ -79,7 +79,7 @@ impl DebuggedPage {
 
     fn answer_with(&mut self, record: fn(EventId) -> HandlerSteps) {
         let Some(requested) = self.debugger.requested.clone() else { return };
-        let job = self.debugger.recording_job;
+        let job = self.debugger.steps_job;
         let answer = DebugAnswer::Handlers(requested.iter().copied().map(record).collect());
         self.apply(DebuggerAction::Recorded(job, JobUpdate::Response(Box::new(Response::Debugged(answer)))));
         self.apply(DebuggerAction::Recorded(job, JobUpdate::Finished(JobOutcome::Completed)));
@@ -111,7 +111,7 @@ impl DebuggedPage {
         let job = self.debugger.why_job;
         self.apply(DebuggerAction::Answered(job, JobUpdate::Response(Box::new(Response::Answered(answer)))));
         self.apply(DebuggerAction::Answered(job, JobUpdate::Finished(JobOutcome::Completed)));
-        self.answer_with(recording);
+        self.answer_with(handler_steps);
     }
 
     fn place(&self) -> Option<(u32, u32)> {
@@ -128,7 +128,7 @@ impl DebuggedPage {
 fn the_line_buttons_skip_given_code_and_continue_on_the_same_node() {
     let mut page = DebuggedPage::open_at(302);
     assert_eq!(page.place(), None);
-    page.answer_with(recording);
+    page.answer_with(handler_steps);
     assert_eq!(page.place(), Some((302, 1)));
     assert_eq!([true; 3].map(|forward| page.step(forward).unwrap()), [(302, 2), (302, 3), (305, 1)]);
     assert_eq!(page.run_view.selected, Some(EventId(305)));
@@ -140,7 +140,7 @@ fn the_line_buttons_skip_given_code_and_continue_on_the_same_node() {
 fn the_line_buttons_pass_over_handlers_without_own_lines() {
     let mut page = DebuggedPage::open_at(302);
     page.answer_with(|event| {
-        let mut handler = recording(event);
+        let mut handler = handler_steps(event);
         handler.steps.retain(|step| event != EventId(299) || step.place.file.is_some());
         handler
     });
@@ -151,7 +151,7 @@ fn the_line_buttons_pass_over_handlers_without_own_lines() {
 fn the_debugger_opens_at_the_last_line_of_the_learner() {
     let mut page = DebuggedPage::open_at(302);
     page.answer_with(|event| {
-        let mut handler = recording(event);
+        let mut handler = handler_steps(event);
         handler.steps.retain(|step| event != EventId(302) || step.place.file.is_some());
         handler
     });
@@ -163,7 +163,7 @@ fn the_debugger_opens_at_the_last_line_of_the_learner() {
 #[test]
 fn the_cause_and_a_selected_message_lead_to_the_line_that_sent_it() {
     let mut page = DebuggedPage::open_at(302);
-    page.answer_with(recording);
+    page.answer_with(handler_steps);
     page.apply(DebuggerAction::GoTo(page.debugger.cause().unwrap()));
     assert_eq!((page.place(), page.debugger.cause()), (Some((300, 2)), None));
     page.run_view.apply(RunViewAction::Select(EventId(304)));
@@ -174,12 +174,12 @@ fn the_cause_and_a_selected_message_lead_to_the_line_that_sent_it() {
 #[test]
 fn no_step_waits_if_a_replay_takes_less_than_fifty_steps() {
     let mut page = DebuggedPage::open_at(3 * ROUNDS - 1);
-    page.answer_with(recording);
-    page.answer_with(recording);
+    page.answer_with(handler_steps);
+    page.answer_with(handler_steps);
     for step in 1..3 * ROUNDS - 3 {
         assert!(page.step(false).is_some(), "step {step}");
         if step % 50 == 0 {
-            page.answer_with(recording);
+            page.answer_with(handler_steps);
         }
     }
     assert_eq!(page.place().unwrap().0, 2);
@@ -188,18 +188,18 @@ fn no_step_waits_if_a_replay_takes_less_than_fifty_steps() {
 #[test]
 fn a_replay_that_went_another_way_is_not_shown() {
     let mut page = DebuggedPage::open_at(302);
-    page.answer_with(|event| HandlerSteps { at: Time::from_ms(9_999), ..recording(event) });
+    page.answer_with(|event| HandlerSteps { at: Time::from_ms(9_999), ..handler_steps(event) });
     assert!(page.debugger.has_failed && page.place().is_none() && page.debugger.requested.is_none());
     page.apply(DebuggerAction::Open);
-    page.answer_with(recording);
+    page.answer_with(handler_steps);
     assert_eq!(page.place(), Some((302, 1)));
 }
 
 #[test]
-fn another_run_forgets_the_recordings_and_their_pending_answers() {
+fn another_run_forgets_the_steps_and_their_pending_answers() {
     let mut page = DebuggedPage::open_at(2);
-    page.answer_with(recording);
-    let old_job = page.debugger.recording_job;
+    page.answer_with(handler_steps);
+    let old_job = page.debugger.steps_job;
     page.run_view.show(&report());
     page.debugger.follow(&page.run_view);
     page.apply(DebuggerAction::Recorded(old_job, JobUpdate::Finished(JobOutcome::Completed)));
@@ -209,7 +209,7 @@ fn another_run_forgets_the_recordings_and_their_pending_answers() {
 #[test]
 fn an_answer_leads_to_its_line_even_without_a_step_and_back_again() {
     let mut page = DebuggedPage::open_at(302);
-    page.answer_with(recording);
+    page.answer_with(handler_steps);
     page.ask(2, 10);
     assert_eq!((page.place(), page.run_view.selected), (Some((30, 2)), Some(EventId(30))));
     page.ask(99, 10);
@@ -225,7 +225,7 @@ fn an_answer_leads_to_its_line_even_without_a_step_and_back_again() {
 #[test]
 fn an_answer_from_a_replay_that_went_another_way_is_not_shown() {
     let mut page = DebuggedPage::open_at(302);
-    page.answer_with(recording);
+    page.answer_with(handler_steps);
     page.ask(2, 11);
     assert_eq!((page.place(), page.debugger.why.has_failed), (Some((302, 1)), true));
 }

@@ -18,7 +18,7 @@ pub struct WhyState {
     pub shown: Option<Rc<(WhyTopic, WhyAnswer)>>,
     /// The hop that the debugger is at. It is `None` after the learner has moved on in another way.
     pub hop: Option<usize>,
-    /// The worker keeps its recording from the first question on.
+    /// The worker keeps what it has noted about the run from the first question on.
     pub needs_worker: bool,
     history: Vec<WhyBookmark>,
 }
