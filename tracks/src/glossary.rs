@@ -4,6 +4,8 @@ use serde::{Deserialize, Serialize};
 use std::ops::Range;
 
 pub const GLOSSARY_NAME: &str = "glossary.pack";
+/// This pack has the glossary [without its definitions](Glossary::without_texts), which is all that a lesson needs at first.
+pub const TERMS_NAME: &str = "terms.pack";
 
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -27,6 +29,20 @@ pub struct GlossaryTerm {
     /// The name is also an everyday word, such as "run", so no lesson marks it.
     #[serde(default)]
     pub unmarked: bool,
+}
+
+impl Glossary {
+    #[must_use]
+    pub fn without_texts(&self) -> Self {
+        Self { terms: self.terms.iter().map(GlossaryTerm::without_text).collect() }
+    }
+}
+
+impl GlossaryTerm {
+    #[must_use]
+    pub fn without_text(&self) -> Self {
+        Self { text: String::new(), ..self.clone() }
+    }
 }
 
 /// The forms of the terms that one lesson can use, sorted by their first letter and then by priority.

@@ -7,7 +7,7 @@
 //! index when the learner types. The manual is one more pack, made of the files that `docs/README.md` links to.
 
 use crate::demo::{DEMO_INDEX_NAME, Demo, DemoPack, demo_pack_name};
-use crate::glossary::GLOSSARY_NAME;
+use crate::glossary::{GLOSSARY_NAME, TERMS_NAME};
 use crate::lecture::LECTURES_NAME;
 use crate::road::{ROADS_NAME, collect_roads};
 use crate::search::{SEARCH_INDEX_NAME, SearchIndex};
@@ -91,6 +91,7 @@ impl CourseContent {
             (SYLLABI_NAME.to_owned(), encode(&scan.syllabi)),
             (LECTURES_NAME.to_owned(), encode(&scan.lectures)),
             (GLOSSARY_NAME.to_owned(), encode(&scan.glossary)),
+            (TERMS_NAME.to_owned(), encode(&scan.glossary.without_texts())),
             (DEMO_INDEX_NAME.to_owned(), list),
         ];
         for mut track in scan.tracks {

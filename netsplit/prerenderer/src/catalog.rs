@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::sync::OnceLock;
 use trace::{Digest, Value};
 use tracks::demo::{DEMO_INDEX_NAME, Demo, DemoCard, DemoPack, demo_pack_name};
-use tracks::glossary::{GLOSSARY_NAME, Glossary};
+use tracks::glossary::{GLOSSARY_NAME, Glossary, TERMS_NAME};
 use tracks::manual::{MANUAL_NAME, Manual};
 use tracks::search::{SEARCH_INDEX_NAME, SearchIndex};
 use tracks::syllabus::{SYLLABI_NAME, Syllabus};
@@ -71,6 +71,7 @@ fn demo(files: &BTreeMap<String, Vec<u8>>, slug: &str) -> Result<Demo, String> {
 pub fn read(files: &BTreeMap<String, Vec<u8>>) -> Result<BTreeMap<String, PageCard>, String> {
     // These packs add no route, but the app would render an error in place of their content.
     pack::<Glossary>(files, GLOSSARY_NAME)?;
+    pack::<Glossary>(files, TERMS_NAME)?;
     pack::<Roads>(files, ROADS_NAME)?;
     pack::<Vec<Syllabus>>(files, SYLLABI_NAME)?;
     pack::<SearchIndex>(files, SEARCH_INDEX_NAME)?;

@@ -7,7 +7,7 @@ use crate::hooks::{use_course_progress, use_pack, use_page};
 use crate::search::{has_keywords, text_parameter};
 use crate::state::CourseProgress;
 use crate::strings::glossary as texts;
-use tracks::glossary::{GLOSSARY_NAME, Glossary, GlossaryTerm};
+use tracks::glossary::{GLOSSARY_NAME, Glossary, GlossaryTerm, TERMS_NAME};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -66,7 +66,7 @@ struct GlossaryProviderProps {
 
 #[component]
 fn GlossaryProvider(GlossaryProviderProps { task, children }: &GlossaryProviderProps) -> Html {
-    let glossary = use_pack::<Glossary>(GLOSSARY_NAME).state.ready().unwrap_or_default();
+    let glossary = use_pack::<Glossary>(TERMS_NAME).state.ready().unwrap_or_default();
     let chosen = use_state(|| None);
     let open = use_state(|| false);
     let on_open = use_callback((chosen.setter(), open.setter()), |term: GlossaryTerm, (chosen, open)| {
@@ -95,5 +95,9 @@ struct TermCardProps {
 #[component]
 fn TermCard(TermCardProps { term, is_taught_here }: &TermCardProps) -> Html {
     let progress = use_course_progress().state.ready().filter(|_| !is_taught_here);
-    html! { <>{ definition(term, progress.as_deref()) }<p><a href="#/glossary">{ texts::ALL }</a></p></> }
+    let content = when_loaded(&use_pack::<Glossary>(GLOSSARY_NAME), |glossary| {
+        let defined = glossary.terms.iter().find(|defined| defined.without_text() == *term);
+        defined.map(|defined| definition(defined, progress.as_deref())).unwrap_or_default()
+    });
+    html! { <><div aria-live="polite">{ content }</div><p><a href="#/glossary">{ texts::ALL }</a></p></> }
 }
