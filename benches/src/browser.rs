@@ -20,7 +20,8 @@ pub fn rows() -> Result<Vec<BenchRow>, String> {
     }
     let temporary = temporary_folder()?;
     let folder = temporary.path();
-    let (states, searches) = search::requests()?;
+    let searches = search::requests()?;
+    let states = search::paxos_states()?;
     files::write(&folder.join("paxos-states.json"), states.to_string())?;
     let searches = searches.map(|(name, request)| (name, Request::Failure(Box::new(request))));
     for (name, request) in searches.into_iter().chain([("rally", python::request())]) {

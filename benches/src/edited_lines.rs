@@ -2,9 +2,14 @@
 
 use diffy::{DiffOptions, Line};
 
-/// Returns the numbers of the lines with code, and that code. Mistakes often leave out docstrings and annotations, so
-/// these don't count.
-fn code_of(source: &str) -> (Vec<u32>, String) {
+struct BareCode {
+    /// The number in the source of each line of `text`.
+    numbers: Vec<u32>,
+    text: String,
+}
+
+/// Returns the lines with code. Mistakes often leave out docstrings and annotations, so these don't count.
+fn code_of(source: &str) -> BareCode {
     const QUOTES: &str = "\"\"\"";
     let mut numbers = Vec::new();
     let mut code = String::new();
@@ -18,13 +23,13 @@ fn code_of(source: &str) -> (Vec<u32>, String) {
             code.extend([line.split(end).next().unwrap_or(line), "\n"]);
         }
     }
-    (numbers, code)
+    BareCode { numbers, text: code }
 }
 
 /// Where lines are only deleted, the line before and the line after them count as edited.
 pub fn edited_lines(solution: &str, mistake: &str) -> Vec<u32> {
-    let (_, old) = code_of(solution);
-    let (numbers, new) = code_of(mistake);
+    let old = code_of(solution).text;
+    let BareCode { numbers, text: new } = code_of(mistake);
     let patch = DiffOptions::new().set_context_len(old.len()).create_patch(&old, &new);
     let mut edited = Vec::new();
     let mut next = 0_usize;

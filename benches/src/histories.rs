@@ -9,7 +9,7 @@ use crate::programs::temporary_folder;
 use crate::rows::{Baseline, BenchRow};
 use crate::samples;
 use histories::request::CheckRequest;
-use histories::{CaseReport, CaseVerdict, SelectedCheck, judge_with, node};
+use histories::{CaseReport, CaseVerdict, HistoryInput, SelectedCheck, judge_with, node};
 use netsplit::files;
 use netsplit::stopwatch::Stopwatch;
 use std::path::{Path, PathBuf};
@@ -182,10 +182,11 @@ fn published(folder: &Path) -> Result<Vec<HistoryBenchmark>, String> {
 }
 
 impl HistoryBenchmark {
-    fn request(&self) -> (PathBuf, CheckRequest) {
+    fn request(&self) -> node::FileRequest {
         let check = self.check.clone();
         let name = self.name.clone();
-        (self.path.clone(), CheckRequest { check, options: Vec::new(), format: None, name })
+        let request = CheckRequest { check, options: Vec::new(), format: None, name };
+        node::FileRequest { path: self.path.clone(), request }
     }
 
     /// Returns one report per round.
@@ -194,7 +195,8 @@ impl HistoryBenchmark {
         let text = files::read(&self.path)?;
         let stopwatch = Stopwatch::start();
         let clock = || stopwatch.elapsed().as_secs_f64() * 1_000.0;
-        let round = |_| judge_with(check, &options, (None, &self.name, text.as_bytes()), &clock);
+        let input = HistoryInput { format: None, name: &self.name, bytes: text.as_bytes() };
+        let round = |_| judge_with(check, &options, input, &clock);
         Ok((0..ROUNDS).flat_map(round).collect())
     }
 

@@ -27,10 +27,14 @@ pub fn by_name(kind: &str, operations: u32) -> Result<String, String> {
     }
 }
 
+struct SampleRequest {
+    function: &'static str,
+    arguments: Value,
+}
+
 /// A shared object that defines the correct result of each operation.
 trait SequentialObject {
-    /// Returns a function and its arguments.
-    fn next_request(&mut self, rng: &mut impl Rng) -> (&'static str, Value);
+    fn next_request(&mut self, rng: &mut impl Rng) -> SampleRequest;
     /// Applies an operation atomically and returns its output.
     fn apply(&mut self, arguments: &Value) -> Value;
 }
@@ -59,7 +63,7 @@ fn generate(object: &mut impl SequentialObject, operations: u32) -> String {
         let mut record = |event: String| text += &format!("@{tick} c{} {event}\n", process + 1);
         match client {
             SampleClient::Idle if invoked < operations => {
-                let (function, arguments) = object.next_request(&mut rng);
+                let SampleRequest { function, arguments } = object.next_request(&mut rng);
                 record(format!("calls {function} {}", arguments.to_json()));
                 *client = SampleClient::Invoked(arguments);
                 invoked += 1;
@@ -93,14 +97,15 @@ impl QueueOrStack {
 }
 
 impl SequentialObject for QueueOrStack {
-    fn next_request(&mut self, rng: &mut impl Rng) -> (&'static str, Value) {
+    fn next_request(&mut self, rng: &mut impl Rng) -> SampleRequest {
         if self.unclaimed > 0 && rng.gen_ratio(1, 2) {
             self.unclaimed -= 1;
-            return (if self.is_queue { "dequeue" } else { "pop" }, Value::Null);
+            let function = if self.is_queue { "dequeue" } else { "pop" };
+            return SampleRequest { function, arguments: Value::Null };
         }
         self.last_value += 1;
         let arguments = Value::map([("value", Value::Int(self.last_value))]);
-        (if self.is_queue { "enqueue" } else { "push" }, arguments)
+        SampleRequest { function: if self.is_queue { "enqueue" } else { "push" }, arguments }
     }
 
     fn apply(&mut self, arguments: &Value) -> Value {
@@ -142,10 +147,10 @@ impl AppendLists {
 }
 
 impl SequentialObject for AppendLists {
-    fn next_request(&mut self, rng: &mut impl Rng) -> (&'static str, Value) {
+    fn next_request(&mut self, rng: &mut impl Rng) -> SampleRequest {
         let micro_operations =
             (0..rng.gen_range(1..=TXN_LENGTH_MAX)).map(|_| self.random_micro_operation(rng)).collect();
-        ("txn", Value::map([("txn", Value::List(micro_operations))]))
+        SampleRequest { function: "txn", arguments: Value::map([("txn", Value::List(micro_operations))]) }
     }
 
     fn apply(&mut self, arguments: &Value) -> Value {

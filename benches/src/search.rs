@@ -21,18 +21,22 @@ fn program(source: &str) -> TaskProgram {
     }
 }
 
-/// Returns the report and the CPU seconds.
-fn search(source: &str, name: &str, reduces: bool) -> Result<(SearchReport, f64), String> {
+struct TimedSearch {
+    report: SearchReport,
+    cpu_seconds: f64,
+}
+fn search(source: &str, name: &str, reduces: bool) -> Result<TimedSearch, String> {
     on_judge_thread(|| {
         let clock = CpuClock::start();
         let report = judge::search_orders(&program(source), name, reduces, &mut drop);
-        Ok((report.map_err(|errors| format_diagnostics(&errors))?, clock.elapsed().as_secs_f64()))
+        let report = report.map_err(|errors| format_diagnostics(&errors))?;
+        Ok(TimedSearch { report, cpu_seconds: clock.elapsed().as_secs_f64() })
     })
 }
 
 pub fn row() -> Result<BenchRow, String> {
     let rate =
-        |reduces| search(PAXOS, "paxos", reduces).map(|(report, seconds)| report.states as f64 / seconds);
+        |reduces| search(PAXOS, "paxos", reduces).map(|timed| timed.report.states as f64 / timed.cpu_seconds);
     Ok(BenchRow {
         name: "search of Paxos in Python, native".to_owned(),
         value: rate(true)?,
@@ -43,20 +47,23 @@ pub fn row() -> Result<BenchRow, String> {
     })
 }
 
-/// Returns the number of states of Paxos, and the same work as named requests for the page's worker.
-pub fn requests() -> Result<(u64, [NamedRequest; 3]), String> {
+pub fn paxos_states() -> Result<u64, String> {
+    Ok(search(PAXOS, "paxos", true)?.report.states)
+}
+
+/// Returns the same work as named requests for the page's worker.
+pub fn requests() -> Result<[NamedRequest; 3], String> {
     let request = |source, name: &str| FailureRequest::Search {
         program: program(source),
         search: name.to_owned(),
         reduces: true,
     };
-    let opened = search(LOCK, "lock", true)?.0.properties.remove(0);
+    let opened = search(LOCK, "lock", true)?.report.properties.remove(0);
     let moves = opened.moves.ok_or("the search didn't open the lock")?;
     let run = FailingRun { plan: RunPlan::Moves { search: "lock".to_owned(), moves }, check: opened.name };
     let explain = FailureRequest::Explain {
         programs: ProgramPair { own: program(LOCK), reference: program(LOCK) },
         run,
     };
-    let requests = [("paxos", request(PAXOS, "paxos")), ("lock", request(LOCK, "lock")), ("story", explain)];
-    Ok((search(PAXOS, "paxos", true)?.0.states, requests))
+    Ok([("paxos", request(PAXOS, "paxos")), ("lock", request(LOCK, "lock")), ("story", explain)])
 }

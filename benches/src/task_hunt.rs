@@ -58,6 +58,12 @@ fn failure_of_run(program: &TaskProgram) -> Result<Option<String>, Vec<Diagnosti
     Ok(None)
 }
 
+struct HuntedProgram {
+    fate: ProgramFate,
+    /// The fate in words, with its details.
+    text: String,
+}
+
 impl ProgramSet {
     fn programs(self, course: &FileTree, task: &Task) -> Result<Vec<(String, TaskProgram)>, String> {
         let sources = match self {
@@ -86,21 +92,22 @@ impl ProgramSet {
         Ok(HuntReport::default())
     }
 
-    fn judge(self, program: &TaskProgram, budget: u64) -> Result<(ProgramFate, String), Vec<Diagnostic>> {
+    fn judge(self, program: &TaskProgram, budget: u64) -> Result<HuntedProgram, Vec<Diagnostic>> {
         if self != Self::Mistakes
             && let Some(failure) = failure_of_run(program)?
         {
-            return Ok((ProgramFate::FailsRun, failure));
+            return Ok(HuntedProgram { fate: ProgramFate::FailsRun, text: failure });
         }
         let HuntReport { runs, discarded, find, .. } = self.hunt(program, budget)?;
         let Some((hunt, seed)) = find else {
-            return Ok((
-                ProgramFate::Survives,
-                format!("survives {runs} runs, of which {discarded} are discarded"),
-            ));
+            let text = format!("survives {runs} runs, of which {discarded} are discarded");
+            return Ok(HuntedProgram { fate: ProgramFate::Survives, text });
         };
         let reason = failure_reason(&judge::run(&program.spec, &program.source, &hunt, seed)?);
-        Ok((ProgramFate::Found, format!("found in {hunt} with seed {seed}: {reason}")))
+        Ok(HuntedProgram {
+            fate: ProgramFate::Found,
+            text: format!("found in {hunt} with seed {seed}: {reason}"),
+        })
     }
 }
 
@@ -117,10 +124,11 @@ pub fn rows(set: ProgramSet) -> Result<Vec<BenchRow>, String> {
         programs.extend(set.programs(&course.files, task)?.into_iter().filter(|(name, _)| is_selected(name)));
     }
     let verdicts = in_parallel(&programs, |(name, program)| {
-        let (verdict, text) = guarded(|| set.judge(program, budget))
-            .unwrap_or_else(|errors| (ProgramFate::FailsRun, format_diagnostics(&errors)));
+        let HuntedProgram { fate, text } = guarded(|| set.judge(program, budget)).unwrap_or_else(|errors| {
+            HuntedProgram { fate: ProgramFate::FailsRun, text: format_diagnostics(&errors) }
+        });
         eprintln!("{name}: {text}");
-        verdict
+        fate
     });
     let row = |(verdict, name): (ProgramFate, &str)| BenchRow {
         name: name.to_owned(),

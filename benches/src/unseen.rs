@@ -74,7 +74,7 @@ impl UnseenProgram {
     fn judge(&self, label: &str, source: &str, budget_factor: u64) -> Result<Option<ScenarioReport>, String> {
         let program = TaskProgram { spec: self.task.spec(), source: source.to_owned() };
         let budget = budget_factor * hunt_budget(self.task.project.is_some());
-        let (flaw, summary) =
+        let FlawSearch { flaw, summary } =
             guarded(|| first_flaw(&program, budget)).map_err(|errors| format_diagnostics(&errors))?;
         let place =
             flaw.as_ref().map(|run| format!(" ({}, seed {}, {})", run.scenario, run.seed, failed_check(run)));
@@ -118,24 +118,27 @@ fn failed_check(run: &ScenarioReport) -> String {
     failed.map_or_else(|| "a fatal error".to_owned(), |check| check.name)
 }
 
-/// Returns the first run of the Run or the hunt that fails or breaks an invariant, and a summary.
-fn first_flaw(
-    program: &TaskProgram,
-    budget: u64,
-) -> Result<(Option<ScenarioReport>, String), Vec<Diagnostic>> {
+struct FlawSearch {
+    /// The first run of the Run or the hunt that fails or breaks an invariant.
+    flaw: Option<ScenarioReport>,
+    summary: String,
+}
+fn first_flaw(program: &TaskProgram, budget: u64) -> Result<FlawSearch, Vec<Diagnostic>> {
     let run = |scenario: &str, seed| judge::run(&program.spec, &program.source, scenario, seed);
     for seed in (FIRST_SEED..).take(SEEDS_PER_RUN as usize) {
         for scenario in judge::list(&program.spec)? {
             let report = run(&scenario.name, seed)?;
             if !report.is_flawless() {
-                return Ok((Some(report), "The Run shows a failure.".to_owned()));
+                return Ok(FlawSearch { flaw: Some(report), summary: "The Run shows a failure.".to_owned() });
             }
         }
     }
-    let Some(hunter) = Hunter::new(program, &[])? else { return Ok((None, "There is no hunt.".to_owned())) };
+    let Some(hunter) = Hunter::new(program, &[])? else {
+        return Ok(FlawSearch { flaw: None, summary: "There is no hunt.".to_owned() });
+    };
     let hunt = hunter.hunt(HuntPlan { first_seed: FIRST_SEED, budget }, &mut |_| {});
     let flaw = hunt.find.as_ref().map(|(scenario, seed)| run(scenario, *seed)).transpose()?;
-    Ok((flaw, hunt.summary().unwrap_or_else(|reason| reason)))
+    Ok(FlawSearch { flaw, summary: hunt.summary().unwrap_or_else(|reason| reason) })
 }
 
 fn read_chosen_set() -> Result<Vec<UnseenProgram>, String> {

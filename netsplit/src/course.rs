@@ -132,15 +132,19 @@ pub fn is_demo_file(name: &str) -> bool {
     id.to_ascii_lowercase().contains(".toml") && !is_in_course
 }
 
-/// Returns a demo that stands alone, and its text.
-pub fn read_demo_file(path: &Path) -> Result<(Demo, String), String> {
+/// A demo in a file of its own, outside any course.
+pub struct LoneDemo {
+    pub demo: Demo,
+    pub text: String,
+}
+pub fn read_demo_file(path: &Path) -> Result<LoneDemo, String> {
     let located = |DemoError { line, message }| {
         format!("{}{}: {message}", path.display(), line.map(|line| format!(":{line}")).unwrap_or_default())
     };
     let unreadable = |error| files::read_error(path, &error);
     DemoText::check_size(path.metadata().map_err(unreadable)?.len() as usize).map_err(located)?;
     let text = DemoText::decode(&std::fs::read(path).map_err(unreadable)?).map_err(located)?;
-    Ok((Demo::from_text(&text).map_err(located)?, text))
+    Ok(LoneDemo { demo: Demo::from_text(&text).map_err(located)?, text })
 }
 
 /// Reads the course. If the filter names one task, its track is enough, which is much quicker.

@@ -39,11 +39,18 @@ pub fn event_at(report: &ScenarioReport, at: Time) -> EventId {
     EventId(report.trace.events.partition_point(|event| event.at <= at).saturating_sub(1) as u32)
 }
 
-/// Returns the moment and the message of the first failed check.
-pub fn failure(report: &ScenarioReport) -> Option<(EventId, &str)> {
+#[derive(Clone, Copy)]
+pub struct FailureMoment<'a> {
+    pub event: EventId,
+    pub message: &'a str,
+}
+
+/// Returns the failure of the first failed check.
+pub fn failure(report: &ScenarioReport) -> Option<FailureMoment<'_>> {
     report.checks.iter().find_map(|check| match &check.outcome {
         Outcome::Fail { witness, reason, .. } => {
-            Some((witness.last().copied().unwrap_or(event_at(report, Time(u64::MAX))), reason.as_str()))
+            let event = witness.last().copied().unwrap_or(event_at(report, Time(u64::MAX)));
+            Some(FailureMoment { event, message: reason })
         }
         Outcome::Pass | Outcome::Unknown { .. } => None,
     })
@@ -83,8 +90,8 @@ impl DrawnRun {
     }
 
     pub fn most_like(&self, poster: &Value, expected: Option<EventId>) -> Option<PosterMatch> {
-        let (event, is_same) = self.history.most_like(&self.report.trace, poster, expected)?;
-        Some(PosterMatch { event, is_same })
+        let found = self.history.most_like(&self.report.trace, poster, expected)?;
+        Some(PosterMatch { event: found.event, is_same: found.is_same })
     }
 
     pub fn most_telling(&self) -> Option<Value> {
@@ -96,12 +103,13 @@ impl DrawnRun {
     }
 }
 
-/// Returns the event and the data of a figure. It looks no further than the event `last`.
-pub fn find_figure(
-    task: &Task,
-    figure: &LessonFigure,
-    last: Option<EventId>,
-) -> Result<(EventId, Value), String> {
+pub struct FoundFigure {
+    pub event: EventId,
+    pub data: Value,
+}
+
+/// Looks no further than the event `last`.
+pub fn find_figure(task: &Task, figure: &LessonFigure, last: Option<EventId>) -> Result<FoundFigure, String> {
     let program = task.figure_program(figure);
     let report = judge_program(&program, &figure.scenario, figure.seed)?;
     let first = match figure.at_ms {
@@ -116,10 +124,10 @@ pub fn find_figure(
         return Err(format!("{} fails {error}", figure.picture));
     }
     let events = std::iter::once(first).chain(run.changes.iter().copied().filter(|event| *event > first));
-    let shows_all = |(_, data): &(EventId, Value)| {
+    let shows_all = |FoundFigure { data, .. }: &FoundFigure| {
         let text = draw_picture(data, &DrawingOptions::default()).to_text();
         *data != Value::Null && figure.shows.iter().all(|phrase| text.contains(phrase))
     };
-    let found = events.map(|event| (event, run.data_after(event))).find(shows_all);
+    let found = events.map(|event| FoundFigure { event, data: run.data_after(event) }).find(shows_all);
     found.ok_or_else(|| format!("no picture shows {:?}. `netsplit draw --frames` lists them", figure.shows))
 }

@@ -5,7 +5,7 @@ use crate::{course, judging};
 use links::FailureLink;
 use proof::AddressedRun;
 use tracks::demo::{Demo, DemoCard, DemoStart, ProgramRun, derive_steps};
-use tracks::{CourseSource, ProgramName, RunAddress, Task};
+use tracks::{CourseSource, ProgramName, RunAddress, ScenarioSeed, Task};
 use worker_api::failure::{RunPlan, TaskProgram};
 use worker_api::live::ScenarioStart;
 
@@ -35,7 +35,7 @@ pub fn open(task: &Task, address: &RunAddress) -> Result<Vec<AddressedRun>, Stri
         address.failure.as_deref().map(FailureLink::decode).transpose().map_err(|error| error.to_string())?;
     let scenarios = judging::list(&task.spec()).map_err(|errors| format_diagnostics(&errors))?;
     let names = Vec::from_iter(scenarios.iter().map(|scenario| scenario.name.as_str()));
-    let (scenario, seed) = address.scenario_and_seed(task, &names);
+    let ScenarioSeed { scenario, seed } = address.scenario_and_seed(task, &names);
     let shared_plan = link.as_ref().filter(|_| address.scenario.is_none()).map(|link| link.run.plan.clone());
     let plan = shared_plan.unwrap_or_else(|| RunPlan::whole(scenario, seed));
     let RunPlan::Seeded { scenario: name, seed, parts } = &plan else {
@@ -68,7 +68,7 @@ pub fn derived_demo(task: &Task, card: DemoCard, address: RunAddress) -> Result<
     let labels = Vec::from_iter(runs.iter().map(|run| run.program.to_string()));
     let sides = runs.iter().zip(&labels).map(|(run, label)| {
         let picture = run.start.picture.as_ref().map(|spec| spec.name.as_str());
-        ProgramRun::new(task, (&run.program, label), &run.report, &run.start.parts, picture)
+        ProgramRun::new(task, &run.program, label, &run.report, &run.start.parts, picture)
     });
     let steps = derive_steps(task, &Vec::from_iter(sides), None);
     let mut demo = Demo { steps, ..Demo::new(card, DemoStart::Run(address)) };

@@ -122,7 +122,7 @@ fn test_task(files: &FileTree, task: &Task, only_limits: bool) -> Result<Mutatio
     explanations.retain(|key, _| skipped.iter().all(|mutant| mutant_key(mutant) != *key));
     let spec = task.spec();
     let runs = scenario_seeds(&spec)?;
-    let solution_digests: Vec<Option<Digest>> = in_parallel(&runs, |(scenario, seed)| {
+    let solution_digests: Vec<Option<Digest>> = in_parallel(&runs, |MutationRun { scenario, seed }| {
         (!only_limits).then(|| passing_digest(&spec, &task.solution, scenario, *seed).ok())?
     });
     let outcomes = with_progress(&format!("mutants of {}", task.id), &tried, |mutant| {
@@ -236,10 +236,17 @@ fn mutants_of(task: &Task) -> Vec<Mutant> {
     mutants(&task.solution, &learner_functions)
 }
 
-fn scenario_seeds(spec: &TaskSpec) -> Result<Vec<(String, u64)>, String> {
+/// A run in which each mutant is compared with the solution.
+struct MutationRun {
+    scenario: String,
+    seed: u64,
+}
+
+fn scenario_seeds(spec: &TaskSpec) -> Result<Vec<MutationRun>, String> {
     let scenarios =
         list(spec).map_err(|errors| errors.first().map(|error| error.message.clone()).unwrap_or_default())?;
-    let with_seed = |seed| scenarios.iter().map(move |scenario| (scenario.name.clone(), seed));
+    let with_seed =
+        |seed| scenarios.iter().map(move |scenario| MutationRun { scenario: scenario.name.clone(), seed });
     Ok((1..=u64::from(worker_api::SEEDS_PER_RUN)).flat_map(with_seed).collect())
 }
 
@@ -252,11 +259,11 @@ fn passing_digest(spec: &TaskSpec, program: &str, scenario: &str, seed: u64) -> 
 fn run_mutant(
     spec: &TaskSpec,
     mutant: &Mutant,
-    runs: &[(String, u64)],
+    runs: &[MutationRun],
     solution_digests: &[Option<Digest>],
 ) -> MutantOutcome {
     let mut outcome = if mutant.is_limit { MutantOutcome::Survived } else { MutantOutcome::SameTraces };
-    for ((scenario, seed), expected) in runs.iter().zip(solution_digests) {
+    for (MutationRun { scenario, seed }, expected) in runs.iter().zip(solution_digests) {
         match passing_digest(spec, &mutant.source, scenario, *seed) {
             Err(()) => return MutantOutcome::Caught,
             Ok(digest) if Some(digest) != *expected => outcome = MutantOutcome::Survived,

@@ -3,7 +3,7 @@
 use crate::live_run;
 use judge::PictureOptions;
 use picture::ClusterCast;
-use proof::{AddressedRun, DrawableRun, Playthrough, Simulator, with_starter};
+use proof::{AddressedRun, DrawableRun, LabelledPlay, Playthrough, Simulator, with_starter};
 use std::cell::RefCell;
 use std::rc::Rc;
 use std::task::{Context, Poll, Waker};
@@ -57,18 +57,19 @@ pub fn play_sides(
     source: &CourseSource,
     demo: &Rc<Demo>,
     runs_starter: bool,
-) -> Result<Vec<(String, Playthrough)>, String> {
+) -> Result<Vec<LabelledPlay>, String> {
     let Some(setup) = demo.cluster() else {
         return Ok(at_once(proof::play_sides(&simulator(), demo, &runs_of(source, demo)?)));
     };
     let setup = if runs_starter { with_starter(demo, setup, usize::MAX) } else { setup.clone() };
-    Ok(vec![(String::new(), at_once(Playthrough::play(&simulator(), demo, setup)))])
+    let played = at_once(Playthrough::play(&simulator(), demo, setup));
+    Ok(vec![LabelledPlay { label: String::new(), played }])
 }
 
 /// Returns the cluster of each side. The second one takes the colours of the first.
 #[must_use]
-pub fn drawable_sides(sides: &[(String, Playthrough)]) -> Vec<DrawableRun> {
-    let mut drawable = Vec::from_iter(sides.iter().map(|(_, played)| played.drawable()));
+pub fn drawable_sides(sides: &[LabelledPlay]) -> Vec<DrawableRun> {
+    let mut drawable = Vec::from_iter(sides.iter().map(|side| side.played.drawable()));
     if let [first, second] = &mut drawable[..] {
         let cast = ClusterCast { colors_beside: first.index.palette(), ..second.index.cast().clone() };
         second.index.set_cast(&second.trace, cast);

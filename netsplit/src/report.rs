@@ -2,7 +2,7 @@
 //! error with its line. `file` always has the names under which the learner knows the program's files.
 
 use crate::operation_chart::format_operations;
-use crate::program_paths::ProgramPaths;
+use crate::program_paths::{PathAndLine, ProgramPaths};
 use crate::terminal::{ERROR, FAIL, FATAL, NOTE, PASS, UNDECIDED};
 use serde_json::{Value as Json, json};
 use std::fmt::Write as _;
@@ -179,11 +179,12 @@ fn write_diagnostic(out: &mut String, file: &ProgramPaths, diagnostic: &Diagnost
     let first = if diagnostic.count > 1 { ", first" } else { "" };
     let in_process = process.map(|info| format!("{first} in {}", info.name)).unwrap_or_default();
     let times = if diagnostic.count > 1 { format!(", {} times", diagnostic.count) } else { String::new() };
-    let (message, advice) = texts_of(diagnostic, file);
+    let message = file.message_of(diagnostic);
+    let advice = file.advice_of(diagnostic);
     let _ = writeln!(out, "  {severity}{times}{in_process}: {message}");
     for frame in &diagnostic.frames {
         let function = frame.function.as_ref().map(|name| format!(" in {name}")).unwrap_or_default();
-        let (file, line) = place_of(frame, diagnostic.origin, file);
+        let PathAndLine { path: file, line } = place_of(frame, diagnostic.origin, file);
         let _ = writeln!(out, "          {file}:{line}{function}: {}", frame.code);
     }
     if let Some(advice) = advice {
@@ -192,23 +193,13 @@ fn write_diagnostic(out: &mut String, file: &ProgramPaths, diagnostic: &Diagnost
 }
 
 /// Returns the file of a frame, and the line in that file.
-fn place_of<'a>(frame: &'a TracebackFrame, origin: Origin, program: &'a ProgramPaths) -> (&'a str, u32) {
+fn place_of<'a>(frame: &'a TracebackFrame, origin: Origin, program: &'a ProgramPaths) -> PathAndLine<'a> {
     match (frame.file.as_deref(), origin) {
-        (Some(given), _) => (given, frame.line),
+        (Some(given), _) => PathAndLine { path: given, line: frame.line },
         (None, Origin::Program) => program.locate(frame.line),
-        (None, Origin::Scenario) => ("scenarios.py", frame.line),
-        (None, Origin::Playground) => ("playground", frame.line),
+        (None, Origin::Scenario) => PathAndLine { path: "scenarios.py", line: frame.line },
+        (None, Origin::Playground) => PathAndLine { path: "playground", line: frame.line },
     }
-}
-
-/// Returns the message and the advice, with the lines that they mention counted as in the learner's files. The
-/// message of an exception stays as it is, because a line in it may be one of the program's data.
-fn texts_of(diagnostic: &Diagnostic, program: &ProgramPaths) -> (String, Option<String>) {
-    let Diagnostic { message, advice, origin: Origin::Program, .. } = diagnostic else {
-        return (diagnostic.message.clone(), diagnostic.advice.clone());
-    };
-    let message = if diagnostic.process.is_none() { program.locate_in(message) } else { message.clone() };
-    (message, advice.as_deref().map(|advice| program.locate_in(advice)))
 }
 
 /// `docs/command-line.md` describes the fields.
@@ -266,13 +257,14 @@ pub fn diagnostics_as_json(file: &ProgramPaths, diagnostics: &[Diagnostic]) -> J
     let as_json = |diagnostic: &Diagnostic| {
         let frame = diagnostic.own_frame().or(diagnostic.frames.last());
         let place = frame.map(|frame| place_of(frame, diagnostic.origin, file));
-        let (message, advice) = texts_of(diagnostic, file);
+        let message = file.message_of(diagnostic);
+        let advice = file.advice_of(diagnostic);
         json!({
             "severity": severity_name(diagnostic.severity),
             "message": message,
             "advice": advice,
-            "file": place.map(|(file, _)| file),
-            "line": place.map(|(_, line)| line),
+            "file": place.map(|place| place.path),
+            "line": place.map(|place| place.line),
             "count": diagnostic.count,
         })
     };

@@ -57,6 +57,12 @@ fn is_in_word(letter: char) -> bool {
     letter.is_alphanumeric() || letter == '-' || letter == '_'
 }
 
+pub struct FoundTerm<'a> {
+    /// The term's bytes in the text.
+    pub place: Range<usize>,
+    pub term: &'a GlossaryTerm,
+}
+
 impl<'a> TermFinder<'a> {
     /// `task` is the ID of the lesson's task. The longest form wins, and then the meaning with the narrowest scope.
     #[must_use]
@@ -75,16 +81,18 @@ impl<'a> TermFinder<'a> {
         Self(forms)
     }
 
-    /// Returns the first term of a text, with its place.
+    /// Returns the first term of a text.
     #[must_use]
-    pub fn find(&self, text: &str) -> Option<(Range<usize>, &'a GlossaryTerm)> {
+    pub fn find(&self, text: &str) -> Option<FoundTerm<'a>> {
         let mut starts =
             text.char_indices().map(|(at, _)| at).filter(|at| !text[..*at].ends_with(is_in_word));
         starts.find_map(|at| {
             let letter = initial(&text[at..]);
             let forms = &self.0[self.0.partition_point(|(form, _)| initial(form) < letter)..];
             let mut forms = forms.iter().take_while(|(form, _)| initial(form) == letter);
-            forms.find_map(|(form, term)| Some((at..at + matched_length(&text[at..], form)?, *term)))
+            forms.find_map(|(form, term)| {
+                Some(FoundTerm { place: at..at + matched_length(&text[at..], form)?, term })
+            })
         })
     }
 }
@@ -126,7 +134,7 @@ mod tests {
             ("01-a/b", "repartition, partitioned, a cap, Ca€", None),
         ] {
             let found = TermFinder::new(&glossary, task).find(text);
-            assert_eq!(found.map(|(range, term)| (&text[range], term.text.as_str())), expected);
+            assert_eq!(found.map(|found| (&text[found.place], found.term.text.as_str())), expected);
         }
     }
 }

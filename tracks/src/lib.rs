@@ -66,7 +66,7 @@ pub use field_lines::lines_of_field;
 pub use figure::{FIGURE_SCHEME, FIGURES_FILE, LessonFigure};
 #[cfg(not(target_arch = "wasm32"))]
 pub use folder::{
-    CourseScan, CourseSource, FileTree, FolderEntry, PROJECT_FILE, SOLUTION_FOLDERS, apply_edits,
+    CourseScan, CourseSource, DemoScan, FileTree, FolderEntry, PROJECT_FILE, SOLUTION_FOLDERS, apply_edits,
     bug_round_ids, demo_text_warnings, has_demo, read_track, scan_course, scan_demos,
 };
 #[cfg(not(target_arch = "wasm32"))]
@@ -83,12 +83,14 @@ pub use pass::{PassPlan, PassTable, PosterMatch};
 pub use path::{DEMO_MINUTES, LearningPath, PATH_END, PathEnding, PathNotes};
 pub use poster::{POSTER_FILE, Poster};
 pub use program_name::{
-    MistakePrograms, ProgramName, has_mistakes_pack, mistakes_pack_name, track_pack_names,
+    MistakePrograms, ProgramName, ScenarioSeed, has_mistakes_pack, mistakes_pack_name, track_pack_names,
 };
-pub use project::{PROJECTS, Project, ProjectCard, ProjectSession, Stage, split_stage, stage_id};
+pub use project::{
+    PROJECTS, Project, ProjectCard, ProjectSession, Stage, StageAddress, split_stage, stage_id,
+};
 pub use renumbering::{follow_renumbering, is_task_id, renumbered};
 pub use road::{ROADS_NAME, Road, RoadTexts, Roads};
-pub use run_address::{RunAddress, parameter, split_address};
+pub use run_address::{AddressParts, RunAddress, parameter, split_address};
 pub use signature::{
     FailureSignature, MUTANTS_FILE, SIGNATURES_FILE, likely_mistakes, likely_mistakes_in_goal,
 };

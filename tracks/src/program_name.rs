@@ -68,6 +68,19 @@ impl fmt::Display for ProgramName {
     }
 }
 
+/// Names one run of a task.
+#[derive(Clone, Copy)]
+pub struct ScenarioSeed<'a> {
+    pub scenario: &'a str,
+    pub seed: u64,
+}
+
+impl<'a> ScenarioSeed<'a> {
+    pub(crate) const fn first_of(scenario: &'a str) -> Self {
+        Self { scenario, seed: FIRST_SEED }
+    }
+}
+
 impl Task {
     /// Returns the programs that come with the task. [`ProgramName::Own`] isn't among them.
     #[must_use]
@@ -105,17 +118,20 @@ impl Task {
 
     /// Returns the scenario and the seed that show these programs best: where a mistake fails, or else what the lesson shows.
     #[must_use]
-    pub fn showcase(&self, programs: &[ProgramName]) -> Option<(&str, u64)> {
+    pub fn showcase(&self, programs: &[ProgramName]) -> Option<ScenarioSeed<'_>> {
         let failure = programs.iter().find_map(|name| self.mistake(name)?.failing_run());
-        let figure = self.described_figures().next().map(|figure| (figure.scenario.as_str(), figure.seed));
-        failure.or(figure).or(self.opens.as_deref().map(|scenario| (scenario, FIRST_SEED)))
+        let figure = self
+            .described_figures()
+            .next()
+            .map(|figure| ScenarioSeed { scenario: &figure.scenario, seed: figure.seed });
+        failure.or(figure).or(self.opens.as_deref().map(ScenarioSeed::first_of))
     }
 }
 
 impl Mistake {
-    pub(crate) fn failing_run(&self) -> Option<(&str, u64)> {
+    pub(crate) fn failing_run(&self) -> Option<ScenarioSeed<'_>> {
         let known = self.signatures.iter().find(|signature| signature.check == self.failing_check);
-        let find = self.find.as_ref().map(|(hunt, seed)| (hunt.as_str(), *seed));
-        known.map(|signature| (signature.scenario.as_str(), signature.seed)).or(find)
+        let find = self.find.as_ref().map(|(hunt, seed)| ScenarioSeed { scenario: hunt, seed: *seed });
+        known.map(|signature| ScenarioSeed { scenario: &signature.scenario, seed: signature.seed }).or(find)
     }
 }

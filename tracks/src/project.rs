@@ -133,10 +133,18 @@ pub fn stage_id(project: &str, number: usize) -> String {
     format!("{project}{STAGE_INFIX}{number}")
 }
 
+pub struct StageAddress<'a> {
+    /// The ID of the task or the whole project.
+    pub task: &'a str,
+    /// This counts from 1.
+    pub stage: Option<usize>,
+}
+
 /// Takes the ID of a stage apart, and returns any other ID as it is.
 #[must_use]
-pub fn split_stage(id: &str) -> (&str, Option<usize>) {
-    let parts =
-        id.split_once(STAGE_INFIX).and_then(|(project, number)| Some((project, Some(number.parse().ok()?))));
-    parts.unwrap_or((id, None))
+pub fn split_stage(id: &str) -> StageAddress<'_> {
+    let parts = id
+        .split_once(STAGE_INFIX)
+        .and_then(|(task, number)| Some(StageAddress { task, stage: Some(number.parse().ok()?) }));
+    parts.unwrap_or(StageAddress { task: id, stage: None })
 }

@@ -41,7 +41,7 @@ pub(crate) fn collect_roads(scan: &crate::CourseScan, demos: &[crate::demo::Demo
             return demos.iter().find(|demo| demo.card.slug == slug)?.card.thumbnail.clone();
         }
         let mut tasks = scan.tracks.iter().flat_map(|track| &track.tasks);
-        let task = tasks.find(|task| task.id == crate::split_stage(id).0)?;
+        let task = tasks.find(|task| task.id == crate::split_stage(id).task)?;
         Some(task.poster.as_ref()?.data.clone())
     };
     let entry = |id: &String| Some((id.clone(), picture(id).filter(|data| *data != Value::Null)?));

@@ -1,7 +1,7 @@
 //! The address of a task's live run. The page, demos, syllabi and the command line all read it here.
 //! `docs/live-runs.md` lists its parameters.
 
-use crate::{LessonFigure, ProgramName, Task};
+use crate::{LessonFigure, ProgramName, ScenarioSeed, Task};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use worker_api::FIRST_SEED;
@@ -25,21 +25,27 @@ pub fn parameter<'a>(query: &'a str, name: &str) -> Option<&'a str> {
     query.split(['?', '&']).find_map(|pair| pair.strip_prefix(name)?.strip_prefix('='))
 }
 
-/// Splits an address as people paste it into the part before its parameters, and those with their `?`.
+pub struct AddressParts {
+    pub path: String,
+    /// The parameters, with their `?`.
+    pub query: String,
+}
+
+/// Splits an address as people paste it.
 #[must_use]
-pub fn split_address(address: &str) -> (String, String) {
+pub fn split_address(address: &str) -> AddressParts {
     // An address from the Embed dialog's HTML has escapes, and that of a prerendered page has `#` before its parameters.
     let address = address.trim().replace("&amp;", "&").replace("/#?", "?");
     let route_start = address.find("#/").unwrap_or(0);
     let query_start = address[route_start..].find('?').map_or(address.len(), |index| route_start + index);
-    (address[..query_start].to_owned(), address[query_start..].to_owned())
+    AddressParts { path: address[..query_start].to_owned(), query: address[query_start..].to_owned() }
 }
 
 impl RunAddress {
     /// Reads an address such as `07-consensus/pbft?program=solution`, with or without the site in front of it.
     /// Fails with a sentence.
     pub fn parse(address: &str) -> Result<Self, String> {
-        let (path, query) = split_address(address);
+        let AddressParts { path, query } = split_address(address);
         let names: Vec<&str> = path.trim_end_matches("index.html").trim_end_matches('/').split('/').collect();
         let [.., track, task] = names[..] else {
             return Err(format!("{path:?} names no task, such as 07-consensus/pbft."));
@@ -80,18 +86,19 @@ impl RunAddress {
         text
     }
 
-    /// Returns the scenario and the seed. `scenarios` names those of the task at the address's stage.
+    /// `scenarios` names those of the task at the address's stage.
     #[must_use]
-    pub fn scenario_and_seed<'a>(&'a self, task: &'a Task, scenarios: &[&'a str]) -> (&'a str, u64) {
+    pub fn scenario_and_seed<'a>(&'a self, task: &'a Task, scenarios: &[&'a str]) -> ScenarioSeed<'a> {
         // The first stage of a project is the plainest.
         let plain = if task.project.is_some() { scenarios.last() } else { scenarios.first() };
-        let is_in_stage = |(name, _): &(&str, u64)| self.stage.is_none() || task.stage_of(name) <= self.stage;
+        let is_in_stage =
+            |run: &ScenarioSeed<'_>| self.stage.is_none() || task.stage_of(run.scenario) <= self.stage;
         let showcase = task.showcase(&self.programs).filter(is_in_stage);
-        let (scenario, seed) = match &self.scenario {
-            Some(name) => (name.as_str(), FIRST_SEED),
-            None => showcase.unwrap_or((plain.copied().unwrap_or_default(), FIRST_SEED)),
+        let usual = match &self.scenario {
+            Some(name) => ScenarioSeed::first_of(name),
+            None => showcase.unwrap_or(ScenarioSeed::first_of(plain.copied().unwrap_or_default())),
         };
-        (scenario, self.seed.unwrap_or(seed))
+        ScenarioSeed { seed: self.seed.unwrap_or(usual.seed), ..usual }
     }
 
     /// Fails with a sentence if the task lacks one of the programs.

@@ -31,7 +31,7 @@ impl CourseContent {
     #[must_use]
     pub fn read(source: &CourseSource) -> Self {
         let mut scan = source.scan();
-        let (demos, errors) = source.scan_demos();
+        let crate::DemoScan { demos, errors } = source.scan_demos();
         scan.errors.extend(errors);
         Self { scan, demos }
     }

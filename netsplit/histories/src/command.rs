@@ -1,7 +1,7 @@
 //! Checks the files that a user named, and formats the results.
 
 use crate::arguments::CheckArguments;
-use crate::judging::judge_by_name;
+use crate::judging::{HistoryInput, judge_by_name};
 use crate::request::CheckRequest;
 use crate::{CaseReport, CaseVerdict, CheckFamilies, SelectedCheck, WallClock, node};
 use std::fmt::Write;
@@ -32,7 +32,8 @@ pub fn check_files(
     }
     let check_file = |path: &PathBuf| match fs::read(path) {
         Ok(bytes) => {
-            judge_by_name(checks, check, &options, (arguments.format, &display_name(path), &bytes), clock)
+            let input = HistoryInput { format: arguments.format, name: &display_name(path), bytes: &bytes };
+            judge_by_name(checks, check, &options, input, clock)
         }
         Err(error) => vec![unreadable(path, &error)],
     };
@@ -54,7 +55,7 @@ fn check_in_wasm(arguments: &CheckArguments) -> Result<Vec<CaseReport>, String> 
         let check = arguments.check.clone();
         let options = arguments.options();
         let request = CheckRequest { check, options, format: arguments.format, name: display_name(path) };
-        (path.clone(), request)
+        node::FileRequest { path: path.clone(), request }
     };
     // Only readable files go to Node. The others get their error report here.
     let open_error = |path: &PathBuf| fs::read(path).err().map(|error| unreadable(path, &error));

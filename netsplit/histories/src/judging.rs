@@ -57,7 +57,16 @@ pub fn judge(
     name: &str,
     bytes: &[u8],
 ) -> Vec<CaseReport> {
-    judge_by_name(FAMILIES, check, options, (format, name, bytes), &|| 0.0)
+    judge_by_name(FAMILIES, check, options, HistoryInput { format, name, bytes }, &|| 0.0)
+}
+
+/// A file of histories.
+#[derive(Clone, Copy)]
+pub struct HistoryInput<'a> {
+    /// Without a format, it is detected.
+    pub format: Option<Format>,
+    pub name: &'a str,
+    pub bytes: &'a [u8],
 }
 
 /// Works like [`judge`], but with the given checks and clock.
@@ -65,12 +74,12 @@ pub(crate) fn judge_by_name(
     checks: CheckFamilies<'_>,
     check: &str,
     options: &[(String, Value)],
-    (format, name, bytes): (Option<Format>, &str, &[u8]),
+    input: HistoryInput<'_>,
     clock: WallClock<'_>,
 ) -> Vec<CaseReport> {
     match SelectedCheck::resolve(checks, check, options) {
-        Ok(SelectedCheck { check, options }) => judge_with(check, &options, (format, name, bytes), clock),
-        Err(reason) => vec![CaseReport::error(name, reason)],
+        Ok(SelectedCheck { check, options }) => judge_with(check, &options, input, clock),
+        Err(reason) => vec![CaseReport::error(input.name, reason)],
     }
 }
 
@@ -79,15 +88,16 @@ pub(crate) fn judge_by_name(
 pub fn judge_with(
     check: &Check,
     options: &[(String, Value)],
-    (format, name, bytes): (Option<Format>, &str, &[u8]),
+    input: HistoryInput<'_>,
     clock: WallClock<'_>,
 ) -> Vec<CaseReport> {
+    let HistoryInput { format, name, bytes } = input;
     let cases = match read_cases(format, name, bytes, options) {
         Ok(cases) => cases,
         Err(reason) => return vec![CaseReport::error(name, reason)],
     };
     let line_count = bytes.iter().filter(|byte| **byte == b'\n').count() + 1;
-    cases.iter().map(|case| judge_case(check, options, (name, line_count), case, clock)).collect()
+    cases.iter().map(|case| judge_case(check, options, name, line_count, case, clock)).collect()
 }
 
 /// Parses a file.
@@ -136,7 +146,8 @@ fn lacks_times(check: &Check, HistoryCase { evidence, .. }: &HistoryCase) -> boo
 fn judge_case(
     check: &Check,
     options: &[(String, Value)],
-    (file, line_count): (&str, usize),
+    file: &str,
+    line_count: usize,
     case: &HistoryCase,
     clock: WallClock<'_>,
 ) -> CaseReport {

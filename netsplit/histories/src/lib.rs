@@ -16,7 +16,7 @@ pub mod node;
 pub mod request;
 mod selection;
 
-pub use judging::{CaseReport, CaseVerdict, judge, judge_with};
+pub use judging::{CaseReport, CaseVerdict, HistoryInput, judge, judge_with};
 pub use selection::{SelectedCheck, list_checks};
 
 /// The checks that users can select.

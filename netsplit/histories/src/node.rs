@@ -40,16 +40,19 @@ pub fn build_in(target: &Path, profile: &str) -> Result<PathBuf, String> {
     Ok(target.join("wasm32-unknown-unknown").join(folder).join("histories.wasm"))
 }
 
-/// Sends all requests to one Node process, each with the path of its file. Returns the reports of each file.
+#[derive(Clone)]
+pub struct FileRequest {
+    pub path: PathBuf,
+    pub request: CheckRequest,
+}
+
+/// Sends all requests to one Node process. Returns the reports of each file.
 ///
 /// # Errors
 /// Fails if Node can't be run or a response can't be parsed.
-pub fn send_requests(
-    wasm: &Path,
-    requests: &[(PathBuf, CheckRequest)],
-) -> Result<Vec<Vec<CaseReport>>, String> {
+pub fn send_requests(wasm: &Path, requests: &[FileRequest]) -> Result<Vec<Vec<CaseReport>>, String> {
     let mut input = String::new();
-    for (path, request) in requests {
+    for FileRequest { path, request } in requests {
         let path = Value::text(path.to_string_lossy());
         input += &Value::map([("path", path), ("request", Value::text(request.to_json()))]).to_json();
         input.push('\n');

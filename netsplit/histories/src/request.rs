@@ -1,7 +1,7 @@
 //! The protocol that the native and WebAssembly builds share. A JSON request and the bytes of a file result
 //! in one JSON response.
 
-use crate::judging::judge_by_name;
+use crate::judging::{HistoryInput, judge_by_name};
 use crate::{CaseReport, CheckFamilies, WallClock};
 use checkers::formats::Format;
 use trace::Value;
@@ -50,7 +50,7 @@ pub fn respond(request: &[u8], file: &[u8], checks: CheckFamilies<'_>, clock: Wa
     let request =
         str::from_utf8(request).map_err(|error| error.to_string()).and_then(CheckRequest::from_json);
     let result = request.map(|request| {
-        let input = (request.format, request.name.as_str(), file);
+        let input = HistoryInput { format: request.format, name: &request.name, bytes: file };
         let reports = judge_by_name(checks, &request.check, &request.options, input, clock);
         Value::List(reports.iter().map(CaseReport::as_value).collect())
     });

@@ -4,19 +4,19 @@ use super::{DrawOptions, NamedDrawing, note_task_options};
 use crate::playthrough::{at_once, drawable_sides, play_sides, simulator};
 use crate::{course, judging, live_run, terminal};
 use links::SessionLink;
-use picture::{ArenaSize, DrawingOptions, DrawnScene, draw_picture};
-use proof::Playthrough;
+use picture::{ArenaSize, DrawingOptions, DrawnScene, DrawnSize, draw_picture};
+use proof::{DrawableMoment, LabelledPlay, Playthrough};
 use std::path::Path;
 use std::rc::Rc;
 use tracks::demo::{Demo, DemoCard, DemoStart, DemoText};
-use tracks::{CourseSource, RunAddress, parameter, split_address};
+use tracks::{AddressParts, CourseSource, RunAddress, parameter, split_address};
 use worker_api::live::{LiveSetup, RunStart};
 
-const CLUSTER_SIZE: (f64, f64) = (460.0, 340.0);
+const CLUSTER_SIZE: DrawnSize = DrawnSize::new(460.0, 340.0);
 
 /// Returns `None` if the target is only the name of a track, a task or a demo.
 pub fn draw(options: &DrawOptions) -> Result<Option<Vec<NamedDrawing>>, String> {
-    let (path, query) = split_address(&options.target);
+    let AddressParts { path, query } = split_address(&options.target);
     let is_demo_page = course::normalize(&path).starts_with("demo/");
     let has_content = ["program", "file", "session"].iter().any(|name| parameter(&query, name).is_some());
     if !has_content && !is_demo_page && !course::is_demo_file(&path) {
@@ -39,7 +39,7 @@ fn find_demo(source: &CourseSource, path: &str, query: &str, options: &DrawOptio
     let slug = Path::new(&name).file_prefix().unwrap_or_default().display().to_string();
     let card = DemoCard { slug, ..DemoCard::default() };
     if course::is_demo_file(path) {
-        return Ok(Demo { card, ..course::read_demo_file(Path::new(path))?.0 });
+        return Ok(Demo { card, ..course::read_demo_file(Path::new(path))?.demo });
     }
     if let Some(link) = parameter(query, "file") {
         let bytes = links::decode_bytes(link).map_err(|error| error.to_string())?;
@@ -50,7 +50,7 @@ fn find_demo(source: &CourseSource, path: &str, query: &str, options: &DrawOptio
         let address = RunAddress::of_task(&options.course.find_task(path)?.id, query)?;
         return live_run::derived_demo(&live_run::find_task(source, &address)?, card, address);
     }
-    let mut demos = source.scan_demos().0.into_iter().chain(course::built_in_course().scan_demos().0);
+    let mut demos = source.scan_demos().demos.into_iter().chain(course::built_in_course().scan_demos().demos);
     match demos.find(|demo| demo.card.slug == card.slug) {
         Some(demo) => Ok(demo),
         // A link to the sandbox brings its own cluster.
@@ -80,10 +80,12 @@ pub fn draw_steps(
     let mut drawings = Vec::new();
     let drawable = drawable_sides(&sides);
     let is_chosen = |(index, _): &(usize, _)| number("step").is_none_or(|step| step == *index as u64 + 1);
-    for (index, (_, sentence)) in drawable[0].moments.iter().enumerate().filter(is_chosen) {
+    for (index, DrawableMoment { sentence, .. }) in drawable[0].moments.iter().enumerate().filter(is_chosen) {
         let step = index + 1;
-        let size = ArenaSize::from_pixels(CLUSTER_SIZE.0, CLUSTER_SIZE.1);
-        for ((program, _), run) in sides.iter().zip(&drawable).filter(|(_, run)| index < run.moments.len()) {
+        let size = ArenaSize::from_pixels(CLUSTER_SIZE.width, CLUSTER_SIZE.height);
+        for (LabelledPlay { label: program, .. }, run) in
+            sides.iter().zip(&drawable).filter(|(_, run)| index < run.moments.len())
+        {
             let mut file = format!("{}-{step}", demo.card.slug);
             let mut heading = format!("{name}, after step {step}");
             if sides.len() > 1 {
@@ -93,14 +95,16 @@ pub fn draw_steps(
             let beside = drawable.iter().find(|other| !std::ptr::eq(*other, run));
             let DrawnScene { picture, cluster, .. } = run.draw(index, sentence, size, beside);
             if let Some(picture) = picture {
-                drawings.push((file.clone(), format!("{heading}: {}", sentence.text), picture));
+                let heading = format!("{heading}: {}", sentence.text);
+                drawings.push(NamedDrawing { name: file.clone(), heading, drawing: picture });
             }
             if options.out.is_some() {
-                drawings.push((format!("{file}-cluster"), format!("{heading}, the cluster:"), cluster));
+                let heading = format!("{heading}, the cluster:");
+                drawings.push(NamedDrawing { name: format!("{file}-cluster"), heading, drawing: cluster });
             }
         }
     }
-    match early_stop(&demo, name, &sides[0].1) {
+    match early_stop(&demo, name, &sides[0].played) {
         Some(message) if drawings.is_empty() => return Err(message),
         Some(message) => terminal::note(&message),
         None => {}
@@ -135,7 +139,8 @@ fn draw_moment(source: &CourseSource, demo: Demo, link: &str) -> Result<Vec<Name
             SessionLink::decode_for(&start, link).map_err(|error| error.to_string())?;
         let data = at_once(Playthrough::picture_at(&simulator(), &demo, record, position));
         let heading = format!("{name}, at {}:", position.at);
-        drawings.extend(data.map(|data| (name, heading, draw_picture(&data, &DrawingOptions::default()))));
+        let drawing = data.map(|data| draw_picture(&data, &DrawingOptions::default()));
+        drawings.extend(drawing.map(|drawing| NamedDrawing { name, heading, drawing }));
     }
     Ok(drawings)
 }

@@ -13,7 +13,7 @@ use picture::{Drawing, DrawingOptions, Emphasis, Sentence, draw_picture};
 use std::path::PathBuf;
 use trace::{EventId, Time};
 use tracks::demo::DEMOS_FOLDER;
-use tracks::{LessonFigure, Task};
+use tracks::{DemoScan, LessonFigure, Task};
 
 pub const EXAMPLES: &str = "\
 Examples:
@@ -60,8 +60,12 @@ pub struct DrawOptions {
     pub course: CourseOption,
 }
 
-/// The name of a picture's file, a heading, and the picture.
-type NamedDrawing = (String, String, Drawing);
+struct NamedDrawing {
+    /// The name of the picture's file.
+    name: String,
+    heading: String,
+    drawing: Drawing,
+}
 
 /// Returns whether everything could be drawn.
 pub fn command(options: &DrawOptions) -> Result<bool, String> {
@@ -77,7 +81,7 @@ pub fn command(options: &DrawOptions) -> Result<bool, String> {
     }
     for result in &results {
         match result {
-            Ok((name, heading, drawing)) => {
+            Ok(NamedDrawing { name, heading, drawing }) => {
                 terminal::print_plain(&format!("{heading}\n{}\n\n", drawing.to_text()));
                 if let Some(folder) = &options.out {
                     files::write(&folder.join(format!("{name}.svg")), drawing.to_svg())?;
@@ -106,7 +110,7 @@ fn note_task_options(options: &DrawOptions) {
 fn draw_demos(target: &str, options: &DrawOptions) -> Result<Vec<Result<NamedDrawing, String>>, String> {
     note_task_options(options);
     let source = options.course.open()?;
-    let (demos, errors) = source.scan_demos();
+    let DemoScan { demos, errors } = source.scan_demos();
     let mut results: Vec<_> = errors.iter().map(|error| Err(error.to_string())).collect();
     for demo in demos {
         let id = format!("{DEMOS_FOLDER}/{}", demo.card.slug);
@@ -144,8 +148,8 @@ fn draw_tasks(target: &str, options: &DrawOptions) -> Result<Vec<Result<NamedDra
 fn draw_figure(task: &Task, figure: &LessonFigure) -> Result<NamedDrawing, String> {
     let name = format!("{}-figure-{}", task.card.slug, figure.name);
     let heading = format!("{}, figure {}:", task.id, figure.name);
-    let (_, data) = find_figure(task, figure, None).map_err(|message| format!("{heading} {message}"))?;
-    Ok((name, heading, draw_picture(&data, &DrawingOptions::default())))
+    let data = find_figure(task, figure, None).map_err(|message| format!("{heading} {message}"))?.data;
+    Ok(NamedDrawing { name, heading, drawing: draw_picture(&data, &DrawingOptions::default()) })
 }
 
 fn draw_pass(task: &Task, stage: usize, source: &str, seed: u64) -> Result<NamedDrawing, String> {
@@ -157,7 +161,7 @@ fn draw_pass(task: &Task, stage: usize, source: &str, seed: u64) -> Result<Named
     let at = drawn.time_of(moment.event);
     let heading = format!("{}, scenario {scenario}, at {at}: {}", task.id, moment.sentence);
     let drawing = draw_picture(&drawn.data_after(moment.event), &DrawingOptions::default());
-    Ok((format!("{}-pass-{stage}", task.card.slug), heading, drawing))
+    Ok(NamedDrawing { name: format!("{}-pass-{stage}", task.card.slug), heading, drawing })
 }
 
 fn source_of(task: &Task, options: &DrawOptions) -> Result<String, String> {
@@ -184,7 +188,7 @@ fn draw_run(task: &Task, options: &DrawOptions) -> Result<Vec<NamedDrawing>, Str
     let failure = failure(&report);
     let at = options.at.map(|ms| event_at(&report, Time::from_ms(ms.into())));
     let two_thirds = EventId((report.statistics.events * 2 / 3) as u32);
-    let moment = at.or(failure.map(|(event, _)| event)).unwrap_or(two_thirds);
+    let moment = at.or(failure.map(|failure| failure.event)).unwrap_or(two_thirds);
     let mut task = task.clone();
     if let Some(name) = &options.picture {
         task.picture_library = options.course.open()?.picture_library(name)?;
@@ -201,14 +205,15 @@ fn draw_run(task: &Task, options: &DrawOptions) -> Result<Vec<NamedDrawing>, Str
     let is_blank = run.changes.is_empty() && evidence.is_empty();
     let events = if options.frames || is_blank { later.collect() } else { vec![moment] };
     let draw = |event| {
-        let named = failure.filter(|(since, _)| event >= *since).map(|(_, message)| message);
+        let named = failure.filter(|failure| event >= failure.event).map(|failure| failure.message);
         let drawing =
             draw_picture(&run.data_after(event), &DrawingOptions { named, ..DrawingOptions::default() });
         let emphasis = Emphasis::new(&Sentence::new(named.unwrap_or_default()), Some(&drawing), Vec::new());
         let drawing = drawing.emphasized(&emphasis);
         let heading =
             format!("{}, scenario {}, at {}:{evidence}", task.id, report.scenario, run.time_of(event));
-        (task.card.slug.clone() + if options.starter { "-starter" } else { "" }, heading, drawing)
+        let name = task.card.slug.clone() + if options.starter { "-starter" } else { "" };
+        NamedDrawing { name, heading, drawing }
     };
     Ok(events.into_iter().map(draw).collect())
 }

@@ -26,7 +26,7 @@ fn draw_trap(
     let report = judge_program(&program, &trap.scenario, trap.seed)?;
     let pause = trap.pause_event(&report);
     let end = trap.answer_event(&report);
-    let message = failure(&report).map_or("No check fails.", |(_, message)| message);
+    let message = failure(&report).map_or("No check fails.", |failure| failure.message);
     let spec = task.picture_spec(None);
     let options = PictureOptions { spec: spec.as_ref(), exact: &[pause, end], ..PictureOptions::default() };
     let run = draw_program(&program, &report, options, None)?;
@@ -39,7 +39,7 @@ fn draw_trap(
             run.time_of(event)
         );
         let drawing = draw_picture(&run.data_after(event), &DrawingOptions::default());
-        (format!("{}-part-{number}-{name}", task.card.slug), heading, drawing)
+        NamedDrawing { name: format!("{}-part-{number}-{name}", task.card.slug), heading, drawing }
     };
     let question = part.question.as_ref().map_or("The run pauses.", |question| &question.text);
     let mut drawings = vec![draw(pause, "pause", question)];

@@ -60,12 +60,16 @@ impl ChildCommand {
         Self { scratch: Some(Arc::new(scratch)), ..self }
     }
 
-    /// Returns the command that keeps its files in a folder of this name, and that folder. Only `sim` has one.
-    pub(super) fn on_disk(&self, name: &str) -> Option<(Self, PathBuf)> {
-        let folder = self.scratch.as_ref()?.path().join(name);
+    /// Returns a folder of this name for a node's files. Only `sim` has one.
+    pub(super) fn disk_folder(&self, name: &str) -> Option<PathBuf> {
+        Some(self.scratch.as_ref()?.path().join(name))
+    }
+
+    /// Returns the command that keeps its files in this folder.
+    pub(super) fn on_disk(&self, folder: &Path) -> Self {
         let mut command = self.clone();
         command.arguments.push(format!("--data={}", folder.display()));
-        Some((command, folder))
+        command
     }
 }
 

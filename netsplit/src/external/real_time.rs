@@ -52,9 +52,10 @@ impl ChildCluster {
         let has_output = self.has_output.clone();
         let on_output = move || _ = has_output.send(node);
         // Any other program gets no spare, because it may open its files or ports before `init`.
-        let Some((command, disk)) = self.command.on_disk(&format!("{}-{}", self.name, node.0)) else {
+        let Some(disk) = self.command.disk_folder(&format!("{}-{}", self.name, node.0)) else {
             return ChildProcess::spawn(&self.command, on_output);
         };
+        let command = self.command.on_disk(&disk);
         let spawn = || ChildProcess::spawn(&command, on_output.clone());
         let mut spares = self.spares.lock().unwrap_or_else(PoisonError::into_inner);
         let Some((process, earlier_erasures)) = spares.insert(node, (spawn()?, erasures)) else {

@@ -40,9 +40,15 @@ pub fn command() -> Result<bool, String> {
     Ok(true)
 }
 
+pub struct GradedProgram {
+    pub grade: Grade,
+    /// This is `None` unless a hunt has ended.
+    pub hunted: Option<HuntReport>,
+}
+
 impl ProgramJob {
-    /// `timeout` applies to each run. Also returns the report of the hunt, if one has ended.
-    pub fn grade(&self, timeout: Duration) -> io::Result<(Grade, Option<HuntReport>)> {
+    /// `timeout` applies to each run.
+    pub fn grade(&self, timeout: Duration) -> io::Result<GradedProgram> {
         let mut child = Command::new(std::env::current_exe()?)
             .arg(COMMAND)
             .stdin(Stdio::piped())
@@ -74,7 +80,7 @@ impl ProgramJob {
         if !child.wait()?.success() {
             failures.push(GradeFailure::without_run(&reason));
         }
-        Ok((Grade::Judged(failures), hunted))
+        Ok(GradedProgram { grade: Grade::Judged(failures), hunted })
     }
 
     fn run(&self) {

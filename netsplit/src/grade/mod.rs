@@ -9,13 +9,14 @@ use crate::course::CourseOption;
 use crate::hunt::HuntOptions;
 use crate::shard::Shard;
 use crate::{files, judging, report, table, terminal};
-use grading::{Gradebook, GradedTask, Roster, SEEDS_MAX, Upload};
+use grading::{GradeCell, Gradebook, GradedTask, Roster, SEEDS_MAX, Upload};
 use import::ImportOptions;
 use links::Assignment;
 use outputs::GradeOutput;
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
+use tracks::StageAddress;
 use uploads::list_upload;
 use worker_api::{FIRST_SEED, SEEDS_PER_RUN};
 
@@ -135,9 +136,11 @@ fn present_names(assignment: &Assignment, course: &[String]) -> Vec<String> {
 }
 
 fn find_task(name: &str, options: &GradeOptions) -> Result<GradedTask, String> {
-    let short = name.rsplit_once(':').and_then(|(project, stage)| Some((project, Some(stage.parse().ok()?))));
-    let (name, stage) = short.unwrap_or_else(|| tracks::split_stage(name));
-    GradedTask::new(&options.course.find_task(name)?, stage)
+    let short = name
+        .rsplit_once(':')
+        .and_then(|(task, stage)| Some(StageAddress { task, stage: Some(stage.parse().ok()?) }));
+    let StageAddress { task, stage } = short.unwrap_or_else(|| tracks::split_stage(name));
+    GradedTask::new(&options.course.find_task(task)?, stage)
 }
 
 fn scenario_names(graded: &GradedTask) -> Result<Vec<String>, String> {
@@ -159,19 +162,20 @@ fn grade_all(
     let cells = book.waiting();
     let book = Mutex::new(book);
     let lock = || book.lock().unwrap_or_else(PoisonError::into_inner);
-    let results = judging::with_progress("programs", &cells, |&(row, column)| {
+    let results = judging::with_progress("programs", &cells, |&cell| {
+        let GradeCell { row, column } = cell;
         let spec = lock().tasks[column].task.spec_for_grading();
         let hunt = hunting.plan(options.seed, None, lock().tasks[column].task.project.is_some());
-        let program = lock().program((row, column)).to_owned();
+        let program = lock().program(cell).to_owned();
         let scenarios = scenarios[column].clone();
         let job =
             child::ProgramJob { spec, scenarios, program, hunt, seed: options.seed, seeds: options.seeds };
-        let (grade, hunted) = job
-            .grade(Duration::from_secs(options.timeout.into()))
-            .map_err(|error| format!("A process for grading can't be started: {error}"))?;
+        let child::GradedProgram { grade, hunted } =
+            job.grade(Duration::from_secs(options.timeout.into()))
+                .map_err(|error| format!("A process for grading can't be started: {error}"))?;
         let mut book = lock();
         book.rows[row].grades[column] = grade;
-        hunted.iter().for_each(|hunted| book.note_hunt((row, column), hunted));
+        hunted.iter().for_each(|hunted| book.note_hunt(cell, hunted));
         write(&book)
     });
     results.into_iter().collect()

@@ -36,14 +36,19 @@ fn source_of(module: &str) -> &'static str {
 }
 
 fn class(page: &ApiPage, owner: &str, declare: fn(&ApiEntry) -> String) -> Option<String> {
-    let entries = page.entries().filter(|entry| split_name(entry.name).0 == owner);
+    let entries = page.entries().filter(|entry| owner_of(entry.name) == owner);
     let members: String = entries.map(|entry| documented(&as_method(declare(entry)), entry)).collect();
     (!members.is_empty()).then(|| format!("class {}:\n{}", capitalize(owner), indent(&members)))
 }
 
-/// Splits `disk.sync` into its owner and its own name. A function has an empty owner.
-fn split_name(name: &str) -> (&str, &str) {
-    name.split_once('.').unwrap_or(("", name))
+/// Returns `disk` for `disk.sync`. A function has an empty owner.
+fn owner_of(name: &str) -> &str {
+    name.split_once('.').map_or("", |(owner, _)| owner)
+}
+
+/// Returns `sync` for `disk.sync`.
+fn own_name(name: &str) -> &str {
+    name.split_once('.').map_or(name, |(_, own)| own)
 }
 
 fn as_method(declaration: String) -> String {
@@ -51,7 +56,8 @@ fn as_method(declaration: String) -> String {
 }
 
 fn typed_declaration(full_name: &str) -> String {
-    let (owner, name) = split_name(full_name);
+    let owner = owner_of(full_name);
+    let name = own_name(full_name);
     let (modules, margin): (&[&str], _) = match owner {
         "" => (&["messages", "process", "encoding", "simulated"], ""),
         "node" => (&["messages"], "    "),
@@ -69,7 +75,7 @@ fn typed_declaration(full_name: &str) -> String {
 }
 
 fn untyped_declaration(entry: &ApiEntry) -> String {
-    let (_, name) = split_name(entry.name);
+    let name = own_name(entry.name);
     let Some(parameters) = entry.signature.split_once('(').and_then(|(_, rest)| rest.strip_suffix(')'))
     else {
         return format!("{name}: Any");

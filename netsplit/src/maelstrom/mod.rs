@@ -50,7 +50,7 @@ pub fn command(options: &TestOptions) -> Result<bool, String> {
                 .and_then(|outcome| add_hunt(options, &spec, &program, outcome));
             (program, outcome)
         }
-        None => run_in_real_time(options, &spec)?,
+        None => (without_source(options), run_in_real_time(options, &spec)?),
     };
     let mut outcome = match outcome {
         Ok(outcome) => outcome,
@@ -127,7 +127,12 @@ fn read_simulated(options: &TestOptions) -> Result<Option<LocalProgram>, String>
 
 type SeedsResult = Result<SeedsOutcome, Vec<Diagnostic>>;
 
-fn run_in_real_time(options: &TestOptions, spec: &TaskSpec) -> Result<(LocalProgram, SeedsResult), String> {
+/// A program that runs in real time has only a path.
+fn without_source(options: &TestOptions) -> LocalProgram {
+    LocalProgram { text: String::new(), paths: ProgramPaths::single(&options.bin.display().to_string()) }
+}
+
+fn run_in_real_time(options: &TestOptions, spec: &TaskSpec) -> Result<SeedsResult, String> {
     let read = || local_program::read_with_imports(&options.bin);
     let command = external::cpython::node_command(&options.bin, &options.arguments, "--bin", read)?;
     let needs = [
@@ -142,10 +147,8 @@ fn run_in_real_time(options: &TestOptions, spec: &TaskSpec) -> Result<(LocalProg
     }
     terminal::note(external::REAL_TIME);
     let run = |seed| external::run_children(&command, spec, SCENARIO, seed);
-    let outcome = try_seeds(options, external::RUNS_AT_ONCE, run)
-        .map(|outcome| SeedsOutcome { is_real_time: true, ..outcome });
-    let paths = ProgramPaths::single(&options.bin.display().to_string());
-    Ok((LocalProgram { text: String::new(), paths }, outcome))
+    let outcome = try_seeds(options, external::RUNS_AT_ONCE, run);
+    Ok(outcome.map(|outcome| SeedsOutcome { is_real_time: true, ..outcome }))
 }
 
 /// Keeps only one report, because each has a whole trace.

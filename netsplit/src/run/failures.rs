@@ -1,6 +1,6 @@
 //! The options that find and explain failures, as the page does: `--seeds`, `--story` and `--search`.
 
-use super::scenarios::{failing_find, list_failed, run_all, run_of, select, summarize};
+use super::scenarios::{SelectedScenarios, failing_find, list_failed, run_all, run_of, select, summarize};
 use super::story::{ToldStory, announce_failure, tell_story};
 use super::{RunError, RunJob, RunOptions, RunResult};
 use crate::course::did_you_mean;
@@ -15,6 +15,7 @@ use std::fmt::Write as _;
 use std::ops::ControlFlow;
 use std::sync::Once;
 use trace::{Diagnostic, Outcome};
+use tracks::ScenarioSeed;
 use worker_api::failure::{FailingRun, ProgramPair, RunPlan, SearchEnd, SearchReport, SeedResult};
 use worker_api::{ScenarioInfo, TaskSpec};
 
@@ -26,7 +27,7 @@ pub(super) fn judged<T: Send>(
 
 /// Reports the first failure of each check.
 pub(super) fn many_seeds(job: &RunJob<'_>, count: u32) -> Result<RunResult, RunError> {
-    let programs = with_scenarios_of(&select(job)?.0, &job.programs);
+    let programs = with_scenarios_of(&select(job)?.spec, &job.programs);
     let results = try_seeds(&programs, job.options, count)?;
     let mut firsts = BTreeMap::new();
     for (run, reason) in results.iter().flat_map(|result| &result.failures) {
@@ -35,7 +36,7 @@ pub(super) fn many_seeds(job: &RunJob<'_>, count: u32) -> Result<RunResult, RunE
     let mut result = RunResult { passed: firsts.is_empty(), ..RunResult::default() };
     let mut failures = Vec::new();
     for (check, (run, reason, count)) in &firsts {
-        let Some((scenario, seed)) = seeded(run) else { continue };
+        let Some(ScenarioSeed { scenario, seed }) = seeded(run) else { continue };
         result.text +=
             &format!("{check} fails in {count} runs, first in {scenario} with seed {seed}: {reason}\n");
         let story = if job.options.story { add_story(job, &programs, run, &mut result)? } else { Json::Null };
@@ -45,15 +46,16 @@ pub(super) fn many_seeds(job: &RunJob<'_>, count: u32) -> Result<RunResult, RunE
         );
     }
     let plans = results.iter().flat_map(|result| &result.failures).filter_map(|(run, _)| seeded(run));
-    result.text += &list_failed(plans.map(|(scenario, _)| scenario).collect::<BTreeSet<_>>());
+    result.text += &list_failed(plans.map(|plan| plan.scenario).collect::<BTreeSet<_>>());
     let runs: u32 = results.iter().map(|result| result.runs).sum();
     result.text += &format!("{runs} runs, {} checks failed", firsts.len());
     result.details = vec![("run_count", runs.into()), ("failures", failures.into())];
     Ok(result)
 }
 
-fn seeded(run: &FailingRun) -> Option<(&str, u64)> {
-    if let RunPlan::Seeded { scenario, seed, .. } = &run.plan { Some((scenario, *seed)) } else { None }
+fn seeded(run: &FailingRun) -> Option<ScenarioSeed<'_>> {
+    let RunPlan::Seeded { scenario, seed, .. } = &run.plan else { return None };
+    Some(ScenarioSeed { scenario, seed: *seed })
 }
 
 fn try_seeds(
@@ -67,7 +69,7 @@ fn try_seeds(
     let keep = |result: SeedResult| {
         progress.inc(1);
         for (run, _) in &result.failures {
-            let (scenario, seed) = seeded(run).expect("the run of a seed has a seeded plan");
+            let ScenarioSeed { scenario, seed } = seeded(run).expect("the run of a seed has a seeded plan");
             if !options.json && announced.insert((scenario.to_owned(), run.check.clone())) {
                 note_found(scenario, seed, &format!("{} fails", run.check));
             }
@@ -98,7 +100,7 @@ fn note_left_out(scenarios: &[String]) {
 
 /// Tells the story of the first failed check. A run that fails without one, or only with an exception, is reported as usual.
 pub(super) fn first_story(job: &RunJob<'_>) -> Result<RunResult, RunError> {
-    let (spec, names) = select(job)?;
+    let SelectedScenarios { spec, names } = select(job)?;
     let mut results = Vec::from_iter(failing_find(job)?);
     results.extend(run_all(job, &spec, &names)?);
     let mut result = summarize(job, &results);

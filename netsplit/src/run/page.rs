@@ -14,7 +14,7 @@ use worker_api::{ExternalFile, FinishedRun};
 const PAGE_FILE: &str = "netsplit-run.html";
 
 pub(super) fn show(job: &RunJob<'_>, run: FailingRun, starts_browser: bool) -> Result<(), String> {
-    let (site, _) = SiteOption::from(job.options.course.clone()).preview()?;
+    let site = SiteOption::from(job.options.course.clone()).preview()?.files;
     let task = job.task;
     let own = &job.programs.own;
     // A mistake builds on the solution.

@@ -1,6 +1,6 @@
 //! `--record` and `--replay`: the random choices of one run, in a file.
 
-use super::scenarios::{ScenarioVerdict, select, summarize};
+use super::scenarios::{ScenarioVerdict, SelectedScenarios, select, summarize};
 use super::{RunError, RunJob, RunResult};
 use crate::judging::{self, on_judge_thread};
 use crate::{files, release_0_1};
@@ -8,7 +8,7 @@ use std::path::Path;
 use trace::ScenarioReport;
 
 pub(super) fn record(job: &RunJob<'_>, file: &Path) -> Result<RunResult, RunError> {
-    let (spec, names) = select(job)?;
+    let SelectedScenarios { spec, names } = select(job)?;
     let [name] = names.as_slice() else {
         return Err("--record saves the choices of one run. Name its scenario with --scenario."
             .to_owned()

@@ -20,7 +20,7 @@ pub(super) struct ScenarioVerdict {
 }
 
 pub(super) fn run(job: &RunJob<'_>) -> Result<RunResult, RunError> {
-    let (spec, names) = select(job)?;
+    let SelectedScenarios { spec, names } = select(job)?;
     let mut results = Vec::from_iter(failing_find(job)?);
     let total = results.len() + names.len();
     results.extend(run_all(job, &spec, &names)?);
@@ -231,24 +231,32 @@ pub fn run_of(report: &ScenarioReport) -> FailingRun {
     FailingRun { plan: RunPlan::whole(&report.scenario, report.seed), check }
 }
 
+pub(super) struct SelectedScenarios {
+    pub spec: TaskSpec,
+    pub names: Vec<String>,
+}
+
 /// Returns the scenarios to run and their spec. A scenario that no longer exists is looked up in the first
 /// release.
-pub(super) fn select(job: &RunJob<'_>) -> Result<(TaskSpec, Vec<String>), String> {
+pub(super) fn select(job: &RunJob<'_>) -> Result<SelectedScenarios, String> {
     let spec = job.programs.own.spec.clone();
     let names = names_in(&spec)?;
     let Some(name) = &job.options.scenario else {
-        let Some(part) = parts::select(job.task, job.options.part)? else { return Ok((spec, names)) };
-        return Ok((spec, part.goal_scenarios(names_in(&job.task.spec())?.iter())));
+        let Some(part) = parts::select(job.task, job.options.part)? else {
+            return Ok(SelectedScenarios { spec, names });
+        };
+        let names = part.goal_scenarios(names_in(&job.task.spec())?.iter());
+        return Ok(SelectedScenarios { spec, names });
     };
     if names.contains(name) || names_of(|| judging::guarded(|| judge::list_hunts(&spec)))?.contains(name) {
-        return Ok((spec, vec![name.clone()]));
+        return Ok(SelectedScenarios { spec, names: vec![name.clone()] });
     }
     let all = names.join(", ");
     if let Some(old_spec) = release_0_1::spec(&spec)
         && names_in(&old_spec)?.contains(name)
     {
         terminal::note(&format!("{name} is a scenario of the first release; the task now has {all}"));
-        return Ok((old_spec, vec![name.clone()]));
+        return Ok(SelectedScenarios { spec: old_spec, names: vec![name.clone()] });
     }
     let question = did_you_mean(name, names.iter().map(String::as_str)).map(|question| question + " ");
     Err(format!(

@@ -2,7 +2,7 @@
 
 use super::failures::judged;
 use crate::operation_chart::format_operations;
-use crate::program_paths::ProgramPaths;
+use crate::program_paths::{PathAndLine, ProgramPaths};
 use crate::terminal;
 use serde_json::{Value as Json, json};
 use trace::{Diagnostic, Outcome, ScenarioReport};
@@ -46,7 +46,7 @@ pub(crate) fn tell_story(
         text.extend(lines.iter().map(|line| format!("    {line}\n")));
     }
     text.extend(report.broken_invariant.as_ref().map(crate::invariant::format_values));
-    let place = |line: &u32| json!({"file": file.locate(*line).0, "line": file.locate(*line).1});
+    let place = |line: &u32| json!({"file": file.locate(*line).path, "line": file.locate(*line).line});
     let json = json!({
         "check": failing.check,
         "reason": story.reason,
@@ -106,7 +106,7 @@ fn format_excerpt(excerpt: &[ExcerptLine<'_>], file: &ProgramPaths) -> Vec<Strin
     let mut lines = Vec::new();
     let mut named = None;
     for (number, text, has_run) in excerpt {
-        let (path, number) = file.locate(*number);
+        let PathAndLine { path, line: number } = file.locate(*number);
         if file.has_several() && named.replace(path) != Some(path) {
             lines.push(format!("{:14}{path}:", ""));
         }

@@ -37,12 +37,12 @@ impl SiteOption {
     }
 }
 
-/// Returns a demo that stands alone, and its text. Fails if its program doesn't load.
-pub fn read_demo_file(path: &Path) -> Result<(Demo, String), String> {
-    let (demo, text) = course::read_demo_file(path)?;
-    text_warnings::note(&text_warnings::of_demo_file(path, &text));
-    load_errors::check_demo(&path.display().to_string(), &demo)?;
-    Ok((demo, text))
+/// Fails if the demo's program doesn't load.
+pub fn read_demo_file(path: &Path) -> Result<course::LoneDemo, String> {
+    let lone = course::read_demo_file(path)?;
+    text_warnings::note(&text_warnings::of_demo_file(path, &lone.text));
+    load_errors::check_demo(&path.display().to_string(), &lone.demo)?;
+    Ok(lone)
 }
 
 impl SiteOption {

@@ -37,13 +37,18 @@ impl From<CourseOption> for SiteOption {
     }
 }
 
+pub struct SitePreview {
+    pub files: SiteFiles,
+    pub course_errors: Vec<String>,
+}
+
 impl SiteOption {
     /// Returns the site with the author's course, if there is one. Fails if that course has errors.
     pub fn open(&self) -> Result<SiteFiles, String> {
         if self.own_folder()?.is_some() {
             self.check_course()?;
         }
-        Ok(self.preview()?.0)
+        Ok(self.preview()?.files)
     }
 
     /// Returns the site for a player. It has the author's course only if the player needs one of its tracks, so an
@@ -56,17 +61,17 @@ impl SiteOption {
         if parts.tracks().iter().any(|track| own.is_folder(track)) { self.open() } else { self.built_site() }
     }
 
-    /// Returns the site with the readable parts of the author's course, and the errors of that course.
-    pub fn preview(&self) -> Result<(SiteFiles, Vec<String>), String> {
+    /// Returns the site with the readable parts of the author's course.
+    pub fn preview(&self) -> Result<SitePreview, String> {
         static BUILT_IN: LazyLock<CourseContent> = LazyLock::new(|| CourseContent::read(&built_in_course()));
         let site = self.built_site()?;
         if self.own_folder()?.is_none() {
-            return Ok((site, Vec::new()));
+            return Ok(SitePreview { files: site, course_errors: Vec::new() });
         }
         let own = CourseContent::read(&self.course.open()?);
         let errors = own.scan.errors.iter().map(ToString::to_string).collect();
         let base = if self.alone { CourseContent::default() } else { BUILT_IN.clone() };
-        Ok((own_course::with_course(site, base.with(own))?, errors))
+        Ok(SitePreview { files: own_course::with_course(site, base.with(own))?, course_errors: errors })
     }
 
     /// In a checkout of Netsplit, `./tracks` is the course that the site already has.

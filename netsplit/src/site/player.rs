@@ -20,7 +20,7 @@ pub struct AuthorsDemo {
 
 impl AuthorsDemo {
     pub fn read(path: &Path) -> Result<Self, String> {
-        let (demo, _) = super::checks::read_demo_file(path)?;
+        let demo = super::checks::read_demo_file(path)?.demo;
         let bytes = std::fs::read(path).map_err(|error| disk::read_error(path, &error))?;
         Ok(Self { demo, bytes })
     }

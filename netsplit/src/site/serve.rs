@@ -1,6 +1,6 @@
 //! `netsplit serve`: a web server for the site alone, with the headers that `docs/hosting.md` recommends.
 
-use super::{SiteFiles, SiteOption, open_in_browser};
+use super::{SiteFiles, SiteOption, SitePreview, open_in_browser};
 use crate::terminal;
 use http_body_util::Full;
 use hyper::body::{Bytes, Incoming};
@@ -68,7 +68,7 @@ struct ServedSite {
 impl ServedSite {
     fn open(option: SiteOption) -> Result<Self, String> {
         let course_hash = course_hash(&option)?;
-        let (files, errors) = option.preview()?;
+        let SitePreview { files, course_errors: errors } = option.preview()?;
         if let Some(folder) = option.own_folder()? {
             option.warn_of_texts()?;
             errors.iter().for_each(|error| terminal::print_error(error));

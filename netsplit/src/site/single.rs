@@ -45,9 +45,9 @@ pub struct SingleOptions {
 }
 
 pub fn command(options: &SingleOptions) -> Result<bool, String> {
-    let (name, query) = tracks::split_address(&options.name);
-    let name = name.as_str();
-    let query = query.as_str();
+    let address = tracks::split_address(&options.name);
+    let name = address.path.as_str();
+    let query = address.query.as_str();
     let is_lecture_file =
         Path::new(name).extension().is_some_and(|extension| extension.eq_ignore_ascii_case("md"));
     let page = if names_a_run(query) {
@@ -66,7 +66,7 @@ pub fn command(options: &SingleOptions) -> Result<bool, String> {
         return Err(format!("There is no folder {}.", folder.display()));
     }
     let html = if course::is_demo_file(name) {
-        let (demo, text) = checks::read_demo_file(Path::new(name))?;
+        let course::LoneDemo { demo, text } = checks::read_demo_file(Path::new(name))?;
         let link = links::encode_bytes(text.as_bytes());
         let html = own_demo(&options.site, &demo, &format!("?file={link}{}", query.replace('?', "&")))?;
         options.site.warn_of_problems(Path::new(name), &demo)?;
@@ -114,7 +114,7 @@ fn find_page(name: &str, site: &SiteOption) -> Result<String, String> {
     let mut pages = BTreeSet::new();
     let mut errors = String::new();
     for source in own.into_iter().chain((!site.alone).then(course::built_in_course)) {
-        let (demos, unreadable) = source.scan_demos();
+        let tracks::DemoScan { demos, errors: unreadable } = source.scan_demos();
         pages.extend(demos.iter().map(|demo| format!("demo/{}", demo.card.slug)));
         errors.extend(unreadable.iter().map(|error| format!("\n{error}")));
         pages.extend(course::track_and_task_ids(&source.files));

@@ -7,13 +7,13 @@ use super::pictures::is_stored_as;
 use super::results::CourseReport;
 use crate::playthrough::{at_once, play_sides, runs_of, simulator};
 use crate::text_warnings;
-use proof::{ChallengeProof, DemoPlays};
+use proof::{ChallengeProof, DemoPlays, LabelledPlay};
 use serde::Serialize;
 use std::path::Path;
 use std::rc::Rc;
 use trace::Value;
 use tracks::demo::{DEMOS_FOLDER, Demo};
-use tracks::{AuthorError, CourseSource};
+use tracks::{AuthorError, CourseSource, DemoScan};
 
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct DemoReport {
@@ -56,7 +56,7 @@ pub fn verify(source: &CourseSource, options: &VerifyOptions) -> Result<Vec<Demo
     }
     let filter = options.filter.as_deref().unwrap_or(DEMOS_FOLDER);
     let is_selected = |id: &str| filter == id || (filter == DEMOS_FOLDER && options.shard.index == 1);
-    let (demos, errors) = scan(source, filter);
+    let DemoScan { demos, errors } = scan(source, filter);
     let mut reports = Vec::new();
     for error in errors {
         let slug = Path::new(&error.path).file_stem().unwrap_or_default();
@@ -88,15 +88,15 @@ pub fn verify(source: &CourseSource, options: &VerifyOptions) -> Result<Vec<Demo
     Ok(reports)
 }
 
-fn scan(source: &CourseSource, filter: &str) -> (Vec<Demo>, Vec<AuthorError>) {
-    if filter.starts_with(DEMOS_FOLDER) { source.scan_demos() } else { Default::default() }
+fn scan(source: &CourseSource, filter: &str) -> DemoScan {
+    if filter.starts_with(DEMOS_FOLDER) { source.scan_demos() } else { DemoScan::default() }
 }
 
 /// Plays a demo that stands alone.
 pub fn verify_file(path: &str, seeds: u32) -> CourseReport {
     let mut report = CourseReport::default();
     let DemoFindings { problems, transcript, .. } = match crate::course::read_demo_file(Path::new(path)) {
-        Ok((demo, text)) => {
+        Ok(crate::course::LoneDemo { demo, text }) => {
             report.warnings = text_warnings::of_demo_file(Path::new(path), &text);
             let findings = play(&crate::course::built_in_course(), &Rc::new(demo), seeds);
             report.warnings.extend(looks::in_file(path, &text, findings.warnings.clone()));
@@ -115,13 +115,13 @@ fn thumbnail(demo: &Demo, pictures: &[Option<Value>]) -> Option<Value> {
 /// Stores the thumbnails of the selected demos beside their TOML files.
 pub fn write_thumbnails(root: &Path, source: &CourseSource, options: &VerifyOptions) -> Result<(), String> {
     let filter = options.filter.as_deref().unwrap_or(DEMOS_FOLDER);
-    for demo in scan(source, filter).0 {
+    for demo in scan(source, filter).demos {
         let slug = &demo.card.slug;
         let folder = root.join(DEMOS_FOLDER).join(&demo.card.topic);
         if (filter == DEMOS_FOLDER || filter == format!("{DEMOS_FOLDER}/{slug}"))
             && demo.thumbnail_step.is_some()
             && let Ok(sides) = play_sides(source, &Rc::new(demo.clone()), false)
-            && let Some(data) = thumbnail(&demo, &sides[0].1.pictures)
+            && let Some(data) = thumbnail(&demo, &sides[0].played.pictures)
         {
             crate::files::write(&folder.join(format!("{slug}.json")), data.to_json() + "\n")?;
         }
@@ -159,13 +159,14 @@ fn play(source: &CourseSource, demo: &Rc<Demo>, seeds: u32) -> DemoFindings {
     };
     // The second side of a pair has no thumbnail.
     let drawing_count = if demo.run().is_some() { 1 } else { usize::MAX };
-    for (_, played) in plays.of_steps.iter_mut().take(drawing_count) {
+    for LabelledPlay { played, .. } in plays.of_steps.iter_mut().take(drawing_count) {
         let problem = picture_problem(demo, played.is_original, &played.pictures);
         played.problems.extend(problem.map(str::to_owned));
     }
     let problems = plays.problems();
-    let transcripts =
-        plays.all().map(|(label, played)| format!("With {label}:\n{}\n\n", played.lines.join("\n")));
+    let transcripts = plays
+        .all()
+        .map(|LabelledPlay { label, played }| format!("With {label}:\n{}\n\n", played.lines.join("\n")));
     let transcript = String::from_iter(transcripts);
     let played = Vec::from_iter(plays.of_steps.into_iter().chain(plays.others));
     let warnings = if problems.is_empty() { looks::demos::warnings(demo, &played) } else { Vec::new() };

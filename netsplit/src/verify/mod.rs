@@ -131,20 +131,23 @@ pub fn verify(options: &VerifyOptions) -> Result<CourseReport, String> {
     })
 }
 
+struct TaskToVerify<'a> {
+    context: TaskContext<'a>,
+    /// Why the task's scenarios couldn't be loaded.
+    problem: Option<Problem>,
+}
+
 fn record_passes(
     passes: &ProofCache,
-    prepared: &[(TaskContext<'_>, Option<Problem>)],
+    prepared: &[TaskToVerify<'_>],
     reports: &[TaskReport],
 ) -> Result<(), String> {
     let mut valid = prepared.iter().zip(reports).filter(|(_, report)| report.problems.is_empty());
-    valid.try_for_each(|((context, _), _)| passes.add(context.task, context.seeds))
+    valid.try_for_each(|(TaskToVerify { context, .. }, _)| passes.add(context.task, context.seeds))
 }
 
-/// Loads the scenarios of the selected tasks. A task comes with a problem if loading fails.
-fn prepare<'a>(
-    tasks: &[&'a Task],
-    options: &VerifyOptions,
-) -> Result<Vec<(TaskContext<'a>, Option<Problem>)>, String> {
+/// Loads the scenarios of the selected tasks.
+fn prepare<'a>(tasks: &[&'a Task], options: &VerifyOptions) -> Result<Vec<TaskToVerify<'a>>, String> {
     let seeds = seed_counts(tasks, options)?;
     let specs: Vec<TaskSpec> = tasks.iter().map(|task| task.spec()).collect();
     let scenarios = with_progress("tasks loaded", &specs, load_errors::load_scenarios);
@@ -171,7 +174,7 @@ fn prepare<'a>(
             let question = question.unwrap_or_default();
             return Err(format!("{id} has no scenario {name:?}. {question}It has: {}.", names.join(", ")));
         }
-        prepared.push((context, problem));
+        prepared.push(TaskToVerify { context, problem });
     }
     Ok(prepared)
 }
@@ -194,15 +197,19 @@ fn bless(options: &VerifyOptions) -> Result<(), String> {
     // Another design can fail in the same way for another reason, so the page explains no mistakes in projects.
     tasks.retain(|task| task.project.is_none() && !cases::is_derived(task) && !options.pictures);
     let prepared = prepare(&tasks, options)?;
-    in_parallel(&prepared, |(context, _)| probe::run_probe(context, &TaskProbe::Empty));
+    in_parallel(&prepared, |task| probe::run_probe(&task.context, &TaskProbe::Empty));
     let jobs: Vec<_> = prepared
         .iter()
-        .filter(|(context, _)| !context.is_aborted.load(Ordering::Relaxed))
-        .flat_map(|(context, _)| context.task.mistakes.iter().map(move |mistake| (context, mistake)))
+        .filter(|task| !task.context.is_aborted.load(Ordering::Relaxed))
+        .flat_map(|TaskToVerify { context, .. }| {
+            context.task.mistakes.iter().map(move |mistake| (context, mistake))
+        })
         .collect();
     let signatures =
         with_progress("mistakes", &jobs, |(context, mistake)| signatures::collect(context, mistake));
-    for (context, _) in prepared.iter().filter(|(context, _)| !context.is_aborted.load(Ordering::Relaxed)) {
+    for TaskToVerify { context, .. } in
+        prepared.iter().filter(|task| !task.context.is_aborted.load(Ordering::Relaxed))
+    {
         let task_signatures = jobs
             .iter()
             .zip(&signatures)
@@ -263,21 +270,23 @@ fn probes<'a>(context: &'a TaskContext<'a>) -> Vec<TaskProbe<'a>> {
     probes
 }
 
-fn run_probes(prepared: &[(TaskContext<'_>, Option<Problem>)]) -> Vec<TaskReport> {
+fn run_probes(prepared: &[TaskToVerify<'_>]) -> Vec<TaskReport> {
     let mut jobs = Vec::new();
-    for (index, (context, _)) in prepared.iter().enumerate() {
+    for (index, TaskToVerify { context, .. }) in prepared.iter().enumerate() {
         if !context.scenarios.is_empty() {
             jobs.extend(probes(context).into_iter().map(|probe| (index, probe)));
         }
     }
     let results =
-        with_progress("tests", &jobs, |(index, probe)| probe::run_probe(&prepared[*index].0, probe));
+        with_progress("tests", &jobs, |(index, probe)| probe::run_probe(&prepared[*index].context, probe));
     let mut results_by_task: Vec<Vec<ProbeResult>> = prepared.iter().map(|_| Vec::new()).collect();
     for ((index, _), result) in jobs.iter().zip(results) {
         results_by_task[*index].push(result);
     }
     let parts = prepared.iter().zip(results_by_task);
-    parts.map(|((context, problem), results)| task_report(context, problem.clone(), results)).collect()
+    parts
+        .map(|(TaskToVerify { context, problem }, results)| task_report(context, problem.clone(), results))
+        .collect()
 }
 
 /// Adds each file error to the report of its task, and returns the errors that belong to no task.

@@ -225,7 +225,7 @@ impl ProbeRunner<'_> {
         seed: u64,
     ) -> Result<ScenarioReport, GaveUp> {
         let report =
-            self.run_with_spec(&program.spec, file, (&program.source, scenario, seed)).map_err(|errors| {
+            self.run_with_spec(&program.spec, file, &program.source, scenario, seed).map_err(|errors| {
                 self.report_load_failure(file, &errors);
                 GaveUp
             })?;

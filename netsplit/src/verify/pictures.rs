@@ -3,7 +3,7 @@
 //! `verify --bless` writes `figures.json` and the thumbnails of demos, and `verify` compares them. They are stored because the
 //! site's build has no native interpreter, and compiling one would add minutes to `cargo install`.
 
-use crate::drawn_run::{JudgedRun, find_figure};
+use crate::drawn_run::{FoundFigure, JudgedRun, find_figure};
 use crate::passed_run::passed_run;
 use crate::stopwatch::CpuClock;
 use crate::verify::probe::{ProbeResult, TaskContext, load_failure};
@@ -85,7 +85,7 @@ fn check_starter(task: &Task, scenario: &str) -> Result<(), Problem> {
 }
 
 fn check_figure(task: &Task, figure: &LessonFigure) -> Result<(), String> {
-    let is_stored = |(event, data): (_, Value)| event == figure.event && is_stored_as(&data, &figure.data);
+    let is_stored = |FoundFigure { event, data }| event == figure.event && is_stored_as(&data, &figure.data);
     if find_figure(task, figure, Some(figure.event)).is_ok_and(is_stored) {
         return check_drawing(&figure.data).map_err(|message| format!("has a flaw: {message}"));
     }
@@ -99,7 +99,7 @@ fn check_figure(task: &Task, figure: &LessonFigure) -> Result<(), String> {
 /// Writes the figures that can be found, one per line. [`probe`] reports the others.
 pub fn write_figures(root: &Path, task: &Task) -> Result<(), String> {
     let line = |figure: &LessonFigure| {
-        let (event, data) = find_figure(task, figure, None).ok()?;
+        let FoundFigure { event, data } = find_figure(task, figure, None).ok()?;
         let stored = Value::map([("event", Value::Int(event.0.into())), ("data", data)]);
         Some(format!("{}: {}", Value::text(figure.name.as_str()).to_json(), stored.to_json()))
     };

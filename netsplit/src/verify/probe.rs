@@ -135,18 +135,20 @@ type JudgeResult = Result<ScenarioReport, Vec<Diagnostic>>;
 
 impl ProbeRunner<'_> {
     pub fn run(&mut self, name: &str, program: &str, scenario: &str, seed: u64) -> JudgeResult {
-        self.run_with_spec(&self.context.spec, name, (program, scenario, seed))
+        self.run_with_spec(&self.context.spec, name, program, scenario, seed)
     }
 
     fn run_mistake(&mut self, name: &str, mistake: &Mistake, scenario: &str, seed: u64) -> JudgeResult {
-        self.run_with_spec(&self.context.mistake_spec, name, (&mistake.program, scenario, seed))
+        self.run_with_spec(&self.context.mistake_spec, name, &mistake.program, scenario, seed)
     }
 
     pub fn run_with_spec(
         &mut self,
         spec: &TaskSpec,
         name: &str,
-        (program, scenario, seed): (&str, &str, u64),
+        program: &str,
+        scenario: &str,
+        seed: u64,
     ) -> JudgeResult {
         let clock = CpuClock::start();
         let run = if self.needs_lines { judge::run } else { judge::run_for_verdict };
@@ -273,7 +275,7 @@ impl ProbeRunner<'_> {
         let spec = TaskSpec { node_programs: node_programs.clone(), ..self.context.spec.clone() };
         let name = format!("{node_programs:?}");
         for seed in 1..=seeds {
-            let result = self.run_with_spec(&spec, &name, (&self.context.task.solution, scenario, seed));
+            let result = self.run_with_spec(&spec, &name, &self.context.task.solution, scenario, seed);
             let reason = match result {
                 Ok(report) if report.passed() => continue,
                 Ok(report) => report::failure_reason(&report),

@@ -7,6 +7,12 @@ use crate::report::program_errors;
 use tracks::ACTIVITY;
 use tracks::prose::Advice;
 
+struct FailedScenario<'a> {
+    name: &'a str,
+    /// The first exception of the run.
+    exception: Option<String>,
+}
+
 impl ProbeRunner<'_> {
     pub fn check_starter(&mut self) {
         let mut failed = Vec::new();
@@ -21,7 +27,9 @@ impl ProbeRunner<'_> {
                 }
                 Ok(report) => {
                     let exception = program_errors(&report).next().map(|error| error.message.clone());
-                    failed.extend((!report.passed()).then_some((&scenario.name, exception)));
+                    failed.extend(
+                        (!report.passed()).then_some(FailedScenario { name: &scenario.name, exception }),
+                    );
                     explains |= report.checks.iter().any(|check| {
                         check.name != ACTIVITY
                             && check.outcome.failure_reason().is_some_and(|reason| !reason.trim().is_empty())
@@ -38,18 +46,17 @@ impl ProbeRunner<'_> {
         }
     }
 
-    /// `failed` has each scenario that fails, with its first exception. Task folders of earlier releases must stay
-    /// valid, so only a wrong `opens` is a problem.
-    fn check_opening(&mut self, failed: &[(&String, Option<String>)]) {
+    /// Task folders of earlier releases must stay valid, so only a wrong `opens` is a problem.
+    fn check_opening(&mut self, failed: &[FailedScenario<'_>]) {
         let task = self.context.task;
         let wanted = task.opens.as_ref().unwrap_or(&self.context.scenarios[0].name);
         let announces = |paragraph: &str| paragraph.contains("**Run**") && paragraph.contains("exception");
-        self.result.advice = match failed.iter().find(|(name, _)| *name == wanted) {
+        self.result.advice = match failed.iter().find(|scenario| scenario.name == wanted) {
             None if task.opens.is_some() => return self.add_problem(Problem::NotOpened(wanted.clone())),
             _ if task.case.is_some() || task.project.is_some() => None,
-            None => Some(Advice::OpensLater(failed[0].0.clone())),
+            None => Some(Advice::OpensLater(failed[0].name.to_owned())),
             Some(_) if task.lesson.split("\n\n").any(announces) => None,
-            Some((_, exception)) => exception.clone().map(Advice::OpensAtException),
+            Some(scenario) => scenario.exception.clone().map(Advice::OpensAtException),
         };
     }
 }

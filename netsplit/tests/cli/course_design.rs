@@ -12,7 +12,7 @@ fn minutes(ids: &[String]) -> usize {
         if id.starts_with("demo/") {
             return usize::from(tracks::DEMO_MINUTES);
         }
-        let (id, stage) = split_stage(id);
+        let tracks::StageAddress { task: id, stage } = split_stage(id);
         let task = tasks().find(|task| task.id == id).unwrap();
         assert!(!task.card.is_elective, "{id}");
         usize::from(task.card.minutes) / stage.map_or(1, |_| task.stages().len())

@@ -15,7 +15,7 @@ const NOT_COURSE: [&str; 2] = ["Cargo.toml", "src"];
 /// Writes the files of a built site that `site` reads. It renders real pages from them.
 fn with_site(test: &str) -> UserFolder {
     let folder = UserFolder::empty(test);
-    let mut home: DemoPack = course::built_in_course().scan_demos().0;
+    let mut home: DemoPack = course::built_in_course().scan_demos().demos;
     home.retain(|demo| demo.card.slug == HOME_DEMO);
     let manual = Manual { chapters: Vec::new() };
     folder.write(&format!("built/{}", pack_path(&demo_pack_name(HOME_DEMO))), tracks::encode(&home));

@@ -1,18 +1,18 @@
 //! Builds a [`TraceIndex`] in one pass over a trace.
 
 use crate::{
-    Downtime, DowntimeReason, OperationSpan, PhaseSpan, TraceIndex, Transmission, TransmissionKind,
-    TransmissionOutcome,
+    Downtime, DowntimeReason, MessageCopy, OperationSpan, PhaseSpan, TraceIndex, Transmission,
+    TransmissionKind, TransmissionOutcome,
 };
 use std::collections::BTreeMap;
-use trace::{ConnectionId, EventId, EventKind, FaultId, OpOutcome, Phase, ProcessId, Trace};
+use trace::{ConnectionId, EventId, EventKind, FaultId, MessageId, OpOutcome, Phase, ProcessId, Trace};
 
 pub(crate) struct IndexBuilder<'a> {
     pub trace: &'a Trace,
     pub trace_index: TraceIndex,
     /// The transmission of each connection request that has no response yet.
     pub pending_connects: BTreeMap<ConnectionId, usize>,
-    in_flight: BTreeMap<(u32, u32), usize>,
+    in_flight: BTreeMap<MessageCopy, usize>,
     /// The levels that the pending operations of each lane occupy.
     levels: BTreeMap<usize, Vec<bool>>,
     open_downtimes: BTreeMap<u32, usize>,
@@ -41,14 +41,16 @@ impl<'a> IndexBuilder<'a> {
         match kind {
             EventKind::Send { message, from, to, .. } => {
                 self.trace_index.sends.push(id);
-                self.start_transmission(message.0, Transmission::new(0, *from, *to, id));
+                self.start_transmission(*message, Transmission::new(0, *from, *to, id));
             }
-            EventKind::Copy { message, copy } => self.add_duplicate(id, message.0, *copy),
+            EventKind::Copy { message, copy } => self.add_duplicate(id, *message, *copy),
             EventKind::Deliver { message, copy, altered } => {
-                self.deliver(id, (message.0, *copy), altered.is_some());
+                let key = MessageCopy { message: *message, copy: *copy };
+                self.deliver(id, key, altered.is_some());
             }
             EventKind::Drop { message, copy, reason } => {
-                self.end_transmission(id, (message.0, *copy), TransmissionOutcome::Dropped(*reason))
+                let key = MessageCopy { message: *message, copy: *copy };
+                self.end_transmission(id, key, TransmissionOutcome::Dropped(*reason));
             }
             EventKind::Invoke { client, .. } => self.start_operation(id, *client),
             EventKind::Return { op, outcome } => self.end_operation(id, op.index(), outcome),
@@ -77,17 +79,18 @@ impl<'a> IndexBuilder<'a> {
         }
     }
 
-    fn start_transmission(&mut self, message: u32, transmission: Transmission) {
-        self.in_flight.insert((message, transmission.copy), self.trace_index.transmissions.len());
+    fn start_transmission(&mut self, message: MessageId, transmission: Transmission) {
+        let key = MessageCopy { message, copy: transmission.copy };
+        self.in_flight.insert(key, self.trace_index.transmissions.len());
         self.trace_index.transmissions.push(transmission);
     }
 
-    fn add_duplicate(&mut self, id: EventId, message: u32, copy: u32) {
+    fn add_duplicate(&mut self, id: EventId, message: MessageId, copy: u32) {
         let is_original = |transmission: &Transmission, sent| {
             transmission.kind == TransmissionKind::Message && transmission.sent == sent
         };
         // A duplicate has the same sender and receiver as the original, which may no longer be in flight.
-        let send_event = self.trace_index.sends.get(message as usize).copied();
+        let send_event = self.trace_index.sends.get(message.0 as usize).copied();
         let original = send_event.and_then(|sent| {
             self.trace_index.transmissions.iter().rev().find(|transmission| is_original(transmission, sent))
         });
@@ -96,13 +99,12 @@ impl<'a> IndexBuilder<'a> {
         }
     }
 
-    fn deliver(&mut self, id: EventId, key: (u32, u32), is_altered: bool) {
+    fn deliver(&mut self, id: EventId, key: MessageCopy, is_altered: bool) {
         let outcome = if is_altered { TransmissionOutcome::Altered } else { TransmissionOutcome::Delivered };
         self.end_transmission(id, key, outcome);
     }
 
-    /// `key` is the ID of the message and the number of the copy.
-    fn end_transmission(&mut self, id: EventId, key: (u32, u32), outcome: TransmissionOutcome) {
+    fn end_transmission(&mut self, id: EventId, key: MessageCopy, outcome: TransmissionOutcome) {
         if let Some(index) = self.in_flight.remove(&key) {
             let transmission = &mut self.trace_index.transmissions[index];
             transmission.ended = id;

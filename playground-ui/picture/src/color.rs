@@ -10,11 +10,19 @@ pub const COLORS: usize = 6;
 const CLASSES: [&str; COLORS + 2] =
     ["d-color-1", "d-color-2", "d-color-3", "d-color-4", "d-color-5", "d-color-6", "d-color-7", "d-color-8"];
 
-/// A corner of a shape: its turn from the top, and its distance from the centre.
-type ShapeCorner = (f64, f64);
+struct ShapeCorner {
+    /// This counts clockwise from the top.
+    turn: f64,
+    /// The distance from the centre, in radii.
+    reach: f64,
+}
+
+const fn corner(turn: f64, reach: f64) -> ShapeCorner {
+    ShapeCorner { turn, reach }
+}
 
 /// One quarter of a plus sign.
-const PLUS_ARM: [ShapeCorner; 3] = [(-0.055, 1.2), (0.055, 1.2), (0.125, 0.58)];
+const PLUS_ARM: [ShapeCorner; 3] = [corner(-0.055, 1.2), corner(0.055, 1.2), corner(0.125, 0.58)];
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Hue(usize);
@@ -42,18 +50,18 @@ impl Hue {
 
     pub(crate) fn add_shape(self, path: &mut SvgPath, centre: DrawnPoint, radius: f64) {
         let (repeats, corners): (u8, &[ShapeCorner]) = match ColorName::NAMES[self.0] {
-            "green" => (4, &[(0.0, 1.25)]),
-            "purple" => (4, &[(0.125, 1.27)]),
-            "orange" => (3, &[(0.0, 1.35)]),
+            "green" => (4, &[corner(0.0, 1.25)]),
+            "purple" => (4, &[corner(0.125, 1.27)]),
+            "orange" => (3, &[corner(0.0, 1.35)]),
             "teal" => (4, &PLUS_ARM),
-            "pink" => (5, &[(0.0, 1.35), (0.1, 0.62)]),
-            "red" => (3, &[(0.5, 1.35)]),
-            "grey" => (6, &[(0.0, 1.1)]),
-            _ => return path.circle(centre.pair(), radius),
+            "pink" => (5, &[corner(0.0, 1.35), corner(0.1, 0.62)]),
+            "red" => (3, &[corner(0.5, 1.35)]),
+            "grey" => (6, &[corner(0.0, 1.1)]),
+            _ => return path.circle(centre, radius),
         };
         let part = |number: u8| {
             let start = f64::from(number) / f64::from(repeats);
-            corners.iter().map(move |(turn, reach)| centre.around(start + turn, radius * reach).pair())
+            corners.iter().map(move |ShapeCorner { turn, reach }| centre.around(start + turn, radius * reach))
         };
         path.polygon(&Vec::from_iter((0..repeats).flat_map(part)));
     }

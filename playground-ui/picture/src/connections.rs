@@ -23,6 +23,14 @@ pub struct ConnectionInfo {
     closed_directions: u8,
 }
 
+/// The time during which a process had its side of a connection open.
+pub struct OpenSide {
+    pub process: ProcessId,
+    pub from: EventId,
+    /// This is `None` if the side is still open.
+    pub to: Option<EventId>,
+}
+
 impl ConnectionInfo {
     const fn new(from: ProcessId, to: ProcessId, requested: EventId) -> Self {
         Self { from, to, requested, accepted: None, ended: [None, None], closed_directions: 0 }
@@ -33,10 +41,11 @@ impl ConnectionInfo {
         if process == self.to { self.from } else { self.to }
     }
 
-    /// Returns (process, start, end) for each side that was opened.
-    pub fn open_intervals(&self) -> impl Iterator<Item = (ProcessId, EventId, Option<EventId>)> {
-        let initiator = (self.from, self.requested, self.ended[0]);
-        let responder = self.accepted.map(|since| (self.to, since, self.ended[1]));
+    /// Returns each side that was opened.
+    pub fn open_sides(&self) -> impl Iterator<Item = OpenSide> {
+        let initiator = OpenSide { process: self.from, from: self.requested, to: self.ended[0] };
+        let responder =
+            self.accepted.map(|since| OpenSide { process: self.to, from: since, to: self.ended[1] });
         std::iter::once(initiator).chain(responder)
     }
 

@@ -57,6 +57,13 @@ struct Mention {
     place: Range<usize>,
 }
 
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct MarkedWord {
+    /// The word's bytes in the text.
+    pub place: Range<usize>,
+    pub hue: Option<Hue>,
+}
+
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Emphasis {
     marked: Vec<Mention>,
@@ -88,19 +95,20 @@ impl Emphasis {
         Self { marked: lists.into_iter().take(MARKS_MAX).flatten().cloned().collect(), named }
     }
 
-    /// Returns the places of the marked words in a text, with their colours.
+    /// Returns the marked words of a text, in their order.
     #[must_use]
-    pub fn words_in(&self, text: &str) -> Vec<(Range<usize>, Option<Hue>)> {
+    pub fn words_in(&self, text: &str) -> Vec<MarkedWord> {
         let naming = TextNaming::new(text);
-        let mut words = Vec::<(Range<usize>, Option<Hue>)>::new();
+        let mut words = Vec::<MarkedWord>::new();
         for Mention { thing, phrase, .. } in &self.marked {
             for place in naming.places(phrase, "") {
-                if words.iter().all(|(other, _)| other.end <= place.start || place.end <= other.start) {
-                    words.push((place, thing.hue));
+                if words.iter().all(|other| other.place.end <= place.start || place.end <= other.place.start)
+                {
+                    words.push(MarkedWord { place, hue: thing.hue });
                 }
             }
         }
-        sorted_by(words, &|(place, _)| place.start)
+        sorted_by(words, &|word| word.place.start)
     }
 
     /// Returns whether something with this label or this colour is marked.

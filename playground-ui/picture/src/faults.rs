@@ -31,7 +31,11 @@ pub enum FaultExtent {
 }
 
 /// Positions are ordered by time, and simultaneous events by their ID.
-type RunPosition = (Time, EventId);
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct RunPosition {
+    at: Time,
+    event: EventId,
+}
 
 impl IndexBuilder<'_> {
     pub(crate) fn start_fault(&mut self, id: EventId, fault: FaultId, kind: &FaultKind) {
@@ -67,13 +71,14 @@ impl IndexBuilder<'_> {
     pub(crate) fn assign_fault_rows(&mut self) {
         let mut rows: BTreeMap<Option<ProcessId>, Vec<Option<RunPosition>>> = BTreeMap::new();
         for index in 0..self.trace_index.faults.len() {
-            let (from, extent) = self.extent(index);
+            let from = self.position_of(self.trace_index.faults[index].from);
+            let extent = self.extent(index);
             let until = match extent {
                 FaultExtent::Open => None,
-                FaultExtent::To(end) => Some((self.time_of(end), end)),
-                FaultExtent::Until(at) => Some((at, EventId(0))),
+                FaultExtent::To(end) => Some(self.position_of(end)),
+                FaultExtent::Until(at) => Some(RunPosition { at, event: EventId(0) }),
                 // The row stays occupied for this instant, so that simultaneous faults don't overlap.
-                FaultExtent::Instant => Some((from.0, EventId(u32::MAX))),
+                FaultExtent::Instant => Some(RunPosition { at: from.at, event: EventId(u32::MAX) }),
             };
             let span = &mut self.trace_index.faults[index];
             let occupied = rows.entry(span.lane).or_default();
@@ -86,18 +91,21 @@ impl IndexBuilder<'_> {
         }
     }
 
-    fn extent(&self, index: usize) -> (RunPosition, FaultExtent) {
+    fn extent(&self, index: usize) -> FaultExtent {
         let span = &self.trace_index.faults[index];
         let start_time = self.time_of(span.from);
-        let extent = match (&span.kind, span.to) {
+        match (&span.kind, span.to) {
             (FaultKind::ClockSmear { duration, .. }, _) if *duration > Time::ZERO => {
                 FaultExtent::Until(start_time + *duration)
             }
             (_, None) => FaultExtent::Open,
             (_, Some(end)) if self.time_of(end) == start_time => FaultExtent::Instant,
             (_, Some(end)) => FaultExtent::To(end),
-        };
-        ((start_time, span.from), extent)
+        }
+    }
+
+    fn position_of(&self, event: EventId) -> RunPosition {
+        RunPosition { at: self.time_of(event), event }
     }
 
     fn time_of(&self, event: EventId) -> Time {

@@ -31,6 +31,12 @@ pub struct Grid {
     has_phases: bool,
 }
 
+/// A row for phases or faults, across the whole diagram.
+pub struct GridStrip {
+    pub top: f64,
+    pub height: f64,
+}
+
 impl Grid {
     /// The lanes move closer together to fit into `height_max`, as long as their names stay apart.
     #[must_use]
@@ -75,26 +81,23 @@ impl Grid {
         self.lanes.get(row).copied().unwrap_or(self.top)
     }
 
-    /// Returns (top, height).
     #[must_use]
-    pub const fn phase_row(&self) -> (f64, f64) {
-        (AXIS_HEIGHT, STRIP_HEIGHT - 3.0)
+    pub const fn phase_row(&self) -> GridStrip {
+        GridStrip { top: AXIS_HEIGHT, height: STRIP_HEIGHT - 3.0 }
     }
 
-    /// Returns (top, height).
     #[must_use]
-    pub fn network_fault_row(&self, row: usize) -> (f64, f64) {
-        (
-            AXIS_HEIGHT + STRIP_HEIGHT * (row as f64 + if self.has_phases { 1.0 } else { 0.0 }),
-            STRIP_HEIGHT - 3.0,
-        )
+    pub fn network_fault_row(&self, row: usize) -> GridStrip {
+        let top = AXIS_HEIGHT + STRIP_HEIGHT * (row as f64 + if self.has_phases { 1.0 } else { 0.0 });
+        GridStrip { top, height: STRIP_HEIGHT - 3.0 }
     }
 
-    /// Returns (top, height) of a row of faults under the lane in `row`.
+    /// Returns a row of faults under the lane in `row`.
     #[must_use]
-    pub fn lane_fault_row(&self, row: usize, level: usize) -> (f64, f64) {
+    pub fn lane_fault_row(&self, row: usize, level: usize) -> GridStrip {
         let level = level.min(LANE_FAULT_ROWS_MAX - 1) as f64;
-        (self.lane_y(row) + LANE_FAULT_OFFSET + LANE_FAULT_HEIGHT * level, LANE_FAULT_HEIGHT - 1.0)
+        let top = self.lane_y(row) + LANE_FAULT_OFFSET + LANE_FAULT_HEIGHT * level;
+        GridStrip { top, height: LANE_FAULT_HEIGHT - 1.0 }
     }
 
     #[must_use]

@@ -1,6 +1,8 @@
 //! Places labels without overlap. A label that overlaps an earlier one is dropped, so callers place the
 //! important labels first.
 
+use crate::DrawnPoint;
+
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum LabelKind {
     Message,
@@ -42,7 +44,8 @@ impl Labels {
     }
 
     /// Places a label if there is room for it.
-    pub fn place(&mut self, kind: LabelKind, (x, y): (f64, f64), text: &str) {
+    pub fn place(&mut self, kind: LabelKind, at: DrawnPoint, text: &str) {
+        let DrawnPoint { x, y } = at;
         let text = truncate(text);
         let half_width = text.chars().count() as f64 * CHAR_WIDTH / 2.0;
         let x = x.clamp(half_width, (self.width - half_width).max(half_width));
@@ -72,14 +75,14 @@ fn truncate(text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{LabelKind, Labels};
+    use super::{DrawnPoint, LabelKind, Labels};
 
     #[test]
     fn the_first_of_two_overlapping_labels_is_kept() {
         let mut labels = Labels::new(300.0);
-        labels.place(LabelKind::Message, (50.0, 50.0), "echo");
-        labels.place(LabelKind::Message, (55.0, 52.0), "echo_ok");
-        labels.place(LabelKind::Message, (120.0, 50.0), "read");
+        labels.place(LabelKind::Message, DrawnPoint::new(50.0, 50.0), "echo");
+        labels.place(LabelKind::Message, DrawnPoint::new(55.0, 52.0), "echo_ok");
+        labels.place(LabelKind::Message, DrawnPoint::new(120.0, 50.0), "read");
         let texts: Vec<_> = labels.into_placed().into_iter().map(|label| label.text).collect();
         assert_eq!(texts, ["echo", "read"]);
     }
@@ -87,7 +90,7 @@ mod tests {
     #[test]
     fn long_labels_are_truncated_with_an_ellipsis() {
         let mut labels = Labels::new(300.0);
-        labels.place(LabelKind::Message, (50.0, 50.0), "a_very_long_message_type");
+        labels.place(LabelKind::Message, DrawnPoint::new(50.0, 50.0), "a_very_long_message_type");
         assert_eq!(labels.into_placed()[0].text, "a_very_long_messa…");
     }
 }

@@ -16,6 +16,7 @@ mod connections;
 mod cut;
 mod data;
 mod emphasis;
+mod extent;
 mod faults;
 mod grid;
 mod hit;
@@ -40,13 +41,14 @@ pub use axis::Axis;
 pub use bytes::{printable_text, to_hex};
 pub use cluster::*;
 pub use color::{Hue, Palette};
-pub use connections::ConnectionInfo;
+pub use connections::{ConnectionInfo, OpenSide};
 pub use cut::{CutShape, classify_cut};
 pub use data::{
-    ChartTops, Drawing, DrawingOptions, DrawnShape, NamedPhrase, PictureHistory, ShapeGroup, draw_picture,
-    draw_tightly, growth_to_fill, row_roles, text_width, zoom_for_names,
+    ChartTops, Drawing, DrawingOptions, DrawnShape, NamedPhrase, PictureHistory, PictureMatch, ShapeGroup,
+    draw_picture, draw_tightly, growth_to_fill, row_roles, text_width, zoom_for_names,
 };
-pub use emphasis::{Emphasis, Sentence, Thing, ThingKind};
+pub use emphasis::{Emphasis, MarkedWord, Sentence, Thing, ThingKind};
+pub use extent::{DrawnInterval, DrawnSize};
 pub use faults::{FaultExtent, FaultSpan};
 pub use index::{
     Downtime, DowntimeReason, Lane, OperationSpan, PhaseSpan, TraceIndex, Transmission, TransmissionKind,

@@ -2,7 +2,9 @@
 
 use crate::path::SvgPath;
 use crate::ticks::fold_shapes;
-use crate::{DowntimeReason, FaultExtent, FoldShape, TraceIndex, Viewport};
+use crate::{
+    DowntimeReason, DrawnInterval, DrawnPoint, DrawnSize, FaultExtent, FoldShape, TraceIndex, Viewport,
+};
 use trace::{EventId, Trace};
 
 /// The shapes of the minimap. Positions are x coordinates in pixels.
@@ -11,30 +13,31 @@ pub struct Overview {
     /// SVG path data for a histogram of the events.
     pub density: String,
     pub folds: Vec<FoldShape>,
-    /// The (left, right) edges of each fault and downtime. They are equal for an instantaneous fault.
-    pub faults: Vec<(f64, f64)>,
+    /// The edges of each fault and downtime. They are equal for an instantaneous fault.
+    pub faults: Vec<DrawnInterval>,
     /// The positions of failed checks and program errors.
     pub errors: Vec<f64>,
     pub witness: Vec<f64>,
-    /// The (left, right) edges of the viewport.
-    pub window: (f64, f64),
+    /// The edges of the viewport.
+    pub window: DrawnInterval,
 }
 
 /// The width of a histogram column, in pixels.
 const COLUMN_WIDTH: f64 = 3.0;
 
-/// Draws the minimap at a size of `width` by `height` pixels.
+/// Draws the minimap at a `size` in pixels.
 #[must_use]
 pub fn overview(
     trace: &Trace,
     trace_index: &TraceIndex,
     viewport: &Viewport,
     witness: &[EventId],
-    (width, height): (f64, f64),
+    size: DrawnSize,
 ) -> Overview {
+    let DrawnSize { width, height } = size;
     let full_run = viewport.zoomed_out();
     let x = |event: EventId| full_run.fraction_of(trace, event) * width;
-    let span = |from: EventId, to: Option<EventId>| (x(from), to.map_or(width, x));
+    let span = |from: EventId, to: Option<EventId>| DrawnInterval::new(x(from), to.map_or(width, x));
     let x_at = |at| full_run.fraction_at(trace, at) * width;
     let faults = trace_index.faults.iter().map(|fault| {
         let right = match fault.extent {
@@ -43,19 +46,19 @@ pub fn overview(
             FaultExtent::Until(at) => x_at(at).min(width),
             FaultExtent::Instant => x(fault.from),
         };
-        (x(fault.from), right)
+        DrawnInterval::new(x(fault.from), right)
     });
     // A node that left the cluster is not an ongoing fault.
     let temporary = trace_index.downtimes.iter().filter(|downtime| downtime.reason != DowntimeReason::Left);
     let downtimes = temporary.map(|downtime| span(downtime.from, downtime.to));
     let edge = |position| (full_run.fraction(position) * width).clamp(0.0, width);
     Overview {
-        density: density(trace, &full_run, (width, height)),
-        folds: fold_shapes(trace, &full_run, width, (0.0, height)),
+        density: density(trace, &full_run, size),
+        folds: fold_shapes(trace, &full_run, width, DrawnInterval::new(0.0, height)),
         faults: faults.chain(downtimes).collect(),
         errors: errors(trace, trace_index).map(x).collect(),
         witness: witness.iter().map(|event| x(*event)).collect(),
-        window: (edge(viewport.from), edge(viewport.to)),
+        window: DrawnInterval::new(edge(viewport.from), edge(viewport.to)),
     }
 }
 
@@ -67,7 +70,8 @@ fn errors<'a>(trace: &'a Trace, trace_index: &'a TraceIndex) -> impl Iterator<It
     trace_index.violations.iter().chain(trace_index.point_events.iter().filter(is_error)).copied()
 }
 
-fn density(trace: &Trace, full_run: &Viewport, (width, height): (f64, f64)) -> String {
+fn density(trace: &Trace, full_run: &Viewport, size: DrawnSize) -> String {
+    let DrawnSize { width, height } = size;
     let columns = (width / COLUMN_WIDTH).ceil().max(1.0) as usize;
     let first = |column: usize| full_run.first_at(trace, full_run.position(column as f64 / columns as f64));
     let counts: Vec<u32> =
@@ -77,9 +81,13 @@ fn density(trace: &Trace, full_run: &Viewport, (width, height): (f64, f64)) -> S
     let level = |count: &u32| height - (height - 2.0) * f64::from(*count).sqrt() / peak;
     let steps = counts.iter().enumerate().flat_map(|(column, count)| {
         let left = column as f64 * COLUMN_WIDTH;
-        [(left, level(count)), (left + COLUMN_WIDTH, level(count))]
+        [DrawnPoint::new(left, level(count)), DrawnPoint::new(left + COLUMN_WIDTH, level(count))]
     });
-    let outline: Vec<_> = [(0.0, height)].into_iter().chain(steps).chain([(width, height)]).collect();
+    let outline: Vec<_> = [DrawnPoint::new(0.0, height)]
+        .into_iter()
+        .chain(steps)
+        .chain([DrawnPoint::new(width, height)])
+        .collect();
     let mut path = SvgPath::default();
     path.polygon(&outline);
     path.into_data()

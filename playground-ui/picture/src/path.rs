@@ -1,5 +1,6 @@
 //! Builds SVG path data. Coordinates are rounded to a tenth of a pixel to keep the text short.
 
+use crate::{DrawnPoint, DrawnSize};
 use std::f64::consts::TAU;
 use std::fmt::Write as _;
 
@@ -26,35 +27,29 @@ impl SvgPath {
         debug_assert!(result.is_ok(), "writing to a string cannot fail");
     }
 
-    pub fn line(&mut self, from: (f64, f64), to: (f64, f64)) {
-        self.command('M', from.0, from.1);
-        self.command('L', to.0, to.1);
+    pub fn line(&mut self, from: DrawnPoint, to: DrawnPoint) {
+        self.command('M', from.x, from.y);
+        self.command('L', to.x, to.y);
     }
 
-    pub fn polyline(&mut self, points: impl IntoIterator<Item = (f64, f64)>) {
-        for (index, (x, y)) in points.into_iter().enumerate() {
+    pub fn polyline(&mut self, points: impl IntoIterator<Item = DrawnPoint>) {
+        for (index, DrawnPoint { x, y }) in points.into_iter().enumerate() {
             self.command(if index == 0 { 'M' } else { 'L' }, x, y);
         }
     }
 
-    pub fn polygon(&mut self, points: &[(f64, f64)]) {
+    pub fn polygon(&mut self, points: &[DrawnPoint]) {
         self.polyline(points.iter().copied());
         self.0.push('Z');
     }
 
     /// Adds the outline of a box with round corners, clockwise from the middle of its top. It stops after `share` of its length.
-    pub fn outline(
-        &mut self,
-        (x, y): (f64, f64),
-        (half_width, half_height): (f64, f64),
-        corner: f64,
-        share: f64,
-    ) {
-        let across = (half_width - corner).max(0.0);
-        let down = (half_height - corner).max(0.0);
+    pub fn outline(&mut self, centre: DrawnPoint, half: DrawnSize, corner: f64, share: f64) {
+        let across = (half.width - corner).max(0.0);
+        let down = (half.height - corner).max(0.0);
         let mut left = share * (4.0 * (across + down) + TAU * corner);
-        let mut at = (x, y - half_height);
-        self.command('M', at.0, at.1);
+        let mut at = DrawnPoint::new(centre.x, centre.y - half.height);
+        self.command('M', at.x, at.y);
         let sides = [
             (across, (1.0, 0.0)),
             (2.0 * down, (0.0, 1.0)),
@@ -63,22 +58,22 @@ impl SvgPath {
             (across, (1.0, 0.0)),
         ];
         for (number, (length, (dx, dy))) in sides.into_iter().enumerate() {
-            at = (at.0 + dx * length.min(left), at.1 + dy * length.min(left));
+            at = DrawnPoint::new(at.x + dx * length.min(left), at.y + dy * length.min(left));
             if length > 0.0 {
-                self.command('L', at.0, at.1);
+                self.command('L', at.x, at.y);
             }
             left -= length;
             if left <= 0.0 || number == 4 {
                 break;
             }
             let (sin, cos) = (left / corner.max(0.01)).min(TAU / 4.0).sin_cos();
-            at = (
-                at.0 + corner * (dx * sin - dy * (1.0 - cos)),
-                at.1 + corner * (dy * sin + dx * (1.0 - cos)),
+            at = DrawnPoint::new(
+                at.x + corner * (dx * sin - dy * (1.0 - cos)),
+                at.y + corner * (dy * sin + dx * (1.0 - cos)),
             );
             self.command('A', corner, corner);
             self.0.push_str(" 0 0 1");
-            self.command(' ', at.0, at.1);
+            self.command(' ', at.x, at.y);
             left -= corner * TAU / 4.0;
             if left <= 0.0 {
                 break;
@@ -97,12 +92,14 @@ impl SvgPath {
         }
     }
 
-    pub fn cross(&mut self, (x, y): (f64, f64), radius: f64) {
-        self.line((x - radius, y - radius), (x + radius, y + radius));
-        self.line((x - radius, y + radius), (x + radius, y - radius));
+    pub fn cross(&mut self, centre: DrawnPoint, radius: f64) {
+        let DrawnPoint { x, y } = centre;
+        self.line(DrawnPoint::new(x - radius, y - radius), DrawnPoint::new(x + radius, y + radius));
+        self.line(DrawnPoint::new(x - radius, y + radius), DrawnPoint::new(x + radius, y - radius));
     }
 
-    pub fn circle(&mut self, (x, y): (f64, f64), radius: f64) {
+    pub fn circle(&mut self, centre: DrawnPoint, radius: f64) {
+        let DrawnPoint { x, y } = centre;
         self.command('M', x - radius, y);
         for width in [2.0 * radius, -2.0 * radius] {
             self.command('a', radius, radius);
@@ -111,22 +108,32 @@ impl SvgPath {
         }
     }
 
-    pub fn diamond(&mut self, (x, y): (f64, f64), radius: f64) {
-        self.polygon(&[(x, y - radius), (x + radius, y), (x, y + radius), (x - radius, y)]);
+    pub fn diamond(&mut self, centre: DrawnPoint, radius: f64) {
+        let DrawnPoint { x, y } = centre;
+        self.polygon(&[
+            DrawnPoint::new(x, y - radius),
+            DrawnPoint::new(x + radius, y),
+            DrawnPoint::new(x, y + radius),
+            DrawnPoint::new(x - radius, y),
+        ]);
     }
 
     /// Adds only the head of an arrow from `tail` to `tip`.
-    pub fn arrowhead(&mut self, tail: (f64, f64), tip: (f64, f64)) {
+    pub fn arrowhead(&mut self, tail: DrawnPoint, tip: DrawnPoint) {
         const LENGTH: f64 = 7.0;
         const HALF_WIDTH: f64 = 2.8;
-        let dx = tip.0 - tail.0;
-        let dy = tip.1 - tail.1;
+        let dx = tip.x - tail.x;
+        let dy = tip.y - tail.y;
         let length = (dx * dx + dy * dy).sqrt().max(0.001);
         let ux = dx / length;
         let uy = dy / length;
-        let base = (tip.0 - ux * LENGTH, tip.1 - uy * LENGTH);
-        let side = (uy * HALF_WIDTH, ux * HALF_WIDTH);
-        self.polygon(&[tip, (base.0 - side.0, base.1 + side.1), (base.0 + side.0, base.1 - side.1)]);
+        let base = DrawnPoint::new(tip.x - ux * LENGTH, tip.y - uy * LENGTH);
+        let side = DrawnPoint::new(uy * HALF_WIDTH, ux * HALF_WIDTH);
+        self.polygon(&[
+            tip,
+            DrawnPoint::new(base.x - side.x, base.y + side.y),
+            DrawnPoint::new(base.x + side.x, base.y - side.y),
+        ]);
     }
 
     #[must_use]
@@ -142,19 +149,19 @@ impl SvgPath {
 
 #[cfg(test)]
 mod tests {
-    use super::SvgPath;
+    use super::{DrawnPoint, SvgPath};
 
     #[test]
     fn coordinates_are_rounded_to_one_decimal() {
         let mut path = SvgPath::default();
-        path.line((0.0, -0.25), (10.04, 3.96));
+        path.line(DrawnPoint::new(0.0, -0.25), DrawnPoint::new(10.04, 3.96));
         assert_eq!(path.into_data(), "M0 -0.3L10 4");
     }
 
     #[test]
     fn an_arrowhead_points_along_its_line() {
         let mut path = SvgPath::default();
-        path.arrowhead((0.0, 0.0), (20.0, 0.0));
+        path.arrowhead(DrawnPoint::new(0.0, 0.0), DrawnPoint::new(20.0, 0.0));
         assert_eq!(path.into_data(), "M20 0L13 2.8L13 -2.8Z");
     }
 }

@@ -1,7 +1,7 @@
 //! Maps events to pixels, and draws the axis, the lanes and all intervals. See `transmissions` for arrows and
 //! `marks` for single events.
 
-use crate::grid::Grid;
+use crate::grid::{Grid, GridStrip};
 use crate::hit::HitTarget;
 use crate::labels::Labels;
 use crate::path::SvgPath;
@@ -9,7 +9,7 @@ use crate::scene::{
     BarKind, BarShape, FaultShape, LaneShape, PhaseShape, RenderOptions, Scene, Stroke, StrokeKind,
 };
 use crate::ticks::{fold_shapes, ticks};
-use crate::{DowntimeReason, FaultExtent, TraceIndex};
+use crate::{DowntimeReason, DrawnInterval, DrawnPoint, FaultExtent, OpenSide, TraceIndex};
 use std::collections::BTreeMap;
 use trace::{EventId, Time, Trace};
 
@@ -53,9 +53,9 @@ impl<'a> Renderer<'a> {
         self.options.viewport.fraction_at(self.trace, at) * self.options.width
     }
 
-    pub fn point(&self, event: EventId) -> (f64, f64) {
+    pub fn point(&self, event: EventId) -> DrawnPoint {
         let row = self.trace_index.process_of(self.trace, event).map(|process| self.trace_index.row(process));
-        (self.x(event), row.map_or(self.grid.top - 2.0, |row| self.grid.lane_y(row)))
+        DrawnPoint::new(self.x(event), row.map_or(self.grid.top - 2.0, |row| self.grid.lane_y(row)))
     }
 
     pub fn path(&mut self, kind: StrokeKind) -> &mut SvgPath {
@@ -66,36 +66,38 @@ impl<'a> Renderer<'a> {
         x >= -8.0 && x <= self.options.width + 8.0
     }
 
-    /// Returns the (left, right) pixels of an interval, clipped to the viewport, or `None` if it is not
-    /// visible.
-    fn visible_range(&self, from: EventId, to: Option<EventId>) -> Option<(f64, f64)> {
+    /// Returns the pixels of an interval, clipped to the viewport, or `None` if it is not visible.
+    fn visible_range(&self, from: EventId, to: Option<EventId>) -> Option<DrawnInterval> {
         self.clip(self.x(from), to.map_or(f64::INFINITY, |to| self.x(to)))
     }
 
-    fn clip(&self, left: f64, right: f64) -> Option<(f64, f64)> {
+    fn clip(&self, left: f64, right: f64) -> Option<DrawnInterval> {
         let is_visible = right >= 0.0 && left <= self.options.width;
-        is_visible.then(|| (left.max(-4.0), right.max(left + 2.0).min(self.options.width + 4.0)))
+        is_visible
+            .then(|| DrawnInterval::new(left.max(-4.0), right.max(left + 2.0).min(self.options.width + 4.0)))
     }
 
     pub fn draw_axis(&mut self) {
         let RenderOptions { viewport, width, .. } = self.options;
         self.scene.ticks = ticks(self.trace, viewport, *width);
-        self.scene.folds = fold_shapes(self.trace, viewport, *width, (FOLD_TOP, self.grid.height));
+        self.scene.folds =
+            fold_shapes(self.trace, viewport, *width, DrawnInterval::new(FOLD_TOP, self.grid.height));
     }
 
     pub fn draw_phases(&mut self) {
-        let (top, height) = self.grid.phase_row();
+        let GridStrip { top, height } = self.grid.phase_row();
         for span in &self.trace_index.phases {
-            if let Some((left, right)) = self.visible_range(span.from, span.to) {
+            if let Some(DrawnInterval { from: left, to: right }) = self.visible_range(span.from, span.to) {
                 self.scene.phases.push(PhaseShape { area: [left, right, top, height], phase: span.phase });
-                self.hits.push(HitTarget::at((self.x(span.from), top + height / 2.0), span.from));
+                self.hits
+                    .push(HitTarget::at(DrawnPoint::new(self.x(span.from), top + height / 2.0), span.from));
             }
         }
     }
 
     pub fn draw_faults(&mut self) {
         for (fault, span) in self.trace_index.faults.iter().enumerate() {
-            let (top, height) = match span.lane {
+            let GridStrip { top, height } = match span.lane {
                 None => self.grid.network_fault_row(span.row),
                 Some(process) => self.grid.lane_fault_row(self.trace_index.row(process), span.row),
             };
@@ -104,25 +106,31 @@ impl<'a> Renderer<'a> {
             let last = span.to.unwrap_or(span.from);
             let right = match span.extent {
                 FaultExtent::Instant => {
-                    self.draw_instant_fault((left, middle), span.from);
+                    self.draw_instant_fault(DrawnPoint::new(left, middle), span.from);
                     continue;
                 }
                 FaultExtent::Open => f64::INFINITY,
                 FaultExtent::To(end) => self.x(end),
                 FaultExtent::Until(at) => self.x_at(at),
             };
-            let Some((left, right)) = self.clip(left, right) else { continue };
+            let Some(DrawnInterval { from: left, to: right }) = self.clip(left, right) else { continue };
             self.scene.faults.push(FaultShape { area: [left, right, top, height], fault });
-            self.hits.push(HitTarget { from: (left, middle), to: (right, middle), first: span.from, last });
+            self.hits.push(HitTarget {
+                from: DrawnPoint::new(left, middle),
+                to: DrawnPoint::new(right, middle),
+                first: span.from,
+                last,
+            });
         }
     }
 
     /// Draws a lightning bolt.
-    fn draw_instant_fault(&mut self, (x, y): (f64, f64), event: EventId) {
-        if self.is_visible(x) {
+    fn draw_instant_fault(&mut self, centre: DrawnPoint, event: EventId) {
+        if self.is_visible(centre.x) {
             let bolt = [(1.5, -7.0), (-4.0, 1.0), (-0.5, 1.0), (-1.5, 7.0), (4.0, -1.5), (0.5, -1.5)];
-            self.path(StrokeKind::InstantFault).polygon(&bolt.map(|(dx, dy)| (x + dx, y + dy)));
-            self.hits.push(HitTarget::at((x, y), event));
+            self.path(StrokeKind::InstantFault)
+                .polygon(&bolt.map(|(dx, dy)| DrawnPoint::new(centre.x + dx, centre.y + dy)));
+            self.hits.push(HitTarget::at(centre, event));
         }
     }
 
@@ -144,16 +152,16 @@ impl<'a> Renderer<'a> {
 
     /// Draws a band along the lane for each open connection. Overlapping bands look darker.
     fn draw_connections(&mut self) {
-        for (process, from, to) in
-            self.trace_index.connections.iter().flat_map(crate::ConnectionInfo::open_intervals)
+        for OpenSide { process, from, to } in
+            self.trace_index.connections.iter().flat_map(crate::ConnectionInfo::open_sides)
         {
-            if let Some((left, right)) = self.visible_range(from, to) {
+            if let Some(DrawnInterval { from: left, to: right }) = self.visible_range(from, to) {
                 let y = self.grid.lane_y(self.trace_index.row(process));
                 let kind = BarKind::Connected;
                 self.scene.bars.push(BarShape { area: [left, right, y - 3.0, 6.0], kind });
                 self.hits.push(HitTarget {
-                    from: (left, y),
-                    to: (right, y),
+                    from: DrawnPoint::new(left, y),
+                    to: DrawnPoint::new(right, y),
                     first: from,
                     last: to.unwrap_or(from),
                 });
@@ -163,20 +171,27 @@ impl<'a> Renderer<'a> {
 
     fn draw_downtimes(&mut self) {
         for downtime in &self.trace_index.downtimes {
-            if let Some((left, right)) = self.visible_range(downtime.from, downtime.to) {
+            if let Some(DrawnInterval { from: left, to: right }) =
+                self.visible_range(downtime.from, downtime.to)
+            {
                 let y = self.grid.lane_y(self.trace_index.row(downtime.process));
                 let kind =
                     if downtime.reason == DowntimeReason::Paused { BarKind::Paused } else { BarKind::Down };
                 self.scene.bars.push(BarShape { area: [left, right, y - 7.0, 14.0], kind });
                 let last = downtime.to.unwrap_or(downtime.from);
-                self.hits.push(HitTarget { from: (left, y), to: (right, y), first: downtime.from, last });
+                self.hits.push(HitTarget {
+                    from: DrawnPoint::new(left, y),
+                    to: DrawnPoint::new(right, y),
+                    first: downtime.from,
+                    last,
+                });
                 match downtime.reason {
                     DowntimeReason::Killed | DowntimeReason::Exited => {
-                        self.path(StrokeKind::Kill).cross((left, y), 5.0)
+                        self.path(StrokeKind::Kill).cross(DrawnPoint::new(left, y), 5.0)
                     }
-                    DowntimeReason::Left => {
-                        self.path(StrokeKind::Leave).line((left, y - 9.0), (left, y + 9.0))
-                    }
+                    DowntimeReason::Left => self
+                        .path(StrokeKind::Leave)
+                        .line(DrawnPoint::new(left, y - 9.0), DrawnPoint::new(left, y + 9.0)),
                     DowntimeReason::Paused => {}
                 }
             }
@@ -185,7 +200,9 @@ impl<'a> Renderer<'a> {
 
     fn draw_operations(&mut self) {
         for operation in &self.trace_index.operations {
-            if let Some((left, right)) = self.visible_range(operation.invoked, operation.returned) {
+            if let Some(DrawnInterval { from: left, to: right }) =
+                self.visible_range(operation.invoked, operation.returned)
+            {
                 let top = self.grid.operation_top(self.trace_index.row(operation.client), operation.level);
                 // An operation with an unknown outcome gets a thinner bar.
                 let (kind, height) = match (operation.returned, operation.succeeded) {
@@ -196,7 +213,12 @@ impl<'a> Renderer<'a> {
                 self.scene.bars.push(BarShape { area: [left, right, top, height], kind });
                 let first = operation.invoked;
                 let last = operation.returned.unwrap_or(operation.invoked);
-                self.hits.push(HitTarget { from: (left, top + 1.5), to: (right, top + 1.5), first, last });
+                self.hits.push(HitTarget {
+                    from: DrawnPoint::new(left, top + 1.5),
+                    to: DrawnPoint::new(right, top + 1.5),
+                    first,
+                    last,
+                });
             }
         }
     }

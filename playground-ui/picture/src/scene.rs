@@ -5,7 +5,7 @@
 use crate::hit::{HitTarget, nearest};
 use crate::labels::Label;
 use crate::renderer::Renderer;
-use crate::{TraceIndex, Viewport};
+use crate::{DrawnPoint, TraceIndex, Viewport};
 use crate::{marks, transmissions};
 use trace::{EventId, Phase, ProcessId, ProcessKind, Time, Trace};
 
@@ -164,8 +164,8 @@ pub enum StrokeKind {
 impl Scene {
     /// Returns the event nearest to a point, within `radius` pixels.
     #[must_use]
-    pub fn nearest(&self, x: f64, y: f64, radius: f64) -> Option<EventId> {
-        nearest(&self.hits, (x, y), radius)
+    pub fn nearest(&self, point: DrawnPoint, radius: f64) -> Option<EventId> {
+        nearest(&self.hits, point, radius)
     }
 }
 

@@ -1,7 +1,7 @@
 //! Places the ticks and the folds of the diagram's axis. Each part between two edges of folds has its own step.
 
 use crate::path::SvgPath;
-use crate::{Axis, AxisTick, FoldShape, TimeRange, Viewport};
+use crate::{Axis, AxisTick, DrawnInterval, DrawnPoint, DrawnSize, FoldShape, TimeRange, Viewport};
 use trace::{Time, Trace};
 
 /// The minimum distance between two ticks of one part, in pixels.
@@ -9,7 +9,7 @@ const TICK_GAP_MIN: f64 = 96.0;
 /// Ticks of different parts only need room for a label between them.
 const LABEL_WIDTH: f64 = 64.0;
 /// The edges of a fold are zigzag lines, as on a broken axis. This is the size of one stroke.
-const ZIGZAG: (f64, f64) = (4.0, 6.0);
+const ZIGZAG: DrawnSize = DrawnSize::new(4.0, 6.0);
 
 pub(crate) fn ticks(trace: &Trace, viewport: &Viewport, width: f64) -> Vec<AxisTick> {
     match viewport.axis {
@@ -48,18 +48,21 @@ fn order_ticks(trace: &Trace, viewport: &Viewport, width: f64) -> Vec<AxisTick> 
     (first..end).step_by(step).map(tick).collect()
 }
 
-/// Returns the visible folds, as bands from `top` to `bottom`.
+/// Returns the visible folds, as bands that cover the `heights`.
 pub(crate) fn fold_shapes(
     trace: &Trace,
     viewport: &Viewport,
     width: f64,
-    (top, bottom): (f64, f64),
+    heights: DrawnInterval,
 ) -> Vec<FoldShape> {
-    let x = |at| (viewport.fraction_at(trace, at) * width).clamp(-ZIGZAG.0, width + ZIGZAG.0);
-    let strokes = ((bottom - top) / ZIGZAG.1).ceil() as u32;
+    let x = |at| (viewport.fraction_at(trace, at) * width).clamp(-ZIGZAG.width, width + ZIGZAG.width);
+    let strokes = (heights.length() / ZIGZAG.height).ceil() as u32;
     let edge = |x: f64| {
         (0..=strokes).map(move |index| {
-            (x + ZIGZAG.0 * (f64::from(index % 2) - 0.5), top + ZIGZAG.1 * f64::from(index))
+            DrawnPoint::new(
+                x + ZIGZAG.width * (f64::from(index % 2) - 0.5),
+                heights.from + ZIGZAG.height * f64::from(index),
+            )
         })
     };
     let shape = |fold: TimeRange| {

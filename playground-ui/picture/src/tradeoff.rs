@@ -1,5 +1,6 @@
 //! The axes of a plot of figures.
 
+use crate::DrawnInterval;
 use trace::Figure;
 
 /// Maps values to SVG coordinates. An axis includes 0, so that a small difference looks small.
@@ -10,7 +11,7 @@ pub struct FigureAxis {
     /// The distance between two ticks: 1, 2 or 5 times a power of ten.
     step: f64,
     /// The coordinates of `low` and `high`.
-    ends: (f64, f64),
+    ends: DrawnInterval,
 }
 
 /// An axis extends to this multiple of its extreme values.
@@ -20,7 +21,7 @@ const STEPS_MAX: f64 = 5.0;
 impl FigureAxis {
     /// Makes room for the values, and for the figure's limits and optimum.
     #[must_use]
-    pub fn new(figure: &Figure, values: &[f64], ends: (f64, f64)) -> Self {
+    pub fn new(figure: &Figure, values: &[f64], ends: DrawnInterval) -> Self {
         let marks = [figure.at_most, figure.at_least, figure.optimum].into_iter().flatten();
         let all =
             values.iter().copied().chain(marks).map(|value| value * MARGIN).filter(|value| value.is_finite());
@@ -39,13 +40,13 @@ impl FigureAxis {
     #[must_use]
     pub fn position(&self, value: f64) -> f64 {
         let share = ((value - self.low) / (self.high - self.low)).clamp(0.0, 1.0);
-        self.ends.0 + share * (self.ends.1 - self.ends.0)
+        self.ends.at(share)
     }
 
     /// Returns the coordinates between which the figure is within its limits.
     #[must_use]
-    pub fn allowed(&self, figure: &Figure) -> (f64, f64) {
-        (
+    pub fn allowed(&self, figure: &Figure) -> DrawnInterval {
+        DrawnInterval::new(
             self.position(figure.at_least.unwrap_or(self.low)),
             self.position(figure.at_most.unwrap_or(self.high)),
         )
@@ -69,23 +70,26 @@ mod tests {
         {
             let figure = Figure { at_most, at_least, ..Figure::default() };
             let values = [24.0, 48.0];
-            let axis = FigureAxis::new(&figure, &values, (0.0, 200.0));
-            let (from, to) = axis.allowed(&figure);
+            let axis = FigureAxis::new(&figure, &values, DrawnInterval::new(0.0, 200.0));
+            let DrawnInterval { from, to } = axis.allowed(&figure);
             assert_eq!(values.map(|value| (from..=to).contains(&axis.position(value))), expected);
         }
     }
 
     #[test]
     fn an_axis_has_round_ticks_from_negative_values_to_the_optimum() {
-        let axis =
-            FigureAxis::new(&Figure { optimum: Some(95.0), ..Figure::default() }, &[-60.0], (0.0, 1.0));
+        let axis = FigureAxis::new(
+            &Figure { optimum: Some(95.0), ..Figure::default() },
+            &[-60.0],
+            DrawnInterval::new(0.0, 1.0),
+        );
         assert_eq!(axis.ticks().collect::<Vec<_>>(), [-50.0, 0.0, 50.0, 100.0]);
     }
 
     #[test]
     fn zero_and_infinity_can_be_plotted() {
         let values = [0.0, f64::INFINITY];
-        let axis = FigureAxis::new(&Figure::default(), &values, (100.0, 0.0));
+        let axis = FigureAxis::new(&Figure::default(), &values, DrawnInterval::new(100.0, 0.0));
         assert_eq!(values.map(|value| axis.position(value)), [100.0, 0.0]);
     }
 }

@@ -4,7 +4,9 @@ use crate::hit::HitTarget;
 use crate::labels::LabelKind;
 use crate::renderer::Renderer;
 use crate::scene::StrokeKind;
-use crate::{Transmission, TransmissionKind, TransmissionOutcome, printable_text, to_hex};
+use crate::{
+    DrawnPoint, DrawnSegment, Transmission, TransmissionKind, TransmissionOutcome, printable_text, to_hex,
+};
 use trace::{DropReason, EventId, EventKind, Payload, ProcessKind, StreamEvent};
 
 /// If more transmissions than this are visible, only every n-th one is drawn.
@@ -50,7 +52,7 @@ pub fn draw(renderer: &mut Renderer<'_>) {
 }
 
 /// Returns the position of the cross if the event is a dropped message or a refused connection.
-pub fn cross_position(renderer: &Renderer<'_>, event: EventId) -> Option<(f64, f64)> {
+pub fn cross_position(renderer: &Renderer<'_>, event: EventId) -> Option<DrawnPoint> {
     let is_loss = |transmission: &&Transmission| {
         transmission.ended == event
             && matches!(transmission.outcome, TransmissionOutcome::Dropped(_) | TransmissionOutcome::Refused)
@@ -60,7 +62,7 @@ pub fn cross_position(renderer: &Renderer<'_>, event: EventId) -> Option<(f64, f
         .transmissions
         .iter()
         .find(is_loss)
-        .map(|transmission| endpoints(renderer, transmission).1)
+        .map(|transmission| endpoints(renderer, transmission).to)
 }
 
 fn is_visible(renderer: &Renderer<'_>, transmission: &Transmission) -> bool {
@@ -75,29 +77,32 @@ fn is_highlighted(renderer: &Renderer<'_>, transmission: &Transmission) -> bool 
 }
 
 /// Returns the start and the end of the line, in pixels.
-fn endpoints(renderer: &Renderer<'_>, transmission: &Transmission) -> ((f64, f64), (f64, f64)) {
+fn endpoints(renderer: &Renderer<'_>, transmission: &Transmission) -> DrawnSegment {
     let lane = |process| renderer.grid.lane_y(renderer.trace_index.row(process));
-    let from = (renderer.x(transmission.sent), lane(transmission.from));
-    let mut to = (renderer.x(transmission.ended), lane(transmission.to));
+    let from = DrawnPoint::new(renderer.x(transmission.sent), lane(transmission.from));
+    let mut to = DrawnPoint::new(renderer.x(transmission.ended), lane(transmission.to));
     match transmission.outcome {
         TransmissionOutcome::Delivered | TransmissionOutcome::Altered => {}
         // These messages are lost on the link, so the line ends between the lanes.
         TransmissionOutcome::Dropped(DropReason::Loss | DropReason::Overflow | DropReason::Intercepted) => {
-            to = (to.0.max(from.0 + 12.0), from.1 + (to.1 - from.1) * LOST_LINE_FRACTION);
+            to = DrawnPoint::new(to.x.max(from.x + 12.0), from.y + (to.y - from.y) * LOST_LINE_FRACTION);
         }
         TransmissionOutcome::Dropped(DropReason::Cut | DropReason::ReceiverDown | DropReason::Corrupted)
         | TransmissionOutcome::Refused
         | TransmissionOutcome::TimedOut => {
-            let offset = if to.1 > from.1 { -9.0 } else { 9.0 };
-            to = (to.0.max(from.0 + 4.0), to.1 + offset);
+            let offset = if to.y > from.y { -9.0 } else { 9.0 };
+            to = DrawnPoint::new(to.x.max(from.x + 4.0), to.y + offset);
         }
-        TransmissionOutcome::InFlight => to = (renderer.options.width + 20.0, to.1),
+        TransmissionOutcome::InFlight => to = DrawnPoint::new(renderer.options.width + 20.0, to.y),
     }
     // A message from a process to itself would be hidden by the lane, so it is drawn slightly higher.
     if transmission.from == transmission.to {
-        return ((from.0, from.1 - 3.0), (to.0.max(from.0 + 8.0), to.1 - 3.0));
+        return DrawnSegment::new(
+            DrawnPoint::new(from.x, from.y - 3.0),
+            DrawnPoint::new(to.x.max(from.x + 8.0), to.y - 3.0),
+        );
     }
-    (from, to)
+    DrawnSegment::new(from, to)
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -109,8 +114,13 @@ enum ArrowTip {
     None,
 }
 
-fn arrow_style(renderer: &Renderer<'_>, transmission: &Transmission) -> (StrokeKind, ArrowTip) {
-    match (transmission.kind, transmission.outcome) {
+struct ArrowStyle {
+    line: StrokeKind,
+    tip: ArrowTip,
+}
+
+fn arrow_style(renderer: &Renderer<'_>, transmission: &Transmission) -> ArrowStyle {
+    let (line, tip) = match (transmission.kind, transmission.outcome) {
         (_, TransmissionOutcome::InFlight) => (StrokeKind::InFlight, ArrowTip::None),
         (_, TransmissionOutcome::Dropped(_) | TransmissionOutcome::TimedOut) => {
             (StrokeKind::Lost, ArrowTip::Cross(StrokeKind::Cross))
@@ -136,7 +146,8 @@ fn arrow_style(renderer: &Renderer<'_>, transmission: &Transmission) -> (StrokeK
         (TransmissionKind::Message, TransmissionOutcome::Delivered) => {
             (StrokeKind::Message, ArrowTip::Head(StrokeKind::MessageHead))
         }
-    }
+    };
+    ArrowStyle { line, tip }
 }
 
 fn involves_client(renderer: &Renderer<'_>, transmission: &Transmission) -> bool {
@@ -150,14 +161,16 @@ fn involves_client(renderer: &Renderer<'_>, transmission: &Transmission) -> bool
 }
 
 fn draw_arrow(renderer: &mut Renderer<'_>, transmission: &Transmission) {
-    let (from, to) = endpoints(renderer, transmission);
-    let (line, tip) = arrow_style(renderer, transmission);
+    let DrawnSegment { from, to } = endpoints(renderer, transmission);
+    let ArrowStyle { line, tip } = arrow_style(renderer, transmission);
     renderer.path(line).line(from, to);
     match tip {
         ArrowTip::Head(kind) => renderer.path(kind).arrowhead(from, to),
         ArrowTip::Bar(kind) => {
             renderer.path(kind).arrowhead(from, to);
-            renderer.path(StrokeKind::EndOfStream).line((to.0 + 1.0, to.1 - 5.0), (to.0 + 1.0, to.1 + 5.0));
+            renderer
+                .path(StrokeKind::EndOfStream)
+                .line(DrawnPoint::new(to.x + 1.0, to.y - 5.0), DrawnPoint::new(to.x + 1.0, to.y + 5.0));
         }
         ArrowTip::Cross(kind) => renderer.path(kind).cross(to, 4.0),
         ArrowTip::None => {}
@@ -171,7 +184,7 @@ fn draw_arrow(renderer: &mut Renderer<'_>, transmission: &Transmission) {
 }
 
 fn draw_highlight(renderer: &mut Renderer<'_>, transmission: &Transmission) {
-    let (from, to) = endpoints(renderer, transmission);
+    let DrawnSegment { from, to } = endpoints(renderer, transmission);
     let selected = renderer
         .options
         .selected
@@ -180,12 +193,12 @@ fn draw_highlight(renderer: &mut Renderer<'_>, transmission: &Transmission) {
 }
 
 fn place_label(renderer: &mut Renderer<'_>, transmission: &Transmission, kind: LabelKind) {
-    let (from, to) = endpoints(renderer, transmission);
-    if (to.0 - from.0).abs() + (to.1 - from.1).abs() < 24.0 {
+    let DrawnSegment { from, to } = endpoints(renderer, transmission);
+    if (to.x - from.x).abs() + (to.y - from.y).abs() < 24.0 {
         return;
     }
-    let middle = ((from.0 + to.0) / 2.0, (from.1 + to.1) / 2.0 - 2.0);
-    if middle.0 < 0.0 || middle.0 > renderer.options.width {
+    let middle = DrawnPoint::new((from.x + to.x) / 2.0, (from.y + to.y) / 2.0 - 2.0);
+    if middle.x < 0.0 || middle.x > renderer.options.width {
         return;
     }
     let text = match transmission.kind {

@@ -5,12 +5,16 @@ use std::rc::Rc;
 use tracks::demo::Demo;
 use worker_api::live::LiveSetup;
 
-/// Each playthrough has a label, such as "the module".
+pub struct LabelledPlay {
+    /// Such as "the module", or the name of a side's program.
+    pub label: String,
+    pub played: Playthrough,
+}
 #[derive(Default)]
 pub struct DemoPlays {
-    pub of_steps: Vec<(String, Playthrough)>,
+    pub of_steps: Vec<LabelledPlay>,
     /// These are the runs of the slider and of the rows of pictures.
-    pub others: Vec<(String, Playthrough)>,
+    pub others: Vec<LabelledPlay>,
 }
 
 /// Returns everything for which `netsplit verify` refuses a demo's file. `runs` are those that the demo names, if any.
@@ -29,12 +33,12 @@ pub async fn play_sides(
     simulator: &Simulator<'static>,
     demo: &Rc<Demo>,
     runs: &[AddressedRun],
-) -> Vec<(String, Playthrough)> {
-    let mut sides = Vec::<(String, Playthrough)>::new();
+) -> Vec<LabelledPlay> {
+    let mut sides = Vec::<LabelledPlay>::new();
     for run in runs {
-        let follower = sides.first().map(|(_, first)| Rc::new(first.as_follower(demo)));
+        let follower = sides.first().map(|first| Rc::new(first.played.as_follower(demo)));
         let played = Playthrough::play_run(simulator, follower.as_ref().unwrap_or(demo), run).await;
-        sides.push((run.program.to_string(), played));
+        sides.push(LabelledPlay { label: run.program.to_string(), played });
     }
     sides
 }
@@ -50,13 +54,14 @@ impl DemoPlays {
         let mut plays = Self::default();
         let Some(original) = demo.cluster() else {
             plays.of_steps = play_sides(simulator, demo, runs).await;
-            let (_, first) = plays.of_steps.first_mut().expect("an address names a program");
+            let first = &mut plays.of_steps.first_mut().expect("an address names a program").played;
             first.problems.extend(first.unknown_names(demo));
             return plays;
         };
-        for (label, setup) in variants(demo, original, seeds) {
+        for SetupVariant { label, setup } in variants(demo, original, seeds) {
             plays.slide(simulator, demo, &label, &setup).await;
-            plays.of_steps.push((label, Playthrough::play(simulator, demo, setup).await));
+            let played = Playthrough::play(simulator, demo, setup).await;
+            plays.of_steps.push(LabelledPlay { label, played });
         }
         for picture in &demo.pictures {
             let demo = Rc::new(demo.for_picture(picture));
@@ -64,19 +69,19 @@ impl DemoPlays {
             let mut played = Playthrough::play(simulator, &demo, setup).await;
             // The frames are no steps of the demo.
             played.marks.clear();
-            plays.others.push((format!("the picture {:?}", picture.title), played));
+            plays.others.push(LabelledPlay { label: format!("the picture {:?}", picture.title), played });
         }
         plays
     }
 
-    pub fn all(&self) -> impl Iterator<Item = &(String, Playthrough)> {
+    pub fn all(&self) -> impl Iterator<Item = &LabelledPlay> {
         self.of_steps.iter().chain(&self.others)
     }
 
     #[must_use]
     pub fn problems(&self) -> Vec<String> {
         let mut problems = Vec::new();
-        for (label, played) in self.all() {
+        for LabelledPlay { label, played } in self.all() {
             problems.extend(played.problems.iter().map(|problem| format!("With {label}: {problem}")));
         }
         problems
@@ -94,23 +99,33 @@ impl DemoPlays {
         let is_played = |position: &usize| Some(setup) == demo.cluster() || [0, count - 1].contains(position);
         for position in (0..count).filter(is_played) {
             let label = format!("{label} and the slider at {}", demo.slider[position].shows);
-            self.others.push((label, Playthrough::slide(simulator, demo, setup.clone(), position).await));
+            let played = Playthrough::slide(simulator, demo, setup.clone(), position).await;
+            self.others.push(LabelledPlay { label, played });
         }
     }
 }
 
-fn variants(demo: &Demo, original: &LiveSetup, seeds: u32) -> Vec<(String, LiveSetup)> {
+struct SetupVariant {
+    label: String,
+    setup: LiveSetup,
+}
+
+fn variants(demo: &Demo, original: &LiveSetup, seeds: u32) -> Vec<SetupVariant> {
     let code = if demo.own_program().is_some() { "the program" } else { "the module" };
-    let mut variants = vec![(code.to_owned(), original.clone())];
+    let mut variants = vec![SetupVariant { label: code.to_owned(), setup: original.clone() }];
     // Fixed moments fit only one run.
     if !demo.has_fixed_moments() {
         if demo.own_program().is_none() && !demo.editable.is_empty() {
-            variants.push(("the starter on all nodes".to_owned(), with_starter(demo, original, usize::MAX)));
-            variants.push(("the starter on the first node".to_owned(), with_starter(demo, original, 1)));
+            for (nodes, count) in [("all nodes", usize::MAX), ("the first node", 1)] {
+                let setup = with_starter(demo, original, count);
+                variants.push(SetupVariant { label: format!("the starter on {nodes}"), setup });
+            }
         }
         let other_seeds = (1..seeds).map(|offset| original.seed.wrapping_add(offset.into()));
-        variants
-            .extend(other_seeds.map(|seed| (format!("seed {seed}"), LiveSetup { seed, ..original.clone() })));
+        variants.extend(other_seeds.map(|seed| SetupVariant {
+            label: format!("seed {seed}"),
+            setup: LiveSetup { seed, ..original.clone() },
+        }));
     }
     variants
 }

@@ -20,11 +20,16 @@ pub struct ArenaSetting {
     links: Vec<(ProcessId, ProcessId)>,
 }
 
+pub struct DrawableMoment {
+    pub cursor: RunCursor,
+    pub sentence: Sentence,
+}
+
 pub struct DrawableRun {
     pub trace: Trace,
     pub index: ClusterIndex,
     /// The end of each step, with its sentence.
-    pub moments: Vec<(RunCursor, Sentence)>,
+    pub moments: Vec<DrawableMoment>,
 }
 
 impl ArenaSetting {
@@ -67,7 +72,7 @@ impl ArenaSetting {
         &self,
         run: &LiveRun,
         frames: &PictureHistory,
-        moments: Vec<(RunCursor, Sentence)>,
+        moments: Vec<DrawableMoment>,
     ) -> DrawableRun {
         let trace = Trace::clone(&run.trace);
         let mut index = ClusterIndex::default();
@@ -94,7 +99,8 @@ impl DrawableRun {
         size: ArenaSize,
         beside: Option<&Self>,
     ) -> DrawnScene {
-        let other = beside.and_then(|run| run.index.picture(&run.trace, run.moments.get(step)?.0.events));
-        draw_scene(&self.trace, &self.index, self.moments[step].0, sentence, size, other.as_ref())
+        let other =
+            beside.and_then(|run| run.index.picture(&run.trace, run.moments.get(step)?.cursor.events));
+        draw_scene(&self.trace, &self.index, self.moments[step].cursor, sentence, size, other.as_ref())
     }
 }

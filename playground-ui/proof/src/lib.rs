@@ -10,8 +10,8 @@ mod playthrough;
 mod puzzle;
 
 pub use challenge::ChallengeProof;
-pub use demo::{DemoPlays, play_sides, problems};
-pub use drawable_run::DrawableRun;
+pub use demo::{DemoPlays, LabelledPlay, play_sides, problems};
+pub use drawable_run::{DrawableMoment, DrawableRun};
 pub use playthrough::{MarkFate, PlayedMark, Playthrough, with_starter};
 pub use puzzle::PuzzleProof;
 

@@ -1,6 +1,7 @@
 //! Shrinks the text of a box until all of it shows, because a room can't scroll a projector.
 
 use super::use_size;
+use picture::DrawnSize;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
@@ -17,7 +18,7 @@ pub fn use_fitted_text<T>(node: &NodeRef, content: Option<T>)
 where
     T: PartialEq + 'static,
 {
-    let size = use_size(node, (0.0, 0.0));
+    let size = use_size(node, DrawnSize::default());
     use_effect_with((node.clone(), size, content), |(node, _, content)| {
         if let Some(element) = node.cast::<HtmlElement>().filter(|_| content.is_some()) {
             fit(&element);

@@ -153,7 +153,7 @@ pub fn use_graded_tasks(ids: Vec<String>) -> Fetched<Vec<GradedTask>> {
         let ids = ids.clone();
         async move {
             let mut tasks = Vec::new();
-            for (id, stage) in ids.iter().map(|id| tracks::split_stage(id)) {
+            for tracks::StageAddress { task: id, stage } in ids.iter().map(|id| tracks::split_stage(id)) {
                 let track = content.track(id.split('/').next().unwrap_or_default()).await?;
                 let task = track.tasks.iter().find(|task| task.id == id);
                 let graded = task.and_then(|task| GradedTask::new(task, stage).ok());

@@ -4,6 +4,7 @@ use super::resize::ResizeListener;
 use crate::view::text_scale;
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
+use picture::DrawnSize;
 use std::cell::Cell;
 use web_sys::Element;
 use yew::prelude::*;
@@ -14,9 +15,9 @@ thread_local! {
 
 /// A prerendered page can't measure anything, so this context names the likely size.
 #[derive(Clone, Copy, PartialEq)]
-pub struct AssumedSize(pub (f64, f64));
+pub struct AssumedSize(pub DrawnSize);
 
-pub fn with_assumed_size(size: (f64, f64), content: Html) -> Html {
+pub fn with_assumed_size(size: DrawnSize, content: Html) -> Html {
     if !crate::prerender::IS_ACTIVE {
         return content;
     }
@@ -25,7 +26,7 @@ pub fn with_assumed_size(size: (f64, f64), content: Html) -> Html {
 
 /// Returns the width and height of `node` in pixels, or `fallback` until it has been measured.
 #[hook]
-pub fn use_size(node: &NodeRef, fallback: (f64, f64)) -> (f64, f64) {
+pub fn use_size(node: &NodeRef, fallback: DrawnSize) -> DrawnSize {
     let assumed = use_context::<AssumedSize>();
     let size = use_state(|| assumed.map_or(fallback, |size| size.0));
     let set_size = size.setter();
@@ -39,7 +40,7 @@ pub fn use_size(node: &NodeRef, fallback: (f64, f64)) -> (f64, f64) {
 
 /// A height changes when a neighbour gets new content, and that frame is slow already. So a new height alone is reported
 /// after the frame. A new width is reported at once, because the element may have just appeared.
-fn size_callback(set_size: UseStateSetter<(f64, f64)>) -> Callback<Element> {
+fn size_callback(set_size: UseStateSetter<DrawnSize>) -> Callback<Element> {
     let last_width = Cell::new(0);
     let pending = Cell::new(None);
     Callback::from(move |element: Element| {
@@ -52,7 +53,7 @@ fn size_callback(set_size: UseStateSetter<(f64, f64)>) -> Callback<Element> {
         }
         TEXT_SCALE.set(text_scale());
         let set_size = set_size.clone();
-        let report = move || set_size.set((f64::from(width), f64::from(height)));
+        let report = move || set_size.set(DrawnSize::new(f64::from(width), f64::from(height)));
         if is_new_width {
             report();
         } else {
@@ -63,7 +64,7 @@ fn size_callback(set_size: UseStateSetter<(f64, f64)>) -> Callback<Element> {
 
 #[hook]
 pub fn use_width(node: &NodeRef, fallback: f64) -> f64 {
-    use_size(node, (fallback, 0.0)).0
+    use_size(node, DrawnSize::new(fallback, 0.0)).width
 }
 
 /// Returns [`text_scale`] as it was when a size was last measured. Reading it during a render would force a layout.

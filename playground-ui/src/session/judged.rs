@@ -296,7 +296,7 @@ impl SessionState {
         let like_poster = |poster: &_| {
             let found =
                 self.animator.read(|trace, index| index.pictures.most_like(trace, poster, plan.figure_event));
-            found.map(|(event, is_same)| PosterMatch { event, is_same })
+            found.map(|found| PosterMatch { event: found.event, is_same: found.is_same })
         };
         let PassMoment { event, sentence } = plan.moment(told, like_poster);
         let cursor = RunCursor::after(&judged.report.trace, event.index() + 1);

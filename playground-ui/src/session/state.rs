@@ -13,7 +13,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use trace::EventKind;
 use trace::{Digest, Time};
-use tracks::demo::{Demo, DemoButton, Guide};
+use tracks::demo::{Demo, DemoButton, FilledCaption, Guide};
 use worker_api::ExternalFile;
 use worker_api::live::{
     LiveRun, LiveSetup, LiveSlice, Place, RunStart, SessionRecord, TIME_MAX, ViewTransition,
@@ -209,7 +209,7 @@ impl SessionState {
     /// Returns a key moment for each change of a view that has a caption in the demo.
     pub(super) fn captions(&self, changes: &[ViewTransition]) -> Vec<KeyMoment> {
         let moment = |view: &ViewTransition| {
-            let (title, text) = self.demo.caption(&self.run.trace, view)?;
+            let FilledCaption { title, text } = self.demo.caption(&self.run.trace, view)?;
             let cursor = RunCursor::after(&self.run.trace, view.event.index() + 1);
             Some(KeyMoment { cursor, tone: MomentTone::Info, title, text })
         };

@@ -5,7 +5,8 @@ use crate::store::{HuntRecord, TaskProgress};
 use std::rc::Rc;
 use tracks::demo::DemoCard;
 use tracks::{
-    Course, DEMO_MINUTES, LearningPath, PROJECTS, TaskCard, TrackCard, is_lesson_track, split_stage, stage_id,
+    Course, DEMO_MINUTES, LearningPath, PROJECTS, StageAddress, TaskCard, TrackCard, is_lesson_track,
+    split_stage, stage_id,
 };
 
 #[derive(Debug, PartialEq)]
@@ -125,7 +126,7 @@ impl CourseProgress {
 
     /// Returns a task, a project or a stage by its ID. A stage takes an equal share of its project's time.
     pub fn find(&self, id: &str) -> Option<CourseTask> {
-        let (whole, stage) = split_stage(id);
+        let StageAddress { task: whole, stage } = split_stage(id);
         let mut task = self.all().find(|task| task.id == whole)?.clone();
         task.id = id.to_owned();
         task.card.title = task.card.title_at(stage)?;
@@ -162,10 +163,10 @@ impl CourseProgress {
 
     /// Returns the positions of the steps that will still be open once the step `passed` has passed.
     pub fn open_steps_after(&self, path: &LearningPath, passed: &str) -> Vec<usize> {
-        let (whole, stage) = split_stage(passed);
+        let StageAddress { task: whole, stage } = split_stage(passed);
         let last_stage = self.find(whole).map_or(1, |task| task.card.last_stage());
         let passes_too = |id: &str| {
-            let (other, other_stage) = split_stage(id);
+            let StageAddress { task: other, stage: other_stage } = split_stage(id);
             other == whole && other_stage.unwrap_or(last_stage) <= stage.unwrap_or(last_stage)
         };
         let is_open = |id: &str| self.find_on_path(id).is_some_and(|step| !step.progress.is_solved());
@@ -207,7 +208,7 @@ impl CourseProgress {
 
     /// After the end of a path come the tasks that the learner has skipped, and then the path's next step.
     pub fn resume_path(&self, path: &LearningPath, last_opened: &str) -> Option<CourseTask> {
-        let position = path.tasks.iter().position(|id| split_stage(id).0 == last_opened)?;
+        let position = path.tasks.iter().position(|id| split_stage(id).task == last_opened)?;
         let (earlier, later) = path.tasks.split_at(position);
         let ids = later.iter().chain(earlier).chain(&path.next);
         ids.filter_map(|id| self.find_on_path(id)).find(|task| !task.progress.is_solved())

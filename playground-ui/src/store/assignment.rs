@@ -25,7 +25,7 @@ pub fn follow(assignment: Option<Rc<Assignment>>) {
 
 /// Returns the current assignment if it has this task, or a stage of this project.
 pub fn with_task(task: &str) -> Option<Rc<Assignment>> {
-    current().filter(|assignment| assignment.tasks.iter().any(|id| tracks::split_stage(id).0 == task))
+    current().filter(|assignment| assignment.tasks.iter().any(|id| tracks::split_stage(id).task == task))
 }
 
 pub fn offers_hints(task: &str) -> bool {

@@ -134,7 +134,7 @@ impl Backup {
             VERSION_WITHOUT_BEST,
             student,
             ids,
-            ids.iter().map(|id| entry(split_stage(id).0)).collect(),
+            ids.iter().map(|id| entry(split_stage(id).task)).collect(),
         )
     }
 
@@ -173,7 +173,7 @@ impl Backup {
                 unused.extend(program.map(|program| (task.clone(), program)));
             }
             if after != before {
-                changed.insert(split_stage(task).0);
+                changed.insert(split_stage(task).task);
             }
             if after.program.others != before.program.others {
                 conflicts.push(task.clone());

@@ -26,8 +26,11 @@ impl AttemptMark {
     }
 }
 
-/// Returns the files of the latest attempt, and those of the earlier ones.
-pub fn split_latest(files: &[StudentFile]) -> (Vec<StudentFile>, Vec<StudentFile>) {
+pub struct FilesByAttempt {
+    pub latest: Vec<StudentFile>,
+    pub earlier: Vec<StudentFile>,
+}
+pub fn split_latest(files: &[StudentFile]) -> FilesByAttempt {
     let mut latest = BTreeMap::new();
     for file in files {
         if let AttemptMark::Ordered { assignment, order } = &file.attempt {
@@ -36,11 +39,12 @@ pub fn split_latest(files: &[StudentFile]) -> (Vec<StudentFile>, Vec<StudentFile
         }
     }
     let replaced = replaced_downloads(files);
-    files.iter().cloned().partition(|file| match &file.attempt {
+    let (latest, earlier) = files.iter().cloned().partition(|file| match &file.attempt {
         AttemptMark::None => true,
         AttemptMark::Ordered { assignment, order } => latest[assignment] == order,
         AttemptMark::FileId(_) => !replaced.contains(file.download.as_str()),
-    })
+    });
+    FilesByAttempt { latest, earlier }
 }
 
 /// One download from Canvas has only one attempt. A download with a later upload replaces it, unless the two share no

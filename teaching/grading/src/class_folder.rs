@@ -11,9 +11,15 @@ const CLASS_BYTES_MAX: u64 = 200 * MB;
 /// A class may lie this deep in folders and archives that hold nothing else.
 const WRAPPERS_MAX: usize = 32;
 
+pub struct NamedClasses {
+    pub classes: Vec<ClassFolder>,
+    /// An error for each archive of a class that can't be read.
+    pub unreadable: Vec<String>,
+}
+
 /// Each archive counts as a class, unless a platform has named it. The name of a class can look like Canvas's, so that
-/// takes two such files. The second result has an error for each of these archives that can't be read.
-pub fn classes_of_named(files: Vec<UploadedFile>) -> (Vec<ClassFolder>, Vec<String>) {
+/// takes two such files.
+pub fn classes_of_named(files: Vec<UploadedFile>) -> NamedClasses {
     let is_hand_in =
         |file: &UploadedFile| file.path.rsplit('/').take(2).any(|name| platform_name(name).is_some());
     let has_hand_ins = files.iter().filter(|file| is_hand_in(file)).count() > 1;
@@ -33,7 +39,7 @@ pub fn classes_of_named(files: Vec<UploadedFile>) -> (Vec<ClassFolder>, Vec<Stri
         }
     }
     classes.extend((!loose.is_empty()).then(|| ClassFolder::of_named(loose)));
-    (classes, unreadable)
+    NamedClasses { classes, unreadable }
 }
 
 pub fn is_surely_hand_in(path: &str) -> bool {

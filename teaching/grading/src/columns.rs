@@ -108,7 +108,7 @@ impl Roster {
     /// The totals of a grading period, such as `Current Score (2026)`, only look like assignments.
     fn assignments(&self) -> impl Iterator<Item = CanvasAssignment<'_>> {
         self.header.iter().filter_map(|heading| {
-            let (title, id) = split_heading(heading)?;
+            let CanvasHeading { title, id } = split_heading(heading)?;
             let points = self.cell(&self.points, heading);
             (!same_text(points, "(read only)")).then_some(CanvasAssignment {
                 written: heading,
@@ -202,9 +202,14 @@ fn existing_column(heading: String, maximum: &str) -> Result<GradeColumn, String
     }
 }
 
-fn split_heading(heading: &str) -> Option<(&str, &str)> {
+struct CanvasHeading<'a> {
+    title: &'a str,
+    id: &'a str,
+}
+
+fn split_heading(heading: &str) -> Option<CanvasHeading<'_>> {
     let (title, id) = heading.strip_suffix([')', '）'])?.rsplit_once(['(', '（'])?;
-    is_number(id).then_some((title.trim_end(), id))
+    is_number(id).then_some(CanvasHeading { title: title.trim_end(), id })
 }
 
 fn same_text(a: &str, b: &str) -> bool {

@@ -78,7 +78,7 @@ pub fn may_hold_program(
     tasks: &[&str],
 ) -> bool {
     let path = &file.place.own_path;
-    let named = find_task(stem(path), tasks).map(|(named, _)| named);
+    let named = find_task(stem(path), tasks).map(|named| named.task);
     match (&file.content, program) {
         (UploadedContent::Saved(work), _) => work.program(task).is_some_and(|own| Some(&own) != program),
         _ if named.is_some_and(|named| named != task) => false,
@@ -92,7 +92,8 @@ pub fn may_hold_program(
 
 /// A file such as `echo-and-call.py` is graded for only one of its tasks. Returns whether `task` is another one.
 pub fn is_second_task(file: &AttemptFile, task: &str, tasks: &[&str]) -> bool {
-    find_task(stem(&file.place.own_path), tasks).is_some_and(|(_, rest)| find_task(&rest, &[task]).is_some())
+    find_task(stem(&file.place.own_path), tasks)
+        .is_some_and(|named| find_task(&named.rest, &[task]).is_some())
 }
 
 fn is_other_code(path: &str) -> bool {

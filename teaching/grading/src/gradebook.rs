@@ -33,7 +33,7 @@ impl GradedTask {
     /// Returns a name that is short enough for the head of a column.
     #[must_use]
     pub fn label(&self) -> String {
-        let stage = tracks::split_stage(&self.id).1.map(|number| format!(" {number}"));
+        let stage = tracks::split_stage(&self.id).stage.map(|number| format!(" {number}"));
         self.task.card.slug.clone() + &stage.unwrap_or_default()
     }
 }
@@ -77,6 +77,15 @@ pub struct Gradebook {
     pub rows: Vec<StudentRow>,
 }
 
+/// The place of one student's grade for one task.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub struct GradeCell {
+    /// An index into [`Gradebook::rows`].
+    pub row: usize,
+    /// An index into [`Gradebook::tasks`].
+    pub column: usize,
+}
+
 impl Gradebook {
     /// `course` has the IDs of all tasks, so that hand-ins can follow a renumbered track.
     ///
@@ -93,7 +102,7 @@ impl Gradebook {
         let hand_ins: Vec<_> = match roster {
             Some(roster) => {
                 let joined = matching::join(roster, hand_ins);
-                joined.into_iter().map(|(hand_in, found)| (hand_in, Some(found))).collect()
+                joined.into_iter().map(|entry| (entry.hand_in, Some(entry.found))).collect()
             }
             None => hand_ins.into_iter().map(|hand_in| (hand_in, None)).collect(),
         };
@@ -119,23 +128,23 @@ impl Gradebook {
     }
 
     /// Adds a note if a finished hunt couldn't tell. The grade stays as it is.
-    pub fn note_hunt(&mut self, (row, column): (usize, usize), hunt: &HuntReport) {
+    pub fn note_hunt(&mut self, GradeCell { row, column }: GradeCell, hunt: &HuntReport) {
         if let Err(reason) = hunt.summary() {
             let note = format!("{} counts as passed. {reason}", self.tasks[column].label());
             self.rows[row].hunt_notes.insert(column, note);
         }
     }
 
-    /// Returns the row and the column of each program that has yet to run.
+    /// Returns the cell of each program that has yet to run.
     #[must_use]
-    pub fn waiting(&self) -> Vec<(usize, usize)> {
-        let cells =
-            (0..self.rows.len()).flat_map(|row| (0..self.tasks.len()).map(move |column| (row, column)));
-        cells.filter(|&(row, column)| self.rows[row].grades[column] == Grade::Waiting).collect()
+    pub fn waiting(&self) -> Vec<GradeCell> {
+        let cells = (0..self.rows.len())
+            .flat_map(|row| (0..self.tasks.len()).map(move |column| GradeCell { row, column }));
+        cells.filter(|cell| self.rows[cell.row].grades[cell.column] == Grade::Waiting).collect()
     }
 
     #[must_use]
-    pub fn program(&self, (row, column): (usize, usize)) -> &str {
+    pub fn program(&self, GradeCell { row, column }: GradeCell) -> &str {
         self.rows[row].hand_in.programs.get(&self.tasks[column].task.id).map_or("", String::as_str)
     }
 

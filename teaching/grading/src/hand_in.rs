@@ -1,6 +1,6 @@
 //! Turns an upload into one hand-in per student: first the students, then their latest attempts, then the programs.
 
-use crate::attempts::split_latest;
+use crate::attempts::{FilesByAttempt, split_latest};
 use crate::content::{AttemptFile, UploadedContent, read_attempt};
 use crate::doubts::{FileDoubt, is_second_task, may_hold_program};
 use crate::names::{file_name, is_side_file, without_task};
@@ -62,7 +62,7 @@ pub fn named_tasks(upload: &Upload, course: &[&str]) -> Result<Vec<String>, Stri
     let mut others = BTreeMap::<String, usize>::new();
     for files in sort_by_student(upload, course)?.values() {
         // The student's row will name the limit.
-        let Ok(files) = read_attempt(split_latest(files).0, course) else { continue };
+        let Ok(files) = read_attempt(split_latest(files).latest, course) else { continue };
         let programs = without_tests(&files, course);
         let helpers: Vec<_> = programs.iter().flat_map(|file| imports(file, &files)).collect();
         let mut assigned = BTreeSet::new();
@@ -87,7 +87,7 @@ pub fn named_tasks(upload: &Upload, course: &[&str]) -> Result<Vec<String>, Stri
     if others.values().any(|count| *count > 2) {
         others.retain(|_, count| *count > 1);
     }
-    let position = |id: &String| course.iter().position(|known| *known == tracks::split_stage(id).0);
+    let position = |id: &String| course.iter().position(|known| *known == tracks::split_stage(id).task);
     let mut ids = Vec::from_iter(if votes.is_empty() { others.into_keys() } else { votes.into_keys() });
     ids.retain(|id| position(id).is_some());
     ids.sort_by_key(position);
@@ -104,7 +104,7 @@ fn read_student(
 ) -> Vec<HandIn> {
     let mut hand_in =
         HandIn { is_from_moodle: student.is_from_moodle, ..HandIn::of(&student.name, &student.id) };
-    let (latest, earlier) = split_latest(files);
+    let FilesByAttempt { latest, earlier } = split_latest(files);
     hand_in.skipped = earlier.iter().filter(|own| !own.file.is_folder()).map(shown_path).collect();
     if !hand_in.skipped.is_empty() {
         let names = earlier.iter().filter(|own| !own.file.is_folder()).map(shown_name);

@@ -32,7 +32,7 @@ mod upload;
 
 pub use columns::{ColumnChoice, GradeColumn};
 pub use grade::{Grade, GradeFailure};
-pub use gradebook::{CommonFailure, Gradebook, GradedTask, SEEDS_MAX, StudentRow};
+pub use gradebook::{CommonFailure, GradeCell, Gradebook, GradedTask, SEEDS_MAX, StudentRow};
 pub use hand_in::{HandIn, named_tasks};
 pub use roster::Roster;
 pub use saved_work::{BACKUP_FORMAT, BACKUP_VERSION, NAME_CHARS_MAX};

@@ -55,8 +55,13 @@ impl HandInOwners {
     }
 }
 
+pub struct MatchedHandIn {
+    pub hand_in: HandIn,
+    pub found: RosterMatch,
+}
+
 /// Gives each hand-in the name and ID of its student, copies a group's for each member, and adds the other students.
-pub fn join(roster: &Roster, hand_ins: Vec<HandIn>) -> Vec<(HandIn, RosterMatch)> {
+pub fn join(roster: &Roster, hand_ins: Vec<HandIn>) -> Vec<MatchedHandIn> {
     let index = StudentIndex::new(&roster.students);
     let owners: Vec<HandInOwners> = hand_ins.iter().map(|hand_in| index.owners(hand_in)).collect();
     let mut claims = vec![0; roster.students.len()];
@@ -67,20 +72,20 @@ pub fn join(roster: &Roster, hand_ins: Vec<HandIn>) -> Vec<(HandIn, RosterMatch)
     let mut listed = BTreeSet::new();
     for (hand_in, HandInOwners { positions, doubt }) in hand_ins.into_iter().zip(owners) {
         if let Some(doubt) = doubt {
-            joined.push((hand_in, Err(format!("{doubt}. Enter the grade by hand."))));
+            joined.push(MatchedHandIn { hand_in, found: Err(format!("{doubt}. Enter the grade by hand.")) });
             continue;
         }
         for &position in &positions {
             let HandIn { student, id, .. } = roster.students[position].empty_hand_in();
-            joined
-                .push((HandIn { student, id, ..hand_in.clone() }, index.confirm(position, claims[position])));
+            let hand_in = HandIn { student, id, ..hand_in.clone() };
+            joined.push(MatchedHandIn { hand_in, found: index.confirm(position, claims[position]) });
         }
         listed.extend(positions);
     }
     for (position, student) in roster.students.iter().enumerate() {
         if !listed.contains(&position) && !student.id.is_empty() {
             let reason = if claims[position] == 0 { NO_HAND_IN } else { UNMATCHED_HAND_IN };
-            joined.push((student.empty_hand_in(), Err(reason.to_owned())));
+            joined.push(MatchedHandIn { hand_in: student.empty_hand_in(), found: Err(reason.to_owned()) });
         }
     }
     joined

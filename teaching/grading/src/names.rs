@@ -88,16 +88,22 @@ pub fn is_part_of_work(name: &str) -> bool {
 
 /// Returns the stem without the name of a task.
 pub fn without_task(path: &str, tasks: &[&str]) -> String {
-    find_task(stem(path), tasks).map_or_else(|| stem(path).to_owned(), |(_, rest)| rest)
+    find_task(stem(path), tasks).map_or_else(|| stem(path).to_owned(), |named| named.rest)
 }
 
 pub fn is_main(path: &str) -> bool {
     MAIN_STEMS.iter().any(|main| main.eq_ignore_ascii_case(stem(path)))
 }
 
-/// Returns the task that a name has as whole words, and the rest of the name. The longest match counts, so that
+pub struct TaskInName<'a> {
+    pub task: &'a str,
+    /// The name without the task.
+    pub rest: String,
+}
+
+/// Returns the task that a name has as whole words. The longest match counts, so that
 /// `retry-budget` isn't taken for `retry`. If two tasks have the same slug, the name needs the track too.
-pub fn find_task<'a>(name: &str, tasks: &[&'a str]) -> Option<(&'a str, String)> {
+pub fn find_task<'a>(name: &str, tasks: &[&'a str]) -> Option<TaskInName<'a>> {
     let words = format!("-{}-", name.to_ascii_lowercase().replace(SEPARATORS, "-"));
     let is_unique = |slug: &str| tasks.iter().filter(|id| file_name(id) == slug).count() == 1;
     let find = |(id, text): (&'a str, &str)| {
@@ -108,5 +114,5 @@ pub fn find_task<'a>(name: &str, tasks: &[&'a str]) -> Option<(&'a str, String)>
     let spellings = mentioned.flat_map(|id| [(*id, *id), (*id, file_name(id))]);
     let (length, start, id) = spellings.filter_map(find).max()?;
     let rest = [name[..start].trim_end_matches(SEPARATORS), &name[start + length..]].concat();
-    Some((id, rest.trim_matches(SEPARATORS).to_owned()))
+    Some(TaskInName { task: id, rest: rest.trim_matches(SEPARATORS).to_owned() })
 }

@@ -47,7 +47,7 @@ impl PlatformNames {
             names.submitters = gradescope_submitters(&String::from_utf8_lossy(&list));
         }
         let mut owners: Vec<&str> =
-            entries.keys().filter_map(|name| Some(split_blackboard(name)?.0)).collect();
+            entries.keys().filter_map(|name| Some(split_blackboard(name)?.owner)).collect();
         owners.dedup();
         let shared = shared_words(&owners);
         if shared > 0 {
@@ -55,7 +55,7 @@ impl PlatformNames {
                 owners.iter().map(|owner| ((*owner).to_owned(), owner[shared..].to_owned())).collect();
         }
         for (name, files) in entries {
-            if let Some((owner, _, "")) = split_blackboard(name)
+            if let Some(BlackboardName { owner, own_name: "", .. }) = split_blackboard(name)
                 && let Some(user) = user_in_receipt(&files[0]).filter(|user| owner.ends_with(user))
             {
                 names.users.insert(owner.to_owned(), user);
@@ -81,7 +81,7 @@ impl PlatformNames {
     }
 
     fn blackboard(&self, name: &str) -> Option<PlatformName> {
-        let (owner, date, own_name) = split_blackboard(name)?;
+        let BlackboardName { owner, date, own_name } = split_blackboard(name)?;
         let mut guess = owner.split_once('_')?.1;
         while let Some((_, rest)) = guess.split_once('_').filter(|(word, _)| is_number(word)) {
             guess = rest;
@@ -91,11 +91,22 @@ impl PlatformNames {
     }
 }
 
+struct BlackboardName<'a> {
+    /// The assignment and the user.
+    owner: &'a str,
+    date: &'a str,
+    own_name: &'a str,
+}
+
 /// `ASSIGNMENT_USER_attempt_2026-01-31-12-00-00_FILE`
-fn split_blackboard(name: &str) -> Option<(&str, &str, &str)> {
+fn split_blackboard(name: &str) -> Option<BlackboardName<'_>> {
     let (owner, rest) = name.split_once("_attempt_")?;
     let (date, own_name) = rest.split_once('_').unwrap_or((rest, ""));
-    (date.get(..4).is_some_and(is_number) && date.contains('-')).then_some((owner, date, own_name))
+    (date.get(..4).is_some_and(is_number) && date.contains('-')).then_some(BlackboardName {
+        owner,
+        date,
+        own_name,
+    })
 }
 
 /// Returns the length of the words with which all of several names begin.

@@ -122,7 +122,7 @@ fn holds_invariants(file: &AttemptFile) -> bool {
 
 /// Returns the task in the name of the file, or else of the nearest folder.
 pub fn named_task<'a>(file: &AttemptFile, tasks: &[&'a str]) -> Option<&'a str> {
-    file.place.own_path.rsplit('/').find_map(|name| Some(find_task(stem(name), tasks)?.0))
+    file.place.own_path.rsplit('/').find_map(|name| Some(find_task(stem(name), tasks)?.task))
 }
 
 /// Returns the files that could be the program for a task, best first.
@@ -148,7 +148,7 @@ fn fit(file: &AttemptFile, task: &str, tasks: &[&str]) -> Option<NameFit> {
         return None;
     }
     Some(match find_task(stem(path), tasks) {
-        Some((_, rest)) if rest.is_empty() => NameFit::Exact,
+        Some(named) if named.rest.is_empty() => NameFit::Exact,
         Some(_) => NameFit::ContainsTask,
         None if is_main(path) => NameFit::Main,
         None => NameFit::Any,

@@ -66,9 +66,9 @@ pub fn sort_by_student(upload: &Upload, tasks: &[&str]) -> Result<FilesByStudent
         }
         return Ok(sorter.students);
     }
-    let (named_classes, unreadable) = classes_of_named(named);
-    classes.extend(named_classes);
-    sorter.sort_classes(classes, &unreadable)?;
+    let named = classes_of_named(named);
+    classes.extend(named.classes);
+    sorter.sort_classes(classes, &named.unreadable)?;
     if sorter.students.len() > STUDENTS_MAX {
         return Err(format!(
             "There are {} hand-ins, but the limit is {STUDENTS_MAX}.",

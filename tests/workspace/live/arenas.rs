@@ -47,7 +47,7 @@ fn problems_of(source: &CourseSource, demo: Demo) -> Vec<String> {
     let mut problems = Vec::new();
     for run in drawable_sides(&play_sides(source, &demo, false).unwrap()) {
         assert!(!run.moments.is_empty(), "{} has no step", demo.card.slug);
-        for (step, (cursor, sentence)) in run.moments.iter().enumerate() {
+        for (step, proof::DrawableMoment { cursor, sentence }) in run.moments.iter().enumerate() {
             let state = run.index.state(&run.trace, cursor.events);
             for (width, height) in SIZES {
                 let size = ArenaSize::from_pixels(width, height);
@@ -74,7 +74,7 @@ fn problems_of(source: &CourseSource, demo: Demo) -> Vec<String> {
 
 fn check_demos(is_chosen: impl Fn(&Demo) -> bool) {
     let source = course::built_in_course();
-    let demos = Vec::from_iter(source.scan_demos().0.into_iter().filter(is_chosen));
+    let demos = Vec::from_iter(source.scan_demos().demos.into_iter().filter(is_chosen));
     let problems = judging::in_parallel(&demos, |demo| problems_of(&source, demo.clone())).concat();
     assert!(!demos.is_empty() && problems.is_empty(), "\n{}", problems.join("\n"));
 }

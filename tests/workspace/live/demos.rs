@@ -133,7 +133,7 @@ fn a_packed_demo_equals_its_files() {
         &step(&format!("remember = {{ b = 'n1', a = 'b' }}\ndo = [{SPREAD}]\nfor_ms = 1")),
         STARTER,
         |root| {
-            let demo = tracks::scan_demos(root).0.remove(0);
+            let demo = tracks::scan_demos(root).demos.remove(0);
             tracks::write_packs(root, root).unwrap();
             let read = |name: &str| std::fs::read(root.join(name)).unwrap();
             assert_eq!(tracks::decode::<Vec<DemoCard>>(&read(DEMO_INDEX_NAME)), Ok(vec![demo.card.clone()]));
@@ -172,7 +172,8 @@ fn follow_steps(demo: &Rc<Demo>, setup: LiveSetup) -> (TestViewer, Place, BTreeS
 #[test]
 #[ignore = "slow: ./dev test --all runs it"]
 fn a_starter_shows_the_captions_of_its_module_and_fits_into_a_link() {
-    let (demos, errors) = tracks::scan_demos(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../tracks"));
+    let tracks::DemoScan { demos, errors } =
+        tracks::scan_demos(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../tracks"));
     assert_eq!(errors, []);
     let mut missing = Vec::new();
     let mut too_long = Vec::new();
@@ -193,7 +194,7 @@ fn a_starter_shows_the_captions_of_its_module_and_fits_into_a_link() {
 
 #[test]
 fn a_copy_of_each_demo_stands_alone_and_fits_into_a_link() {
-    for demo in tracks::scan_demos(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../tracks")).0 {
+    for demo in tracks::scan_demos(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../tracks")).demos {
         let copy = Demo::from_text(&demo.to_text()).unwrap();
         let slug = &demo.card.slug;
         if !demo.card.has_code() {
@@ -230,13 +231,8 @@ fn recorded_steps_repeat_every_kind_of_action() {
     let (original, end) = play(&(step(requests) + &step(faults)));
     let actions = &original.record().actions;
     let (repeated, repeated_end) = play(
-        &tracks::demo::record_steps(
-            &original.trace,
-            actions,
-            (Time::ZERO, Place { at: end, offset: 0 }),
-            None,
-        )
-        .unwrap(),
+        &tracks::demo::record_steps(&original.trace, actions, Time::ZERO, Place { at: end, offset: 0 }, None)
+            .unwrap(),
     );
     assert_eq!((actions.len(), &repeated.record().actions, repeated_end), (15, actions, end));
 }

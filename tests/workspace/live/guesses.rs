@@ -30,7 +30,7 @@ fn guesses_in(source: &CourseSource, demo: Demo) -> Vec<String> {
     let demo = Rc::new(demo);
     let mut found = BTreeSet::new();
     let sides = play_sides(source, &demo, false).unwrap();
-    for ((_, played), drawable) in sides.iter().zip(drawable_sides(&sides)) {
+    for (proof::LabelledPlay { played, .. }, drawable) in sides.iter().zip(drawable_sides(&sides)) {
         let index = drawable.index;
         let looks = &index.cast().looks;
         let mut views = CurrentViews::default();
@@ -47,7 +47,7 @@ fn guesses_in(source: &CourseSource, demo: Demo) -> Vec<String> {
 
 fn check_demos(is_chosen: impl Fn(&Demo) -> bool) {
     let source = course::built_in_course();
-    let demos = Vec::from_iter(source.scan_demos().0.into_iter().filter(is_chosen));
+    let demos = Vec::from_iter(source.scan_demos().demos.into_iter().filter(is_chosen));
     let found = judging::in_parallel(&demos, |demo| guesses_in(&source, demo.clone())).concat();
     assert!(!demos.is_empty() && found.is_empty(), "\n{}", found.join("\n"));
 }

@@ -8,7 +8,7 @@ use tracks::demo::{Demo, Guide, StepOutcome};
 use worker_api::live::{LiveAction, ViewTransition};
 
 fn demo(body: &str) -> Rc<Demo> {
-    let (mut demos, errors) = with_course(body, STARTER, tracks::scan_demos);
+    let tracks::DemoScan { mut demos, errors } = with_course(body, STARTER, tracks::scan_demos);
     assert_eq!(errors, []);
     Rc::new(demos.remove(0))
 }
@@ -176,7 +176,7 @@ fn a_caption_appears_when_a_view_begins_to_match_or_a_field_changes() {
         let [before, after] =
             [before, after].map(|items| Value::from_json(&format!(r#"{{"items": {items}}}"#)).ok());
         demo.caption(&trace, &ViewTransition { event: EventId(0), process: N2, before, after })
-            .map(|(title, _)| title)
+            .map(|caption| caption.title)
     };
     assert_eq!(title("[]", r#"["a", "b"]"#).unwrap(), "n2 has a and b.");
     assert_eq!(title("[]", r#"["b"]"#).unwrap(), r#"{"size": 1}"#);

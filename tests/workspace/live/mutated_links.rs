@@ -23,7 +23,7 @@ const WATCHED_MS: u64 = 80;
 
 /// Pairs each demo with a link to its first step, and with links to random sessions.
 fn originals() -> Vec<(Rc<Demo>, SessionLink)> {
-    let (demos, _) = tracks::scan_demos(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../tracks"));
+    let demos = tracks::scan_demos(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../tracks")).demos;
     let mut links = Vec::new();
     for (seed, demo) in (0..).zip(demos.into_iter().filter(|demo| demo.card.has_code()).map(Rc::new)) {
         let mut viewer = TestViewer::new(demo.cluster().unwrap().clone());

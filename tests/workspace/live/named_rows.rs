@@ -14,7 +14,7 @@ const SIZES: [(f64, f64); 3] = [(340.0, 250.0), (476.0, 250.0), (358.0, 200.0)];
 fn hidden_names(source: &CourseSource, demo: &Demo) -> Vec<String> {
     let mut hidden = Vec::new();
     for run in drawable_sides(&play_sides(source, &Rc::new(demo.clone()), false).unwrap()) {
-        for (number, (cursor, sentence)) in (1..).zip(&run.moments) {
+        for (number, proof::DrawableMoment { cursor, sentence }) in (1..).zip(&run.moments) {
             let Some(data) = run.index.picture(&run.trace, cursor.events) else { continue };
             let subject = sentence.subject();
             for (width, height_max) in SIZES {
@@ -41,7 +41,7 @@ fn hidden_names(source: &CourseSource, demo: &Demo) -> Vec<String> {
 #[ignore = "slow: ./dev test --all runs it"]
 fn no_demo_folds_what_a_result_names() {
     let source = course::built_in_course();
-    let demos = Vec::from_iter(source.scan_demos().0.into_iter().filter(|demo| demo.card.game.is_none()));
+    let demos = Vec::from_iter(source.scan_demos().demos.into_iter().filter(|demo| demo.card.game.is_none()));
     let hidden = judging::in_parallel(&demos, |demo| hidden_names(&source, demo)).concat();
     assert!(!demos.is_empty() && hidden.is_empty(), "\n{}", hidden.join("\n"));
 }

@@ -18,7 +18,7 @@ use worker_api::live::{
 const PRESS_MS: u64 = 1_000;
 
 fn ready_demos() -> Vec<Rc<Demo>> {
-    let (demos, _) = tracks::scan_demos(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../tracks"));
+    let demos = tracks::scan_demos(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../tracks")).demos;
     let build = |ready: &ReadyCluster| {
         let demo = demos.iter().find(|demo| demo.card.slug == ready.demo).expect(ready.demo);
         let built = ready.build(demo).unwrap();

@@ -237,7 +237,7 @@ fn the_picture_of_every_task_survives_a_request_and_crashes() {
     for task in netsplit::course::tasks(&course).filter(|task| task.picture.is_some()) {
         let program = task.named_program(&tracks::ProgramName::Solution).unwrap();
         let first = judge::list(&program.spec).unwrap().remove(0).name;
-        let mut viewer = open(&program, task.showcase(&[]).map_or(&first, |(name, _)| name), Some(task));
+        let mut viewer = open(&program, task.showcase(&[]).map_or(&first, |run| run.scenario), Some(task));
         let trace = viewer.run.trace.clone();
         let start_ms = trace.events[(trace.events.len() / 2).min(QUICK_EVENTS_MAX)].at.as_ms();
         let request = scenario_requests(&trace).into_iter().rfind(|(at, _)| at.as_ms() <= start_ms);

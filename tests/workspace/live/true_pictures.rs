@@ -112,7 +112,7 @@ fn effect_of_loss(start: &ScenarioStart, trace: &Trace, action: &LiveAction) -> 
 fn untruths(task: &Task) -> Vec<String> {
     let program = task.named_program(&ProgramName::Solution).unwrap();
     let first = judge::list(&program.spec).unwrap().remove(0).name;
-    let scenario = task.showcase(&[]).map_or(first.as_str(), |(name, _)| name);
+    let scenario = task.showcase(&[]).map_or(first.as_str(), |run| run.scenario);
     let judged = open(&program, scenario, Some(task)).run;
     let trace = &judged.trace;
     let mut problems = Vec::new();

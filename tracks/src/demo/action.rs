@@ -2,7 +2,7 @@
 //! of a session at the moment of the click.
 
 use super::facts::ProcessActivity::{self, Crashed, Paused, Running};
-use super::scope::DemoScope;
+use super::scope::{DemoScope, LinkEnds};
 use super::{DemoStep, Selector, tables};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -203,7 +203,8 @@ impl<'a> ActionResolver<'a> {
     }
 
     fn messages(&self, target: &MessageSelector) -> Vec<MessageRef> {
-        let items = self.scope.messages(&target.messages, (target.from.as_ref(), target.to.as_ref()));
+        let ends = LinkEnds { from: target.from.as_ref(), to: target.to.as_ref() };
+        let items = self.scope.messages(&target.messages, ends);
         items.iter().filter_map(|item| item.message).collect()
     }
 

@@ -18,10 +18,16 @@ pub struct DemoCaption {
     pub text: String,
 }
 
+/// The words of a caption, with values in place of its placeholders.
+pub struct FilledCaption {
+    pub title: String,
+    pub text: String,
+}
+
 impl DemoCaption {
-    /// Returns the title and the text if the caption is about this change.
+    /// Returns the caption's words if the caption is about this change.
     #[must_use]
-    pub fn describe(&self, trace: &Trace, change: &ViewTransition) -> Option<(String, String)> {
+    pub fn describe(&self, trace: &Trace, change: &ViewTransition) -> Option<FilledCaption> {
         let [before, after] = [&change.before, &change.after]
             .map(|view| SelectedItem::with_view(change.process, view.as_ref()));
         let facts = DemoFacts::default();
@@ -34,14 +40,15 @@ impl DemoCaption {
             None => !passes(before),
         };
         let lookup = |path: &str| after.field(path).as_deref().or(scope.lookup(path).as_ref()).map(in_words);
-        (passes(after) && is_new()).then(|| (fill(&self.title, &lookup), fill(&self.text, &lookup)))
+        (passes(after) && is_new())
+            .then(|| FilledCaption { title: fill(&self.title, &lookup), text: fill(&self.text, &lookup) })
     }
 }
 
 impl Demo {
-    /// Returns the title and the text of the first caption that is about this change.
+    /// Returns the words of the first caption that is about this change.
     #[must_use]
-    pub fn caption(&self, trace: &Trace, change: &ViewTransition) -> Option<(String, String)> {
+    pub fn caption(&self, trace: &Trace, change: &ViewTransition) -> Option<FilledCaption> {
         self.captions.iter().find_map(|caption| caption.describe(trace, change))
     }
 }

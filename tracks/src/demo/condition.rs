@@ -1,7 +1,7 @@
 //! The conditions that make up the goal of a guided step.
 
 use super::Selector;
-use super::scope::{DemoScope, SelectedItem};
+use super::scope::{DemoScope, LinkEnds, SelectedItem};
 use serde::{Deserialize, Serialize};
 
 /// Exactly one of `nodes`, `responses` and `messages` is set.
@@ -26,7 +26,7 @@ impl StepCondition {
     }
 
     pub(super) fn matches<'a>(&self, scope: &DemoScope<'a>) -> Vec<SelectedItem<'a>> {
-        let ends = (self.from.as_ref(), self.to.as_ref());
+        let ends = LinkEnds { from: self.from.as_ref(), to: self.to.as_ref() };
         match (&self.nodes, &self.responses, &self.messages) {
             (Some(nodes), ..) => scope.select(nodes),
             (_, Some(responses), _) => scope.responses(responses, ends),

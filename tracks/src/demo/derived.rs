@@ -21,31 +21,35 @@ pub struct ProgramRun<'a> {
 }
 
 /// A moment with the sentence that explains it.
-pub type CaptionedMoment = (StepMoment, String);
+#[derive(Clone)]
+pub struct CaptionedMoment {
+    pub moment: StepMoment,
+    pub sentence: String,
+}
 
 /// Returns the steps for one run, or for two that share a clock. The `extra` stop comes from their pictures.
 #[must_use]
 pub fn derive_steps(task: &Task, runs: &[ProgramRun<'_>], extra: Option<CaptionedMoment>) -> Vec<DemoStep> {
     let mut stops = Vec::new();
     for run in runs {
-        let name_it = |(moment, sentence): CaptionedMoment| match runs {
-            [_] => (moment, sentence),
-            _ => (moment, format!("**{}:** {sentence}", run.label)),
+        let name_it = |stop: CaptionedMoment| match runs {
+            [_] => stop,
+            _ => CaptionedMoment { sentence: format!("**{}:** {}", run.label, stop.sentence), ..stop },
         };
         stops.extend(run.figures(task).chain([run.ending(task)]).map(name_it));
     }
     // A sentence of the lesson or of a check says more about the same instant.
-    let is_new = |(extra, _): &CaptionedMoment| stops.iter().all(|(moment, _)| moment.0.at != extra.0.at);
+    let is_new = |extra: &CaptionedMoment| stops.iter().all(|stop| stop.moment.0.at != extra.moment.0.at);
     let extra = extra.filter(is_new);
     stops.extend(extra);
-    stops.sort_by_key(|(moment, _)| *moment);
+    stops.sort_by_key(|stop| stop.moment);
     // The picture shows what happens, and the idea says by which rule. Another program may not follow that rule.
     if let ([ProgramRun { program: ProgramName::Solution, .. }], Some(idea)) = (runs, &task.idea) {
         let ending = stops.len() - 1;
-        let (moment, _) = stops[ending.saturating_sub(1)];
-        stops.insert(ending, (moment, format!("**The idea:** {idea}")));
+        let moment = stops[ending.saturating_sub(1)].moment;
+        stops.insert(ending, CaptionedMoment { moment, sentence: format!("**The idea:** {idea}") });
     }
-    let step = |(moment, result)| DemoStep {
+    let step = |CaptionedMoment { moment, sentence: result }| DemoStep {
         stop_at: Some(moment),
         result,
         is_literal: true,
@@ -92,7 +96,8 @@ impl<'a> ProgramRun<'a> {
     #[must_use]
     pub fn new(
         task: &Task,
-        (program, label): (&'a ProgramName, &'a str),
+        program: &'a ProgramName,
+        label: &'a str,
         report: &'a ScenarioReport,
         parts: &PartSelection,
         picture: Option<&str>,
@@ -104,10 +109,12 @@ impl<'a> ProgramRun<'a> {
 
     fn figures(&'a self, task: &'a Task) -> impl Iterator<Item = CaptionedMoment> + 'a {
         let figures = task.figures_of(self.program, &self.report.scenario, self.report.seed);
-        figures
-            .into_iter()
-            .filter(|_| self.has_figures)
-            .filter_map(|figure| Some((self.moment_of(figure), task.caption_of(figure)?.to_owned())))
+        figures.into_iter().filter(|_| self.has_figures).filter_map(|figure| {
+            Some(CaptionedMoment {
+                moment: self.moment_of(figure),
+                sentence: task.caption_of(figure)?.to_owned(),
+            })
+        })
     }
 
     #[must_use]
@@ -135,13 +142,13 @@ impl<'a> ProgramRun<'a> {
             let Outcome::Fail { witness, reason, .. } = &check.outcome else { return None };
             let last = witness.iter().max();
             let moment = last.map_or(end, |event| StepMoment::of_events(trace, event.index() + 1));
-            Some((moment, format!("**It goes wrong here.** {reason}")))
+            Some(CaptionedMoment { moment, sentence: format!("**It goes wrong here.** {reason}") })
         });
-        if let Some(failure) = failures.min_by_key(|(moment, _)| *moment) {
+        if let Some(failure) = failures.min_by_key(|failure| failure.moment) {
             return failure;
         }
         if self.report.checks.iter().any(|check| check.outcome != Outcome::Pass) {
-            return (end, "The run ends without a verdict.".to_owned());
+            return CaptionedMoment { moment: end, sentence: "The run ends without a verdict.".to_owned() };
         }
         let mut held = String::new();
         for sentence in task.claims(self.report) {
@@ -149,6 +156,6 @@ impl<'a> ProgramRun<'a> {
                 held.extend([" ", sentence]);
             }
         }
-        (end, format!("**The run is over.**{held}"))
+        CaptionedMoment { moment: end, sentence: format!("**The run is over.**{held}") }
     }
 }

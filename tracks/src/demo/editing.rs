@@ -80,6 +80,12 @@ struct StepPlaces {
     stop_at: Option<Spanned<StepMoment>>,
 }
 
+pub struct EditedStep<'a> {
+    pub result: &'a str,
+    /// This is `None` unless the step's moment is fixed.
+    pub moment: Option<StepMoment>,
+}
+
 impl<'a> SettingsEditor<'a> {
     /// Returns `None` if the settings lack a title, or a step lacks its result.
     #[must_use]
@@ -92,10 +98,10 @@ impl<'a> SettingsEditor<'a> {
         self.places.title.get_ref()
     }
 
-    /// Returns the result of each step, and its moment if that is fixed.
-    pub fn steps(&self) -> impl Iterator<Item = (&str, Option<StepMoment>)> {
-        self.places.steps.iter().map(Spanned::get_ref).map(|step| {
-            (step.result.get_ref().as_str(), step.stop_at.as_ref().map(|moment| *moment.get_ref()))
+    pub fn steps(&self) -> impl Iterator<Item = EditedStep<'_>> {
+        self.places.steps.iter().map(Spanned::get_ref).map(|step| EditedStep {
+            result: step.result.get_ref(),
+            moment: step.stop_at.as_ref().map(|moment| *moment.get_ref()),
         })
     }
 
@@ -126,7 +132,7 @@ impl<'a> SettingsEditor<'a> {
     /// Returns the index that a step would have at another moment. It passes only steps with a fixed moment.
     #[must_use]
     pub fn index_at(&self, index: usize, moment: StepMoment) -> usize {
-        let moments = Vec::from_iter(self.steps().map(|(_, moment)| moment));
+        let moments = Vec::from_iter(self.steps().map(|step| step.moment));
         let before =
             moments[..index].iter().rev().take_while(|other| other.is_some_and(|other| other > moment));
         let after = moments[index + 1..].iter().take_while(|other| other.is_some_and(|other| other < moment));
@@ -180,7 +186,7 @@ mod tests {
         assert_eq!(editor.without_step(0).unwrap(), "title = 'A' # Kept.\n\n[[steps]]\nresult = 'two'\n");
         let longer = editor.with_steps(1, "\n[[steps]]\nresult = 'new'\n").unwrap();
         let editor = SettingsEditor::new(&longer).unwrap();
-        assert_eq!(Vec::from_iter(editor.steps().map(|(result, _)| result)), ["[one]", "new", "two"]);
+        assert_eq!(Vec::from_iter(editor.steps().map(|step| step.result)), ["[one]", "new", "two"]);
     }
 
     #[test]
@@ -192,7 +198,7 @@ mod tests {
             let text = SettingsEditor::new(&settings).unwrap().with_moment(index, moment).unwrap();
             let editor = SettingsEditor::new(&text).unwrap();
             Vec::from_iter(
-                editor.steps().map(|(result, moment)| format!("{result}: {}", moment.unwrap().0.at.as_ms())),
+                editor.steps().map(|step| format!("{}: {}", step.result, step.moment.unwrap().0.at.as_ms())),
             )
             .join(", ")
         };

@@ -26,11 +26,11 @@ mod tables;
 mod text;
 
 pub use action::{DemoAction, MessageSelector};
-pub use caption::DemoCaption;
+pub use caption::{DemoCaption, FilledCaption};
 pub use card::{DemoCard, DemoGame};
 pub use condition::StepCondition;
 pub use derived::{CaptionedMoment, ProgramRun, derive_steps};
-pub use editing::{SettingsEditor, settings_of_run, settings_of_setup};
+pub use editing::{EditedStep, SettingsEditor, settings_of_run, settings_of_setup};
 pub use file::DemoError;
 pub use guide::{Guide, StepOutcome};
 pub use live_slider::LiveSlider;

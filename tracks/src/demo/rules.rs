@@ -131,7 +131,7 @@ impl DemoFile {
     fn check_numbers(&self) -> Result<(), BrokenRule> {
         let has_start = self.nodes.is_some() || self.run.is_some();
         let is_pair =
-            self.run.as_ref().is_some_and(|run| parameter(&split_address(run).1, "beside").is_some());
+            self.run.as_ref().is_some_and(|run| parameter(&split_address(run).query, "beside").is_some());
         let is_step = |step| (1..=self.steps.len()).contains(&step);
         let longest = self.buttons.len().max(self.captions.len()).max(self.steps.len()).max(self.names.len());
         for (holds, near, message) in [

@@ -31,7 +31,11 @@ impl<'a> SelectedItem<'a> {
 }
 
 /// The senders and the receivers to look for. `None` accepts every process.
-pub type LinkEnds<'a> = (Option<&'a Selector>, Option<&'a Selector>);
+#[derive(Clone, Copy)]
+pub struct LinkEnds<'a> {
+    pub from: Option<&'a Selector>,
+    pub to: Option<&'a Selector>,
+}
 
 #[derive(Debug)]
 pub struct DemoScope<'a> {
@@ -81,9 +85,9 @@ impl<'a> DemoScope<'a> {
         self.filter(selector, items.collect())
     }
 
-    fn link_test(&self, (from, to): LinkEnds<'_>) -> impl Fn(ProcessId, ProcessId) -> bool {
-        let senders = from.map(|from| self.ids(from));
-        let receivers = to.map(|to| self.ids(to));
+    fn link_test(&self, ends: LinkEnds<'_>) -> impl Fn(ProcessId, ProcessId) -> bool {
+        let senders = ends.from.map(|from| self.ids(from));
+        let receivers = ends.to.map(|to| self.ids(to));
         move |from, to| {
             senders.as_ref().is_none_or(|ids| ids.contains(&from))
                 && receivers.as_ref().is_none_or(|ids| ids.contains(&to))

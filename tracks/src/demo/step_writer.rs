@@ -17,7 +17,8 @@ const ONLY_RESET: &str = "A reset can't be recorded. Undo it, and write \"reset\
 pub fn record_steps(
     trace: &Trace,
     actions: &[PlacedAction],
-    (start, end): (Time, Place),
+    start: Time,
+    end: Place,
     sentence: Option<&str>,
 ) -> Result<String, &'static str> {
     // Rounding up keeps an action behind the event that the author was looking at.

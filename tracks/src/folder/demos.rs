@@ -13,23 +13,36 @@ const FIX: &str = "tracks/demos/README.md describes the format";
 const COURSE_FIELDS: [&str; 8] =
     ["module", "options", "given", "starter", "constants", "order", "task", "thumbnail"];
 
+#[derive(Default)]
+pub struct DemoScan {
+    /// The valid demos, in their order.
+    pub demos: Vec<Demo>,
+    pub errors: Vec<AuthorError>,
+}
+
 /// Returns [`CourseSource::scan_demos`] for the course in a folder.
 #[must_use]
-pub fn scan_demos(root: &Path) -> (Vec<Demo>, Vec<AuthorError>) {
+pub fn scan_demos(root: &Path) -> DemoScan {
     CourseSource::folder(root).scan_demos()
 }
 
 impl CourseSource {
-    /// Returns the valid demos in their order, and the errors of the others. A course doesn't need to have demos.
+    /// A course doesn't need to have demos.
     #[must_use]
-    pub fn scan_demos(&self) -> (Vec<Demo>, Vec<AuthorError>) {
+    pub fn scan_demos(&self) -> DemoScan {
         let mut reader = CourseReader::new(self);
         let folders = if self.files.is_folder(DEMOS_FOLDER) { reader.find_demos() } else { BTreeMap::new() };
         let read = |(name, folder): (&String, &String)| reader.read_demo(folder, name.strip_suffix(".toml")?);
         let mut demos: Vec<_> = folders.iter().filter_map(read).collect();
-        demos.sort_by_key(|(order, _)| *order);
-        (demos.into_iter().map(|(_, demo)| demo).collect(), reader.located_errors())
+        demos.sort_by_key(|read| read.order);
+        DemoScan { demos: demos.into_iter().map(|read| read.demo).collect(), errors: reader.located_errors() }
     }
+}
+
+struct OrderedDemo {
+    /// The field `order` of the demo's file.
+    order: i32,
+    demo: Demo,
 }
 
 impl CourseReader {
@@ -53,7 +66,7 @@ impl CourseReader {
         found
     }
 
-    fn read_demo(&mut self, folder: &str, slug: &str) -> Option<(i32, Demo)> {
+    fn read_demo(&mut self, folder: &str, slug: &str) -> Option<OrderedDemo> {
         let path = format!("{folder}/{slug}.toml");
         let text = self.read_text(&path)?;
         let error = |DemoError { line, message }| AuthorError {
@@ -63,7 +76,7 @@ impl CourseReader {
         self.parse_demo(folder, slug, &text).map_err(|problem| self.report(error(problem))).ok()
     }
 
-    fn parse_demo(&mut self, folder: &str, slug: &str, text: &str) -> Result<(i32, Demo), DemoError> {
+    fn parse_demo(&mut self, folder: &str, slug: &str, text: &str) -> Result<OrderedDemo, DemoError> {
         let error = |message| DemoError { line: None, message };
         let file = DemoFile::parse(text)?;
         let order = file.order;
@@ -90,7 +103,9 @@ impl CourseReader {
             Demo { task: Some(task), .. } if !is_task(&task) => {
                 Err(error(format!("there is no task {task} for `task`")))
             }
-            demo if is_slug(slug) => Ok((order, Demo { settings: settings_of_copy(text), ..demo })),
+            demo if is_slug(slug) => {
+                Ok(OrderedDemo { order, demo: Demo { settings: settings_of_copy(text), ..demo } })
+            }
             _ => Err(error("the name of a demo must be lower-case words joined by hyphens".to_owned())),
         }
     }

@@ -12,23 +12,28 @@ pub(super) const BASE_NAME: &str = "<built-in course>";
 const REPOSITORY_FILES: [&str; 8] =
     ["AUTHORS", "CHANGELOG", "CONTRIBUTING", "COPYING", "LICENCE", "LICENSE", "NOTICE", "README"];
 
+struct PathInTree<'a> {
+    tree: &'a FileTree,
+    /// This is relative to the tree's root.
+    path: &'a str,
+}
+
 impl CourseReader {
-    /// Returns the tree that holds a path, and the path inside it.
-    fn locate<'a>(&self, path: &'a str) -> (&FileTree, &'a str) {
+    fn locate<'a>(&'a self, path: &'a str) -> PathInTree<'a> {
         let inside = |name: &str| if path == name { Some("") } else { below(name, path) };
         match (&self.source.base, inside(BASE_NAME)) {
-            (Some(base), Some(rest)) => (base, rest),
-            _ => (&self.source.files, inside(&self.course_name).unwrap_or(path)),
+            (Some(base), Some(rest)) => PathInTree { tree: base, path: rest },
+            _ => PathInTree { tree: &self.source.files, path: inside(&self.course_name).unwrap_or(path) },
         }
     }
 
     pub(super) fn is_file(&self, path: &str) -> bool {
-        let (tree, path) = self.locate(path);
+        let PathInTree { tree, path } = self.locate(path);
         tree.is_file(path)
     }
 
     pub(super) fn is_folder(&self, path: &str) -> bool {
-        let (tree, path) = self.locate(path);
+        let PathInTree { tree, path } = self.locate(path);
         tree.is_folder(path)
     }
 
@@ -52,7 +57,7 @@ impl CourseReader {
 
     /// Reports an error and returns `None` if the file is missing, empty, too large or not text.
     pub(super) fn read_text(&mut self, path: &str) -> Option<String> {
-        let (tree, inside) = self.locate(path);
+        let PathInTree { tree, path: inside } = self.locate(path);
         let error = match tree.read(inside) {
             Err(error) if error.kind() == std::io::ErrorKind::NotFound => {
                 let fix = format!("write it; {} is described in tracks/README.md", file_name(path));
@@ -84,7 +89,7 @@ impl CourseReader {
     /// Returns the errors, each with the line that it is about if its file has one.
     pub(super) fn located_errors(&self) -> Vec<AuthorError> {
         let with_line = |error: &AuthorError| {
-            let (tree, path) = self.locate(&error.path);
+            let PathInTree { tree, path } = self.locate(&error.path);
             let find = || error.find_line(&read_text_file(&tree.read(path).ok()?).ok()?);
             AuthorError { line: error.line.or_else(find), ..error.clone() }
         };
@@ -97,7 +102,7 @@ impl CourseReader {
 
     /// Leaves out the files that speak to people who browse the folder, such as a README.
     pub(super) fn read_folder(&mut self, path: &str) -> Vec<FolderEntry> {
-        let (tree, inside) = self.locate(path);
+        let PathInTree { tree, path: inside } = self.locate(path);
         let mut entries = tree.list(inside).unwrap_or_else(|error| {
             let message = format!("this folder cannot be read ({error})");
             self.report(AuthorError::new(LintRule::UnreadableFile, path, message, "check its path"));

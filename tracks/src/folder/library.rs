@@ -52,16 +52,17 @@ impl CourseReader {
             && !self.is_file(&format!("{path}/task.toml"))
     }
 
-    /// Returns the file of a module, or the problem and its fix.
-    fn module_file(&self, name: &str) -> Result<String, (String, &'static str)> {
+    /// Returns the file of a module that the file at `importer` imports.
+    fn module_file(&self, name: &str, importer: &str) -> Result<String, AuthorError> {
+        let error = |message: String, fix: &str| AuthorError::new(LintRule::Imports, importer, message, fix);
         let files = self.module_files.get(name).or_else(|| self.base_module_files.get(name));
         match files.map(Vec::as_slice).unwrap_or_default() {
             [file] => Ok(file.clone()),
-            [] => Err((
+            [] => Err(error(
                 format!("there is no lib/{name}.py in {} or in one of its tracks", self.course_name),
                 "create it, or correct the name",
             )),
-            files => Err((
+            files => Err(error(
                 format!("lib.{name} is ambiguous: {}", files.join(" and ")),
                 "rename or delete one of them",
             )),
@@ -94,9 +95,7 @@ impl CourseReader {
                 continue;
             }
             self.modules_used.insert(name.clone());
-            let found = self.module_file(&name).map_err(|(message, fix)| {
-                self.report(AuthorError::new(LintRule::Imports, path, message, fix).at_line(line));
-            });
+            let found = self.module_file(&name, path).map_err(|error| self.report(error.at_line(line)));
             let Ok(file) = found else { continue };
             let Some(module_text) = self.read_text(&file) else { continue };
             import_stack.push(name.clone());

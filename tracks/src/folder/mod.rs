@@ -22,7 +22,7 @@ mod task;
 mod texts;
 
 pub use bug_round::bug_round_ids;
-pub use demos::scan_demos;
+pub use demos::{DemoScan, scan_demos};
 pub use file_tree::{FileTree, FolderEntry};
 pub use project::{PROJECT_FILE, SOLUTION_FOLDERS};
 pub use project_programs::apply_edits;

@@ -61,7 +61,7 @@ impl CourseReader {
         if let Some(slug) = id.strip_prefix("demo/") {
             return self.source.base.iter().chain([&self.source.files]).any(|files| has_demo(files, slug));
         }
-        let (whole, stage) = crate::split_stage(id);
+        let crate::StageAddress { task: whole, stage } = crate::split_stage(id);
         let is_named = |task: &Task| task.id == whole && task.card.title_at(stage).is_some();
         tracks.iter().flat_map(|track| &track.tasks).any(is_named)
     }

@@ -27,7 +27,7 @@ impl CourseReader {
         let file = file?;
         let brief = brief?;
         let scenarios = scenarios?;
-        let (lesson, stages) = cut_into_stages(&path, &brief, &scenarios, &file.stages)
+        let StagedBrief { lesson, stages } = cut_into_stages(&path, &brief, &scenarios, &file.stages)
             .map_err(|error| self.report(error))
             .ok()?;
         let solutions =
@@ -104,13 +104,17 @@ fn described_task(slug: &str, file: ProjectFile, stages: Vec<Stage>, solutions: 
     }
 }
 
-/// Returns the part of the brief that holds for all stages, and the stages.
+struct StagedBrief {
+    /// The part of the brief that holds for all stages.
+    lesson: String,
+    stages: Vec<Stage>,
+}
 fn cut_into_stages(
     path: &str,
     brief: &str,
     scenarios: &str,
     files: &[StageFile],
-) -> Result<(String, Vec<Stage>), AuthorError> {
+) -> Result<StagedBrief, AuthorError> {
     let cut = |name: &str, text: &str, marker: &str| {
         stage_bounds(text, marker).filter(|bounds| bounds.len() == files.len() + 1).ok_or_else(|| {
             let message = format!("this file doesn't have the {} stages of {PROJECT_FILE}", files.len());
@@ -138,7 +142,8 @@ fn cut_into_stages(
             scenarios_end: parts[index + 1],
         }
     };
-    Ok((brief[..sections[0]].trim_end().to_owned(), files.iter().enumerate().map(stage).collect()))
+    let lesson = brief[..sections[0]].trim_end().to_owned();
+    Ok(StagedBrief { lesson, stages: files.iter().enumerate().map(stage).collect() })
 }
 
 /// Returns the offset of each line that consists of the marker, a number and perhaps a title, and then the end of the

@@ -3,7 +3,7 @@
 use super::{CourseReader, CourseSource, FileTree};
 use crate::demo::DEMOS_FOLDER;
 use crate::syllabus::Syllabus;
-use crate::{AuthorError, LintRule, RunAddress, Track, split_stage};
+use crate::{AuthorError, LintRule, RunAddress, StageAddress, Track, split_stage};
 use serde::Deserialize;
 
 pub const SYLLABI_FILE: &str = "syllabi.toml";
@@ -31,7 +31,7 @@ impl CourseReader {
         let Some(SyllabiFile { syllabi }) = file else { return Vec::new() };
         let source = self.source.clone();
         let is_task = |id: &str| {
-            let (id, stage) = split_stage(id);
+            let StageAddress { task: id, stage } = split_stage(id);
             match tracks.iter().flat_map(|track| &track.tasks).find(|task| task.id == id) {
                 Some(task) => task.card.title_at(stage).is_some(),
                 None => source.base.as_ref().is_some_and(|base| base.is_file(&format!("{id}/scenarios.py"))),

@@ -17,6 +17,11 @@ const SOLUTION_FILE: &str = "solution.py";
 
 const TEXT_FILES: [&str; 3] = ["lesson.md", "starter.py", "scenarios.py"];
 
+struct TaskCode {
+    given: Vec<GivenFile>,
+    solution: String,
+}
+
 impl CourseReader {
     pub(super) fn read_task(&mut self, track: &str, slug: &str) -> Option<Task> {
         let path = format!("{}/{track}/{slug}", self.course_name);
@@ -40,7 +45,7 @@ impl CourseReader {
         let library = self.read_library(&format!("{path}/scenarios.py"), scenarios.as_deref().unwrap_or(""));
         let mistakes = self.read_mistakes(path);
         let file = file?;
-        let (given, solution) = self.read_given_and_solution(path, &file);
+        let TaskCode { given, solution } = self.read_given_and_solution(path, &file);
         let task = Task {
             id: format!("{track}/{slug}"),
             card: file.card(slug),
@@ -134,7 +139,7 @@ impl CourseReader {
 
     /// Moves the functions that the learner writes out of the given code. Together with `solution.py`, they
     /// form the solution.
-    fn read_given_and_solution(&mut self, path: &str, file: &TaskFile) -> (Vec<GivenFile>, String) {
+    fn read_given_and_solution(&mut self, path: &str, file: &TaskFile) -> TaskCode {
         let mut given: Vec<GivenFile> = Vec::new();
         for path in self.given_paths(path, file) {
             let text = self.read_text(&path);
@@ -152,7 +157,7 @@ impl CourseReader {
             // `solution.py` comes first because it holds imports and state.
             solution.splice(0..0, self.read_text(&solution_path));
         }
-        (given, solution.join("\n\n"))
+        TaskCode { given, solution: solution.join("\n\n") }
     }
 
     fn read_attempts(&mut self, path: &str) -> Vec<PartAttempt> {

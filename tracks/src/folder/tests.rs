@@ -353,7 +353,7 @@ fn a_topic_changes_neither_the_slug_nor_the_order_of_a_demo() {
         course.write(&format!("demos/{path}.py"), "x = 1\n");
     }
     course.write("demos/y/b.toml", &demo(""));
-    let (demos, errors) = scan_demos(&course.0);
+    let DemoScan { demos, errors } = scan_demos(&course.0);
     assert_eq!(demos.iter().map(|demo| demo.card.slug.as_str()).collect::<Vec<_>>(), ["d", "a", "b", "c"]);
     let errors: Vec<_> = errors.into_iter().map(|error| (error.rule, error.path, error.line)).collect();
     assert_eq!(errors, single_error(LintRule::Naming, "tracks/demos/y/b.toml", None));
@@ -370,7 +370,7 @@ fn a_starter_joins_a_solved_task_and_the_demos_own_file() {
     course.write("demos/a/b.toml", &demo(fields));
     let expected = "\"\"\"Try it.\"\"\"\n\nPEERS = [\"a\", 1]  # by name\n\n\n\
         def receive(text):\n    emit(text)\n\n\ndef view():\n    return 1\n";
-    assert_eq!(scan_demos(&course.0).0[0].starter, expected);
+    assert_eq!(scan_demos(&course.0).demos[0].starter, expected);
     for (right, wrong, problem) in [
         ("PEERS", "PEER", "`constants` names PEER"),
         ("['a',1]", "true", "PEERS must be"),
@@ -378,7 +378,7 @@ fn a_starter_joins_a_solved_task_and_the_demos_own_file() {
         ("own.py", "none.py", "the starter needs tracks/demos/a/none.py"),
     ] {
         course.write("demos/a/b.toml", &demo(&fields.replace(right, wrong)));
-        let error = scan_demos(&course.0).1.pop().unwrap();
+        let error = scan_demos(&course.0).errors.pop().unwrap();
         assert!(error.path == "tracks/demos/a/b.toml" && error.message.contains(problem), "{error}");
     }
 }

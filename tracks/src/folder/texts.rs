@@ -188,13 +188,13 @@ impl CheckedText<'_> {
         let Ok(table) = DeTable::parse(text) else { return };
         let root = toml::Spanned::new(table.span(), DeValue::Table(table.into_inner()));
         for field in fields {
-            for (markdown, span) in strings_at(&root, field) {
+            for PlacedString { text: markdown, span } in strings_at(&root, field) {
                 self.check_markdown(markdown, |offset| {
                     span.start + offset_in_literal(&text[span.clone()], markdown, offset)
                 });
             }
         }
-        for (when, span) in strings_at(&root, "looks.*.when") {
+        for PlacedString { text: when, span } in strings_at(&root, "looks.*.when") {
             // A scan of the course reports a `when` that can't be read.
             let Ok(tests) = RuleTests::try_from(when.to_owned()) else { continue };
             for old in tests.old_spellings() {
@@ -206,7 +206,7 @@ impl CheckedText<'_> {
 
     /// The `color` of a rule is any value, so a CSS colour is no error.
     fn check_colors(&mut self, root: &toml::Spanned<DeValue<'_>>) {
-        for (color, span) in strings_at(root, "looks.*.color") {
+        for PlacedString { text: color, span } in strings_at(root, "looks.*.color") {
             let is_css = ColorName::nearest(color).is_some()
                 || ["rgb(", "rgba(", "hsl(", "oklch(", "var("].iter().any(|start| color.starts_with(start))
                 || OTHER_COLORS.contains(&color);
@@ -228,11 +228,17 @@ impl CheckedText<'_> {
     }
 }
 
-/// Returns each string at a path of fields, with its place in the file.
-fn strings_at<'a>(value: &'a toml::Spanned<DeValue<'_>>, path: &str) -> Vec<(&'a str, Range<usize>)> {
+struct PlacedString<'a> {
+    text: &'a str,
+    /// The bytes of its literal in the file.
+    span: Range<usize>,
+}
+
+/// Returns each string at a path of fields.
+fn strings_at<'a>(value: &'a toml::Spanned<DeValue<'_>>, path: &str) -> Vec<PlacedString<'a>> {
     let (key, rest) = path.split_once('.').unwrap_or((path, ""));
     match value.get_ref() {
-        DeValue::String(text) if path.is_empty() => vec![(text, value.span())],
+        DeValue::String(text) if path.is_empty() => vec![PlacedString { text, span: value.span() }],
         DeValue::Array(items) => items.iter().flat_map(|item| strings_at(item, path)).collect(),
         DeValue::Table(fields) => {
             let chosen = fields.iter().filter(|(name, _)| key == "*" || name.get_ref() == key);

@@ -32,7 +32,7 @@ impl LectureItem {
     /// Reads `raft-log`, `raft-log:1-5`, the address of a demo, or that of a task's run. Fails with the cause.
     pub fn parse(text: &str) -> Result<Self, String> {
         let text = text.trim().trim_matches(['`', '"', '<', '>']);
-        let (path, query) = split_address(text);
+        let crate::AddressParts { path, query } = split_address(text);
         if parameter(&query, "program").is_some() {
             return RunAddress::parse(text).map(Self::Run);
         }

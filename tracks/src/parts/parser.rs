@@ -1,8 +1,7 @@
 //! Cuts a guided lesson into its parts, line by line. It reads as much as it can, so that an author can preview a lesson with errors.
 
 use super::{GuidedLesson, LessonPart, PartChoice, PartQuestion, PartTrap};
-use crate::{ProgramName, Task};
-use worker_api::FIRST_SEED;
+use crate::{ProgramName, ScenarioSeed, Task};
 
 pub struct ParsedLesson {
     pub lesson: GuidedLesson,
@@ -134,9 +133,9 @@ impl ParsedLesson {
 fn trap(task: &Task, part: &LessonPart, name: &str, pause_ms: u64) -> PartTrap {
     let program =
         if name == "starter" { ProgramName::Starter } else { ProgramName::Mistake(name.to_owned()) };
-    let of_goal = part.goal.first().map(|scenario| (scenario.as_str(), FIRST_SEED));
-    let (scenario, seed) =
-        of_goal.or_else(|| task.mistake(&program)?.failing_run()).unwrap_or(("", FIRST_SEED));
+    let of_goal = part.goal.first().map(|scenario| ScenarioSeed::first_of(scenario));
+    let ScenarioSeed { scenario, seed } =
+        of_goal.or_else(|| task.mistake(&program)?.failing_run()).unwrap_or(ScenarioSeed::first_of(""));
     PartTrap { scenario: scenario.to_owned(), seed, pause_ms, until_ms: None, program }
 }
 

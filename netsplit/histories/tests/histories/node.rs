@@ -16,7 +16,7 @@ fn files() -> Vec<PathBuf> {
 }
 
 /// Returns a request for each pair of check and file, including a check that does not exist.
-fn requests() -> Vec<(PathBuf, CheckRequest)> {
+fn requests() -> Vec<node::FileRequest> {
     let names = checkers::all_checks().map(|check| check.name);
     let names: Vec<&str> = names.chain(["cas-register", "no-such-check"]).collect();
     let mut requests = Vec::new();
@@ -26,7 +26,7 @@ fn requests() -> Vec<(PathBuf, CheckRequest)> {
             let check = (*check).to_owned();
             let name = name.clone();
             let request = CheckRequest { check, options: Vec::new(), format, name };
-            requests.push((file.clone(), request));
+            requests.push(node::FileRequest { path: file.clone(), request });
         }
     }
     requests
@@ -42,7 +42,7 @@ fn reports_are_the_same_natively_and_in_node() {
     let wasm = node::build_in(target, "preview").unwrap();
     let requests = requests();
     let responses = node::send_requests(&wasm, &requests).unwrap();
-    for ((path, request), reports) in requests.iter().zip(responses) {
+    for (node::FileRequest { path, request }, reports) in requests.iter().zip(responses) {
         let bytes = fs::read(path).unwrap();
         let natively = judge(&request.check, &request.options, request.format, &request.name, &bytes);
         let in_node = reports.into_iter().map(|report| CaseReport { ms: 0.0, ..report });

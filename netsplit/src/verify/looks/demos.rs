@@ -1,13 +1,13 @@
 //! Warns about the rules and the marks of a demo that never apply.
 
 use super::{FieldWarning, LooksUse};
-use proof::{MarkFate, Playthrough};
+use proof::{LabelledPlay, MarkFate};
 use tracks::demo::{Demo, DemoStep};
 
 /// `played` are the runs of the demo's steps, buttons and slider.
-pub(in crate::verify) fn warnings(demo: &Demo, played: &[(String, Playthrough)]) -> Vec<FieldWarning> {
+pub(in crate::verify) fn warnings(demo: &Demo, played: &[LabelledPlay]) -> Vec<FieldWarning> {
     let mut looks = LooksUse::new(&demo.cast.looks);
-    for (_, playthrough) in played {
+    for LabelledPlay { played: playthrough, .. } in played {
         looks.note_messages(&playthrough.run().trace.events);
         looks.note_views(&playthrough.run().views);
     }
@@ -25,11 +25,11 @@ pub(in crate::verify) fn warnings(demo: &Demo, played: &[(String, Playthrough)])
 fn unused_marks(
     step: &DemoStep,
     table: &str,
-    played: &[(String, Playthrough)],
+    played: &[LabelledPlay],
     is_step: impl Fn(usize) -> bool,
 ) -> Vec<FieldWarning> {
     let warning = |(index, mark): (usize, &String)| {
-        let all = played.iter().flat_map(|(_, playthrough)| &playthrough.marks);
+        let all = played.iter().flat_map(|play| &play.played.marks);
         let own = all.filter(|played| is_step(played.step_index) && played.mark_index == index);
         let cause = match own.map(|played| played.fate).max()? {
             MarkFate::Unfilled => "its placeholder named nothing",

@@ -35,7 +35,7 @@ impl CallTable {
         let mut home = calls.last().map_or(node, |call| call.home);
         if home != node {
             let is_idle = calls.last().is_some_and(|call| call.returned.is_some());
-            let is_calm = self.moves.split(calm_since).1.len() < MOVES_MAX;
+            let is_calm = self.moves.since(calm_since).len() < MOVES_MAX;
             let to_node = calls.entries().iter().rev().take_while(|(_, call)| call.node == node);
             let streak = 1 + to_node.filter(|(_, call)| call.returned.is_none()).count();
             if (is_idle && is_calm) || streak >= STREAK_MIN {
@@ -61,8 +61,8 @@ impl CallTable {
 
     /// Before its first request, a client already stands where that request will go.
     pub fn home(&self, client: ProcessId, events: usize) -> Option<ProcessId> {
-        let (past, future) = self.calls.get(&client)?.split(events);
-        past.last().or(future.first()).map(|(_, call)| call.home)
+        let calls = self.calls.get(&client)?;
+        calls.until(events).last().or(calls.since(events).first()).map(|(_, call)| call.home)
     }
 
     pub fn truncate(&mut self, events: usize) {

@@ -107,8 +107,7 @@ impl ArenaPainter<'_> {
         if way > route.length() {
             return None;
         }
-        let (point, direction) = route.at(way);
-        let at = point.moved(direction.turned(), STREAM_OFFSET);
+        let at = route.at(way).aside(STREAM_OFFSET);
         Some(MessageDot { flight: *flight, at, is_lost, is_past: false, is_streamed: true, route, way })
     }
 
@@ -128,8 +127,7 @@ impl ArenaPainter<'_> {
         let reach = self.reach(flight, &route);
         let start = HEAD_START.min(reach / 2.0);
         let way = start + (reach - start) * progress;
-        let (point, direction) = route.at(way);
-        let at = point.moved(direction.turned(), LANE_OFFSET);
+        let at = route.at(way).aside(LANE_OFFSET);
         MessageDot { flight: *flight, at, is_lost: false, is_past: false, is_streamed: false, route, way }
     }
 

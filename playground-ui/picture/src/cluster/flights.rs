@@ -40,12 +40,19 @@ pub(super) enum FlightKey {
     Segment(EventId),
 }
 
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub struct MessageCopy {
+    pub message: MessageId,
+    /// The original has the number 0.
+    pub copy: u32,
+}
+
 impl Flight {
-    /// Returns the message and the number of the copy, or `None` for the traffic of a connection.
+    /// Returns `None` for the traffic of a connection.
     #[must_use]
-    pub const fn message(&self) -> Option<(MessageId, u32)> {
+    pub const fn message(&self) -> Option<MessageCopy> {
         match self.key {
-            FlightKey::Message(message, copy) => Some((message, copy)),
+            FlightKey::Message(message, copy) => Some(MessageCopy { message, copy }),
             FlightKey::Connect(_) | FlightKey::Segment(_) => None,
         }
     }

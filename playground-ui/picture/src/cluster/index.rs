@@ -80,7 +80,7 @@ impl ClusterIndex {
     }
 
     pub(super) fn next_changing_event(&self, events: usize) -> Option<EventId> {
-        let moment = self.moments.split(events).1.first().map(|(event, _)| *event);
+        let moment = self.moments.since(events).first().map(|(event, _)| *event);
         let changes = [moment, self.looks.next_change(events), self.pictures.next_change(events)];
         changes.into_iter().flatten().min()
     }

@@ -39,7 +39,7 @@ pub use dots::MessageDot;
 pub use exchange::{
     ExchangeLine, ExchangedMessage, MessageExchange, MessageReceiver, OmittedMessages, RunExcerpt,
 };
-pub use flights::{Flight, FlightEnd};
+pub use flights::{Flight, FlightEnd, MessageCopy};
 pub use index::ClusterIndex;
 pub use layout::{ClusterLayout, Seat, SeatPlan};
 pub use load::ProcessLoad;
@@ -49,6 +49,6 @@ pub use moments::MomentKind;
 pub use pace::{PaceLimits, StepPace, rest_ms};
 pub use pick::ClusterTarget;
 pub use playhead::{Playhead, RunCursor, SLOWDOWNS};
-pub use point::{DrawnPoint, crossing};
+pub use point::{DrawnPoint, DrawnSegment, crossing};
 pub use size::ArenaSize;
 pub use state::{ClusterState, CutLink, ProcessPicture};

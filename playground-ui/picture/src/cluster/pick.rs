@@ -46,15 +46,19 @@ impl ClusterLayout {
         point: DrawnPoint,
         reach: f64,
     ) -> Option<ClusterTarget> {
-        let processes = (0..)
-            .zip(&self.seats)
-            .filter(|(_, seat)| seat.is_taken())
-            .map(|(id, seat)| (seat.distance(point), ClusterTarget::Process(ProcessId(id))));
+        let processes = (0..).zip(&self.seats).filter(|(_, seat)| seat.is_taken()).map(|(id, seat)| {
+            PickCandidate { distance: seat.distance(point), target: ClusterTarget::Process(ProcessId(id)) }
+        });
         let messages = dots.iter().filter(|dot| !dot.is_lost && !dot.is_past && !dot.is_streamed);
-        let messages = messages.map(|dot| (dot.at.distance(point), ClusterTarget::Message(dot.flight)));
+        let messages = messages.map(|dot| PickCandidate {
+            distance: dot.at.distance(point),
+            target: ClusterTarget::Message(dot.flight),
+        });
         let links = state.intact_links().chain(self.visible_cuts(state).map(|cut| (cut.from, cut.to)));
-        let links =
-            links.map(|(from, to)| (self.route(from, to).distance(point), ClusterTarget::Link(from, to)));
+        let links = links.map(|(from, to)| PickCandidate {
+            distance: self.route(from, to).distance(point),
+            target: ClusterTarget::Link(from, to),
+        });
         nearest(processes.clone(), 0.0)
             .or_else(|| nearest(messages, reach))
             .or_else(|| nearest(processes, reach / 2.0))
@@ -76,7 +80,12 @@ impl ClusterLayout {
     }
 }
 
-fn nearest(candidates: impl Iterator<Item = (f64, ClusterTarget)>, reach: f64) -> Option<ClusterTarget> {
-    let within = candidates.filter(|(distance, _)| *distance <= reach);
-    within.min_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, target)| target)
+struct PickCandidate {
+    distance: f64,
+    target: ClusterTarget,
+}
+
+fn nearest(candidates: impl Iterator<Item = PickCandidate>, reach: f64) -> Option<ClusterTarget> {
+    let within = candidates.filter(|candidate| candidate.distance <= reach);
+    within.min_by(|one, other| one.distance.total_cmp(&other.distance)).map(|nearest| nearest.target)
 }

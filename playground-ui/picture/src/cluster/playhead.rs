@@ -63,7 +63,7 @@ impl Playhead {
     pub fn advance(&mut self, trace: &Trace, index: &ClusterIndex, elapsed_ms: f64, stop: RunCursor) -> f64 {
         let micros_per_ms = 1_000.0 / f64::from(self.slowdown(index));
         let mut budget = elapsed_ms * micros_per_ms;
-        let waves = index.flights.waves.split(self.cursor.events).1.iter();
+        let waves = index.flights.waves.since(self.cursor.events).iter();
         for (arrival, at) in waves.take_while(|(arrival, _)| arrival.index() < stop.events) {
             budget = self.glide(trace, index, budget, RunCursor { at: *at, events: arrival.index() });
             let duration = self.wave_duration(index);
@@ -97,7 +97,8 @@ impl Playhead {
 
     /// Lets simulated time pass, and returns what is left of `budget`, in simulated microseconds.
     fn glide(&mut self, trace: &Trace, index: &ClusterIndex, mut budget: f64, stop: RunCursor) -> f64 {
-        let (past, future) = index.steps.split(self.cursor.events);
+        let past = index.steps.until(self.cursor.events);
+        let future = index.steps.since(self.cursor.events);
         let mut previous = past.last().map_or(Time::ZERO, |(_, at)| *at);
         let mut now = self.cursor.at;
         for next in future.iter().map(|(_, at)| *at).take_while(|at| *at < stop.at).chain([stop.at]) {
@@ -126,7 +127,7 @@ impl Playhead {
         };
         let at = (0..LEAD_UP_HOPS).fold(target.at, hop_back);
         let start = RunCursor { at, events: trace.events.partition_point(|event| event.at < at) };
-        let wave = index.flights.waves.split(target.events).0.iter().nth_back(LEAD_UP_HOPS);
+        let wave = index.flights.waves.until(target.events).iter().nth_back(LEAD_UP_HOPS);
         wave.map_or(start, |(arrival, _)| start.max(RunCursor::after(trace, arrival.index() + 1))).min(target)
     }
 
@@ -134,7 +135,8 @@ impl Playhead {
     #[must_use]
     pub fn neighbour(&self, index: &ClusterIndex, forward: bool) -> Option<RunCursor> {
         let place = |(event, at): &(EventId, Time)| RunCursor { at: *at, events: event.index() + 1 };
-        let (past, future) = index.steps.split(self.cursor.events);
+        let past = index.steps.until(self.cursor.events);
+        let future = index.steps.since(self.cursor.events);
         if forward {
             future.first().map(place)
         } else {

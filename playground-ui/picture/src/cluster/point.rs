@@ -69,22 +69,33 @@ impl DrawnPoint {
     pub(crate) fn is_left_of(self, from: Self, to: Self) -> bool {
         (to.x - from.x) * (self.y - from.y) < (to.y - from.y) * (self.x - from.x)
     }
-
-    pub(crate) const fn pair(self) -> (f64, f64) {
-        (self.x, self.y)
-    }
 }
 
 /// A straight line between two points.
-pub type DrawnSegment = (DrawnPoint, DrawnPoint);
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub struct DrawnSegment {
+    pub from: DrawnPoint,
+    pub to: DrawnPoint,
+}
+
+impl DrawnSegment {
+    #[must_use]
+    pub const fn new(from: DrawnPoint, to: DrawnPoint) -> Self {
+        Self { from, to }
+    }
+
+    pub(crate) fn length(self) -> f64 {
+        self.from.distance(self.to)
+    }
+}
 
 /// Returns after which share of its length the first segment crosses the second.
 #[must_use]
-pub fn crossing((from, to): DrawnSegment, (start, end): DrawnSegment) -> Option<f64> {
+pub fn crossing(first: DrawnSegment, second: DrawnSegment) -> Option<f64> {
     let product = |one: DrawnPoint, other: DrawnPoint| one.x * other.y - one.y * other.x;
-    let own = to.moved(from, -1.0);
-    let other = end.moved(start, -1.0);
-    let between = start.moved(from, -1.0);
+    let own = first.to.moved(first.from, -1.0);
+    let other = second.to.moved(second.from, -1.0);
+    let between = second.from.moved(first.from, -1.0);
     let shares = [other, own].map(|step| product(between, step) / product(own, other));
     shares.iter().all(|share| (0.0..=1.0).contains(share)).then_some(shares[0])
 }

@@ -34,7 +34,8 @@ impl QueueTable {
     pub fn arrive(
         &mut self,
         trace: &Trace,
-        (from, server): (ProcessId, ProcessId),
+        from: ProcessId,
+        server: ProcessId,
         sent: EventId,
         arrived: EventId,
     ) {
@@ -62,7 +63,7 @@ impl QueueTable {
 
     /// Returns when the request of this response was sent.
     pub fn asked_at(&self, response: EventId) -> Option<Time> {
-        let (event, at) = self.responses.split(response.index() + 1).0.last()?;
+        let (event, at) = self.responses.until(response.index() + 1).last()?;
         (*event == response).then_some(*at)
     }
 
@@ -97,7 +98,7 @@ impl ClusterIndex {
         let mut sent = Vec::from_iter(waiting.map(|request| Some(request.sent)));
         let cursor = RunCursor::after(trace, events);
         let has_resumed = || {
-            let change = self.downtimes.get(&server).and_then(|series| series.split(events).0.last());
+            let change = self.downtimes.get(&server).and_then(|series| series.until(events).last());
             change.is_some_and(|(event, reason)| reason.is_none() && trace.time_of(*event) == Some(cursor.at))
         };
         if status == Some(DowntimeReason::Paused) || has_resumed() {

@@ -14,18 +14,23 @@ impl<T> Default for EventSeries<T> {
 impl<T> EventSeries<T> {
     pub fn insert(&mut self, event: EventId, value: T) {
         let is_last = self.0.last().is_none_or(|(last, _)| *last <= event);
-        let position = if is_last { self.0.len() } else { self.split(event.index() + 1).0.len() };
+        let position = if is_last { self.0.len() } else { self.until(event.index() + 1).len() };
         self.0.insert(position, (event, value));
     }
 
-    /// Separates the changes in the first `events` events from the later ones.
-    pub fn split(&self, events: usize) -> (&SeriesEntries<T>, &SeriesEntries<T>) {
-        self.0.split_at(self.0.partition_point(|(event, _)| event.index() < events))
+    /// Returns the changes in the first `events` events.
+    pub fn until(&self, events: usize) -> &SeriesEntries<T> {
+        &self.0[..self.0.partition_point(|(event, _)| event.index() < events)]
+    }
+
+    /// Returns the changes after the first `events` events.
+    pub fn since(&self, events: usize) -> &SeriesEntries<T> {
+        &self.0[self.until(events).len()..]
     }
 
     /// Returns the value after the first `events` events.
     pub fn after(&self, events: usize) -> Option<&T> {
-        self.split(events).0.last().map(|(_, value)| value)
+        self.until(events).last().map(|(_, value)| value)
     }
 
     pub fn last(&self) -> Option<&T> {
@@ -37,7 +42,7 @@ impl<T> EventSeries<T> {
     }
 
     pub fn truncate(&mut self, events: usize) {
-        self.0.truncate(self.split(events).0.len());
+        self.0.truncate(self.until(events).len());
     }
 }
 

@@ -1,5 +1,6 @@
 //! The size of the arena.
 
+use crate::DrawnSize;
 use crate::data::{Font, LabelArea};
 
 const MARGIN: f64 = 4.0;
@@ -10,7 +11,9 @@ const HEADING_HEIGHT: f64 = 18.0;
 /// A lower arena makes room for that heading only while there is one, so its nodes move when a fault begins.
 const STEADY_HEIGHT_MIN: f64 = 170.0;
 /// A large font leaves the arena at least this width and height, in its own units.
-const MAGNIFIED_SIZE_MIN: (f64, f64) = (160.0, 110.0);
+const MAGNIFIED_SIZE_MIN: DrawnSize = DrawnSize::new(160.0, 110.0);
+/// A larger arena is magnified, unless its page names another size.
+const USUAL_SIZE: DrawnSize = DrawnSize::new(420.0, 340.0);
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum WordWeight {
@@ -34,26 +37,26 @@ pub struct ArenaSize {
 impl ArenaSize {
     #[must_use]
     pub fn from_pixels(width: f64, height: f64) -> Self {
-        Self::magnified(width, height, (420.0, 340.0))
+        Self::magnified(DrawnSize::new(width, height), USUAL_SIZE)
     }
 
     /// Magnifies an arena that is larger than its `usual` size.
     #[must_use]
-    pub fn magnified(width: f64, height: f64, usual: (f64, f64)) -> Self {
-        Self { is_projected: false, ..Self::projected(width, height, usual) }
+    pub fn magnified(pixels: DrawnSize, usual: DrawnSize) -> Self {
+        Self { is_projected: false, ..Self::projected(pixels, usual) }
     }
 
     /// Magnifies the arena until only the `needed` width or height is left.
     #[must_use]
-    pub fn projected(width: f64, height: f64, needed: (f64, f64)) -> Self {
-        let scale = (width / needed.0).min(height / needed.1).max(1.0);
-        Self { width: width / scale, height: height / scale, scale, is_projected: true }
+    pub fn projected(pixels: DrawnSize, needed: DrawnSize) -> Self {
+        let scale = pixels.scale_to_fit(needed).max(1.0);
+        Self { width: pixels.width / scale, height: pixels.height / scale, scale, is_projected: true }
     }
 
     /// Magnifies the arena to at least `scale`, as far as that leaves room for the nodes.
     #[must_use]
     pub fn magnified_to(self, scale: f64) -> Self {
-        let room = (self.width / MAGNIFIED_SIZE_MIN.0).min(self.height / MAGNIFIED_SIZE_MIN.1);
+        let room = DrawnSize::new(self.width, self.height).scale_to_fit(MAGNIFIED_SIZE_MIN);
         let factor = (scale / self.scale).min(room).max(1.0);
         Self { width: self.width / factor, height: self.height / factor, scale: self.scale * factor, ..self }
     }

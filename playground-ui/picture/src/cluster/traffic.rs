@@ -66,7 +66,7 @@ impl ClusterIndex {
         if let Some(&(sent, (from, to))) = self.sends.entries().get(message.index())
             && self.cast().queues_requests(trace.process_name(to))
         {
-            self.queues.arrive(trace, (from, to), sent, arrived);
+            self.queues.arrive(trace, from, to, sent, arrived);
         }
     }
 

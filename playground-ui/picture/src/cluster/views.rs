@@ -70,7 +70,7 @@ impl LookTable {
         let next = |series: &EventSeries<Rc<NodeLook>>| {
             let now = series.after(events);
             let differs = |look: &NodeLook| now.is_none_or(|now| !now.is_drawn_like(look));
-            series.split(events).1.iter().find(|(_, look)| differs(look)).map(|(event, _)| *event)
+            series.since(events).iter().find(|(_, look)| differs(look)).map(|(event, _)| *event)
         };
         self.looks.values().filter_map(next).min()
     }

@@ -41,7 +41,7 @@ pub struct PictureCanvas<'a> {
 }
 
 impl<'a> PictureCanvas<'a> {
-    pub fn new(reader: &'a mut PictureReader, width: f64, (top, bottom): (f64, f64)) -> Self {
+    pub fn new(reader: &'a mut PictureReader, width: f64, top: f64, bottom: f64) -> Self {
         let drawing = Drawing { width, ..Drawing::default() };
         Self {
             drawing,
@@ -110,19 +110,22 @@ impl PictureCanvas<'_> {
     }
 
     /// Notes the points by which a viewer would tell this group from its counterpart in another picture.
-    pub fn note_landmarks(&mut self, points: &[(f64, f64)]) {
+    pub fn note_landmarks(&mut self, points: &[DrawnPoint]) {
         if let Some(topic) = self.drawing.groups.last_mut().and_then(|group| group.topic.as_mut()) {
-            topic.landmarks.extend(points.iter().map(|(x, y)| DrawnPoint::new(*x, *y)));
+            topic.landmarks.extend(points);
         }
     }
 
-    fn relative(&self, x: f64, y: f64) -> (f64, f64) {
-        self.drawing.groups.last().map_or((x, y), |group| (round(x - group.x), round(y - group.y)))
+    fn relative(&self, point: DrawnPoint) -> DrawnPoint {
+        self.drawing
+            .groups
+            .last()
+            .map_or(point, |group| DrawnPoint::new(round(point.x - group.x), round(point.y - group.y)))
     }
 
     /// Returns a point as the argument of a path command.
     pub fn point(&self, point: DrawnPoint) -> String {
-        let (x, y) = self.relative(point.x, point.y);
+        let DrawnPoint { x, y } = self.relative(point);
         decimal(x) + " " + &decimal(y)
     }
 
@@ -136,8 +139,8 @@ impl PictureCanvas<'_> {
         self.push(DrawnShape::Path { class, outline });
     }
 
-    pub fn line(&mut self, class: &'static str, points: &[(f64, f64)]) {
-        let points: Vec<String> = points.iter().map(|(x, y)| self.point(DrawnPoint::new(*x, *y))).collect();
+    pub fn line(&mut self, class: &'static str, points: &[DrawnPoint]) {
+        let points: Vec<String> = points.iter().map(|point| self.point(*point)).collect();
         self.path(class, format!("M{}", points.join("L")));
     }
 
@@ -163,8 +166,7 @@ impl PictureCanvas<'_> {
     }
 
     fn shape_of(&mut self, class: &'static str, color: Hue, centre: DrawnPoint, radius: f64) {
-        let (x, y) = self.relative(centre.x, centre.y);
-        self.path(class, color.outline(DrawnPoint::new(x, y), radius));
+        self.path(class, color.outline(self.relative(centre), radius));
     }
 
     pub fn cross(&mut self, class: &'static str, x: f64, y: f64, radius: f64) {
@@ -177,7 +179,7 @@ impl PictureCanvas<'_> {
     pub fn text(&mut self, font: Font, x: f64, y: f64, text: &str) {
         if !text.is_empty() {
             self.taken.push(font.area(text, x, y));
-            let (x, y) = self.relative(x, y + font.drop());
+            let DrawnPoint { x, y } = self.relative(DrawnPoint::new(x, y + font.drop()));
             self.push(DrawnShape::Text { class: font.0, x, y, text: text.to_owned() });
         }
     }
@@ -215,7 +217,7 @@ impl PictureCanvas<'_> {
     pub fn item_box(&mut self, item: &PictureItem<'_>, area: LabelArea, radius: f64) {
         self.halo(item, area, radius);
         self.rectangle("d-box", area, radius);
-        self.note_landmarks(&[(area.x, area.y), (area.right(), area.bottom())]);
+        self.note_landmarks(&[DrawnPoint::new(area.x, area.y), DrawnPoint::new(area.right(), area.bottom())]);
         if item.tone == ItemTone::Bad {
             self.badge(area.right() - 1.0 - radius / 4.0, area.y + radius / 4.0);
         }
@@ -276,7 +278,7 @@ impl PictureCanvas<'_> {
 
     pub fn dot(&mut self, key: &str, item: &PictureItem<'_>, x: f64, y: f64) {
         self.item_group(key, item, "d-point", x, y);
-        self.note_landmarks(&[(x, y)]);
+        self.note_landmarks(&[DrawnPoint::new(x, y)]);
         let area = LabelArea::around(x, y, 10.0, 10.0);
         self.halo(item, area.grown(if item.tone == ItemTone::Marked { 2.5 } else { 0.0 }), 8.0);
         let symbol = item.color.filter(|_| item.has_symbol);
@@ -303,7 +305,7 @@ impl PictureCanvas<'_> {
         self.group(PaintLayer::Links, key, &format!("d-link {}", item.class()), 0.0, 0.0);
         // A sentence can't name an arrow that has no label, so it mustn't dim one either.
         self.set_topic(GroupTopic::of(item, item.label.is_empty()));
-        self.note_landmarks(&[from.pair(), to.pair()]);
+        self.note_landmarks(&[from, to]);
         let base = to.towards(bend, if has_head { 7.0 / to.distance(bend).max(7.0) } else { 0.0 });
         let outline = format!("M{}Q{} {}", self.point(from), self.point(bend), self.point(base));
         if item.is_changed {
@@ -313,7 +315,10 @@ impl PictureCanvas<'_> {
         if has_head {
             let dx = (to.y - base.y) / 2.0;
             let dy = (base.x - to.x) / 2.0;
-            self.line("d-head", &[(base.x + dx, base.y + dy), (to.x, to.y), (base.x - dx, base.y - dy)]);
+            self.line(
+                "d-head",
+                &[DrawnPoint::new(base.x + dx, base.y + dy), to, DrawnPoint::new(base.x - dx, base.y - dy)],
+            );
         }
     }
 

@@ -5,9 +5,10 @@ use super::chart_tops::AmountAxis;
 use super::drawing::LabelArea;
 use super::fold::{largest, most_urgent, order_by, spread};
 use super::item::{ItemTone, PictureItem, PictureRow, field, is_set, list, number, pairs};
-use super::scale::{AXIS, AxisKind, NumberScale};
-use super::spans::{AxisBar, AxisRows};
+use super::scale::{AXIS, AxisKind, LimitLine, NumberScale, ScaleTick, TICK_DISTANCE};
+use super::span_rows::{AxisBar, AxisRows};
 use super::text::{Font, number_text, printable, spaced, text_of};
+use crate::{DrawnInterval, DrawnPoint};
 use trace::Value;
 
 const BUCKETS_MAX: usize = 128;
@@ -55,10 +56,10 @@ pub fn thin(count: usize, y: &dyn Fn(usize) -> f64) -> Vec<usize> {
 }
 
 pub fn chart(canvas: &mut PictureCanvas<'_>, data: &Value) -> Result<(), String> {
-    let limits = pairs(data, "lines")?
-        .iter()
-        .filter_map(|(name, at)| Some((printable(name), text_of(at), number(at)?)));
-    let limits: Vec<(String, String, f64)> = limits.take(24).collect();
+    let limits = pairs(data, "lines")?.iter().filter_map(|(name, at)| {
+        Some(LimitLine { name: printable(name), text: text_of(at), at: number(at)? })
+    });
+    let limits: Vec<LimitLine> = limits.take(24).collect();
     if data.get("bars").is_some() {
         return bars(canvas, data, &limits);
     }
@@ -71,13 +72,14 @@ pub fn chart(canvas: &mut PictureCanvas<'_>, data: &Value) -> Result<(), String>
     let (xs, ys): (Vec<f64>, Vec<f64>) = lines.iter().flat_map(|line| line.points.iter().copied()).unzip();
     let widest_name = largest(lines.iter().map(|line| Font::TAG.width(&line.name()) + 14.0));
     let names = widest_name.min(canvas.right * 0.27) + symbol_room(&lines);
-    let (y, left) = draw_plot(canvas, data, ys, &limits, canvas.right - names, hidden)?;
-    let x = canvas.reader.scale(AxisKind::Positions, &xs, field(data, "span"), (left, canvas.right - names));
+    let PlotFrame { y, left } = draw_plot(canvas, data, ys, &limits, canvas.right - names, hidden)?;
+    let ends = DrawnInterval::new(left, canvas.right - names);
+    let x = canvas.reader.scale(AxisKind::Positions, &xs, field(data, "span"), ends);
     place_symbols(&mut lines, x);
     draw_lines(canvas, &lines, [x, y], is_set(data, "steps"));
-    x.draw_bands(canvas, data, y.ends.1)?;
+    x.draw_bands(canvas, data, y.ends.to)?;
     draw_limits(canvas, &limits, y, x.ends);
-    x.draw(canvas, &x.ticks(64.0), &text_of(field(data, "x_unit")));
+    x.draw(canvas, &x.ticks(TICK_DISTANCE), &text_of(field(data, "x_unit")));
     Ok(())
 }
 
@@ -113,16 +115,21 @@ fn read_lines<'a>(canvas: &mut PictureCanvas<'_>, data: &'a Value) -> Result<Vec
     Ok(lines)
 }
 
-/// Draws the vertical axis and moves the canvas's `top` to its foot. Returns the scale and the plot's left edge.
+struct PlotFrame {
+    y: NumberScale,
+    left: f64,
+}
+
+/// Draws the vertical axis and moves the canvas's `top` to its foot.
 fn draw_plot(
     canvas: &mut PictureCanvas<'_>,
     data: &Value,
     mut numbers: Vec<f64>,
-    limits: &[(String, String, f64)],
+    limits: &[LimitLine],
     right: f64,
     hidden: usize,
-) -> Result<(NumberScale, f64), String> {
-    numbers.extend(limits.iter().map(|limit| limit.2));
+) -> Result<PlotFrame, String> {
+    numbers.extend(limits.iter().map(|limit| limit.at));
     let AmountAxis { mut scale, is_fixed, warning } = AmountAxis::new(canvas, data, numbers, &Value::Null)?;
     canvas.drawing.folded += hidden;
     canvas.background("plot");
@@ -135,32 +142,31 @@ fn draw_plot(
     let top = canvas.top + if unit.is_empty() && hidden == 0 && !is_fixed { 6.0 } else { 19.0 };
     canvas.top = (canvas.bottom - AXIS).min(top + PLOT_MAX).max(top + 20.0);
     canvas.drawing.spare = (canvas.top - top - 70.0).max(0.0);
-    scale.ends = (canvas.top, top);
+    scale.ends = DrawnInterval::new(canvas.top, top);
     // The labels of bands and limits need room above the highest point.
     scale.high += (scale.high - scale.low) * 18.0 / (canvas.top - top).max(60.0);
     let ticks = scale.ticks(30.0);
     let left =
-        MARGIN + 6.0 + largest(ticks.iter().map(|(_, text)| Font::SMALL.width(text))).clamp(14.0, 70.0);
-    for (number, text) in &ticks {
-        canvas.line("d-rule", &[(left, scale.at(*number)), (right, scale.at(*number))]);
+        MARGIN + 6.0 + largest(ticks.iter().map(|tick| Font::SMALL.width(&tick.text))).clamp(14.0, 70.0);
+    for ScaleTick { number, text } in &ticks {
+        canvas.line(
+            "d-rule",
+            &[DrawnPoint::new(left, scale.at(*number)), DrawnPoint::new(right, scale.at(*number))],
+        );
         canvas.try_text(Font::SMALL_END, left - 6.0, scale.at(*number), text);
     }
-    canvas.line("d-axis", &[(left, top), (left, canvas.top)]);
-    Ok((scale, left))
+    canvas.line("d-axis", &[DrawnPoint::new(left, top), DrawnPoint::new(left, canvas.top)]);
+    Ok(PlotFrame { y: scale, left })
 }
 
-fn draw_limits(
-    canvas: &mut PictureCanvas<'_>,
-    limits: &[(String, String, f64)],
-    y: NumberScale,
-    (left, right): (f64, f64),
-) {
-    for (name, text, at) in limits {
+fn draw_limits(canvas: &mut PictureCanvas<'_>, limits: &[LimitLine], y: NumberScale, ends: DrawnInterval) {
+    let DrawnInterval { from: left, to: right } = ends;
+    for LimitLine { name, text, at } in limits {
         canvas.drawing.lines.push(format!("{name} at {text}"));
         let y = y.at(*at);
         let label = Font::ON_LINE.shorten(name, right - left - 12.0);
         canvas.group(PaintLayer::Front, name, "d-link d-plain", 0.0, 0.0);
-        canvas.line("d-limit", &[(left, y), (right, y)]);
+        canvas.line("d-limit", &[DrawnPoint::new(left, y), DrawnPoint::new(right, y)]);
         let half = Font::ON_LINE.width(&label) / 2.0 + 5.0;
         [left + half, right - half].iter().any(|x| canvas.try_text(Font::ON_LINE, *x, y - 8.0, &label));
     }
@@ -178,19 +184,19 @@ fn place_symbols(lines: &mut [ChartLine<'_>], x: NumberScale) {
     }
     let count = lines.len();
     let step = (SYMBOL_SPACING_MIN / count as f64).max(SYMBOL_ROOM);
-    let turns = ((x.ends.1 - x.ends.0) / step) as usize;
+    let turns = (x.ends.length() / step) as usize;
     for turn in 1..turns {
-        lines[(turn - 1) % count].symbol_places.push(x.ends.0 + step * turn as f64);
+        lines[(turn - 1) % count].symbol_places.push(x.ends.from + step * turn as f64);
     }
 }
 
 /// Returns the height of a line at `x`, if it passes there.
-fn height_at(points: &[(f64, f64)], x: f64) -> Option<f64> {
-    let passes = |ends: &&[(f64, f64)]| (ends[0].0 < x) != (ends[1].0 < x);
+fn height_at(points: &[DrawnPoint], x: f64) -> Option<f64> {
+    let passes = |ends: &&[DrawnPoint]| (ends[0].x < x) != (ends[1].x < x);
     let ends = points.windows(2).find(passes)?;
-    let (from_x, from_y) = ends[0];
-    let (to_x, to_y) = ends[1];
-    Some(from_y + (to_y - from_y) * (x - from_x) / (to_x - from_x))
+    let from = ends[0];
+    let to = ends[1];
+    Some(from.y + (to.y - from.y) * (x - from.x) / (to.x - from.x))
 }
 
 fn draw_lines(
@@ -200,27 +206,28 @@ fn draw_lines(
     has_steps: bool,
 ) {
     let indent = symbol_room(lines);
-    let end = |line: &ChartLine<'_>| {
-        line.points.last().map_or((x.ends.1, y.ends.0), |last| (x.at(last.0), y.at(last.1)))
-    };
-    let lines: Vec<_> =
-        order_by(lines.len(), &|index| end(&lines[index]).1).iter().map(|index| &lines[*index]).collect();
-    let lines_max = ((y.ends.0 - y.ends.1) / 15.0 / lines.len() as f64).clamp(1.0, 3.0) as usize;
-    let room = canvas.right - x.ends.1 - 10.0 - indent;
+    let last_height =
+        |line: &ChartLine<'_>| line.points.last().map_or(y.ends.from, |(_, amount)| y.at(*amount));
+    let lines: Vec<_> = order_by(lines.len(), &|index| last_height(&lines[index]))
+        .iter()
+        .map(|index| &lines[*index])
+        .collect();
+    let lines_max = ((y.ends.from - y.ends.to) / 15.0 / lines.len() as f64).clamp(1.0, 3.0) as usize;
+    let room = canvas.right - x.ends.to - 10.0 - indent;
     let wrap = |line: &&ChartLine<'_>| Font::TAG.wrap(&line.name(), room, lines_max);
     let names: Vec<Vec<String>> = lines.iter().map(wrap).collect();
     let sizes: Vec<f64> = names.iter().map(|name| 13.0 * name.len() as f64 + 2.0).collect();
-    let wishes: Vec<f64> = lines.iter().map(|line| end(line).1).collect();
+    let wishes: Vec<f64> = lines.iter().map(|line| last_height(line)).collect();
     for ((line, name), middle) in
-        lines.iter().zip(&names).zip(spread(&wishes, &sizes, y.ends.1 - 6.0, y.ends.0 + 5.0))
+        lines.iter().zip(&names).zip(spread(&wishes, &sizes, y.ends.to - 6.0, y.ends.from + 5.0))
     {
         line.draw(canvas, [x, y], has_steps, middle);
         let top = middle - 6.5 * (name.len() as f64 - 1.0);
         if indent > 0.0 {
-            canvas.symbol(line.item.color, x.ends.1 + 15.0, top, 3.2);
+            canvas.symbol(line.item.color, x.ends.to + 15.0, top, 3.2);
         }
         for (index, text) in name.iter().enumerate() {
-            canvas.text(Font::TAG_START, x.ends.1 + 11.0 + indent, top + 13.0 * index as f64, text);
+            canvas.text(Font::TAG_START, x.ends.to + 11.0 + indent, top + 13.0 * index as f64, text);
         }
     }
 }
@@ -233,7 +240,7 @@ impl ChartLine<'_> {
     }
 
     /// Draws a part of the line that has no gap.
-    fn draw_stretch(&self, canvas: &mut PictureCanvas<'_>, points: &[(f64, f64)]) {
+    fn draw_stretch(&self, canvas: &mut PictureCanvas<'_>, points: &[DrawnPoint]) {
         canvas.line("d-line", points);
         for &x in &self.symbol_places {
             if let Some(y) = height_at(points, x) {
@@ -245,41 +252,41 @@ impl ChartLine<'_> {
     /// A dotted line leads from the last point to the name, which is at the height `middle`.
     fn draw(&self, canvas: &mut PictureCanvas<'_>, [x, y]: [NumberScale; 2], has_steps: bool, middle: f64) {
         canvas.item_group(&self.item.label, &self.item, "d-series", 0.0, 0.0);
-        let mut points: Vec<(f64, f64)> = Vec::new();
+        let mut points: Vec<DrawnPoint> = Vec::new();
         let mut gaps =
             list(field(self.item.value, "gaps")).iter().filter_map(number).map(|at| x.at(at)).peekable();
         for (x, y) in self.points.iter().map(|point| (x.at(point.0), y.at(point.1))) {
             while let Some(end) = gaps.next_if(|gap| *gap < x) {
-                if let Some(&(_, held)) = points.last() {
-                    points.push((end, held));
+                if let Some(&held) = points.last() {
+                    points.push(DrawnPoint::new(end, held.y));
                     self.draw_stretch(canvas, &std::mem::take(&mut points));
                 }
             }
             // A step that is narrower than the line is wide would only make the line look ragged.
-            points.extend(points.last().filter(|last| has_steps && x - last.0 > 4.0).map(|last| (x, last.1)));
-            points.push((x, y));
+            let held = points.last().filter(|last| has_steps && x - last.x > 4.0);
+            points.extend(held.map(|last| DrawnPoint::new(x, last.y)));
+            points.push(DrawnPoint::new(x, y));
         }
         if let Some(&last) = points.last() {
             self.draw_stretch(canvas, &points);
-            let peak = points.iter().fold(last.1, |peak, point| peak.min(point.1));
-            canvas.note_landmarks(&[last, (last.0, peak)]);
-            canvas.line("d-leader", &[last, (x.ends.1, last.1), (x.ends.1 + 9.0, middle)]);
-            canvas.halo(&self.item, LabelArea::around(last.0, last.1, 6.0, 6.0), 3.0);
+            let peak = points.iter().fold(last.y, |peak, point| peak.min(point.y));
+            canvas.note_landmarks(&[last, DrawnPoint::new(last.x, peak)]);
+            canvas.line(
+                "d-leader",
+                &[last, DrawnPoint::new(x.ends.to, last.y), DrawnPoint::new(x.ends.to + 9.0, middle)],
+            );
+            canvas.halo(&self.item, LabelArea::around(last.x, last.y, 6.0, 6.0), 3.0);
             if self.item.tone == ItemTone::Bad {
-                canvas.badge(last.0, last.1);
+                canvas.badge(last.x, last.y);
             } else {
-                canvas.symbol(self.item.color, last.0, last.1, 3.5);
+                canvas.symbol(self.item.color, last.x, last.y, 3.5);
             }
         }
     }
 }
 
 /// Bars lie on their side, which leaves room for their names. Many bars with short names stand, as in a histogram.
-fn bars(
-    canvas: &mut PictureCanvas<'_>,
-    data: &Value,
-    limits: &[(String, String, f64)],
-) -> Result<(), String> {
+fn bars(canvas: &mut PictureCanvas<'_>, data: &Value, limits: &[LimitLine]) -> Result<(), String> {
     let mut rows = Vec::new();
     let mut amounts = Vec::new();
     let unit = text_of(field(data, "unit"));
@@ -303,9 +310,9 @@ fn bars(
         return standing_bars(canvas, data, &rows, &amounts, limits);
     }
     let mut numbers = amounts.clone();
-    numbers.extend(limits.iter().map(|limit| limit.2));
+    numbers.extend(limits.iter().map(|limit| limit.at));
     let AmountAxis { mut scale, warning, .. } = AmountAxis::new(canvas, data, numbers, field(data, "span"))?;
-    scale.ends = (canvas.gutter(&rows) + 4.0, canvas.right - 4.0);
+    scale.ends = DrawnInterval::new(canvas.gutter(&rows) + 4.0, canvas.right - 4.0);
     if !warning.is_empty() {
         canvas.text(Font::SMALL_END, canvas.right, canvas.top + 5.0, &warning);
         canvas.top += MORE;
@@ -315,7 +322,7 @@ fn bars(
     };
     let bars: Vec<Vec<AxisBar>> = amounts.iter().map(bar).collect();
     AxisRows { rows: &rows, bars: &bars, scale, lines: limits, has_labels: false }.draw(canvas, data)?;
-    scale.draw(canvas, &scale.ticks(64.0), &unit);
+    scale.draw(canvas, &scale.ticks(TICK_DISTANCE), &unit);
     Ok(())
 }
 
@@ -324,11 +331,11 @@ fn standing_bars(
     data: &Value,
     rows: &[PictureRow<'_>],
     amounts: &[f64],
-    limits: &[(String, String, f64)],
+    limits: &[LimitLine],
 ) -> Result<(), String> {
-    let (y, left) = draw_plot(canvas, data, amounts.to_vec(), limits, canvas.right, 0)?;
+    let PlotFrame { y, left } = draw_plot(canvas, data, amounts.to_vec(), limits, canvas.right, 0)?;
     let count = rows.len() as f64;
-    let x = NumberScale::new(&[0.0, count], &Value::Null, (left + 2.0, canvas.right));
+    let x = NumberScale::new(&[0.0, count], &Value::Null, DrawnInterval::new(left + 2.0, canvas.right));
     let width = ((x.at(1.0) - x.at(0.0)) * 0.78).min(48.0);
     let has_labels = rows.iter().all(|row| Font::SMALL.width(&row.items[0].label) < width + 3.0);
     for (index, (row, amount)) in rows.iter().zip(amounts).enumerate() {
@@ -342,13 +349,13 @@ fn standing_bars(
             canvas.try_text(Font::ON_LINE, middle, top - 10.0, &item.label);
         }
     }
-    draw_limits(canvas, limits, y, (left, canvas.right));
+    draw_limits(canvas, limits, y, DrawnInterval::new(left, canvas.right));
     let stride = ((canvas.gutter(rows) - MARGIN - 4.0) / (x.at(1.0) - x.at(0.0))).ceil().max(1.0) as usize;
     let ticks = rows
         .iter()
         .enumerate()
         .step_by(stride)
-        .map(|(index, row)| (index as f64 + 0.5, row.name.label.clone()));
+        .map(|(index, row)| ScaleTick { number: index as f64 + 0.5, text: row.name.label.clone() });
     x.draw(canvas, &ticks.collect::<Vec<_>>(), &text_of(field(data, "x_unit")));
     Ok(())
 }

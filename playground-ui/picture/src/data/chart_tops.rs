@@ -7,6 +7,7 @@ use super::item::{field, list, number, pairs};
 use super::merge::{list_mut, set};
 use super::scale::{AxisKind, NumberScale};
 use super::text::{number_text, text_of};
+use crate::DrawnInterval;
 use trace::Value;
 
 /// The author's field. The axis ends there, whatever the numbers are.
@@ -80,7 +81,7 @@ impl AmountAxis {
         }
         numbers.push(0.0);
         numbers.push(fixed.or(number(field(data, LEAST_TOP))).unwrap_or(0.0));
-        let mut scale = canvas.reader.scale(AxisKind::Amounts, &numbers, span, (0.0, 1.0));
+        let mut scale = canvas.reader.scale(AxisKind::Amounts, &numbers, span, DrawnInterval::new(0.0, 1.0));
         scale.high = fixed.filter(|top| *top > scale.low).unwrap_or(scale.high);
         let is_cut_off = fixed.is_some_and(|top| highest > top);
         let warning =

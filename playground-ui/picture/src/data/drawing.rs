@@ -116,6 +116,11 @@ impl LabelArea {
     }
 }
 
+pub(super) struct DrawnLabel<'a> {
+    pub text: &'a str,
+    pub area: LabelArea,
+}
+
 impl Drawing {
     pub(crate) fn of_groups(width: f64, height: f64, groups: Vec<ShapeGroup>, lines: Vec<String>) -> Self {
         Self { width, height, groups, lines, ..Self::default() }
@@ -158,15 +163,13 @@ impl Drawing {
         svg + "</svg>\n"
     }
 
-    pub(super) fn labels(&self) -> Vec<(&str, LabelArea)> {
+    pub(super) fn labels(&self) -> Vec<DrawnLabel<'_>> {
         let mut labels = Vec::new();
         for group in &self.groups {
             for shape in &group.shapes {
                 if let DrawnShape::Text { class, x, y, text } = shape {
-                    labels.push((
-                        text.as_str(),
-                        Font(class).area(text, group.x + x, group.y + y - Font(class).drop()),
-                    ));
+                    let area = Font(class).area(text, group.x + x, group.y + y - Font(class).drop());
+                    labels.push(DrawnLabel { text, area });
                 }
             }
         }
@@ -178,12 +181,14 @@ impl Drawing {
     pub fn problems(&self) -> Vec<String> {
         let mut problems = Vec::new();
         let labels = self.labels();
-        for (index, (text, area)) in labels.iter().enumerate() {
+        for (index, DrawnLabel { text, area }) in labels.iter().enumerate() {
             if !(area.x >= 0.0 && area.y >= 0.0 && area.right() <= self.width && area.bottom() <= self.height)
             {
                 problems.push(format!("The label \"{text}\" leaves the picture."));
             }
-            for (other, _) in labels[..index].iter().filter(|(_, other)| other.overlaps(*area)) {
+            for DrawnLabel { text: other, .. } in
+                labels[..index].iter().filter(|other| other.area.overlaps(*area))
+            {
                 problems.push(format!("The labels \"{other}\" and \"{text}\" overlap."));
             }
         }

@@ -12,11 +12,17 @@ use trace::Value;
 const NODES_MAX: usize = 40;
 const EDGES_MAX: usize = 120;
 
-/// Returns the most urgent edges, each with the IDs of its ends, and adds all of them to the picture's text.
+pub struct PictureEdge<'a> {
+    pub item: PictureItem<'a>,
+    /// The IDs of the items at which the edge starts and ends.
+    pub ids: [String; 2],
+}
+
+/// Returns the most urgent edges, and adds all of them to the picture's text.
 pub fn read_edges<'a>(
     canvas: &mut PictureCanvas<'_>,
     edges: &'a Value,
-) -> Result<Vec<(PictureItem<'a>, [String; 2])>, String> {
+) -> Result<Vec<PictureEdge<'a>>, String> {
     let mut items = canvas.reader.items(edges);
     let mut ends = Vec::new();
     for item in &mut items {
@@ -34,7 +40,8 @@ pub fn read_edges<'a>(
             .describe("arrows", &items, &|index| spaced(&ends[index].join(" to "), &items[index].describe()));
     }
     let kept = most_urgent(&items.iter().map(PictureItem::urgency).collect::<Vec<_>>(), EDGES_MAX);
-    Ok(kept.into_iter().map(|index| (items[index].clone(), ends[index].clone())).collect())
+    let edge = |index: usize| PictureEdge { item: items[index].clone(), ids: ends[index].clone() };
+    Ok(kept.into_iter().map(edge).collect())
 }
 
 /// Returns points along a quadratic curve, starting with its middle.
@@ -62,26 +69,27 @@ pub fn graph(canvas: &mut PictureCanvas<'_>, data: &Value) -> Result<(), String>
     for (index, node) in nodes.iter().enumerate() {
         indexes.entry(node.id()).or_insert(index);
     }
-    for id in edges.iter().flat_map(|(_, ends)| ends) {
+    for id in edges.iter().flat_map(|edge| &edge.ids) {
         if *indexes.entry(id.clone()).or_insert(nodes.len()) == nodes.len() {
             let is_named = canvas.reader.names(id, "");
             nodes.push(PictureItem { is_named, ..PictureItem::labelled(id.clone()) });
         }
     }
-    let ends: Vec<[usize; 2]> = edges.iter().map(|(_, [from, to])| [indexes[from], indexes[to]]).collect();
+    let ends: Vec<[usize; 2]> = edges.iter().map(|edge| edge.ids.each_ref().map(|id| indexes[id])).collect();
     let mut urgencies: Vec<u8> = nodes.iter().map(PictureItem::urgency).collect();
-    for ((edge, _), ends) in edges.iter().zip(&ends) {
-        ends.iter().for_each(|end| urgencies[*end] = urgencies[*end].max(edge.urgency()));
+    for (edge, ends) in edges.iter().zip(&ends) {
+        ends.iter().for_each(|end| urgencies[*end] = urgencies[*end].max(edge.item.urgency()));
     }
-    let label = largest(edges.iter().map(|(edge, _)| Font::SMALL.width(&spaced(&edge.label, &edge.note))));
-    let (kept, areas) = arrange(canvas, data, &nodes, (&urgencies, &ends), label);
+    let label =
+        largest(edges.iter().map(|edge| Font::SMALL.width(&spaced(&edge.item.label, &edge.item.note))));
+    let GraphArrangement { kept, areas } = arrange(canvas, data, &nodes, &urgencies, &ends, label);
     for (index, area) in kept.iter().zip(&areas) {
         canvas.cell(&nodes[*index].id(), &nodes[*index], "", *area, 14.0);
     }
     canvas.taken.extend(&areas);
-    for index in by_urgency(&edges.iter().map(|(edge, _)| edge.urgency()).collect::<Vec<_>>()) {
+    for index in by_urgency(&edges.iter().map(|edge| edge.item.urgency()).collect::<Vec<_>>()) {
         let [from, to] = ends[index];
-        let (edge, ids) = &edges[index];
+        let PictureEdge { item: edge, ids } = &edges[index];
         if let (Ok(start), Ok(end)) = (kept.binary_search(&from), kept.binary_search(&to)) {
             let curve = route(&areas, start, end, ends.contains(&[to, from]), canvas.right);
             draw_edge(canvas, &ids.join("\t"), edge, curve);
@@ -105,14 +113,21 @@ fn draw_edge(canvas: &mut PictureCanvas<'_>, key: &str, edge: &PictureItem<'_>, 
     canvas.arrow_label(key, edge, &if is_flat { [above, places] } else { [places, above] }.concat());
 }
 
-/// Leaves out the least urgent nodes until the others fit. Returns those with their areas.
+struct GraphArrangement {
+    /// The indexes of the nodes that fit.
+    kept: Vec<usize>,
+    areas: Vec<LabelArea>,
+}
+
+/// Leaves out the least urgent nodes until the others fit.
 fn arrange(
     canvas: &PictureCanvas<'_>,
     data: &Value,
     nodes: &[PictureItem<'_>],
-    (urgencies, ends): (&[u8], &[[usize; 2]]),
+    urgencies: &[u8],
+    ends: &[[usize; 2]],
     label: f64,
-) -> (Vec<usize>, Vec<LabelArea>) {
+) -> GraphArrangement {
     let height = if nodes.iter().any(|node| !node.note.is_empty()) { STACKED } else { 28.0 };
     let top = canvas.top + if ends.iter().any(|[from, to]| from == to) { 18.0 } else { 6.0 };
     for count in (1..=nodes.len().min(NODES_MAX)).rev() {
@@ -136,10 +151,10 @@ fn arrange(
         let layered = layers
             .and_then(|layers| graph.in_layers(&layers, true).or_else(|| graph.in_layers(&layers, false)));
         if let Some(areas) = layered.or_else(|| graph.on_ellipse()) {
-            return (kept, areas);
+            return GraphArrangement { kept, areas };
         }
     }
-    (Vec::new(), Vec::new())
+    GraphArrangement { kept: Vec::new(), areas: Vec::new() }
 }
 
 impl ShownGraph {

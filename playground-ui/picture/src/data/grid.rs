@@ -50,6 +50,14 @@ pub struct RowGrid<'a> {
     is_stacked: bool,
 }
 
+/// A column of a line, or the marker that stands for hidden ones.
+struct PlacedColumn {
+    part: FoldedPart,
+    /// The left edge.
+    x: f64,
+    width: f64,
+}
+
 impl<'a> RowGrid<'a> {
     pub fn new(kind: GridKind, rows: Vec<PictureRow<'a>>) -> Self {
         let lengths = vec![0; rows.len()];
@@ -175,7 +183,7 @@ impl<'a> RowGrid<'a> {
         canvas.drawing.spare = (self.height - least).max(0.0) * self.rows.len() as f64;
         canvas.top -= GAP;
         self.draw_frames(canvas, &places, top);
-        self.draw_ends(canvas, places.last().map_or(self.left, |(_, x, width)| x + width));
+        self.draw_ends(canvas, places.last().map_or(self.left, |last| last.x + last.width));
     }
 
     fn draw_row(
@@ -203,14 +211,13 @@ impl<'a> RowGrid<'a> {
         }
     }
 
-    /// Returns each part of a line with its left edge and its width.
-    fn places(&self, line: &[FoldedPart], is_wrapped: bool) -> Vec<(FoldedPart, f64, f64)> {
+    fn places(&self, line: &[FoldedPart], is_wrapped: bool) -> Vec<PlacedColumn> {
         let mut x = self.left;
         let place = |part: &FoldedPart| {
             let is_marker = matches!(part, FoldedPart::Hidden(_)) && !is_wrapped;
             let width = if is_marker { MARKER - GAP } else { self.columns[part.range().start].width };
             x += width + GAP;
-            (part.clone(), x - width - GAP, width)
+            PlacedColumn { part: part.clone(), x: x - width - GAP, width }
         };
         line.iter().map(place).collect()
     }
@@ -219,10 +226,12 @@ impl<'a> RowGrid<'a> {
         if let FoldedPart::Shown(place) = part { &self.columns[*place].head } else { "" }
     }
 
-    fn draw_heads(&self, canvas: &mut PictureCanvas<'_>, places: &[(FoldedPart, f64, f64)], height: f64) {
+    fn draw_heads(&self, canvas: &mut PictureCanvas<'_>, places: &[PlacedColumn], height: f64) {
         let font = self.kind.head_font();
         let y = canvas.top + 7.0;
-        for (part, x, width) in places.iter().filter(|(part, ..)| !self.head(part).is_empty()) {
+        for PlacedColumn { part, x, width } in
+            places.iter().filter(|place| !self.head(&place.part).is_empty())
+        {
             let is_alone = self.columns.get(1).is_none_or(|second| second.head.is_empty());
             let text = font.shorten(self.head(part), if is_alone { width.max(120.0) } else { *width });
             canvas.group(PaintLayer::Back, &format!("head {}", part.range().start), "", x + width / 2.0, y);
@@ -251,25 +260,26 @@ impl<'a> RowGrid<'a> {
     }
 
     /// Neighbours that have changed share one ring, which is calmer than a chain of rings.
-    fn draw_changes(&self, canvas: &mut PictureCanvas<'_>, row: usize, places: &[(FoldedPart, f64, f64)]) {
+    fn draw_changes(&self, canvas: &mut PictureCanvas<'_>, row: usize, places: &[PlacedColumn]) {
         let is_in_run =
             |part: &FoldedPart| matches!(part, FoldedPart::Shown(place) if self.is_in_run(row, *place));
-        for run in places.split(|(part, ..)| !is_in_run(part)) {
-            if let (Some((_, left, _)), Some((_, x, width))) = (run.first(), run.last()) {
+        for run in places.split(|place| !is_in_run(&place.part)) {
+            if let (Some(first), Some(last)) = (run.first(), run.last()) {
                 canvas.background("changes");
                 canvas.rectangle(
                     "d-changed",
-                    LabelArea::new(*left, canvas.top, x + width - left, self.height).grown(2.5),
+                    LabelArea::new(first.x, canvas.top, last.x + last.width - first.x, self.height)
+                        .grown(2.5),
                     6.5,
                 );
             }
         }
     }
 
-    fn draw_line(&self, canvas: &mut PictureCanvas<'_>, index: usize, places: &[(FoldedPart, f64, f64)]) {
+    fn draw_line(&self, canvas: &mut PictureCanvas<'_>, index: usize, places: &[PlacedColumn]) {
         let row = &self.rows[index];
         let class = if self.kind == GridKind::Table { "d-quiet" } else { "" };
-        for (part, x, width) in places {
+        for PlacedColumn { part, x, width } in places {
             let area = LabelArea::new(*x, canvas.top, *width, self.height);
             let range = part.range();
             let before = |place| row.items.partition_point(|item| item.place < place);
@@ -315,8 +325,8 @@ impl<'a> RowGrid<'a> {
         }
     }
 
-    fn draw_frames(&self, canvas: &mut PictureCanvas<'_>, places: &[(FoldedPart, f64, f64)], top: f64) {
-        for (part, x, width) in places {
+    fn draw_frames(&self, canvas: &mut PictureCanvas<'_>, places: &[PlacedColumn], top: f64) {
+        for PlacedColumn { part, x, width } in places {
             if let FoldedPart::Shown(place) = part
                 && self.columns[*place].is_framed
                 && canvas.top > top

@@ -6,7 +6,7 @@ use super::fold::order_by;
 use super::item::{field, list, pairs};
 use super::merge::{flag_missing, is_same_picture, join, set};
 use super::text::text_of;
-use super::value_track::{ValueTrack, add_series, add_stamps};
+use super::value_track::{TrackPoint, ValueTrack, add_series, add_stamps};
 use crate::color::{COLORS, FirstValues};
 use std::collections::BTreeMap;
 use trace::{Event, EventId, EventKind, ProcessId, Time, Trace, Value};
@@ -29,6 +29,12 @@ struct PartChange {
     part: Option<Value>,
 }
 
+struct SourceChanges<'a> {
+    /// Whether the source is a process, and not the task's function.
+    is_own: bool,
+    changes: &'a [PartChange],
+}
+
 impl PictureHistory {
     /// Parts must come in the order of their events. `None` means that the source has crashed or has no picture.
     pub fn add(&mut self, event: EventId, at: Time, source: Option<ProcessId>, part: Option<Value>) {
@@ -44,9 +50,9 @@ impl PictureHistory {
                     let is_drawn =
                         if name == "values" { amount(value).is_some() } else { *value != Value::Null };
                     if is_drawn
-                        && (track.is_in_gap() || track.points.last().is_none_or(|last| last.2 != *value))
+                        && (track.is_in_gap() || track.points.last().is_none_or(|last| last.value != *value))
                     {
-                        track.points.push((event, at, value.clone()));
+                        track.points.push(TrackPoint { event, at, value: value.clone() });
                     }
                 }
             }
@@ -123,7 +129,7 @@ impl PictureHistory {
 
     /// Raises the tops to all amounts that the charts have had within this number of events.
     pub fn raise_tops(&self, tops: &mut ChartTops, events: usize) {
-        for (_, changes) in self.changes_until(events) {
+        for SourceChanges { changes, .. } in self.changes_until(events) {
             changes.iter().filter_map(|change| change.part.as_ref()).for_each(|part| tops.raise(part));
         }
     }
@@ -154,33 +160,33 @@ impl PictureHistory {
     pub fn version(&self, events: usize) -> usize {
         let changes = self.changes_until(events);
         let latest =
-            changes.iter().filter_map(|(_, changes)| changes.last()).map(|change| change.number).max();
+            changes.iter().filter_map(|source| source.changes.last()).map(|change| change.number).max();
         let mut parts =
-            changes.iter().filter_map(|(_, changes)| changes.last()?.part.as_ref()).flat_map(list);
+            changes.iter().filter_map(|source| source.changes.last()?.part.as_ref()).flat_map(list);
         let grows = parts.any(|picture| picture.get("values").is_some());
         latest.unwrap_or(0).wrapping_mul(1_000_003).wrapping_add(if grows { events } else { 0 })
     }
 
     /// Returns the changes of each source. The parts of processes replace the task's.
-    fn changes_until(&self, events: usize) -> Vec<(bool, &[PartChange])> {
+    fn changes_until(&self, events: usize) -> Vec<SourceChanges<'_>> {
         let mut all = Vec::new();
         for (source, changes) in &self.sources {
             let count = changes.partition_point(|change| change.event.index() < events);
             if count > 0 {
-                all.push((source.is_some(), &changes[..count]));
+                all.push(SourceChanges { is_own: source.is_some(), changes: &changes[..count] });
             }
         }
-        if let [(false, _), _, ..] = all.as_slice() {
+        if let [SourceChanges { is_own: false, .. }, _, ..] = all.as_slice() {
             all.remove(0);
         }
         all
     }
 
     /// Where parts disagree, the running source that has changed last wins.
-    fn joined(sources: &[(bool, &[PartChange])], has_crashed_ones: bool) -> Vec<Value> {
+    fn joined(sources: &[SourceChanges<'_>], has_crashed_ones: bool) -> Vec<Value> {
         let mut pictures = Vec::<Value>::new();
         let mut parts = Vec::new();
-        for (_, changes) in sources {
+        for SourceChanges { changes, .. } in sources {
             let is_running = changes.last().is_some_and(|change| change.part.is_some());
             let change = changes.iter().rfind(|change| change.part.is_some());
             let Some(change) = change.filter(|_| is_running || has_crashed_ones) else { continue };
@@ -209,9 +215,9 @@ impl PictureHistory {
     #[must_use]
     pub fn data(&self, trace: &Trace, events: usize) -> Option<Value> {
         let sources = self.changes_until(events);
-        let lasts = || sources.iter().filter_map(|(_, changes)| changes.last());
+        let lasts = || sources.iter().filter_map(|source| source.changes.last());
         let latest = lasts().map(|change| change.event).max()?;
-        let (is_own, _) = sources[0];
+        let is_own = sources[0].is_own;
         let mut pictures = Self::joined(&sources, true);
         let earlier = if is_setup(trace, latest) { Vec::new() } else { self.changes_until(latest.index()) };
         let before = Self::joined(&earlier, true);

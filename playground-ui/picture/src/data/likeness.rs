@@ -8,15 +8,22 @@ use trace::{EventId, Trace, Value};
 /// Each comparison costs a drawing. This many are near the expected event, and as many are spread over the run.
 const TRIES: usize = 24;
 
+#[derive(Debug, PartialEq, Eq)]
+pub struct PictureMatch {
+    pub event: EventId,
+    /// Whether the two pictures say the same.
+    pub is_same: bool,
+}
+
 impl PictureHistory {
-    /// Returns the event, and whether the two pictures say the same. Of equally good moments, the one nearest to `expected` wins.
+    /// Of equally good moments, the one nearest to `expected` wins.
     #[must_use]
     pub fn most_like(
         &self,
         trace: &Trace,
         wanted: &Value,
         expected: Option<EventId>,
-    ) -> Option<(EventId, bool)> {
+    ) -> Option<PictureMatch> {
         let text_of = |data: &Value| draw_picture(data, &DrawingOptions::default()).to_text();
         let wanted = text_of(wanted);
         let changes = self.changed_at();
@@ -30,12 +37,12 @@ impl PictureHistory {
         {
             let Some(text) = self.data(trace, event.index() + 1).as_ref().map(text_of) else { continue };
             if text == wanted {
-                return Some((event, true));
+                return Some(PictureMatch { event, is_same: true });
             }
             best =
                 best.max(Some((Reverse(differing_words(&text, &wanted)), Reverse(distance(&event)), event)));
         }
-        best.map(|(.., event)| (event, false))
+        best.map(|(.., event)| PictureMatch { event, is_same: false })
     }
 }
 

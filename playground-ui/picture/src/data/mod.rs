@@ -29,6 +29,7 @@ mod naming;
 mod ring;
 mod rows;
 mod scale;
+mod span_rows;
 mod spans;
 mod telling;
 mod text;
@@ -45,6 +46,7 @@ pub use drawing::{Drawing, DrawnShape, ShapeGroup};
 pub(crate) use fold::{order_by, set_of, sorted_by};
 pub use history::PictureHistory;
 use item::{PictureItem, PictureReader, field, list};
+pub use likeness::PictureMatch;
 pub use naming::NamedPhrase;
 pub(crate) use naming::TextNaming;
 pub use text::text_width;
@@ -145,7 +147,7 @@ pub fn zoom_for_names(data: &Value, options: &DrawingOptions<'_>) -> f64 {
 #[must_use]
 pub fn growth_to_fill(data: &Value, options: &DrawingOptions<'_>, growth_max: f64) -> f64 {
     let letters = |drawing: &Drawing| -> usize {
-        drawing.labels().iter().flat_map(|(text, _)| text.split_whitespace()).map(str::len).sum()
+        drawing.labels().iter().flat_map(|label| label.text.split_whitespace()).map(str::len).sum()
     };
     let usual = std::cell::LazyCell::new(|| draw_picture(data, options));
     let loses_nothing = |growth: &f64| {
@@ -243,12 +245,12 @@ fn draw_one(data: &Value, reader: &mut PictureReader, width: f64, height_max: f6
     let sentence = |text: &str| Value::map([("note", Value::text(text))]);
     let name = field(data, "kind").as_text();
     let drawn = match (data, KINDS.iter().find(|kind| Some(kind.name) == name)) {
-        (Value::Text(text), _) => draw_framed(&sentence(text), None, reader, (width, height_max)),
+        (Value::Text(text), _) => draw_framed(&sentence(text), None, reader, width, height_max),
         (_, Some(kind)) => {
             reader.start_picture();
-            let first = draw_framed(data, Some(kind), reader, (width, height_max));
+            let first = draw_framed(data, Some(kind), reader, width, height_max);
             if reader.ignore_vague_names() {
-                draw_framed(data, Some(kind), reader, (width, height_max))
+                draw_framed(data, Some(kind), reader, width, height_max)
             } else {
                 first
             }
@@ -260,7 +262,7 @@ fn draw_one(data: &Value, reader: &mut PictureReader, width: f64, height_max: f6
     };
     drawn.unwrap_or_else(|reason| {
         let error = format!("Can't draw this picture, because {reason}.");
-        let drawing = draw_framed(&sentence(&error), None, reader, (width, height_max)).unwrap_or_default();
+        let drawing = draw_framed(&sentence(&error), None, reader, width, height_max).unwrap_or_default();
         Drawing { error: Some(error), ..drawing }
     })
 }
@@ -270,7 +272,8 @@ fn draw_framed(
     data: &Value,
     kind: Option<&PictureKind>,
     reader: &mut PictureReader,
-    (width, height_max): (f64, f64),
+    width: f64,
+    height_max: f64,
 ) -> Result<Drawing, String> {
     reader.unit = text_of(field(data, "unit"));
     let title = text_of(field(data, "title"));
@@ -287,7 +290,7 @@ fn draw_framed(
     let notes = Font::NOTE.wrap(shown, room, (spare / LINE).clamp(1.0, lines_max) as usize);
     let footer = if notes.is_empty() { 0.0 } else { LINE * notes.len() as f64 + 10.0 };
     let bottom = (height_max - MARGIN - footer).max(top + body);
-    let mut canvas = PictureCanvas::new(reader, width, (top, bottom));
+    let mut canvas = PictureCanvas::new(reader, width, top, bottom);
     canvas.background("title");
     for (index, line) in titles.iter().enumerate() {
         canvas.text(Font::TITLE, MARGIN, MARGIN + 7.0 + 18.0 * index as f64, line);

@@ -4,11 +4,11 @@
 use super::canvas::{MARGIN, PaintLayer, PictureCanvas, STACKED};
 use super::drawing::LabelArea;
 use super::fold::{by_urgency, largest, order_by};
-use super::graph::{curve_points, read_edges};
+use super::graph::{PictureEdge, curve_points, read_edges};
 use super::item::{PictureItem, PictureReader, field, list, number};
 use super::scale::range_text;
 use super::text::{Font, spaced};
-use crate::{DrawnPoint, Hue};
+use crate::{DrawnPoint, DrawnSize, Hue};
 use std::f64::consts::TAU;
 use trace::Value;
 
@@ -121,8 +121,8 @@ pub fn ring(canvas: &mut PictureCanvas<'_>, data: &Value) -> Result<(), String> 
     let has_badges =
         height >= 150.0 && nodes.items.len() as f64 * BADGE_ROOM <= height.min(canvas.right).min(380.0);
     let sizes = || nodes.items.iter().map(|node| label_size(node, has_badges));
-    let wide = largest(sizes().map(|(width, _)| width)) + 12.0;
-    let tall = largest(sizes().map(|(_, height)| height)).max(12.0) + 9.5;
+    let wide = largest(sizes().map(|size| size.width)) + 12.0;
+    let tall = largest(sizes().map(|size| size.height)).max(12.0) + 9.5;
     let radius = (height / 2.0 - tall).min((canvas.right - MARGIN) / 2.0 - wide).clamp(10.0, 150.0);
     let circle = RingCircle {
         centre: DrawnPoint::new(canvas.drawing.width / 2.0, canvas.top + tall + radius),
@@ -177,12 +177,12 @@ fn symbol_width(node: &PictureItem<'_>) -> f64 {
     if node.has_symbol { SYMBOL_WIDTH } else { 0.0 }
 }
 
-fn label_size(node: &PictureItem<'_>, is_badge: bool) -> (f64, f64) {
+fn label_size(node: &PictureItem<'_>, is_badge: bool) -> DrawnSize {
     let height = if node.note.is_empty() { 26.0 } else { STACKED };
     if is_badge {
-        ((node.width(true) + 12.0).clamp(height, 92.0), height)
+        DrawnSize::new((node.width(true) + 12.0).clamp(height, 92.0), height)
     } else {
-        (Font::TAG.width(&node.label).min(LABEL_WIDTH_MAX) + symbol_width(node), 12.0)
+        DrawnSize::new(Font::TAG.width(&node.label).min(LABEL_WIDTH_MAX) + symbol_width(node), 12.0)
     }
 }
 
@@ -209,7 +209,8 @@ impl RingCircle {
     }
 
     /// Returns an area that keeps this distance from the ring. A negative distance is inside.
-    fn beside(self, turn: f64, distance: f64, (width, height): (f64, f64)) -> LabelArea {
+    fn beside(self, turn: f64, distance: f64, size: DrawnSize) -> LabelArea {
+        let DrawnSize { width, height } = size;
         let reach = height / 2.0 + DrawnPoint::on_circle(turn, (width - height).max(0.0) / 2.0).x.abs();
         let middle = self.at(turn, distance + reach.copysign(distance));
         LabelArea::around(middle.x, middle.y, width, height)
@@ -242,8 +243,8 @@ impl RingCircle {
             .map(|shift| self.beside(turn + shift, 9.0, size));
         let area = areas.find(|area| area.y >= canvas.top && canvas.is_free(*area));
         canvas.item_group(&format!("node {}", node.id()), node, "d-node", foot.x, foot.y);
-        let mut pin = vec![self.at(turn, -6.5).pair(), self.at(turn, 7.0).pair()];
-        pin.extend(area.filter(|_| is_badge).map(|area| area.middle().pair()));
+        let mut pin = vec![self.at(turn, -6.5), self.at(turn, 7.0)];
+        pin.extend(area.filter(|_| is_badge).map(|area| area.middle()));
         canvas.line("d-pin", &pin);
         match area {
             Some(area) if is_badge => {
@@ -276,14 +277,14 @@ impl RingCircle {
 
     /// Takes the nearest free place. A dotted line leads there, unless it is right beside the key.
     fn name_key(self, canvas: &mut PictureCanvas<'_>, turn: f64, text: &str) {
-        let size = (Font::TAG.width(text), 12.0);
+        let size = DrawnSize::new(Font::TAG.width(text), 12.0);
         for (distance, sideways) in KEY_PLACES {
             let shifted = turn + sideways / (TAU * (self.radius + distance).max(10.0));
             let area = self.beside(shifted, distance, size);
             if area.y >= canvas.top && distance > -self.radius && canvas.is_free(area) {
                 canvas.text(Font::TAG, area.middle().x, area.middle().y, text);
                 if distance.abs() > KEY_GAP || sideways != 0.0 {
-                    canvas.line("d-leader", &[self.at(turn, 0.0).pair(), self.at(shifted, distance).pair()]);
+                    canvas.line("d-leader", &[self.at(turn, 0.0), self.at(shifted, distance)]);
                 }
                 return;
             }
@@ -303,7 +304,7 @@ impl RingCircle {
         let items = all.iter().flat_map(|items| items.items.iter().zip(&items.turns)).take(2000);
         let turns: Vec<(String, f64)> = items.map(|(item, turn)| (item.id(), *turn)).collect();
         let turn = |id: &String| turns.iter().find(|(known, _)| known == id).map(|(_, turn)| *turn);
-        for (arrow, [from, to]) in &arrows {
+        for PictureEdge { item: arrow, ids: [from, to] } in &arrows {
             let Some(start) = turn(from) else { continue };
             let Some(end) = turn(to) else { continue };
             let start = self.at(start, -8.0);

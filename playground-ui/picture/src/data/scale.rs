@@ -4,17 +4,20 @@ use super::canvas::{PaintLayer, PictureCanvas};
 use super::drawing::LabelArea;
 use super::item::{PictureItem, PictureReader, field, list, number};
 use super::text::{Font, number_text, spaced};
+use crate::{DrawnInterval, DrawnPoint};
 use trace::Value;
 
 /// The height of a horizontal axis with its labels.
 pub const AXIS: f64 = 20.0;
+/// The ticks of a horizontal axis are at least this far apart.
+pub const TICK_DISTANCE: f64 = 64.0;
 
 #[derive(Clone, Copy)]
 pub struct NumberScale {
     pub low: f64,
     pub high: f64,
     /// The coordinates of `low` and `high`.
-    pub ends: (f64, f64),
+    pub ends: DrawnInterval,
     is_whole: bool,
 }
 
@@ -34,7 +37,13 @@ pub struct AxisExtent {
 
 impl PictureReader {
     /// Like [`NumberScale::new`], but also covers the same axis of the picture beside this one. So equal lengths mean equal numbers.
-    pub fn scale(&mut self, kind: AxisKind, numbers: &[f64], span: &Value, ends: (f64, f64)) -> NumberScale {
+    pub fn scale(
+        &mut self,
+        kind: AxisKind,
+        numbers: &[f64],
+        span: &Value,
+        ends: DrawnInterval,
+    ) -> NumberScale {
         let mut scale = NumberScale::new(numbers, span, ends);
         let has_extent = numbers.iter().any(|number| *number != 0.0);
         if has_extent {
@@ -53,9 +62,22 @@ impl PictureReader {
     }
 }
 
+pub struct ScaleTick {
+    pub number: f64,
+    pub text: String,
+}
+
+/// A line across an axis at a number, such as a capacity.
+pub struct LimitLine {
+    pub name: String,
+    /// The position as the data spells it.
+    pub text: String,
+    pub at: f64,
+}
+
 impl NumberScale {
     /// Covers the `span` if there is one, or else the numbers. It starts at 0 if that costs little room.
-    pub fn new(numbers: &[f64], span: &Value, ends: (f64, f64)) -> Self {
+    pub fn new(numbers: &[f64], span: &Value, ends: DrawnInterval) -> Self {
         let span: Vec<f64> = list(span).iter().filter_map(number).collect();
         let covered = if span.len() > 1 { &span } else { numbers };
         let low = covered.iter().copied().reduce(f64::min).unwrap_or(0.0);
@@ -66,13 +88,12 @@ impl NumberScale {
     }
 
     pub fn at(&self, number: f64) -> f64 {
-        self.ends.0
-            + ((number - self.low) / (self.high - self.low)).clamp(0.0, 1.0) * (self.ends.1 - self.ends.0)
+        self.ends.at(((number - self.low) / (self.high - self.low)).clamp(0.0, 1.0))
     }
 
     /// Returns round numbers that are at least `distance` apart in the picture, with their texts.
-    pub fn ticks(&self, distance: f64) -> Vec<(f64, String)> {
-        let least = (self.high - self.low) / ((self.ends.1 - self.ends.0).abs() / distance).max(2.0);
+    pub fn ticks(&self, distance: f64) -> Vec<ScaleTick> {
+        let least = (self.high - self.low) / (self.ends.length().abs() / distance).max(2.0);
         let mut step = if self.is_whole { 1.0 } else { 1e-9 };
         let mut factors = [2.0, 2.5, 2.0];
         while step < least * 0.999 {
@@ -88,23 +109,23 @@ impl NumberScale {
         };
         numbers
             .take_while(|number| *number <= self.high + step * 1e-6)
-            .map(|number| (number, text(number)))
+            .map(|number| ScaleTick { number, text: text(number) })
             .collect()
     }
 
     /// Draws a horizontal axis at the canvas's `top`. The last tick has the unit, and the two ends are labelled first.
-    pub fn draw(&self, canvas: &mut PictureCanvas<'_>, ticks: &[(f64, String)], unit: &str) {
+    pub fn draw(&self, canvas: &mut PictureCanvas<'_>, ticks: &[ScaleTick], unit: &str) {
         let y = canvas.top;
         canvas.background("axis");
-        canvas.line("d-axis", &[(self.ends.0, y), (self.ends.1, y)]);
+        canvas.line("d-axis", &[DrawnPoint::new(self.ends.from, y), DrawnPoint::new(self.ends.to, y)]);
         for index in (0..ticks.len()).map(|index| (index + ticks.len() - 1) % ticks.len()) {
-            let x = self.at(ticks[index].0);
+            let x = self.at(ticks[index].number);
             let unit = if index + 1 == ticks.len() { unit } else { "" };
-            let text = Font::SMALL.shorten(&spaced(&ticks[index].1, unit), 130.0);
+            let text = Font::SMALL.shorten(&spaced(&ticks[index].text, unit), 130.0);
             let middle = canvas.inside(Font::SMALL, x, &text);
             if canvas.is_free(Font::SMALL.area(&text, middle, y + 13.0).grown(1.0)) {
                 canvas.text(Font::SMALL, middle, y + 13.0, &text);
-                canvas.line("d-axis", &[(x, y), (x, y + 4.0)]);
+                canvas.line("d-axis", &[DrawnPoint::new(x, y), DrawnPoint::new(x, y + 4.0)]);
             }
         }
         canvas.top += AXIS;

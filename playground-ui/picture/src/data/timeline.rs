@@ -75,7 +75,10 @@ fn draw_times(canvas: &mut PictureCanvas<'_>, moments: &[TimelineMoment], mut un
             && middle + half + 14.0 < free
             && canvas.try_text(Font::SMALL, middle, canvas.top + 19.0, &text)
         {
-            canvas.line("d-axis", &[(x, canvas.top + 8.0), (x, canvas.top + 12.0)]);
+            canvas.line(
+                "d-axis",
+                &[DrawnPoint::new(x, canvas.top + 8.0), DrawnPoint::new(x, canvas.top + 12.0)],
+            );
             free = middle - half;
             last = time;
             unit = "";
@@ -136,7 +139,7 @@ fn draw_rows(
         let y = canvas.top + 23.0;
         canvas.row_name(&rows[row], left, y);
         canvas.background("row");
-        canvas.line("d-axis", &[(left, y), (canvas.right, y)]);
+        canvas.line("d-axis", &[DrawnPoint::new(left, y), DrawnPoint::new(canvas.right, y)]);
         heights[row] = Some(y);
         canvas.top += least;
     }

@@ -59,7 +59,7 @@ impl Drawing {
         let is_written = |label: &str| {
             self.labels()
                 .iter()
-                .any(|(text, _)| *text == label || text.split([':', ' ']).any(|word| word == label))
+                .any(|drawn| drawn.text == label || drawn.text.split([':', ' ']).any(|word| word == label))
         };
         // An item is in view even if its label is shortened.
         let is_drawn = |label: &str| self.topics().any(|topic| topic.label == subject_of(label));

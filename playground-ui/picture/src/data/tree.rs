@@ -6,6 +6,7 @@ use super::drawing::LabelArea;
 use super::fold::{FoldedPart, fold, largest, spread};
 use super::item::{ItemTone, PictureItem, field};
 use super::text::{Font, spaced};
+use crate::DrawnPoint;
 use std::ops::Range;
 use trace::Value;
 
@@ -15,10 +16,15 @@ const BOX_HEIGHT_MIN: f64 = 19.0;
 const MARKER: f64 = 36.0;
 const DESCRIBED_MAX: usize = 200;
 
+struct TreeBox<'a> {
+    item: PictureItem<'a>,
+    width: f64,
+}
+
 struct TreeNode<'a> {
     item: PictureItem<'a>,
-    /// The boxes of the node with their widths. A node without `keys` has one.
-    boxes: Vec<(PictureItem<'a>, f64)>,
+    /// A node without `keys` has one box.
+    boxes: Vec<TreeBox<'a>>,
     has_keys: bool,
     parent: Option<usize>,
     children: Range<usize>,
@@ -44,7 +50,7 @@ pub fn tree(canvas: &mut PictureCanvas<'_>, data: &Value) -> Result<(), String> 
     widen(&mut nodes, &mut levels, canvas.right - MARGIN + GAP);
     position(&mut levels, MARGIN - GAP / 2.0, canvas.right + GAP / 2.0);
     let has_notes = nodes.iter().any(|node| node.has_keys && !node.item.note.is_empty());
-    let has_key_notes = nodes.iter().flat_map(|node| &node.boxes).any(|(item, _)| !item.note.is_empty());
+    let has_key_notes = nodes.iter().flat_map(|node| &node.boxes).any(|key| !key.item.note.is_empty());
     let footer = if has_notes { 16.0 } else { 0.0 };
     let room = canvas.bottom - canvas.top - footer - 4.0;
     let gap_min = LEVEL_GAP_MIN + footer / 2.0;
@@ -117,13 +123,10 @@ fn read<'a>(canvas: &mut PictureCanvas<'_>, roots: &'a Value) -> Vec<TreeNode<'a
     nodes
 }
 
-fn boxes<'a>(
-    node: &PictureItem<'a>,
-    keys: Option<Vec<PictureItem<'a>>>,
-    room: f64,
-) -> Vec<(PictureItem<'a>, f64)> {
+fn boxes<'a>(node: &PictureItem<'a>, keys: Option<Vec<PictureItem<'a>>>, room: f64) -> Vec<TreeBox<'a>> {
     let Some(mut keys) = keys else {
-        return vec![(node.clone(), (node.width(true) + PADDING + 2.0).clamp(26.0, room.min(150.0)))];
+        let width = (node.width(true) + PADDING + 2.0).clamp(26.0, room.min(150.0));
+        return vec![TreeBox { item: node.clone(), width }];
     };
     keys.extend(keys.is_empty().then(|| PictureItem::labelled(String::new())));
     let width = |index: usize| (keys[index].width(true) + PADDING - 1.0).clamp(20.0, 96.0);
@@ -135,7 +138,8 @@ fn boxes<'a>(
     });
     let inherit = |(key, width): (PictureItem<'a>, f64)| {
         let tone = if key.tone == ItemTone::Plain { node.tone } else { key.tone };
-        (PictureItem { tone, color: key.color.or(node.color), is_down: node.is_down, ..key }, width)
+        let item = PictureItem { tone, color: key.color.or(node.color), is_down: node.is_down, ..key };
+        TreeBox { item, width }
     };
     boxes.map(inherit).collect()
 }
@@ -143,7 +147,7 @@ fn boxes<'a>(
 fn describe(lines: &mut Vec<String>, nodes: &[TreeNode<'_>], range: Range<usize>, depth: usize) {
     for node in &nodes[range] {
         if lines.len() < DESCRIBED_MAX || (node.urgency > 0 && lines.len() < 2 * DESCRIBED_MAX) {
-            let own = |(key, _): &(PictureItem<'_>, f64)| {
+            let own = |TreeBox { item: key, .. }: &TreeBox<'_>| {
                 let tone = if key.tone == node.item.tone { ItemTone::Plain } else { key.tone };
                 PictureItem { tone, is_down: false, ..key.clone() }.describe()
             };
@@ -160,7 +164,7 @@ fn fold_levels(nodes: &[TreeNode<'_>], mut candidates: Vec<usize>, room: f64) ->
     let mut levels: Vec<Vec<TreePlace>> = Vec::new();
     while !candidates.is_empty() {
         let width =
-            |index: usize| nodes[candidates[index]].boxes.iter().map(|(_, width)| width).sum::<f64>() + GAP;
+            |index: usize| nodes[candidates[index]].boxes.iter().map(|key| key.width).sum::<f64>() + GAP;
         let urgencies: Vec<u8> = candidates.iter().map(|node| nodes[*node].urgency).collect();
         let place = |part: FoldedPart| {
             let is_shown = matches!(part, FoldedPart::Shown(_));
@@ -188,7 +192,7 @@ fn widen(nodes: &mut [TreeNode<'_>], levels: &mut [Vec<TreePlace>], room: f64) {
     };
     let extra = levels.iter().map(spare).fold(8.0, f64::min).max(0.0).floor();
     for place in levels.iter_mut().flatten().filter(|place| place.is_shown) {
-        for (_, width) in &mut nodes[place.nodes[0]].boxes {
+        for TreeBox { width, .. } in &mut nodes[place.nodes[0]].boxes {
             *width += extra;
             place.width += extra;
         }
@@ -240,7 +244,7 @@ fn draw_edges(
         let parent = &nodes[from.nodes[0]];
         let Some(child) = place.nodes.iter().find(|node| parent.children.contains(node)) else { continue };
         let before =
-            parent.boxes.iter().take(child - parent.children.start).map(|(_, width)| width).sum::<f64>();
+            parent.boxes.iter().take(child - parent.children.start).map(|key| key.width).sum::<f64>();
         let is_between = parent.has_keys && parent.children.len() == parent.boxes.len() + 1;
         let x = if is_between { from.x - (from.width - GAP) / 2.0 + before } else { from.x };
         let tone = Some(nodes[*child].item.tone).filter(|tone| place.is_shown && *tone != ItemTone::Solid);
@@ -248,7 +252,10 @@ fn draw_edges(
         canvas.group(PaintLayer::Links, &nodes[*child].key(), &class, 0.0, 0.0);
         canvas.line(
             "d-edge",
-            &[(x, canvas.top - gap), (place.x, canvas.top + if place.is_shown { 0.0 } else { 4.0 })],
+            &[
+                DrawnPoint::new(x, canvas.top - gap),
+                DrawnPoint::new(place.x, canvas.top + if place.is_shown { 0.0 } else { 4.0 }),
+            ],
         );
     }
 }
@@ -266,7 +273,7 @@ fn draw_place(canvas: &mut PictureCanvas<'_>, nodes: &[TreeNode<'_>], place: &Tr
         return canvas.cell(&node.key(), &node.item, "d-neutral", area, 5.0);
     }
     let mut x = area.x;
-    for (key, width) in &node.boxes {
+    for TreeBox { item: key, width } in &node.boxes {
         // A B+ tree has a key in a leaf and again above it.
         let id = format!("{}\t{}", key.id(), node.children.is_empty());
         canvas.cell(&id, key, "d-neutral", LabelArea::new(x, area.y, *width, height), 1.5);
@@ -281,6 +288,6 @@ fn draw_place(canvas: &mut PictureCanvas<'_>, nodes: &[TreeNode<'_>], place: &Tr
 impl TreeNode<'_> {
     fn key(&self) -> String {
         let id = self.item.id();
-        if id.is_empty() { self.boxes[0].0.id() } else { id }
+        if id.is_empty() { self.boxes[0].item.id() } else { id }
     }
 }

@@ -8,6 +8,13 @@ use trace::{DiskFault, Event, EventId, EventKind, FaultKind, ProcessId, Time, Tr
 /// No timeline has room for more points in a row.
 const STAMPS_MAX: usize = 60;
 
+#[derive(Debug, Clone, PartialEq)]
+pub struct TrackPoint {
+    pub event: EventId,
+    pub at: Time,
+    pub value: Value,
+}
+
 /// The past of one entry of `values` or `stamps`.
 #[derive(Debug, Clone, PartialEq)]
 pub struct ValueTrack {
@@ -15,7 +22,7 @@ pub struct ValueTrack {
     pub title: Value,
     pub name: String,
     pub source: Option<ProcessId>,
-    pub points: Vec<(EventId, Time, Value)>,
+    pub points: Vec<TrackPoint>,
     /// The moments at which the source stopped giving the value, as it does in a crash.
     pub gaps: Vec<(EventId, Time)>,
 }
@@ -26,18 +33,18 @@ impl ValueTrack {
     }
 
     pub fn is_in_gap(&self) -> bool {
-        self.gaps.last().is_some_and(|gap| self.points.last().is_none_or(|point| point.0 < gap.0))
+        self.gaps.last().is_some_and(|gap| self.points.last().is_none_or(|point| point.event < gap.0))
     }
 
     /// Returns the times of the gaps that lie between two of these points.
-    fn inner_gaps(&self, points: &[(EventId, Time, Value)]) -> Vec<Value> {
+    fn inner_gaps(&self, points: &[TrackPoint]) -> Vec<Value> {
         let [first, .., last] = points else { return Vec::new() };
-        let inner = self.gaps.iter().filter(|(event, _)| (first.0..last.0).contains(event));
+        let inner = self.gaps.iter().filter(|(event, _)| (first.event..last.event).contains(event));
         inner.map(|(_, at)| milliseconds(*at)).collect()
     }
 
     /// Like [`Self::until`], but forgets the points before the source has lost its disk, as it does in a demo's reset.
-    fn since_reset(&self, trace: &Trace, events: usize) -> &[(EventId, Time, Value)] {
+    fn since_reset(&self, trace: &Trace, events: usize) -> &[TrackPoint] {
         let is_reset = |event: &Event| {
             matches!(event.kind, EventKind::FaultStart { kind: FaultKind::Disk { process, detail: DiskFault::Erased }, .. }
                 if Some(process) == self.source)
@@ -49,8 +56,8 @@ impl ValueTrack {
         &self.until(events)[forgotten..]
     }
 
-    pub fn until(&self, events: usize) -> &[(EventId, Time, Value)] {
-        &self.points[..self.points.partition_point(|point| point.0.index() < events)]
+    pub fn until(&self, events: usize) -> &[TrackPoint] {
+        &self.points[..self.points.partition_point(|point| point.event.index() < events)]
     }
 }
 
@@ -86,11 +93,11 @@ pub fn add_series(
         let is_running = alive.is_none_or(|alive| field(alive, "values").get(&name).is_some());
         let end = all
             .last()
-            .filter(|last| is_running && last.1 < now && amount(&value).is_some())
-            .map(|last| (now, &last.2));
-        let kept = thin(all.len(), &|index| amount(&all[index].2).unwrap_or(0.0))
+            .filter(|last| is_running && last.at < now && amount(&value).is_some())
+            .map(|last| (now, &last.value));
+        let kept = thin(all.len(), &|index| amount(&all[index].value).unwrap_or(0.0))
             .into_iter()
-            .map(|index| (all[index].1, &all[index].2));
+            .map(|index| (all[index].at, &all[index].value));
         let point = |(at, value): (Time, &Value)| {
             Value::List(vec![milliseconds(at), value.get("value").unwrap_or(value).clone()])
         };
@@ -133,13 +140,15 @@ pub fn add_stamps(
         let all = past(name);
         let is_down = alive.is_some_and(|alive| field(alive, "stamps").get(name).is_none());
         let mut points = Vec::new();
-        for (event, at, stamp) in &all[all.len().saturating_sub(STAMPS_MAX)..] {
+        for TrackPoint { event, at, value: stamp } in &all[all.len().saturating_sub(STAMPS_MAX)..] {
             points.push(stamp_point(stamp, *at, [*event == latest && all.len() > 1, is_down]));
-            let message = messages(trace, *event, *at).find(|(_, to, _)| row_of(*to) == Some(name));
+            let message = messages(trace, *event, *at).find(|message| row_of(message.to) == Some(name));
             // A durable node can change its stamp twice for one message.
             let message =
-                message.filter(|(_, _, send)| sends.last().is_none_or(|last| !std::ptr::eq(*last, *send)));
-            if let Some((from, send)) = message.and_then(|(from, _, send)| Some((row_of(from)?, send))) {
+                message.filter(|message| sends.last().is_none_or(|last| !std::ptr::eq(*last, message.send)));
+            if let Some((from, send)) =
+                message.and_then(|message| Some((row_of(message.from)?, message.send)))
+            {
                 let end = |row: &String, at| Value::List(vec![Value::text(row), milliseconds(at)]);
                 sends.push(send);
                 let start = end(from, departure(trace, send, past(from)));
@@ -161,16 +170,24 @@ fn stamp_point(stamp: &Value, at: Time, flags: [bool; 2]) -> Value {
     point
 }
 
-/// Returns the sender, the receiver and the `Send` of the messages that were handled at this time, up to this event.
+struct HandledMessage<'a> {
+    from: ProcessId,
+    to: ProcessId,
+    send: &'a Event,
+}
+
+/// Returns the messages that were handled at this time, up to this event.
 /// The latest comes first.
-fn messages(trace: &Trace, event: EventId, at: Time) -> impl Iterator<Item = (ProcessId, ProcessId, &Event)> {
+fn messages(trace: &Trace, event: EventId, at: Time) -> impl Iterator<Item = HandledMessage<'_>> {
     let before = &trace.events[..trace.events.len().min(event.index() + 1)];
     before.iter().rev().take_while(move |event| event.at >= at).take(64).filter_map(move |event| {
         let EventKind::Deliver { message: delivered, .. } = before_syncs(trace, event).kind else {
             return None;
         };
         before.iter().rev().find_map(|event| match event.kind {
-            EventKind::Send { message, from, to, .. } if message == delivered => Some((from, to, event)),
+            EventKind::Send { message, from, to, .. } if message == delivered => {
+                Some(HandledMessage { from, to, send: event })
+            }
             _ => None,
         })
     })
@@ -186,8 +203,8 @@ fn before_syncs<'a>(trace: &'a Trace, event: &'a Event) -> &'a Event {
 }
 
 /// An arrow starts at the point that the sender got while it handled the same input, if there is one.
-fn departure(trace: &Trace, send: &Event, points: &[(EventId, Time, Value)]) -> Time {
+fn departure(trace: &Trace, send: &Event, points: &[TrackPoint]) -> Time {
     let handler = send.cause.and_then(|cause| trace.events.get(cause.index()));
     let start = handler.map_or(send.at, |handler| before_syncs(trace, handler).at);
-    points.iter().map(|point| point.1).rfind(|at| (start..=send.at).contains(at)).unwrap_or(send.at)
+    points.iter().map(|point| point.at).rfind(|at| (start..=send.at).contains(at)).unwrap_or(send.at)
 }

@@ -8,7 +8,7 @@ mod scale;
 mod selection;
 
 use scale::OrderScale;
-use selection::{WitnessFault, WitnessOperation};
+use selection::{ChartSelection, WitnessFault, WitnessOperation};
 use std::ops::Range;
 use trace::{EventId, ProcessId, Trace};
 
@@ -67,8 +67,8 @@ impl OperationChart {
     /// There is no order to show if the witness has no operation, or only one and no fault.
     #[must_use]
     pub fn exists(trace: &Trace, witness: &[EventId]) -> bool {
-        let operations = selection::operations(trace, witness).0;
-        selection::faults(trace, &operations).is_some_and(|faults| operations.len() + faults.0.len() >= 2)
+        let operations = selection::operations(trace, witness).shown;
+        selection::faults(trace, &operations).is_some_and(|faults| operations.len() + faults.shown.len() >= 2)
     }
 
     /// Returns `None` unless a chart [exists](Self::exists).
@@ -77,8 +77,9 @@ impl OperationChart {
         if !Self::exists(trace, witness) {
             return None;
         }
-        let (operations, more_operations) = selection::operations(trace, witness);
-        let (faults, more_faults) = selection::faults(trace, &operations)?;
+        let ChartSelection { shown: operations, omitted: more_operations } =
+            selection::operations(trace, witness);
+        let ChartSelection { shown: faults, omitted: more_faults } = selection::faults(trace, &operations)?;
         let columns = columns.max(COLUMNS_MIN);
         let scale = OrderScale::new(&operations, &faults, columns);
         let ticks = scale.ticks(trace, &operations);

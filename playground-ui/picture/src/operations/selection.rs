@@ -37,8 +37,14 @@ pub struct WitnessFault<'a> {
     pub to: Option<EventId>,
 }
 
-/// Returns the operations in the order of their requests, and the number of those that are left out in the middle.
-pub fn operations<'a>(trace: &'a Trace, witness: &[EventId]) -> (Vec<WitnessOperation<'a>>, usize) {
+/// The items that a chart has room for.
+pub struct ChartSelection<T> {
+    pub shown: Vec<T>,
+    pub omitted: usize,
+}
+
+/// Returns the operations in the order of their requests. If there are too many, those in the middle are left out.
+pub fn operations<'a>(trace: &'a Trace, witness: &[EventId]) -> ChartSelection<WitnessOperation<'a>> {
     let named = witness.iter().filter_map(|event| match trace.events.get(event.index())?.kind {
         EventKind::Invoke { op, .. } | EventKind::Return { op, .. } => Some(op),
         _ => None,
@@ -71,15 +77,15 @@ pub fn operations<'a>(trace: &'a Trace, witness: &[EventId]) -> (Vec<WitnessOper
     if omitted > 0 {
         operations.drain(OPERATIONS_MAX / 2..OPERATIONS_MAX / 2 + omitted);
     }
-    (operations, omitted)
+    ChartSelection { shown: operations, omitted }
 }
 
-/// Returns the faults in the order of their starts, and the number of those that are left out. A fault that names a
-/// node of the operations is left out last. The result is `None` if there are no operations.
+/// Returns the faults in the order of their starts. A fault that names a node of the operations is left out last.
+/// The result is `None` if there are no operations.
 pub fn faults<'a>(
     trace: &'a Trace,
     operations: &[WitnessOperation<'_>],
-) -> Option<(Vec<WitnessFault<'a>>, usize)> {
+) -> Option<ChartSelection<WitnessFault<'a>>> {
     let first = operations.first()?.from;
     let last = operations.iter().map(WitnessOperation::end).max()?;
     let mut found = BTreeMap::new();
@@ -98,5 +104,5 @@ pub fn faults<'a>(
     faults.sort_by_key(|fault| !fault.kind.processes().iter().any(is_asked));
     let omitted = faults.split_off(faults.len().min(FAULTS_MAX)).len();
     faults.sort_by_key(|fault| fault.from);
-    Some((faults, omitted))
+    Some(ChartSelection { shown: faults, omitted })
 }

@@ -1,7 +1,7 @@
 //! Adds parts to a history, and checks the joined picture at each event.
 
 use super::{json, with_class};
-use picture::{DrawingOptions, PictureHistory, draw_picture};
+use picture::{DrawingOptions, PictureHistory, PictureMatch, draw_picture};
 use std::sync::Arc;
 use trace::{
     DiskFault, Event, EventId, EventKind, FaultId, FaultKind, MessageId, Payload, ProcessId, ProcessInfo,
@@ -191,8 +191,8 @@ fn the_moment_most_like_a_figure_is_the_same_picture_or_else_the_closest_one() {
     let parts = ["[]", r#"["tea"]"#, r#"["tea", "milk"]"#, r#"["rice"]"#].map(cells);
     let run = PictureRun::of(&parts.each_ref().map(|part| (0, part.as_str())));
     let find = |row: &str| run.history.most_like(&run.trace, &json(&cells(row)), Some(EventId(90)));
-    assert_eq!(find(r#"["tea"]"#), Some((EventId(1), true)));
-    assert_eq!(find(r#"["milk", "tea"]"#), Some((EventId(2), false)));
+    assert_eq!(find(r#"["tea"]"#), Some(PictureMatch { event: EventId(1), is_same: true }));
+    assert_eq!(find(r#"["milk", "tea"]"#), Some(PictureMatch { event: EventId(2), is_same: false }));
 }
 
 #[test]

@@ -4,7 +4,7 @@ use super::cluster::{at_ms, indexed};
 use super::*;
 use picture::{
     ArenaPainter, ArenaSize, ClusterIndex, ClusterLayout, ClusterState, ClusterTarget, DrawnPoint,
-    MessageDot, Playhead, RunColors, SeatPlan, crossing,
+    DrawnSegment, MessageDot, Playhead, RunColors, SeatPlan, crossing,
 };
 
 pub fn cluster_of(counts: [usize; 3], events: Vec<(u64, EventKind)>) -> Trace {
@@ -43,7 +43,8 @@ pub fn dots_at(trace: &Trace, layout: &ClusterLayout, ms: u64) -> Vec<MessageDot
 
 /// Returns whether a wall stands between two places.
 pub fn is_walled_off(layout: &ClusterLayout, one: DrawnPoint, other: DrawnPoint) -> bool {
-    layout.walls.iter().any(|(hub, end)| crossing((one, other), (*hub, hub.towards(*end, 20.0))).is_some())
+    let extended = |wall: &DrawnSegment| DrawnSegment::new(wall.from, wall.from.towards(wall.to, 20.0));
+    layout.walls.iter().any(|wall| crossing(DrawnSegment::new(one, other), extended(wall)).is_some())
 }
 
 #[test]
@@ -81,7 +82,7 @@ fn a_partition_puts_a_wall_between_its_sides_and_messages_end_there() {
     assert_eq!(layout.visible_cuts(&state).count(), 0);
     let dot = &dots_at(&trace, &layout, 11)[0];
     assert!(
-        dot.is_lost && layout.walls.iter().any(|(hub, end)| dot.at.distance_to_segment(*hub, *end) < 4.0)
+        dot.is_lost && layout.walls.iter().any(|wall| dot.at.distance_to_segment(wall.from, wall.to) < 4.0)
     );
 }
 
@@ -111,7 +112,10 @@ fn the_requests_of_clients_go_around_a_wall() {
         let places = Vec::from_iter((1..200).step_by(4).map(|ms| dots_at(&trace, &layout, ms)[0].at));
         for step in places.windows(2) {
             assert!(
-                layout.walls.iter().all(|wall| crossing((step[0], step[1]), *wall).is_none()),
+                layout
+                    .walls
+                    .iter()
+                    .all(|wall| crossing(DrawnSegment::new(step[0], step[1]), *wall).is_none()),
                 "{client:?} to {node:?}"
             );
         }

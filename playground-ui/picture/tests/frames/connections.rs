@@ -1,7 +1,7 @@
 //! Tests the drawing of connections: segments are arrows, and open sides are bands.
 
 use super::*;
-use picture::{BarKind, TransmissionKind};
+use picture::{BarKind, DrawnPoint, TransmissionKind};
 use trace::{ConnectionId, StreamEvent};
 
 /// Returns an event of connection 0.
@@ -102,7 +102,7 @@ fn clicking_a_segment_selects_its_arrival() {
     let quarter =
         |from: (f64, f64), to: (f64, f64)| (from.0 + (to.0 - from.0) / 4.0, from.1 + (to.1 - from.1) / 4.0);
     let (x, y) = quarter(line[2], line[3]);
-    assert_eq!(scene.nearest(x, y, 3.0), Some(EventId(3)));
+    assert_eq!(scene.nearest(DrawnPoint::new(x, y), 3.0), Some(EventId(3)));
 }
 
 #[test]
@@ -221,7 +221,7 @@ fn an_event_without_cause_or_connection_is_a_marker_on_its_lane() {
     assert_eq!(transmissions(&trace).len(), 1);
     let scene = render(&trace, None, &[]);
     let x = 1_000.0 * 52.04 / 104.04;
-    assert_eq!(scene.nearest(x, scene.lanes[2].y, 2.0), Some(EventId(2)));
+    assert_eq!(scene.nearest(DrawnPoint::new(x, scene.lanes[2].y), 2.0), Some(EventId(2)));
     let unknown_connection =
         trace_of(vec![(50, arrive(N2, "x")), (60, stream_event(StreamEvent::Accept)), (100, timer(N1))]);
     assert_eq!(TraceIndex::new(&unknown_connection).point_events.len(), 3);

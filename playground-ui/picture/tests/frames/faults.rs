@@ -1,7 +1,7 @@
 //! Tests the drawing of process faults, network faults and instantaneous faults.
 
 use super::*;
-use picture::{FaultExtent, FaultShape};
+use picture::{DrawnInterval, DrawnPoint, DrawnSize, FaultExtent, FaultShape};
 use trace::DiskFault;
 
 fn fault_start(fault: u32, kind: FaultKind) -> EventKind {
@@ -71,7 +71,7 @@ fn a_fault_of_a_process_is_a_span_under_its_lane() {
             "the end of {kind:?} belongs to the process"
         );
         let middle = shape.area[2] + shape.area[3] / 2.0;
-        assert_eq!(scene.nearest(shape.area[0] + 5.0, middle, 5.0), Some(EventId(0)));
+        assert_eq!(scene.nearest(DrawnPoint::new(shape.area[0] + 5.0, middle), 5.0), Some(EventId(0)));
     }
 }
 
@@ -111,7 +111,7 @@ fn an_instant_fault_is_a_clickable_marker() {
             let x = bolt[0].0 - 1.5;
             let y = bolt[0].1 + 7.0;
             assert!(y > scene.lanes[1].y && y < scene.lanes[2].y, "{kind:?} is under its lane");
-            assert_eq!(scene.nearest(x, y, 4.0), Some(EventId(0)), "{kind:?}, {axis:?}");
+            assert_eq!(scene.nearest(DrawnPoint::new(x, y), 4.0), Some(EventId(0)), "{kind:?}, {axis:?}");
         }
     }
 }
@@ -122,8 +122,8 @@ fn an_instant_fault_has_no_width_in_the_overview() {
     let trace = trace_of(vec![(50, fault_start(0, kind)), (50, fault_end(0)), last_event()]);
     let trace_index = TraceIndex::new(&trace);
     let viewport = Viewport::full_run(&trace, Axis::Time);
-    let minimap = overview(&trace, &trace_index, &viewport, &[], (300.0, 30.0));
-    let (left, right) = minimap.faults[0];
+    let minimap = overview(&trace, &trace_index, &viewport, &[], DrawnSize::new(300.0, 30.0));
+    let DrawnInterval { from: left, to: right } = minimap.faults[0];
     assert!(left == right && (left - 150.0).abs() < 5.0, "{left} to {right}");
 }
 

@@ -1,7 +1,7 @@
 //! Tests which time is folded, that times stay true, and the zoom to one event.
 
 use super::*;
-use picture::TimeScale;
+use picture::{DrawnSize, TimeScale};
 
 /// Nodes crash at 290 and 465 ms. Gossip goes on every 150 ms, until a check fails at 10.8 s.
 fn long_tail() -> Trace {
@@ -100,6 +100,9 @@ fn the_diagram_and_the_overview_draw_the_fold_between_true_ticks() {
     let ten_ms = (scene.ticks[1].x - scene.ticks[0].x) / 20.0;
     assert!((scene.ticks[4].x + ten_ms - scene.cursor.unwrap()).abs() < 1e-6);
     assert!(scene.ticks[3].x < scene.folds[0].left && scene.folds[0].right < scene.ticks[4].x);
-    assert_eq!(overview(&trace, &index, &viewport, &[], (500.0, 30.0)).folds[0].left, scene.folds[0].left);
+    assert_eq!(
+        overview(&trace, &index, &viewport, &[], DrawnSize::new(500.0, 30.0)).folds[0].left,
+        scene.folds[0].left
+    );
     assert_eq!(viewport.with_axis(&trace, Axis::Order).folds().count(), 0);
 }

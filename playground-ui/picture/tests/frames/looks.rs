@@ -4,7 +4,8 @@ use super::arena::cluster_of;
 use super::cluster::{at_ms, indexed, view};
 use super::*;
 use picture::{
-    ArenaSize, ClusterCast, ClusterIndex, Drawing, DrawnScene, DrawnShape, Sentence, ShapeGroup, draw_scene,
+    ArenaSize, ClusterCast, ClusterIndex, Drawing, DrawnScene, DrawnShape, MarkedWord, Sentence, ShapeGroup,
+    draw_scene,
 };
 use trace::Looks;
 
@@ -317,5 +318,5 @@ fn a_name_has_no_colour_that_contradicts_the_colour_of_a_term() {
         )
     };
     assert_eq!(color(group(&drawn(0).cluster, "n2")), "d-color-none");
-    assert_eq!(drawn(1).emphasis.words_in("n2 waits."), [(0..2, None)]);
+    assert_eq!(drawn(1).emphasis.words_in("n2 waits."), [MarkedWord { place: 0..2, hue: None }]);
 }

@@ -14,7 +14,8 @@ mod processes;
 mod tiers;
 
 use picture::{
-    Axis, RenderOptions, Scene, StrokeKind, TraceIndex, TransmissionOutcome, Viewport, draw, overview,
+    Axis, DrawnPoint, DrawnSize, RenderOptions, Scene, StrokeKind, TraceIndex, TransmissionOutcome, Viewport,
+    draw, overview,
 };
 use std::sync::Arc;
 use trace::{
@@ -111,8 +112,8 @@ fn an_arrow_goes_from_send_to_delivery() {
         format!("M19.6 {n1:.1}L980.8 {n2:.1}").replace(".0", "")
     );
     assert_eq!(scene.labels.iter().map(|label| label.text.as_str()).collect::<Vec<_>>(), ["echo"]);
-    assert_eq!(scene.nearest(19.6, n1, 5.0), Some(EventId(0)));
-    assert_eq!(scene.nearest(980.0, n2, 5.0), Some(EventId(1)));
+    assert_eq!(scene.nearest(DrawnPoint::new(19.6, n1), 5.0), Some(EventId(0)));
+    assert_eq!(scene.nearest(DrawnPoint::new(980.0, n2), 5.0), Some(EventId(1)));
 }
 
 #[test]
@@ -283,10 +284,10 @@ fn the_overview_shows_the_viewport_and_the_errors() {
     let trace = trace_of(vec![(0, send(0, N1, N2)), (50, error), (100, deliver(0, 0))]);
     let trace_index = TraceIndex::new(&trace);
     let viewport = Viewport::full_run(&trace, Axis::Time).zoomed(0.5, 0.0);
-    let minimap = overview(&trace, &trace_index, &viewport, &[EventId(2)], (300.0, 30.0));
+    let minimap = overview(&trace, &trace_index, &viewport, &[EventId(2)], DrawnSize::new(300.0, 30.0));
     assert_eq!((minimap.errors.len(), minimap.witness.len()), (1, 1));
     assert!(
-        minimap.window.0 < 4.0 && (minimap.window.1 - 150.0).abs() < 5.0,
+        minimap.window.from < 4.0 && (minimap.window.to - 150.0).abs() < 5.0,
         "the first half: {:?}",
         minimap.window
     );

@@ -1,7 +1,7 @@
 //! Tests the drawing of processes that exit or leave, and of disk operations.
 
 use super::*;
-use picture::{BarKind, DowntimeReason};
+use picture::{BarKind, DowntimeReason, DrawnPoint, DrawnSize};
 use trace::DiskOp;
 
 /// Returns the (left, right) edges of all bars of one kind.
@@ -43,7 +43,7 @@ fn a_node_that_left_is_down_until_the_end_of_the_run() {
     assert!(left < 600.0 && right >= 1_000.0, "{left} to {right}");
     assert_eq!(path_data(&scene, StrokeKind::Leave).matches('M').count(), 1);
     let viewport = Viewport::full_run(&trace, Axis::Time);
-    let minimap = overview(&trace, &trace_index, &viewport, &[], (300.0, 30.0));
+    let minimap = overview(&trace, &trace_index, &viewport, &[], DrawnSize::new(300.0, 30.0));
     assert_eq!(minimap.faults.len(), 1, "leaving is not an ongoing fault");
 }
 
@@ -68,6 +68,10 @@ fn disk_markers_are_below_the_lane_and_do_not_cover_arrows() {
         assert!(!vertices.is_empty() && vertices.iter().all(|point| point.1 >= y), "{kind:?}: {vertices:?}");
     }
     let x = points(path_data(&scene, StrokeKind::Disk))[0].0;
-    assert_eq!(scene.nearest(x, y, 3.0), Some(EventId(1)), "the arrow's tip is the delivery");
-    assert_eq!(scene.nearest(x, y + 6.0, 3.0), Some(EventId(2)));
+    assert_eq!(
+        scene.nearest(DrawnPoint::new(x, y), 3.0),
+        Some(EventId(1)),
+        "the arrow's tip is the delivery"
+    );
+    assert_eq!(scene.nearest(DrawnPoint::new(x, y + 6.0), 3.0), Some(EventId(2)));
 }

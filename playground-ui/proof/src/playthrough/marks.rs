@@ -1,10 +1,13 @@
 //! Finds out what becomes of the `marks` of a step: the page marks a word only if the sentence has it, and something drawn has that name.
 
 use super::Playthrough;
-use picture::{ArenaSize, RunCursor, Sentence, draw_scene};
+use picture::{ArenaSize, DrawnSize, RunCursor, Sentence, draw_scene};
 use trace::template::UNKNOWN_VALUE;
 use tracks::demo::DemoStep;
 use worker_api::live::Place;
+
+/// The marks are tested in an arena of this size, in pixels.
+const ARENA_SIZE: DrawnSize = DrawnSize::new(460.0, 340.0);
 
 /// How near a mark has come to being shown.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -53,7 +56,7 @@ impl Playthrough {
                     let cursor = RunCursor { at: place.at, events: place.event_count(&drawable.trace) };
                     let sentence = Sentence { text: text.to_owned(), marks: Some(vec![word.clone()]) };
                     // The size of the arena has no effect on what is marked.
-                    let size = ArenaSize::from_pixels(460.0, 340.0);
+                    let size = ArenaSize::from_pixels(ARENA_SIZE.width, ARENA_SIZE.height);
                     let scene = draw_scene(&drawable.trace, &drawable.index, cursor, &sentence, size, None);
                     !scene.emphasis.words_in(text).is_empty()
                 };

@@ -7,13 +7,14 @@ mod moment;
 pub use marks::{MarkFate, PlayedMark};
 
 use crate::drawable_run::{ArenaSetting, DrawableRun};
-use crate::{AddressedRun, Simulator, diagnostic_line};
+use crate::{AddressedRun, DrawableMoment, Simulator, diagnostic_line};
 use picture::{PictureHistory, RunCursor, Sentence};
 use std::rc::Rc;
 use trace::template::UNKNOWN_VALUE;
 use trace::{Diagnostic, Severity, Time, Value};
 use tracks::demo::{
-    Demo, DemoAction, DemoButton, DemoCaption, DemoStep, Guide, StepMoment, StepOutcome, StepScene,
+    Demo, DemoAction, DemoButton, DemoCaption, DemoStep, FilledCaption, Guide, StepMoment, StepOutcome,
+    StepScene,
 };
 use worker_api::failure::RunPlan;
 use worker_api::live::{LiveRun, LiveSetup, Place, ScenarioStart, SessionRecord, ViewTransition};
@@ -147,7 +148,8 @@ impl Playthrough {
     #[must_use]
     pub fn drawable(&self) -> DrawableRun {
         let cursor = |end: &Place| RunCursor { at: end.at, events: end.event_count(&self.run.trace) };
-        let moments = self.ends.iter().map(cursor).zip(self.sentences.clone()).collect();
+        let moments = self.ends.iter().map(cursor).zip(self.sentences.clone());
+        let moments = moments.map(|(cursor, sentence)| DrawableMoment { cursor, sentence }).collect();
         self.setting.prepare(&self.run, &self.frames, moments)
     }
 
@@ -332,7 +334,7 @@ impl Playthrough {
     }
 
     fn note_captions(&mut self, views: &[ViewTransition]) {
-        let is_complete = |(title, text): (String, String)| !(title + &text).contains(UNKNOWN_VALUE);
+        let is_complete = |FilledCaption { title, text }| !(title + &text).contains(UNKNOWN_VALUE);
         for view in views {
             self.unseen_captions
                 .retain(|caption| !caption.describe(&self.run.trace, view).is_some_and(is_complete));

@@ -8,7 +8,7 @@ use crate::animator::Animator;
 use crate::components::diagram::scene::px;
 use crate::hooks::{measured_text_scale, prefers_reduced_motion, use_animator, use_frames, use_size};
 use crate::strings::cluster as texts;
-use picture::{ArenaSize, ClusterLayout, DrawnPoint, RunCursor, SeatPlan};
+use picture::{ArenaSize, ClusterLayout, DrawnPoint, DrawnSize, RunCursor, SeatPlan};
 use std::rc::Rc;
 use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlElement};
@@ -16,14 +16,15 @@ use yew::prelude::*;
 
 /// Processes take this long to move to another seat.
 const GLIDE_MS: f64 = 450.0;
+const UNMEASURED_SIZE: DrawnSize = DrawnSize::new(560.0, 340.0);
 
 #[component]
 pub fn ClusterArena(props: &ClusterViewProps) -> Html {
     let animator = &props.animator;
     let node = use_node_ref();
-    let (width, height) = use_size(&node, (560.0, 340.0));
+    let pixels = use_size(&node, UNMEASURED_SIZE);
     let text_scale = measured_text_scale();
-    let size = arena_size(props, width, height).magnified_to(text_scale);
+    let size = arena_size(props, pixels).magnified_to(text_scale);
     let is_stepping = prefers_reduced_motion();
     let (revision, ..) = use_animator(animator, |animator| {
         let pause =
@@ -75,17 +76,17 @@ fn use_last_stop(animator: &Animator) -> RunCursor {
 
 /// A projector trades the space between the nodes for larger text. A strip needs little height in a wide arena, and little
 /// width in a high one.
-fn arena_size(props: &ClusterViewProps, width: f64, height: f64) -> ArenaSize {
-    let needed = match (is_upright(width, height), is_strip(&props.animator)) {
-        _ if !props.is_projected => return ArenaSize::from_pixels(width, height),
-        (true, true) => (210.0, 290.0),
-        (true, false) => (304.0, 260.0),
-        (false, _) if !props.animator.has_picture_box() => (570.0, 300.0),
-        (false, true) => (420.0, 150.0),
-        (false, false) if height < 300.0 => (420.0, 190.0),
-        (false, false) => (420.0, 300.0),
+fn arena_size(props: &ClusterViewProps, pixels: DrawnSize) -> ArenaSize {
+    let needed = match (is_upright(pixels), is_strip(&props.animator)) {
+        _ if !props.is_projected => return ArenaSize::from_pixels(pixels.width, pixels.height),
+        (true, true) => DrawnSize::new(210.0, 290.0),
+        (true, false) => DrawnSize::new(304.0, 260.0),
+        (false, _) if !props.animator.has_picture_box() => DrawnSize::new(570.0, 300.0),
+        (false, true) => DrawnSize::new(420.0, 150.0),
+        (false, false) if pixels.height < 300.0 => DrawnSize::new(420.0, 190.0),
+        (false, false) => DrawnSize::new(420.0, 300.0),
     };
-    ArenaSize::projected(width, height, needed)
+    ArenaSize::projected(pixels, needed)
 }
 
 /// Lets the styles of an overlay find the middle of the nodes.

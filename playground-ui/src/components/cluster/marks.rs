@@ -3,7 +3,7 @@
 use crate::animator::Animator;
 use crate::components::controls::markdown::render_caption;
 use crate::hooks::use_animator;
-use picture::{DrawnPoint, Hue};
+use picture::{DrawnPoint, Hue, MarkedWord};
 use std::ops::Range;
 use yew::prelude::*;
 
@@ -27,8 +27,8 @@ fn MarkedText(MarkedTextProps { animator, text }: &MarkedTextProps) -> Html {
     let render_words = |range: Range<usize>| {
         let mut parts = Vec::new();
         let mut done = range.start;
-        for (place, hue) in
-            words.iter().filter(|(place, _)| range.start <= place.start && place.end <= range.end)
+        for MarkedWord { place, hue } in
+            words.iter().filter(|word| range.start <= word.place.start && word.place.end <= range.end)
         {
             // A line could break between an opening quote and the shape of the mark.
             let before = text[done..place.start].trim_end_matches(['“', '(']);

@@ -10,29 +10,30 @@ use crate::route::Route;
 use crate::session::{FIGURE_SHOWS, RunPreview};
 use crate::strings::{cluster as texts, live_run};
 use crate::view::{PageView, fragment, parameter};
-use picture::{DrawingOptions, Sentence, draw_picture};
+use picture::{DrawingOptions, DrawnSize, Sentence, draw_picture};
 use std::rc::Rc;
 use trace::{ProcessKind, Value};
 use yew::prelude::*;
 
 /// A larger box magnifies the picture, as the arena does with the cluster.
-const PICTURE_SIZE: (f64, f64) = (520.0, 320.0);
+const PICTURE_SIZE: DrawnSize = DrawnSize::new(520.0, 320.0);
 /// A projector magnifies as far as one of these sizes allows: that beside the cluster, or that of a picture alone.
-const PROJECTED_SIZES: [(f64, f64); 2] = [(375.0, 315.0), (640.0, 250.0)];
-const UPRIGHT_SIZE: (f64, f64) = (320.0, 260.0);
+const PROJECTED_SIZES: [DrawnSize; 2] = [DrawnSize::new(375.0, 315.0), DrawnSize::new(640.0, 250.0)];
+const UPRIGHT_SIZE: DrawnSize = DrawnSize::new(320.0, 260.0);
 /// A smaller box shrinks the picture a little, because folding would leave too little of it. An embed never shrinks it.
-const PICTURE_SIZE_MIN: (f64, f64) = (340.0, 220.0);
+const PICTURE_SIZE_MIN: DrawnSize = DrawnSize::new(340.0, 220.0);
 const SCALE_MIN: f64 = 0.75;
 /// A task's picture that leaves most of its box empty is magnified up to this scale.
 const FILLING_SCALE_MAX: f64 = 1.7;
 /// A large font leaves a picture at least this size.
-const LARGE_TEXT_SIZE_MIN: (f64, f64) = (240.0, 150.0);
+const LARGE_TEXT_SIZE_MIN: DrawnSize = DrawnSize::new(240.0, 150.0);
 /// A narrower scene always has the picture below the arena, as in `scene.css`.
 const BESIDE_WIDTH_MIN: f64 = 500.0;
 /// Five rows with their title and their note need this height.
 const SNUG_HEIGHT: f64 = 250.0;
 /// The arena needs these heights for one rank of nodes and for two.
-const ARENA_HEIGHTS: (f64, f64) = (84.0, 132.0);
+const ONE_RANK_HEIGHT: f64 = 84.0;
+const TWO_RANKS_HEIGHT: f64 = 132.0;
 /// `scene.css` crops this much of a snug picture's margins.
 const CROPPED: f64 = 12.0;
 /// The task page gives a cluster of this many nodes more room than its picture.
@@ -44,7 +45,7 @@ const GLIDING_NODES_MAX: usize = 12;
 pub fn ClusterScene(props: &ClusterViewProps) -> Html {
     let animator = &props.animator;
     let node = use_node_ref();
-    let own_size = use_size(&node, (0.0, 0.0));
+    let own_size = use_size(&node, DrawnSize::default());
     let share = use_animator(animator, |animator| {
         animator.has_picture_box().then(|| if is_strip(animator) { "most" } else { "half" })
     });
@@ -55,18 +56,20 @@ pub fn ClusterScene(props: &ClusterViewProps) -> Html {
         |(animator, cursor)| animator.set_preview(*cursor),
     );
     let is_embed = *use_memo((), |()| PageView::current().is_embed());
-    let scene = |class: Classes, size: (f64, f64), part: ScenePart| {
-        let is_snug =
-            is_embed && share.is_some() && !props.is_projected && (1.0..BESIDE_WIDTH_MIN).contains(&size.0);
+    let scene = |class: Classes, size: DrawnSize, part: ScenePart| {
+        let is_snug = is_embed
+            && share.is_some()
+            && !props.is_projected
+            && (1.0..BESIDE_WIDTH_MIN).contains(&size.width);
         let [arena, picture] =
             if is_alone || part != ScenePart::Both { [size; 2] } else { shared_out(size, share) };
         let run_picture = html! {
-            <RunPicture animator={animator.clone()} is_projected={props.is_projected} snug_in={is_snug.then_some(size.1)}
+            <RunPicture animator={animator.clone()} is_projected={props.is_projected} snug_in={is_snug.then_some(size.height)}
                 preview={props.preview.clone()} beside={props.beside.clone()} />
         };
         html! {
             <div ref={&node} class={classes!("cluster-scene", class, is_snug.then_some("is-snug"), is_large.then_some("is-large"))} data-picture={share}
-                data-alone={is_alone.then_some("")} data-unmeasured={(size.0 <= 0.0).then_some("")}>
+                data-alone={is_alone.then_some("")} data-unmeasured={(size.width <= 0.0).then_some("")}>
                 if part != ScenePart::Data { { with_assumed_size(arena, html! { <ClusterArena ..props.clone() /> }) } }
                 if share.is_some() && part != ScenePart::Cluster { { with_assumed_size(picture, run_picture) } }
             </div>
@@ -89,7 +92,7 @@ enum ScenePart {
 fn still_scenes(
     is_in_pair: bool,
     has_picture: bool,
-    scene: impl Fn(Classes, (f64, f64), ScenePart) -> Html,
+    scene: impl Fn(Classes, DrawnSize, ScenePart) -> Html,
 ) -> Html {
     let is_figure = PageView::current().figure_control().is_some();
     let parts: &[_] = if is_figure && has_picture && !is_in_pair {
@@ -110,17 +113,19 @@ fn still_scenes(
 /// The width and the height of a scene in pixels. A still is drawn without a browser, so it can't measure its box.
 /// It assumes the box that the styles give to its kind of page, and the browser scales it to the real one.
 struct StillSizes {
-    laptop: (f64, f64),
-    phone: (f64, f64),
+    laptop: DrawnSize,
+    phone: DrawnSize,
 }
 
 impl StillSizes {
-    const SIDE_OF_PAIR: Self = Self { laptop: (340.0, 320.0), phone: (358.0, 200.0) };
-    const SMALL_FIGURE: Self = Self { laptop: (680.0, 316.0), phone: (358.0, 336.0) };
-    const EMBED: Self = Self { laptop: (700.0, 352.0), phone: (358.0, 400.0) };
-    const HOME: Self = Self { laptop: (764.0, 446.0), phone: (358.0, 300.0) };
-    const TRACK: Self = Self { laptop: (618.0, 560.0), phone: (356.0, 560.0) };
-    const DEMO: Self = Self { laptop: (910.0, 444.0), phone: (364.0, 500.0) };
+    const SIDE_OF_PAIR: Self =
+        Self { laptop: DrawnSize::new(340.0, 320.0), phone: DrawnSize::new(358.0, 200.0) };
+    const SMALL_FIGURE: Self =
+        Self { laptop: DrawnSize::new(680.0, 316.0), phone: DrawnSize::new(358.0, 336.0) };
+    const EMBED: Self = Self { laptop: DrawnSize::new(700.0, 352.0), phone: DrawnSize::new(358.0, 400.0) };
+    const HOME: Self = Self { laptop: DrawnSize::new(764.0, 446.0), phone: DrawnSize::new(358.0, 300.0) };
+    const TRACK: Self = Self { laptop: DrawnSize::new(618.0, 560.0), phone: DrawnSize::new(356.0, 560.0) };
+    const DEMO: Self = Self { laptop: DrawnSize::new(910.0, 444.0), phone: DrawnSize::new(364.0, 500.0) };
 
     fn of_page(is_in_pair: bool) -> Self {
         match Route::parse(&fragment()) {
@@ -135,20 +140,21 @@ impl StillSizes {
 }
 
 /// Returns the sizes that `scene.css` gives to the arena and to the picture.
-fn shared_out((width, height): (f64, f64), picture_share: Option<&str>) -> [(f64, f64); 2] {
+fn shared_out(size: DrawnSize, picture_share: Option<&str>) -> [DrawnSize; 2] {
+    let DrawnSize { width, height } = size;
     let arena = picture_share.map_or(1.0, |share| if share == "most" { 0.3 } else { 0.5 });
     [arena, 1.0 - arena].map(|share| {
         if width >= BESIDE_WIDTH_MIN.max(1.5 * height) {
-            (width * share, height)
+            DrawnSize::new(width * share, height)
         } else {
-            (width, height * share)
+            DrawnSize::new(width, height * share)
         }
     })
 }
 
 /// Returns whether a box has the shape of half a 4:3 projector.
-pub fn is_upright(width: f64, height: f64) -> bool {
-    width < 1.3 * height
+pub fn is_upright(size: DrawnSize) -> bool {
+    size.width < 1.3 * size.height
 }
 
 /// Gives all the room to the cluster, then to the picture, and then to both again. `scene.css` follows its attribute.
@@ -212,7 +218,8 @@ fn RunPicture(
     RunPictureProps { animator, is_projected, snug_in, preview, beside }: &RunPictureProps,
 ) -> Html {
     let node = use_node_ref();
-    let (width, height) = use_size(&node, (0.0, 0.0));
+    let size = use_size(&node, DrawnSize::default());
+    let DrawnSize { width, height } = size;
     let (own, sentence, palette, emphasis) = use_animator(animator, |animator| {
         let emphasis = (!animator.is_playing()).then(|| animator.emphasis());
         (animator.picture(), animator.sentence(), animator.colors().palette.clone(), emphasis)
@@ -228,9 +235,10 @@ fn RunPicture(
     let snug_in = snug_in.filter(|scene| height < scene - 2.0);
     let text_scale = measured_text_scale();
     // The height of a snug picture follows its scale, so it must not decide that scale.
-    let room = (width, snug_in.unwrap_or(height));
-    let scale = for_large_text(picture_scale(width, height, *is_projected), text_scale, room);
-    let (height_max, reserve) = snug_in.map_or((height / scale, 0.0), |scene| snug_height(scene / scale));
+    let room = DrawnSize::new(width, snug_in.unwrap_or(height));
+    let scale = for_large_text(picture_scale(size, *is_projected), text_scale, room);
+    let full = PictureHeight { height_max: height / scale, reserve: 0.0 };
+    let PictureHeight { height_max, reserve } = snug_in.map_or(full, |scene| snug_height(scene / scale));
     let is_crowded = count(animator, ProcessKind::Node) > GLIDING_NODES_MAX;
     let may_grow =
         animator.read(|_, index| index.cast().is_scenario) && snug_in.is_none() && beside.is_none();
@@ -264,15 +272,20 @@ fn chosen_part(data: Rc<Value>) -> Rc<Value> {
     pictures.get(index).cloned().map_or_else(|| Rc::clone(&data), Rc::new)
 }
 
-/// Returns the usual limit for the picture's height in a snug scene, and how much more the arena can spare.
-fn snug_height(scene: f64) -> (f64, f64) {
-    let usual = SNUG_HEIGHT.max(scene * 0.55).min(scene - ARENA_HEIGHTS.1);
-    (usual + CROPPED, (scene - ARENA_HEIGHTS.0 - usual).floor())
+struct PictureHeight {
+    height_max: f64,
+    /// The arena can spare this much more.
+    reserve: f64,
 }
 
-fn picture_scale(width: f64, height: f64, is_projected: bool) -> f64 {
-    let fit = |size: (f64, f64)| (width / size.0).min(height / size.1);
-    let scale = if is_projected && is_upright(width, height) {
+fn snug_height(scene: f64) -> PictureHeight {
+    let usual = SNUG_HEIGHT.max(scene * 0.55).min(scene - TWO_RANKS_HEIGHT);
+    PictureHeight { height_max: usual + CROPPED, reserve: (scene - ONE_RANK_HEIGHT - usual).floor() }
+}
+
+fn picture_scale(size: DrawnSize, is_projected: bool) -> f64 {
+    let fit = |content| size.scale_to_fit(content);
+    let scale = if is_projected && is_upright(size) {
         fit(UPRIGHT_SIZE)
     } else if is_projected {
         PROJECTED_SIZES.map(fit).into_iter().fold(fit(PICTURE_SIZE_MIN).min(1.25), f64::max)
@@ -284,8 +297,8 @@ fn picture_scale(width: f64, height: f64, is_projected: bool) -> f64 {
 }
 
 /// A reader who has chosen a large font gets it, even if more of the picture folds away.
-fn for_large_text(scale: f64, text_scale: f64, (width, height): (f64, f64)) -> f64 {
-    let room = (width / LARGE_TEXT_SIZE_MIN.0).min(height / LARGE_TEXT_SIZE_MIN.1);
+fn for_large_text(scale: f64, text_scale: f64, size: DrawnSize) -> f64 {
+    let room = size.scale_to_fit(LARGE_TEXT_SIZE_MIN);
     if text_scale > 1.0 { scale.max(text_scale.min(room)) } else { scale }
 }
 

@@ -3,9 +3,10 @@
 use super::scene::ClusterScene;
 use crate::animator::Animator;
 use crate::hooks::{use_clock, with_assumed_size};
+use picture::DrawnSize;
 use yew::prelude::*;
 
-const USUAL_SIZE: (f64, f64) = (409.0, 530.0);
+const USUAL_SIZE: DrawnSize = DrawnSize::new(409.0, 530.0);
 
 #[derive(Properties, PartialEq)]
 pub struct ClusterStillProps {

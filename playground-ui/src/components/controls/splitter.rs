@@ -7,6 +7,7 @@ use super::more::{InMenu, MenuGroup, use_has_menu};
 use crate::hooks::use_size;
 use crate::store;
 use crate::strings::task::columns as texts;
+use picture::DrawnSize;
 use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -35,7 +36,7 @@ pub struct SplitterProps {
 
 #[component]
 pub fn Splitter(props: &SplitterProps) -> Html {
-    let (width, height) = use_size(&props.pane, (0.0, 0.0));
+    let DrawnSize { width, height } = use_size(&props.pane, DrawnSize::default());
     let is_upright = props.edge == PaneEdge::Right;
     let size = if is_upright { width } else { height };
     let has_menu = use_has_menu();

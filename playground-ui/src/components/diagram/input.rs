@@ -6,7 +6,7 @@ use crate::components::controls::keys::shortcut;
 use crate::state::{RunViewAction, RunViewState, ViewportChange};
 use crate::view::{is_framed, text_scale};
 use gloo::events::{EventListener, EventListenerOptions};
-use picture::Scene;
+use picture::{DrawnPoint, Scene};
 use std::cell::RefCell;
 use std::rc::Rc;
 use trace::EventId;
@@ -33,7 +33,7 @@ pub fn use_wheel(node: &NodeRef, width: f64, on_action: &Callback<RunViewAction>
             let options = EventListenerOptions::enable_prevent_default();
             EventListener::new_with_options(&element, "wheel", options, move |event| {
                 let Some(event) = event.dyn_ref::<WheelEvent>() else { return };
-                let (x, _) = pointer_position(&node, event);
+                let x = pointer_position(&node, event).x;
                 if let Some(change) = wheel_change(event, (x / width).clamp(0.0, 1.0), width) {
                     event.prevent_default();
                     on_action.emit(RunViewAction::Move(change));
@@ -95,13 +95,13 @@ pub struct PointerCallbacks {
 
 /// Returns the position relative to the lanes inside `frame`, in their units. The event's `current_target` can't
 /// replace `frame`, because Yew attaches all listeners to the root of the app.
-pub fn pointer_position(frame: &NodeRef, event: &MouseEvent) -> (f64, f64) {
-    let Some(frame) = frame.cast::<Element>() else { return (0.0, 0.0) };
+pub fn pointer_position(frame: &NodeRef, event: &MouseEvent) -> DrawnPoint {
+    let Some(frame) = frame.cast::<Element>() else { return DrawnPoint::default() };
     let area = frame.get_bounding_client_rect();
     let x = f64::from(event.client_x()) - area.left();
     let y = f64::from(event.client_y()) - area.top() + f64::from(frame.scroll_top());
     let scale = text_scale();
-    (x / scale - GUTTER_WIDTH, y / scale)
+    DrawnPoint::new(x / scale - GUTTER_WIDTH, y / scale)
 }
 
 #[hook]
@@ -152,16 +152,17 @@ struct PointerHandler {
 
 impl PointerHandler {
     fn on_down(&self, event: &PointerEvent) {
-        let (x, _) = pointer_position(&self.frame, event);
+        let x = pointer_position(&self.frame, event).x;
         let is_pressed = event.button() == 0;
         self.drag.replace(DragState { is_pressed, start_x: x, last_x: x, has_moved: false });
     }
 
     fn on_move(&self, event: &PointerEvent) {
-        let (x, y) = pointer_position(&self.frame, event);
+        let pointer = pointer_position(&self.frame, event);
+        let x = pointer.x;
         let mut drag = self.drag.borrow_mut();
         if !drag.is_pressed {
-            let nearest = self.scene.nearest(x, y, HIT_RADIUS);
+            let nearest = self.scene.nearest(pointer, HIT_RADIUS);
             if *self.hovered != nearest {
                 self.hovered.set(nearest);
             }
@@ -178,8 +179,8 @@ impl PointerHandler {
     fn on_up(&self, event: &PointerEvent) {
         let drag = self.drag.take();
         let is_click = drag.is_pressed && !drag.has_moved;
-        let (x, y) = pointer_position(&self.frame, event);
-        if is_click && let Some(nearest) = self.scene.nearest(x, y, HIT_RADIUS) {
+        let pointer = pointer_position(&self.frame, event);
+        if is_click && let Some(nearest) = self.scene.nearest(pointer, HIT_RADIUS) {
             self.on_action.emit(RunViewAction::Pick(nearest));
         }
     }

@@ -12,7 +12,7 @@ use crate::state::{IndexedRun, RunViewAction, RunViewState};
 use crate::strings::cluster::LEGEND;
 use crate::strings::task::view as texts;
 use input::{keys_callback, use_pointer, use_wheel};
-use picture::{RenderOptions, Scene, draw};
+use picture::{DrawnSize, RenderOptions, Scene, draw};
 use scene::{GUTTER_WIDTH, SceneView};
 use std::rc::Rc;
 use tools::{Legend, Toolbar};
@@ -32,10 +32,10 @@ pub struct DiagramProps {
 pub fn Diagram(props: &DiagramProps) -> Html {
     let node = use_node_ref();
     let DiagramProps { run_view, on_action, is_live } = props;
-    let room = use_size(&node, (640.0, f64::MAX));
+    let room = use_size(&node, DrawnSize::new(640.0, f64::MAX));
     let scale = measured_text_scale();
-    let width = (room.0 / scale - GUTTER_WIDTH).max(120.0);
-    let scene = use_scene(run_view, width, room.1 / scale);
+    let width = (room.width / scale - GUTTER_WIDTH).max(120.0);
+    let scene = use_scene(run_view, width, room.height / scale);
     let future = is_live.then(|| width * past_share(run_view).unwrap_or(0.0));
     let hovered = use_state(|| None::<EventId>);
     use_wheel(&node, width, on_action);

@@ -5,7 +5,7 @@ use super::scene::GUTTER_WIDTH;
 use crate::hooks::{measured_text_scale, use_width};
 use crate::state::{IndexedRun, RunViewAction, ViewportChange};
 use crate::strings::task::view as texts;
-use picture::{Overview, Viewport, overview};
+use picture::{DrawnInterval, DrawnSize, Overview, Viewport, overview};
 use std::rc::Rc;
 use trace::EventId;
 use yew::prelude::*;
@@ -33,7 +33,7 @@ pub fn OverviewStrip(props: &OverviewProps) -> Html {
     let strip = use_memo(dependencies, |(run, viewport, witness, width)| {
         let Some(viewport) = viewport else { return Overview::default() };
         let witness = witness.as_deref().unwrap_or_default();
-        overview(&run.report.trace, &run.trace_index, viewport, witness, (*width, HEIGHT))
+        overview(&run.report.trace, &run.trace_index, viewport, witness, DrawnSize::new(*width, HEIGHT))
     });
     let on_pointer = {
         let node = node.clone();
@@ -41,7 +41,7 @@ pub fn OverviewStrip(props: &OverviewProps) -> Html {
         Callback::from(move |event: PointerEvent| {
             let is_pressed = event.buttons() == 1 || event.type_() == "pointerdown";
             if is_pressed {
-                let (x, _) = pointer_position(&node, &event);
+                let x = pointer_position(&node, &event).x;
                 on_action.emit(RunViewAction::Move(ViewportChange::Centre((x / width).clamp(0.0, 1.0))));
             }
         })
@@ -60,9 +60,9 @@ pub fn OverviewStrip(props: &OverviewProps) -> Html {
 }
 
 fn shapes(strip: &Overview) -> Html {
-    let span = |class: &'static str, (left, right): (f64, f64), height: f64| {
+    let span = |class: &'static str, edges: DrawnInterval, height: f64| {
         html! {
-            <rect {class} x={left.to_string()} y="0" width={(right - left).max(1.0).to_string()}
+            <rect {class} x={edges.from.to_string()} y="0" width={edges.length().max(1.0).to_string()}
                 height={height.to_string()} />
         }
     };

@@ -50,8 +50,8 @@ fn of_session(session: &LiveSession) -> Result<String, &'static str> {
     text.settings = settings.ok_or(texts::NO_DRAFT)?;
     let actions = &state.run.record().actions;
     if let Some(last) = actions.last() {
-        let span = (Time::ZERO, state.place().max(last.place));
-        text.settings += &record_steps(&state.run.trace, actions, span, Some(FIRST_SENTENCE))?;
+        let end = state.place().max(last.place);
+        text.settings += &record_steps(&state.run.trace, actions, Time::ZERO, end, Some(FIRST_SENTENCE))?;
     }
     Ok(text.join())
 }

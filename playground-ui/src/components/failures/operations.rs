@@ -78,8 +78,10 @@ impl<'a> ChartPainter<'a> {
             let top = self.y(bar.line);
             rectangle(
                 "operations-shade",
-                (self.x(bar.columns.start), self.x(bar.columns.end)),
-                (top, bottom - top),
+                self.x(bar.columns.start),
+                self.x(bar.columns.end),
+                top,
+                bottom - top,
             )
         };
         html! {
@@ -88,7 +90,7 @@ impl<'a> ChartPainter<'a> {
                 <g aria-hidden="true">
                     { for faults.filter(|bar| bar.columns.len() < self.chart.columns).map(shade) }
                     { for self.chart.ticks.iter().map(|tick| self.tick(tick)) }
-                    { text("operations-time", (0.0, bottom), html! { texts::UNIT }) }
+                    { text("operations-time", 0.0, bottom, html! { texts::UNIT }) }
                 </g>
                 { for self.chart.rows.iter().map(|row| self.row(row)) }
             </svg>
@@ -103,7 +105,7 @@ impl<'a> ChartPainter<'a> {
             <>
                 <path class="operations-tick" d={format!("M{} {top}V{bottom}", self.x(tick.column))} />
                 if let Some((time, column)) = &tick.label {
-                    { text("operations-time", (self.x(*column), bottom), html! { time }) }
+                    { text("operations-time", self.x(*column), bottom, html! { time }) }
                 }
             </>
         }
@@ -113,7 +115,8 @@ impl<'a> ChartPainter<'a> {
         let name = |bar: &ChartBar| {
             text(
                 "operations-client",
-                (0.0, self.y(bar.line)),
+                0.0,
+                self.y(bar.line),
                 html! { row.client.as_deref().unwrap_or_default() },
             )
         };
@@ -139,13 +142,13 @@ impl<'a> ChartPainter<'a> {
         let end = bar.columns.end.max(bar.label_column + bar.label_width());
         let line = |(line, [request, response]): (usize, &[String; 2])| {
             let parts = html! { <>{ request }<tspan class="operations-response">{ response }</tspan></> };
-            text("operations-label", (self.x(bar.label_column), self.y(line)), parts)
+            text("operations-label", self.x(bar.label_column), self.y(line), parts)
         };
         let kind = if client.is_some() { "is-operation" } else { "is-fault" };
         html! {
             <g class={classes!("operations-bar", kind, bar.is_last.then_some("is-last"))} role="button" tabindex="0"
                 aria-label={self.describe(bar, client)} onclick={self.props.on_select.reform(move |_| event)} onkeydown={on_key}>
-                { rectangle("operations-target", (self.x(bar.label_column), self.x(end)), (top, self.y(bar.line) + LINE - top)) }
+                { rectangle("operations-target", self.x(bar.label_column), self.x(end), top, self.y(bar.line) + LINE - top) }
                 { for (bar.line - bar.label.len()..).zip(&bar.label).map(line) }
                 { self.shape(bar, if client.is_some() { LINE - 1.0 } else { FAULT_HEIGHT }) }
             </g>
@@ -159,9 +162,9 @@ impl<'a> ChartPainter<'a> {
         let tail = format!("M{right} {}H{}", top + height / 2.0, self.x(self.chart.columns));
         html! {
             <>
-                { rectangle(if bar.is_open { "operations-shape is-open" } else { "operations-shape" }, (left, right), (top, height)) }
+                { rectangle(if bar.is_open { "operations-shape is-open" } else { "operations-shape" }, left, right, top, height) }
                 if bar.is_open { <path class="operations-tail" d={tail} /> }
-                if let Some(node) = &bar.node { { text("operations-node", (left.midpoint(right), top), html! { node }) } }
+                if let Some(node) = &bar.node { { text("operations-node", left.midpoint(right), top, html! { node }) } }
             </>
         }
     }
@@ -179,11 +182,11 @@ impl<'a> ChartPainter<'a> {
     }
 }
 
-fn rectangle(class: &'static str, (left, right): (f64, f64), (top, height): (f64, f64)) -> Html {
+fn rectangle(class: &'static str, left: f64, right: f64, top: f64, height: f64) -> Html {
     html! { <rect {class} x={left.to_string()} y={top.to_string()} width={(right - left).to_string()} height={height.to_string()} /> }
 }
 
 /// `top` is the upper edge of the line.
-fn text(class: &'static str, (x, top): (f64, f64), content: Html) -> Html {
+fn text(class: &'static str, x: f64, top: f64, content: Html) -> Html {
     html! { <text {class} x={x.to_string()} y={(top + LINE - 5.0).to_string()}>{ content }</text> }
 }

@@ -4,7 +4,7 @@
 
 use crate::components::markdown;
 use std::rc::Rc;
-use tracks::glossary::{Glossary, GlossaryTerm, TermFinder};
+use tracks::glossary::{FoundTerm, Glossary, GlossaryTerm, TermFinder};
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Default)]
@@ -30,7 +30,7 @@ pub fn TextWithTerms(props: &TextWithTermsProps) -> Html {
         let mut parts = Vec::new();
         let mut shown = 0;
         let mut searched = 0;
-        while let Some((place, term)) = finder.find(&text[searched..]) {
+        while let Some(FoundTerm { place, term }) = finder.find(&text[searched..]) {
             let start = searched + place.start;
             searched += place.end;
             if !seen.contains(&term) {

@@ -4,7 +4,7 @@
 use crate::state::RunFigures;
 use crate::store::BestResult;
 use crate::strings::figures as texts;
-use picture::FigureAxis;
+use picture::{DrawnInterval, FigureAxis};
 use trace::Figure;
 use yew::prelude::*;
 
@@ -83,15 +83,15 @@ impl FigurePlot {
         let best: Vec<_> = best.filter_map(|best| point(0, &|name| best.value_of(name))).collect();
         let (mut xs, ys): (Vec<f64>, Vec<f64>) = runs.iter().chain(&best).copied().unzip();
         xs.extend(is_single.then_some(RUNS_MIN));
-        let x_axis = FigureAxis::new(&x, &xs, (LEFT, RIGHT));
-        let y_axis = FigureAxis::new(&y, &ys, (BOTTOM, TOP));
+        let x_axis = FigureAxis::new(&x, &xs, DrawnInterval::new(LEFT, RIGHT));
+        let y_axis = FigureAxis::new(&y, &ys, DrawnInterval::new(BOTTOM, TOP));
         Some(Self { x, y, x_axis, y_axis, runs, best })
     }
 
     fn render(&self) -> Html {
         let Self { x, y, x_axis, y_axis, .. } = self;
-        let (left, right) = x_axis.allowed(x);
-        let (bottom, top) = y_axis.allowed(y);
+        let DrawnInterval { from: left, to: right } = x_axis.allowed(x);
+        let DrawnInterval { from: bottom, to: top } = y_axis.allowed(y);
         let limits = self.lines(|figure| figure.at_most) + &self.lines(|figure| figure.at_least);
         let optimum = self.lines(|figure| figure.optimum);
         let key = |class: &'static str, name: &str, is_drawn: bool| {

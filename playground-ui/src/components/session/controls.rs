@@ -17,6 +17,7 @@ use crate::session::{LiveSession, SessionCommand, SessionOptions};
 use crate::strings::session::{problems, status};
 use crate::view::{PageView, go_to};
 use links::{LINK_BYTES_MAX, LinkError, SessionLink};
+use picture::DrawnPoint;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use web_sys::Element;
@@ -73,7 +74,7 @@ pub struct SessionControls {
     pub traced: RefCell<Vec<TracedLine>>,
     pub menu: Cell<Option<MenuKind>>,
     /// The point of the arena at which a pointer opened the menu.
-    pub anchor: Cell<Option<(f64, f64)>>,
+    pub anchor: Cell<Option<DrawnPoint>>,
     pub dialog: RefCell<Option<DialogKind>>,
     /// This is `None` until the viewer opens the editor, so that a demo doesn't download it.
     pub editor: RefCell<Option<CodePanelState>>,
@@ -229,7 +230,7 @@ impl SessionControls {
     pub fn handle_pick(self: &Rc<Self>, ClusterPick { target, x, y }: ClusterPick) {
         if let Some(target) = target.filter(|_| self.session.state().can_act()) {
             self.follow(ViewerIntent::Menu(MenuKind::Target(target)));
-            self.anchor.set((x > 0.0).then_some((x, y)));
+            self.anchor.set((x > 0.0).then_some(DrawnPoint::new(x, y)));
         }
     }
 

@@ -7,7 +7,7 @@ use crate::session::{DemoButtonState, LiveSession, SessionCommand};
 use crate::strings::session::{menu as texts, status};
 use crate::strings::{cluster, live_run, presenter};
 use crate::view::PageView;
-use picture::{ClusterState, ClusterTarget, DowntimeReason, Flight, ProcessPicture};
+use picture::{ClusterState, ClusterTarget, DowntimeReason, Flight, MessageCopy, ProcessPicture};
 use trace::{MessageRef, ProcessId, ProcessKind, Trace};
 use worker_api::live::LiveAction;
 
@@ -259,7 +259,7 @@ fn link_item(cluster: &ClusterState, one: ProcessId, other: ProcessId) -> MenuIt
 }
 
 fn message_items(flight: Flight) -> Vec<MenuItem> {
-    let Some((message, _)) = flight.message() else {
+    let Some(MessageCopy { message, .. }) = flight.message() else {
         // The bytes of a connection can't be dropped one by one.
         return vec![item("C", texts::CUT_LINK, LiveAction::CutLink(flight.from, flight.to).into())];
     };

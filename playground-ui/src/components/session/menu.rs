@@ -6,7 +6,7 @@ use crate::components::cluster::process_facts;
 use crate::components::controls::dom::{find, focus, targets};
 use crate::describe::cluster::shorten;
 use gloo::events::EventListener;
-use picture::ClusterTarget;
+use picture::{ClusterTarget, DrawnPoint};
 use std::rc::Rc;
 use trace::{EventKind, Payload, Trace};
 use web_sys::{Element, HtmlElement};
@@ -90,13 +90,13 @@ fn message_body(trace: &Trace, kind: MenuKind) -> Option<String> {
     Some(shorten(&body.to_string(), 160))
 }
 
-fn place(node: &NodeRef, anchor: Option<(f64, f64)>) -> Option<()> {
+fn place(node: &NodeRef, anchor: Option<DrawnPoint>) -> Option<()> {
     let menu = node.cast::<HtmlElement>()?;
     let own = menu.get_bounding_client_rect();
     let arena = menu.parent_element()?.get_bounding_client_rect();
     let left_max = arena.width() - own.width() - EDGE_GAP;
     let top_max = arena.height() - own.height() - EDGE_GAP;
-    let (left, top) = anchor.map_or((left_max, top_max), |(x, y)| {
+    let (left, top) = anchor.map_or((left_max, top_max), |DrawnPoint { x, y }| {
         let has_room = x + POINTER_GAP <= left_max || x < arena.width() / 2.0;
         (if has_room { x + POINTER_GAP } else { x - POINTER_GAP - own.width() }, y - POINTER_GAP)
     });

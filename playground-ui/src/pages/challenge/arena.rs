@@ -6,8 +6,8 @@ use crate::components::drawing::{group, shapes, translation};
 use crate::hooks::{measured_text_scale, use_size, with_assumed_size};
 use crate::prerender;
 use picture::{
-    ArenaPainter, ArenaSize, ClusterLayout, ClusterState, Playhead, RunCursor, Seat, SeatPlan, ShapeGroup,
-    text_width,
+    ArenaPainter, ArenaSize, ClusterLayout, ClusterState, DrawnSize, Playhead, RunCursor, Seat, SeatPlan,
+    ShapeGroup, text_width,
 };
 use std::rc::Rc;
 use trace::{ProcessId, Time};
@@ -15,12 +15,12 @@ use tracks::challenge::{GoalMeasure, LossStep, LossStory};
 use yew::prelude::*;
 
 /// A still is scaled to its box. These sizes are so flat and so slim that its tiers then keep their places.
-const WIDE_STILL: (f64, f64) = (900.0, 250.0);
-const EMBEDDED_STILL: (f64, f64) = (650.0, 140.0);
-const NARROW_STILL: (f64, f64) = (200.0, 330.0);
+const WIDE_STILL: DrawnSize = DrawnSize::new(900.0, 250.0);
+const EMBEDDED_STILL: DrawnSize = DrawnSize::new(650.0, 140.0);
+const NARROW_STILL: DrawnSize = DrawnSize::new(200.0, 330.0);
 /// A larger arena is magnified.
-const USUAL_SIZE: (f64, f64) = (960.0, 300.0);
-const PROJECTED_SIZE: (f64, f64) = (640.0, 200.0);
+const USUAL_SIZE: DrawnSize = DrawnSize::new(960.0, 300.0);
+const PROJECTED_SIZE: DrawnSize = DrawnSize::new(640.0, 200.0);
 const NUMBER_RADIUS: f64 = 10.5;
 const VALUE_FONT_SIZE: f64 = 13.0;
 
@@ -54,11 +54,11 @@ pub fn DayArena(props: &DayArenaProps) -> Html {
 fn MeasuredArena(props: &DayArenaProps) -> Html {
     let DayArenaProps { scene, now, is_upright, .. } = props;
     let node = use_node_ref();
-    let (width, height) = use_size(&node, WIDE_STILL);
+    let pixels = use_size(&node, WIDE_STILL);
     let size = if props.is_projected {
-        ArenaSize::projected(width, height, PROJECTED_SIZE)
+        ArenaSize::projected(pixels, PROJECTED_SIZE)
     } else {
-        ArenaSize::magnified(width, height, USUAL_SIZE).magnified_to(measured_text_scale())
+        ArenaSize::magnified(pixels, USUAL_SIZE).magnified_to(measured_text_scale())
     };
     let cursor = now.map_or_else(RunCursor::default, |now| RunCursor::at_time(scene.trace(), now));
     let state = scene.state(cursor);

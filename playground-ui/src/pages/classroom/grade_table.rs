@@ -2,7 +2,7 @@
 
 use crate::components::{CodeBlock, Dialog, Icon, IconKind, protect_code, render_code_spans};
 use crate::strings::classroom::grade as texts;
-use grading::{CommonFailure, Grade, GradeFailure, Gradebook, GradedTask, StudentRow};
+use grading::{CommonFailure, Grade, GradeCell, GradeFailure, Gradebook, GradedTask, StudentRow};
 use links::FailureLink;
 use worker_api::NodePrograms;
 use yew::prelude::*;
@@ -89,7 +89,7 @@ pub fn details(book: &Gradebook, open: Option<OpenCell>, on_open: &Callback<Opti
     let shown = open.and_then(|OpenCell { row: index, column }| {
         let row = book.rows.get(index)?;
         let graded = book.tasks.get(column)?;
-        let program = book.program((index, column));
+        let program = book.program(GradeCell { row: index, column });
         let content = html! {
             <>
                 { for row.grades[column].failures().iter().map(|run| failure(run, &graded.task.id, program)) }

@@ -3,7 +3,7 @@
 use crate::hooks::ExtraWorker;
 use crate::strings::classroom::grade as texts;
 use crate::supervisor::{JobOutcome, JobUpdate, Supervisor};
-use grading::{Grade, GradeFailure, Gradebook};
+use grading::{Grade, GradeCell, GradeFailure, Gradebook};
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -26,7 +26,7 @@ pub struct GradingRules {
 
 #[derive(Clone, Copy)]
 struct GradingJob {
-    cell: (usize, usize),
+    cell: GradeCell,
     is_retry: bool,
     /// A program that has passed the scenarios gets a second job for its hunt.
     is_hunt: bool,
@@ -87,7 +87,7 @@ impl Grader {
                 let failure = match *response {
                     Response::Report(report) => GradeFailure::of_report(&report),
                     Response::LoadFailed { diagnostics } => Some(GradeFailure::of_load(&diagnostics)),
-                    Response::Hunted(total) if total.is_over(grader.budget(job.cell.1)) => {
+                    Response::Hunted(total) if total.is_over(grader.budget(job.cell.column)) => {
                         grader.book.borrow_mut().note_hunt(job.cell, &total);
                         None
                     }
@@ -112,10 +112,10 @@ impl Grader {
     fn request(&self, GradingJob { cell, is_hunt, .. }: GradingJob) -> Request {
         let book = self.book.borrow();
         let GradingRules { seed, seeds, .. } = self.rules;
-        let spec = book.tasks[cell.1].task.spec_for_grading();
+        let spec = book.tasks[cell.column].task.spec_for_grading();
         let program = book.program(cell).to_owned();
         if is_hunt {
-            let plan = HuntPlan { first_seed: seed, budget: self.budget(cell.1) };
+            let plan = HuntPlan { first_seed: seed, budget: self.budget(cell.column) };
             return Request::Failure(Box::new(FailureRequest::Hunt {
                 program: TaskProgram { spec, source: program },
                 scenarios: Vec::new(),
@@ -152,7 +152,7 @@ impl Grader {
         } else if self.rules.hunts && !job.is_hunt && failures.is_empty() {
             self.queue.borrow_mut().push_front(GradingJob { is_hunt: true, is_retry: false, ..job });
         } else {
-            self.book.borrow_mut().rows[job.cell.0].grades[job.cell.1] = Grade::Judged(failures);
+            self.book.borrow_mut().rows[job.cell.row].grades[job.cell.column] = Grade::Judged(failures);
         }
         // The supervisor may be in the middle of replacing its worker.
         let grader = Rc::clone(self);

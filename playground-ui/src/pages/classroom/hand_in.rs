@@ -64,7 +64,7 @@ impl HandInTask {
     }
 
     fn load(mut task: CourseTask, freshness: Freshness) -> Self {
-        let id = tracks::split_stage(&task.id).0;
+        let id = tracks::split_stage(&task.id).task;
         let mut versions = ProgramVersions::load(id, &Draft::load(id).unwrap_or_default().text);
         let mut verdicts = Verdicts::load(id).of_this_simulator();
         let mut doubt = doubt(&task, &versions, &verdicts);
@@ -166,7 +166,7 @@ pub fn HandInForm(HandInFormProps { assignment, entries }: &HandInFormProps) -> 
     // After a change, the saved file no longer has the programs of the list.
     use_effect_with((Rc::clone(entries), status.setter()), |(_, status)| status.set(String::new()));
     let has_module =
-        assignment.tasks.iter().any(|id| store::module::chosen(tracks::split_stage(id).0).is_some());
+        assignment.tasks.iter().any(|id| store::module::chosen(tracks::split_stage(id).task).is_some());
     let dependencies = (form.clone(), Rc::clone(assignment), status.setter());
     let onsubmit = use_callback(dependencies, |event: SubmitEvent, (form, assignment, status)| {
         event.prevent_default();
@@ -176,7 +176,8 @@ pub fn HandInForm(HandInFormProps { assignment, entries }: &HandInFormProps) -> 
         if let Err(message) = save_bytes(&file, Backup::hand_in(name, &assignment.tasks).as_bytes()) {
             return status.set(message);
         }
-        let written = assignment.tasks.iter().filter(|id| Draft::load(tracks::split_stage(id).0).is_some());
+        let written =
+            assignment.tasks.iter().filter(|id| Draft::load(tracks::split_stage(id).task).is_some());
         status.set(texts::saved(&file, written.count(), assignment.tasks.len()));
     });
     let name = html! {

@@ -15,13 +15,13 @@ use crate::pages::{challenge, puzzle};
 use crate::services::{AppServices, use_services};
 use crate::session::{LiveSession, SessionCommand, SessionOptions, StepCard, StepPhase};
 use crate::strings::lecture as texts;
-use picture::{ArenaSize, Drawing, RunCursor, Sentence, draw_scene};
+use picture::{ArenaSize, Drawing, DrawnSize, RunCursor, Sentence, draw_scene};
 use std::rc::Rc;
 use trace::Time;
 use tracks::lecture::StepRange;
 use yew::prelude::*;
 
-const ARENA_SIZE: (f64, f64) = (420.0, 300.0);
+const ARENA_SIZE: DrawnSize = DrawnSize::new(420.0, 300.0);
 
 #[derive(Properties, PartialEq)]
 pub struct HandoutProps {
@@ -140,7 +140,7 @@ fn scene(session: &LiveSession, place: ScenePlace, sentence: &Sentence) -> Html 
             index,
             cursor,
             sentence,
-            ArenaSize::from_pixels(ARENA_SIZE.0, ARENA_SIZE.1),
+            ArenaSize::from_pixels(ARENA_SIZE.width, ARENA_SIZE.height),
             None,
         );
         let has_arena = drawn.picture.is_none() || !index.cast().is_picture_alone;

@@ -7,12 +7,12 @@ use crate::hooks::use_animator;
 use crate::session::{LiveSession, SessionCommand, SinceLastStop};
 use crate::strings::authoring as texts;
 use std::rc::Rc;
-use tracks::demo::{DemoStep, SettingsEditor, StepMoment, record_steps};
+use tracks::demo::{DemoStep, EditedStep, SettingsEditor, StepMoment, record_steps};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 pub fn has_only_sentences(settings: &str) -> bool {
-    SettingsEditor::new(settings).is_some_and(|editor| editor.steps().all(|(_, moment)| moment.is_some()))
+    SettingsEditor::new(settings).is_some_and(|editor| editor.steps().all(|step| step.moment.is_some()))
 }
 
 #[component]
@@ -65,8 +65,7 @@ fn AddStepButton(AddStepButtonProps { session }: &AddStepButtonProps) -> Html {
 fn step_item(
     props: &AddButtonsProps,
     index: usize,
-    result: &str,
-    moment: Option<StepMoment>,
+    EditedStep { result, moment }: EditedStep<'_>,
     set_refusal: UseStateSetter<&'static str>,
 ) -> Html {
     let on_change = edit(props, move |settings, event: Event| {
@@ -160,6 +159,6 @@ fn record(session: &LiveSession, sentence: &str) -> Result<NewSteps, &'static st
         return Err(texts::ACTS_BEFORE_STEP);
     }
     let state = session.state();
-    let text = record_steps(&state.run.trace, &actions, (start, state.place()), Some(sentence))?;
+    let text = record_steps(&state.run.trace, &actions, start, state.place(), Some(sentence))?;
     Ok(NewSteps { index, text })
 }

@@ -114,7 +114,7 @@ impl Panes<'_> {
 
 /// The ending of a path or a hand-in can follow too. The link then shows its title.
 fn next_link(Destination { href, title }: &Destination, class: &'static str) -> Html {
-    let (id, stage) = tracks::split_stage(href.trim_start_matches("#/"));
+    let tracks::StageAddress { task: id, stage } = tracks::split_stage(href.trim_start_matches("#/"));
     let kind = match stage {
         Some(_) => Some(project::NEXT_STAGE),
         None if id.starts_with("demo/") => Some(texts::NEXT_STEP),

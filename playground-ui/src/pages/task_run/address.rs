@@ -68,8 +68,8 @@ fn plan(
         return link.run.plan.clone();
     }
     let names = Vec::from_iter(scenarios.iter().map(|info| info.name.as_str()));
-    let (scenario, seed) = address.scenario_and_seed(task, &names);
-    RunPlan::whole(scenario, seed)
+    let run = address.scenario_and_seed(task, &names);
+    RunPlan::whole(run.scenario, run.seed)
 }
 
 fn own_link(shared: Option<FailureLink>, task: &Task, plan: &RunPlan) -> Result<FailureLink, String> {

@@ -32,19 +32,24 @@ pub fn derive(opened: &OpenedRuns) -> RunScript {
     let failure = sides.iter().find(|side| side.has_failed());
     let extra = match &pictures[..] {
         [one, other] => first_difference(one, other),
-        [only] if failure.is_none() => only.most_telling().map(|moment| (moment, sides[0].situation())),
+        [only] if failure.is_none() => {
+            only.most_telling().map(|moment| CaptionedMoment { moment, sentence: sides[0].situation() })
+        }
         _ => None,
     };
     let labelled = |side: &ProgramRun<'_>| {
-        let (moment, sentence) = side.ending(task);
-        (moment, if sides.len() > 1 { format!("**{}:** {sentence}", side.label) } else { sentence })
+        let CaptionedMoment { moment, sentence } = side.ending(task);
+        let sentence = if sides.len() > 1 { format!("**{}:** {sentence}", side.label) } else { sentence };
+        CaptionedMoment { moment, sentence }
     };
     // The first step already tells the situation of a single run.
-    let uncaptioned = |(moment, sentence)| (moment, if sides.len() > 1 { sentence } else { String::new() });
+    let uncaptioned =
+        |stop| if sides.len() > 1 { stop } else { CaptionedMoment { sentence: String::new(), ..stop } };
     let key_moment = failure.map(labelled).or_else(|| extra.clone().map(uncaptioned));
     demo.steps = derive_steps(task, &sides, extra);
     let drawn_poster = |side: usize| {
-        let (moment, caption) = key_moment.clone().filter(|_| pictures.len() == sides.len())?;
+        let CaptionedMoment { moment, sentence: caption } =
+            key_moment.clone().filter(|_| pictures.len() == sides.len())?;
         Some(preview(&sides[side], moment, Poster { data: pictures[side].data_at(moment)?, caption }))
     };
     let offer = |side: usize| RunOffer {
@@ -81,7 +86,7 @@ fn program_run(opened: &OpenedRuns, side: usize) -> ProgramRun<'_> {
     let program = &opened.address.programs[side];
     let RunPlan::Seeded { parts, .. } = &source.plan else { unreachable!("the page opens no list of moves") };
     let picture = source.picture.as_ref().map(|spec| spec.name.as_str());
-    ProgramRun::new(&opened.task, (program, &source.program_name), report, parts, picture)
+    ProgramRun::new(&opened.task, program, &source.program_name, report, parts, picture)
 }
 
 /// Only a figure of this very run may stand for it.
@@ -139,7 +144,7 @@ fn first_difference(one: &DrawnSide<'_>, other: &DrawnSide<'_>) -> Option<Captio
         }
         found = differs.then_some(moment);
     }
-    Some((found?, texts::PICTURES_DIFFER.to_owned()))
+    Some(CaptionedMoment { moment: found?, sentence: texts::PICTURES_DIFFER.to_owned() })
 }
 
 /// Draws both pictures as the page does, with the same axes and colours.

@@ -69,12 +69,12 @@ struct ImportedClass {
 fn import(export: &str, files: &[(impl AsRef<str>, impl AsRef<[u8]>)], tasks: &[&str]) -> ImportedClass {
     let roster = Roster::parse(export.as_bytes()).unwrap();
     let mut book = book(&zipped(files), tasks, Some(&roster));
-    for (row, column) in book.waiting() {
-        let program = book.program((row, column));
+    for cell in book.waiting() {
+        let program = book.program(cell);
         let has_verdict = program.starts_with("wrong");
         let failure = (has_verdict || program == "slow")
             .then(|| GradeFailure { has_verdict, ..GradeFailure::without_run("") });
-        book.rows[row].grades[column] = Grade::Judged(Vec::from_iter(failure));
+        book.rows[cell.row].grades[cell.column] = Grade::Judged(Vec::from_iter(failure));
     }
     let column = roster.column(&roster.default_column("Lab 1"), tasks.len()).unwrap();
     let csv = roster.to_csv(&book, &column).replace('"', "");

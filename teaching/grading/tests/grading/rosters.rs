@@ -8,8 +8,8 @@ fn import(export: &str, paths: &[&str]) -> (Vec<String>, Vec<String>) {
     let roster = Roster::parse(export.as_bytes()).unwrap();
     let mut book =
         book(&zipped(&Vec::from_iter(paths.iter().map(|path| (path, "x")))), &[ECHO, CALL], Some(&roster));
-    for (row, column) in book.waiting() {
-        book.rows[row].grades[column] = Grade::Judged(Vec::new());
+    for cell in book.waiting() {
+        book.rows[cell.row].grades[cell.column] = Grade::Judged(Vec::new());
     }
     let students = book.rows.iter().map(|row| row.hand_in.label()).collect();
     let column = roster.column(&roster.default_column("Lab 1"), 2).unwrap();

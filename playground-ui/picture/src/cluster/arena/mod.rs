@@ -22,6 +22,7 @@ use super::{
 use crate::data::sorted_by;
 use crate::{Emphasis, Sentence, ShapeGroup};
 pub use file::{DrawnScene, draw_scene};
+use network::DrawnNetwork;
 pub use shapes::lone_shape;
 pub use signs::CornerSign;
 use trace::{ProcessId, ProcessKind, Trace};
@@ -93,7 +94,7 @@ impl<'a> ArenaPainter<'a> {
 
     #[must_use]
     pub fn still_shapes(&self) -> StillShapes {
-        let (mut network, lines) = self.network();
+        let DrawnNetwork { shapes: mut network, lines } = self.network();
         network.splice(..0, self.bands());
         network.extend(self.tier_titles());
         let mut placer = WordPlacer::new(self.layout, self.state, lines);

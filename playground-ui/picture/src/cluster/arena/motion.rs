@@ -7,7 +7,7 @@ use crate::cluster::colors::MessageLook;
 use crate::cluster::dots::LANE_OFFSET;
 use crate::data::LabelArea;
 use crate::path::SvgPath;
-use crate::{ClusterTarget, DrawnPoint, Hue, MessageDot, Seat, ShapeGroup};
+use crate::{ClusterTarget, DrawnPoint, DrawnSize, Hue, MessageDot, Seat, ShapeGroup};
 use std::collections::BTreeMap;
 use trace::Time;
 
@@ -79,7 +79,7 @@ impl ArenaPainter<'_> {
             }
             let radius = self.dot_radius(dot, is_small);
             match label {
-                _ if dot.is_lost => own.lost.cross(dot.at.pair(), radius * 0.8),
+                _ if dot.is_lost => own.lost.cross(dot.at, radius * 0.8),
                 Some(place) => {
                     labels.push(self.label(dot, text, &look, style, place));
                     written_kinds.push(look.kind.clone());
@@ -140,11 +140,11 @@ impl ArenaPainter<'_> {
         let symbol = if look.hue.is_some() && self.colors.palette.needs_shapes() { SYMBOL_ROOM } else { 0.0 };
         let area = LabelArea::around(0.0, 0.0, font.width(text) + symbol + 12.0, font.size() + 7.0);
         let pill = Seat { corner: area.height / 2.0, ..Seat::covering(area) };
-        let direction = dot.route.at(dot.way).1;
+        let direction = dot.route.at(dot.way).direction;
         let length = dot.route.length();
         let reach = pill.radius + (pill.half_width - pill.radius) * direction.x.abs();
-        let (point, direction) = dot.route.at(dot.way.min(length - reach).max(reach));
-        let place = pill.at(point.moved(direction.turned(), LANE_OFFSET));
+        let on_route = dot.route.at(dot.way.min(length - reach).max(reach));
+        let place = pill.at(on_route.aside(LANE_OFFSET));
         (self.is_free(&place, taken) && length >= 2.0 * reach).then_some(place)
     }
 
@@ -193,8 +193,8 @@ impl ArenaPainter<'_> {
                     let ring = self.layout.seat(process.id).grown(TIMER_GAP);
                     if remaining > 0.0 {
                         path.outline(
-                            ring.centre.pair(),
-                            (ring.half_width, ring.radius),
+                            ring.centre,
+                            DrawnSize::new(ring.half_width, ring.radius),
                             ring.corner,
                             remaining,
                         );
@@ -208,8 +208,8 @@ impl ArenaPainter<'_> {
 
 /// Adds a ring with a stroke through it.
 fn add_useless(path: &mut SvgPath, centre: DrawnPoint, radius: f64) {
-    path.circle(centre.pair(), radius);
-    path.line(centre.around(0.125, radius).pair(), centre.around(0.625, radius).pair());
+    path.circle(centre, radius);
+    path.line(centre.around(0.125, radius), centre.around(0.625, radius));
 }
 
 /// Adds a tail that narrows towards the sender.
@@ -219,8 +219,8 @@ fn add_tail(path: &mut SvgPath, dot: &MessageDot, length_max: f64) {
     let width = if dot.is_lost { 1.2 } else { 2.4 };
     let edge = |step: u8, side: f64| {
         let share = f64::from(step) / f64::from(steps);
-        let (point, direction) = dot.route.at(dot.way - length * (1.0 - share));
-        point.moved(direction.turned(), LANE_OFFSET + side * (0.35 + (width - 0.35) * share)).pair()
+        let on_route = dot.route.at(dot.way - length * (1.0 - share));
+        on_route.aside(LANE_OFFSET + side * (0.35 + (width - 0.35) * share))
     };
     let right = (0..=steps).map(|step| edge(step, 1.0));
     let left = (0..=steps).rev().map(|step| edge(step, -1.0));

@@ -15,9 +15,14 @@ const SIGNED_CUTS_MAX: usize = 16;
 
 type LinkedPair = (ProcessId, ProcessId);
 
+pub(super) struct DrawnNetwork {
+    pub shapes: Vec<ShapeGroup>,
+    /// Words should avoid these lines.
+    pub lines: Vec<DrawnSegment>,
+}
+
 impl ArenaPainter<'_> {
-    /// Returns the shapes, and the lines that words should avoid.
-    pub(super) fn network(&self) -> (Vec<ShapeGroup>, Vec<DrawnSegment>) {
+    pub(super) fn network(&self) -> DrawnNetwork {
         let mut lines = self.layout.walls.clone();
         let mut pen = ArenaPen::new("links", &[], DrawnPoint::default());
         let cuts = Vec::from_iter(self.layout.visible_cuts(self.state));
@@ -47,14 +52,14 @@ impl ArenaPainter<'_> {
             pen.path("arena-request", self.routes([link], &mut lines));
             Some(pen.finish())
         });
-        ([pen.finish()].into_iter().chain(requests).collect(), lines)
+        DrawnNetwork { shapes: [pen.finish()].into_iter().chain(requests).collect(), lines }
     }
 
     /// Also adds the pieces of the routes to `lines`.
     fn routes(&self, links: impl IntoIterator<Item = LinkedPair>, lines: &mut Vec<DrawnSegment>) -> SvgPath {
         let mut path = SvgPath::default();
         for route in links.into_iter().map(|(from, to)| self.layout.route(from, to)) {
-            path.polyline(route.points().iter().map(|point| point.pair()));
+            path.polyline(route.points().iter().copied());
             lines.extend(route.pieces());
         }
         path
@@ -62,7 +67,7 @@ impl ArenaPainter<'_> {
 
     fn walls(&self) -> SvgPath {
         let mut path = SvgPath::default();
-        self.layout.walls.iter().for_each(|(hub, end)| path.line(hub.pair(), end.pair()));
+        self.layout.walls.iter().for_each(|wall| path.line(wall.from, wall.to));
         path
     }
 
@@ -100,11 +105,12 @@ impl ArenaPainter<'_> {
             [[(-6.0, -5.0), (0.0, 0.0)], [(-6.0, 5.0), (0.0, 0.0)], [(4.0, -7.0), (4.0, 7.0)]];
         const BOTH_WAYS: [[(f64, f64); 2]; 2] = [[(-1.0, -7.0), (-5.0, 7.0)], [(5.0, -7.0), (1.0, 7.0)]];
         let route = self.layout.route(cut.from, cut.to);
-        let (middle, ahead) = route.at(route.length() / 2.0);
-        let place =
-            |(along, across): (f64, f64)| middle.moved(ahead, along).moved(ahead.turned(), across).pair();
+        let middle = route.at(route.length() / 2.0);
+        let place = |(along, across): (f64, f64)| {
+            middle.point.moved(middle.direction, along).moved(middle.direction.turned(), across)
+        };
         let strokes: &[_] = if cut.is_one_way { &ONE_WAY } else { &BOTH_WAYS };
-        pen.draw("d-paper", |path| path.circle(middle.pair(), 8.0));
+        pen.draw("d-paper", |path| path.circle(middle.point, 8.0));
         pen.draw("arena-cut-sign", |path| {
             strokes.iter().for_each(|[from, to]| path.line(place(*from), place(*to)))
         });
@@ -114,10 +120,10 @@ impl ArenaPainter<'_> {
     pub(super) fn wall_name(&self, placer: &mut WordPlacer) -> Option<ShapeGroup> {
         let walls = &self.layout.walls;
         let font = self.layout.size.word_font(WordWeight::Wall);
-        let mut named = order_by(walls.len(), &|index| walls[index].1.y + walls[index].1.x / 9.0)
+        let mut named = order_by(walls.len(), &|index| walls[index].to.y + walls[index].to.x / 9.0)
             .into_iter()
             .map(|index| {
-                let end = Seat::default().at(walls[index].1).grown(3.0);
+                let end = Seat::default().at(walls[index].to).grown(3.0);
                 let mut pen = ArenaPen::new("partition", &[], end.centre);
                 placer.add_word(&mut pen, font, &["partition".to_owned()], end);
                 pen.finish()

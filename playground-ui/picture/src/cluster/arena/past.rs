@@ -49,7 +49,7 @@ fn shares_link(one: &MessageDot, other: &MessageDot) -> bool {
 }
 
 fn touches(dot: &MessageDot, place: &Seat) -> bool {
-    let crosses = dot.route.pieces().any(|(from, to)| place.distance_to_segment(from, to) <= 0.0);
+    let crosses = dot.route.pieces().any(|piece| place.distance_to_segment(piece.from, piece.to) <= 0.0);
     crosses || (!dot.is_past && place.distance(dot.at) < DOT_CLEARANCE)
 }
 
@@ -67,10 +67,10 @@ fn past_text(
     let width = FONT.width(name).max(FONT.width(&age));
     let block = Seat::covering(LabelArea::around(0.0, 0.0, width, 2.0 * LINE_HEIGHT));
     let mut places = TEXT_PLACES.into_iter().flat_map(|share| {
-        let (point, direction) = dot.route.at(dot.way * share);
-        let side = direction.turned();
+        let on_route = dot.route.at(dot.way * share);
+        let side = on_route.direction.turned();
         let distance = side.x.abs() * width / 2.0 + side.y.abs() * LINE_HEIGHT + LANE_OFFSET + 2.0;
-        [distance, -distance].map(|distance| block.at(point.moved(side, distance)))
+        [distance, -distance].map(|distance| block.at(on_route.aside(distance)))
     });
     let middle = places.find(is_clear)?.centre;
     let mut pen = ArenaPen::new("past", &[], middle);
@@ -80,16 +80,15 @@ fn past_text(
 }
 
 fn point_at(dot: &MessageDot, way: f64) -> DrawnPoint {
-    let (point, direction) = dot.route.at(way);
-    point.moved(direction.turned(), LANE_OFFSET)
+    dot.route.at(way).aside(LANE_OFFSET)
 }
 
 fn add_arrow(pen: &mut ArenaPen, dot: &MessageDot) {
-    let corner = |piece: u8| point_at(dot, dot.way * f64::from(piece) / f64::from(PIECES)).pair();
+    let corner = |piece: u8| point_at(dot, dot.way * f64::from(piece) / f64::from(PIECES));
     pen.draw("past-line", |path| path.polyline((0..=PIECES).map(corner)));
     if dot.is_lost {
-        pen.draw("dot-lost", |path| path.cross(dot.at.pair(), 4.0));
+        pen.draw("dot-lost", |path| path.cross(dot.at, 4.0));
     } else {
-        pen.draw("d-head", |path| path.arrowhead(dot.at.pair(), point_at(dot, dot.way + 3.0).pair()));
+        pen.draw("d-head", |path| path.arrowhead(dot.at, point_at(dot, dot.way + 3.0)));
     }
 }

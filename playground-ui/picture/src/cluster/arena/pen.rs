@@ -2,7 +2,7 @@
 
 use crate::data::Font;
 use crate::path::SvgPath;
-use crate::{DrawnPoint, DrawnShape, Hue, Seat, ShapeGroup};
+use crate::{DrawnPoint, DrawnShape, DrawnSize, Hue, Seat, ShapeGroup};
 
 /// The room that the shape of a colour takes before a text.
 pub(super) const SYMBOL_ROOM: f64 = 10.0;
@@ -44,7 +44,7 @@ impl ArenaPen {
 
     pub fn outline(&mut self, class: &'static str, seat: Seat) {
         self.draw(class, |path| {
-            path.outline(seat.centre.pair(), (seat.half_width, seat.radius), seat.corner, 1.0)
+            path.outline(seat.centre, DrawnSize::new(seat.half_width, seat.radius), seat.corner, 1.0)
         });
     }
 

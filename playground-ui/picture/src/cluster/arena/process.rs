@@ -65,7 +65,7 @@ impl ArenaPainter<'_> {
         }
         if let Some(sign) = self.sign(process) {
             let Seat { centre, radius, .. } = sign_seat(own);
-            pen.draw(sign.class(), |path| path.circle(centre.pair(), radius));
+            pen.draw(sign.class(), |path| path.circle(centre, radius));
             pen.draw("glyph-figure", |path| sign.add_figure(path, centre, radius));
         }
         pen

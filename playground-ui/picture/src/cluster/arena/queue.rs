@@ -22,25 +22,33 @@ fn fitting(room: f64, pitch: f64) -> usize {
 }
 
 impl QueueTray {
-    /// Returns the size of the tray along the way of its messages, and across it.
-    fn length_and_breadth(&self) -> (f64, f64) {
-        let is_upright = self.turns % 0.5 == 0.0;
-        if is_upright { (self.area.height, self.area.width) } else { (self.area.width, self.area.height) }
+    fn is_upright(&self) -> bool {
+        self.turns % 0.5 == 0.0
+    }
+
+    /// Returns the size of the tray along the way of its messages.
+    fn length(&self) -> f64 {
+        if self.is_upright() { self.area.height } else { self.area.width }
+    }
+
+    /// Returns the size of the tray across the way of its messages.
+    fn breadth(&self) -> f64 {
+        if self.is_upright() { self.area.width } else { self.area.height }
     }
 
     /// Returns the place at a distance from the server's end and from the middle line. It is relative to the tray's centre.
     fn place(&self, behind: f64, aside: f64) -> DrawnPoint {
         let back = DrawnPoint::on_circle(self.turns, 1.0);
-        let length = self.length_and_breadth().0;
+        let length = self.length();
         DrawnPoint::default().moved(back, behind - length / 2.0).moved(back.turned(), aside)
     }
 
     fn abreast(&self, pitch: f64) -> usize {
-        fitting(self.length_and_breadth().1, pitch)
+        fitting(self.breadth(), pitch)
     }
 
     fn capacity(&self, pitch: f64) -> usize {
-        fitting(self.length_and_breadth().0, pitch) * self.abreast(pitch)
+        fitting(self.length(), pitch) * self.abreast(pitch)
     }
 
     /// Each row fills from its middle, where the link arrives.
@@ -73,7 +81,7 @@ impl ArenaPainter<'_> {
         let length = count.div_ceil(abreast) as f64 * pitch + 2.0 * PADDING;
         let breadth = count.next_multiple_of(2).min(abreast) as f64 * pitch + 2.0 * PADDING;
         let middle = tray.area.middle().moved(tray.place(length / 2.0, 0.0), 1.0);
-        let size = if tray.turns % 0.5 == 0.0 {
+        let size = if tray.is_upright() {
             DrawnPoint::new(breadth, length)
         } else {
             DrawnPoint::new(length, breadth)
@@ -87,7 +95,8 @@ impl ArenaPainter<'_> {
         let server = &self.state.processes[tray.server.index()];
         let seat = Seat::covering(tray.area);
         let mut pen = ArenaPen::new(format!("queue {}", tray.server.0), &[server.load.class()], seat.centre);
-        let (length, breadth) = tray.length_and_breadth();
+        let length = tray.length();
+        let breadth = tray.breadth();
         let is_in_tier = self.layout.tier_flow.is_some();
         if let Some(heap) = self.heap(tray).filter(|_| is_in_tier || server.load != ProcessLoad::Calm) {
             pen.outline("queue-heap", heap.at(heap.centre.moved(seat.centre, -1.0)));
@@ -97,13 +106,13 @@ impl ArenaPainter<'_> {
             let tooth = |step: u8| {
                 tray.place(length + 4.0 * f64::from(step % 2), breadth * (f64::from(step) / 8.0 - 0.5))
             };
-            pen.draw("queue-overflow", |path| path.polyline((0..=8).map(|step| tooth(step).pair())));
+            pen.draw("queue-overflow", |path| path.polyline((0..=8).map(tooth)));
         }
         if is_in_tier {
             return pen.finish();
         }
         let corners = [(length, -0.5), (0.0, -0.5), (0.0, 0.5), (length, 0.5)];
-        let corners = corners.map(|(behind, side)| tray.place(behind, side * breadth).pair());
+        let corners = corners.map(|(behind, side)| tray.place(behind, side * breadth));
         pen.draw("queue-tray", |path| path.polyline(corners));
         if let count @ 1.. = server.queue_length {
             let texts = [format!("{count} in the queue"), format!("{count} waiting"), count.to_string()];

@@ -32,13 +32,16 @@ impl CornerSign {
         let DrawnPoint { x, y } = centre;
         let size = radius * 0.36;
         match self {
-            Self::Cross => path.cross(centre.pair(), size),
-            Self::Bars => [-0.7, 0.7]
-                .into_iter()
-                .for_each(|side| path.line((x + side * size, y - size), (x + side * size, y + size))),
+            Self::Cross => path.cross(centre, size),
+            Self::Bars => [-0.7, 0.7].into_iter().for_each(|side| {
+                path.line(
+                    DrawnPoint::new(x + side * size, y - size),
+                    DrawnPoint::new(x + side * size, y + size),
+                )
+            }),
             Self::Star => {
                 let corner = |number: u8| {
-                    centre.around(f64::from(number) / 10.0, size * [1.3, 0.5][usize::from(number % 2)]).pair()
+                    centre.around(f64::from(number) / 10.0, size * [1.3, 0.5][usize::from(number % 2)])
                 };
                 path.polygon(&Vec::from_iter((0..10).map(corner)));
             }

@@ -103,7 +103,7 @@ impl WordPlacer {
     /// Returns whether the text would stand on no line.
     pub fn has_clear_place(&self, font: Font, text: &str, seat: Seat) -> bool {
         let is_clear =
-            |place: Seat| self.lines.iter().all(|(from, to)| place.distance_to_segment(*from, *to) > 0.0);
+            |place: Seat| self.lines.iter().all(|line| place.distance_to_segment(line.from, line.to) > 0.0);
         self.place(font, text, seat).is_some_and(is_clear)
     }
 
@@ -143,7 +143,7 @@ impl WordPlacer {
         let to_lines = self
             .lines
             .iter()
-            .map(|(from, to)| place.distance_to_segment(*from, *to))
+            .map(|line| place.distance_to_segment(line.from, line.to))
             .fold(CLEARANCE_MAX, f64::min);
         (gap >= 2.5 && self.area.grown(0.1).contains(place.area())).then_some(gap + to_lines)
     }

@@ -1,9 +1,9 @@
 //! Moves each client from its lane to a free place beside the node that it calls, on that node's side of a partition.
 
 use super::{ClusterLayout, NAMED_RADIUS_MIN, Seat, SeatPlan};
-use crate::DrawnPoint;
 use crate::cluster::point::crossing;
 use crate::data::{LabelArea, order_by};
+use crate::{DrawnPoint, DrawnSegment};
 use trace::{ProcessId, ProcessKind};
 
 const DIRECTIONS: u8 = 24;
@@ -16,10 +16,18 @@ const CLEARANCE: f64 = 9.0;
 const COST_OF_WALL: f64 = 300.0;
 const COST_OF_DETOUR: f64 = 60.0;
 
+#[derive(Clone, Copy)]
+struct ClientHome {
+    client: ProcessId,
+    /// The node that the client calls.
+    home: ProcessId,
+}
+
 pub(super) fn move_to_homes(layout: &mut ClusterLayout, plan: &SeatPlan) {
     let clients = plan.members_of(ProcessKind::Client);
-    let homes = clients.iter().filter_map(|client| Some((client.id, client.home?)));
-    let homes = Vec::from_iter(homes.filter(|(_, home)| layout.nodes.contains(home)));
+    let homes =
+        clients.iter().filter_map(|client| Some(ClientHome { client: client.id, home: client.home? }));
+    let homes = Vec::from_iter(homes.filter(|ClientHome { home, .. }| layout.nodes.contains(home)));
     // A single node has all clients before it already.
     if layout.nodes.len() < 2 {
         return;
@@ -27,7 +35,7 @@ pub(super) fn move_to_homes(layout: &mut ClusterLayout, plan: &SeatPlan) {
     for (number, one) in homes.iter().enumerate() {
         homes[..number].iter().for_each(|other| swap_if_nearer(layout, *one, *other));
     }
-    for (client, home) in homes {
+    for ClientHome { client, home } in homes {
         layout.seats[client.index()] = best_place(layout, plan, client, home);
     }
 }
@@ -67,10 +75,9 @@ fn around(layout: &ClusterLayout, node: Seat, client: Seat) -> impl Iterator<Ite
 
 /// A wall ends near the ring, but a viewer imagines it going on.
 fn is_walled_off(layout: &ClusterLayout, place: Seat, home: Seat) -> bool {
-    layout
-        .walls
-        .iter()
-        .any(|(hub, end)| crossing((place.centre, home.centre), (*hub, hub.towards(*end, 4.0))).is_some())
+    let way = DrawnSegment::new(place.centre, home.centre);
+    let extended = |wall: &DrawnSegment| DrawnSegment::new(wall.from, wall.from.towards(wall.to, 4.0));
+    layout.walls.iter().any(|wall| crossing(way, extended(wall)).is_some())
 }
 
 fn first_and_last(layout: &ClusterLayout) -> [DrawnPoint; 2] {
@@ -98,15 +105,15 @@ fn along_lane(layout: &ClusterLayout, own: Seat) -> impl Iterator<Item = Seat> {
 }
 
 /// All seats of a lane have room for its widest client, so any two can swap.
-fn swap_if_nearer(layout: &mut ClusterLayout, one: (ProcessId, ProcessId), other: (ProcessId, ProcessId)) {
+fn swap_if_nearer(layout: &mut ClusterLayout, one: ClientHome, other: ClientHome) {
     let [own, others, home, other_home] =
-        [one.0, other.0, one.1, other.1].map(|process| layout.seat(process).centre);
+        [one.client, other.client, one.home, other.home].map(|process| layout.seat(process).centre);
     let squared = |from: DrawnPoint, to| from.distance(to).powi(2);
     if squared(others, home) + squared(own, other_home)
         < squared(own, home) + squared(others, other_home) - 1.0
     {
-        layout.seats[one.0.index()].centre = others;
-        layout.seats[other.0.index()].centre = own;
+        layout.seats[one.client.index()].centre = others;
+        layout.seats[other.client.index()].centre = own;
     }
 }
 
@@ -120,14 +127,14 @@ fn is_outside(layout: &ClusterLayout, place: DrawnPoint, home: DrawnPoint) -> bo
 fn is_free(layout: &ClusterLayout, place: Seat, own: Seat, area: LabelArea) -> bool {
     area.contains(place.area())
         && layout.obstacles().all(|other| other == own || other.gap(&place) >= CLEARANCE)
-        && layout.walls.iter().all(|(hub, end)| place.distance_to_segment(*hub, *end) >= CLEARANCE / 2.0)
+        && layout.walls.iter().all(|wall| place.distance_to_segment(wall.from, wall.to) >= CLEARANCE / 2.0)
 }
 
 fn cost(layout: &ClusterLayout, place: Seat, home: Seat, own: Seat) -> f64 {
-    let way = (place.centre, home.centre);
+    let way = DrawnSegment::new(place.centre, home.centre);
     let is_in_way =
-        |other: Seat| other != home && other != own && other.distance_to_segment(way.0, way.1) < 4.0;
-    let step = way.0.direction_to(way.1);
+        |other: Seat| other != home && other != own && other.distance_to_segment(way.from, way.to) < 4.0;
+    let step = way.from.direction_to(way.to);
     // A straight way looks calmer than a slanted one.
     let slant = 8.0 * (step.x * step.y).abs();
     let walls = if is_walled_off(layout, place, home) { COST_OF_WALL } else { 0.0 };

@@ -55,7 +55,7 @@ impl ClusterLayout {
     #[must_use]
     pub fn link_outline(&self, from: ProcessId, to: ProcessId) -> String {
         let mut path = SvgPath::default();
-        path.polyline(self.route(from, to).points().iter().map(|point| point.pair()));
+        path.polyline(self.route(from, to).points().iter().copied());
         path.into_data()
     }
 }

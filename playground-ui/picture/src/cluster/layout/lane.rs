@@ -59,7 +59,8 @@ impl SeatLane {
         let has_clients = members.iter().any(|member| member.kind == ProcessKind::Client);
         let sizes: &[_] = if has_clients { &CLIENT_SIZES } else { &SERVICE_SIZES };
         let depth_max = flow.along(area.width, area.height) * DEPTH_SHARE;
-        let lanes = || sizes.iter().map(|size| Self::with_size(members, flow, area, *size));
+        let lanes =
+            || sizes.iter().map(|&(radius, width)| Self::with_size(members, flow, area, radius, width));
         let is_shallow = |lane: &Self| lane.depth() <= depth_max;
         let is_named =
             |lane: &Self| lane.seats.iter().all(|(_, seat)| seat.radius >= super::NAMED_RADIUS_MIN);
@@ -69,7 +70,7 @@ impl SeatLane {
         in_one_line.or_else(shallow).or_else(|| lanes().next_back()).expect("there are sizes")
     }
 
-    fn with_size(members: &[&SeatMember], flow: Flow, area: LabelArea, (radius, width): (f64, f64)) -> Self {
+    fn with_size(members: &[&SeatMember], flow: Flow, area: LabelArea, radius: f64, width: f64) -> Self {
         let seats = Vec::from_iter(
             members.iter().map(|member| (member.id, Seat::boxed(&member.name, radius, width))),
         );
@@ -87,6 +88,11 @@ impl SeatLane {
 
     pub fn depth(&self) -> f64 {
         (self.seats.len().div_ceil(self.per_line) as f64 * self.line_depth - GAP).max(0.0)
+    }
+
+    /// An empty lane needs no way to the nodes.
+    pub fn depth_with_way(&self, way: f64) -> f64 {
+        if self.is_empty() { 0.0 } else { self.depth() + way }
     }
 
     /// Returns the half height of the boxes.

@@ -34,6 +34,19 @@ impl PartialEq for RouteCache {
     }
 }
 
+pub struct RoutePlace {
+    pub point: DrawnPoint,
+    /// A step of length 1 along the route.
+    pub direction: DrawnPoint,
+}
+
+impl RoutePlace {
+    /// Returns the point at this distance to the right of the route.
+    pub fn aside(&self, distance: f64) -> DrawnPoint {
+        self.point.moved(self.direction.turned(), distance)
+    }
+}
+
 impl MessageRoute {
     fn bent(from: DrawnPoint, middle: DrawnPoint, to: DrawnPoint) -> Self {
         let control = from.towards(to, 0.5).towards(middle, 2.0);
@@ -52,7 +65,7 @@ impl MessageRoute {
     }
 
     pub fn pieces(&self) -> impl Iterator<Item = DrawnSegment> {
-        self.points.windows(2).map(|pair| (pair[0], pair[1]))
+        self.points.windows(2).map(|pair| DrawnSegment::new(pair[0], pair[1]))
     }
 
     pub fn points(&self) -> &[DrawnPoint] {
@@ -60,15 +73,16 @@ impl MessageRoute {
     }
 
     pub fn length(&self) -> f64 {
-        self.pieces().map(|(from, to)| from.distance(to)).sum()
+        self.pieces().map(DrawnSegment::length).sum()
     }
 
-    /// Returns the point after this much way, and the direction there.
-    pub fn at(&self, mut way: f64) -> (DrawnPoint, DrawnPoint) {
+    /// Returns the place after this much way.
+    pub fn at(&self, mut way: f64) -> RoutePlace {
         let last = self.points.len() - 2;
-        for (number, (from, to)) in self.pieces().enumerate() {
+        for (number, DrawnSegment { from, to }) in self.pieces().enumerate() {
             if way <= from.distance(to) || number == last {
-                return (from.moved(from.direction_to(to), way), from.direction_to(to));
+                let direction = from.direction_to(to);
+                return RoutePlace { point: from.moved(direction, way), direction };
             }
             way -= from.distance(to);
         }
@@ -78,18 +92,17 @@ impl MessageRoute {
     /// Returns the way up to the first wall.
     pub fn way_to_wall(&self, walls: &[DrawnSegment]) -> Option<f64> {
         let mut way = 0.0;
-        for (from, to) in self.pieces() {
-            if let Some(share) = walls.iter().filter_map(|wall| crossing((from, to), *wall)).reduce(f64::min)
-            {
-                return Some(way + share * from.distance(to));
+        for piece in self.pieces() {
+            if let Some(share) = walls.iter().filter_map(|wall| crossing(piece, *wall)).reduce(f64::min) {
+                return Some(way + share * piece.length());
             }
-            way += from.distance(to);
+            way += piece.length();
         }
         None
     }
 
     pub fn distance(&self, point: DrawnPoint) -> f64 {
-        self.pieces().map(|(from, to)| point.distance_to_segment(from, to)).fold(f64::MAX, f64::min)
+        self.pieces().map(|piece| point.distance_to_segment(piece.from, piece.to)).fold(f64::MAX, f64::min)
     }
 
     fn reversed(mut self) -> Self {
@@ -103,13 +116,16 @@ impl MessageRoute {
         let mut outside = (self.length() - 2.0).max(0.0);
         while outside - inside > 0.5 {
             let middle = (inside + outside) / 2.0;
-            (inside, outside) =
-                if seat.distance(self.at(middle).0) < END_GAP { (middle, outside) } else { (inside, middle) };
+            (inside, outside) = if seat.distance(self.at(middle).point) < END_GAP {
+                (middle, outside)
+            } else {
+                (inside, middle)
+            };
         }
-        let start = self.at(outside).0;
+        let start = self.at(outside).point;
         let mut way = 0.0;
-        let passed = self.pieces().take_while(|(from, to)| {
-            way += from.distance(*to);
+        let passed = self.pieces().take_while(|piece| {
+            way += piece.length();
             way < outside
         });
         let passed = passed.count().min(self.points.len() - 2);
@@ -204,13 +220,14 @@ impl ClusterLayout {
 
     /// Returns the points at which a way can pass the walls.
     fn wall_ends(&self) -> impl Iterator<Item = DrawnPoint> {
-        self.walls.iter().map(|(hub, end)| end.moved(hub.direction_to(*end), WALL_GAP))
+        self.walls.iter().map(|wall| wall.to.moved(wall.from.direction_to(wall.to), WALL_GAP))
     }
 
     /// Counts what a way runs into. Leaving the arena is worst, and a wall is worse than a process.
     fn faults_of(&self, route: &MessageRoute, ends: &[Seat], avoids_walls: bool) -> usize {
-        let is_hit =
-            |seat: &Seat| route.pieces().any(|(from, to)| seat.distance_to_segment(from, to) < CLEARANCE);
+        let is_hit = |seat: &Seat| {
+            route.pieces().any(|piece| seat.distance_to_segment(piece.from, piece.to) < CLEARANCE)
+        };
         let hits = self.obstacles().filter(|seat| !ends.contains(seat) && is_hit(seat)).count();
         let arena = self.size.area(false);
         let leaves = route.points.iter().any(|point| !arena.contains(Seat::default().at(*point).area()));

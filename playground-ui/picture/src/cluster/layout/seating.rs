@@ -5,9 +5,9 @@ use super::lane::{Flow, SeatLane};
 use super::nodes::{self, NodePattern, bounds};
 use super::route::RouteCache;
 use super::{ClusterLayout, QueueTray, Seat, SeatMember, SeatPlan, patterns, sides};
-use crate::DrawnPoint;
 use crate::cluster::size::LINE_HEIGHT;
 use crate::data::{LabelArea, order_by};
+use crate::{DrawnInterval, DrawnPoint};
 use trace::ProcessKind;
 
 /// A message between two lanes travels at least this share of the arena, and at most this far.
@@ -83,15 +83,18 @@ impl<'a> Seating<'a> {
         if has_queue && is_in_front { (self.length() * self.queue_share).min(QUEUE_LENGTH_MAX) } else { 0.0 }
     }
 
-    /// Returns the room that is needed before and after the nodes, with ways of this length.
-    fn depths(&self, way: f64) -> (f64, f64) {
-        let depth = |lane: &SeatLane| if lane.is_empty() { 0.0 } else { lane.depth() + way };
-        let before = depth(&self.clients) + self.queue_length(ProcessKind::Node);
+    /// Returns the room that is needed before the nodes, with ways of this length.
+    fn depth_before(&self, way: f64) -> f64 {
+        self.clients.depth_with_way(way) + self.queue_length(ProcessKind::Node)
+    }
+
+    /// Returns the room that is needed after the nodes, with ways of this length.
+    fn depth_after(&self, way: f64) -> f64 {
         // Clients go around a ring to their nodes, so they need room behind it too.
         let has_round_trip =
             self.pattern == NodePattern::Ring && self.services.is_empty() && self.plan.has_moving_clients();
         let behind = if has_round_trip { self.clients.depth() * BEHIND_SHARE } else { 0.0 };
-        (before, behind + depth(&self.services) + self.queue_length(ProcessKind::Service))
+        behind + self.services.depth_with_way(way) + self.queue_length(ProcessKind::Service)
     }
 
     fn way_min(&self) -> f64 {
@@ -99,7 +102,8 @@ impl<'a> Seating<'a> {
     }
 
     fn fit_nodes(&self) -> Vec<Seat> {
-        let (before, after) = self.depths(self.way_min());
+        let before = self.depth_before(self.way_min());
+        let after = self.depth_after(self.way_min());
         let corner = DrawnPoint::new(self.area.x, self.area.y).moved(self.flow.point(before, 0.0), 1.0);
         let size = DrawnPoint::new(self.area.width, self.area.height)
             .moved(self.flow.point(before + after, 0.0), -1.0);
@@ -117,20 +121,21 @@ impl<'a> Seating<'a> {
     }
 
     /// Returns where the nodes begin and end along the flow.
-    fn extent(&self, seats: &[Seat]) -> (f64, f64) {
+    fn extent(&self, seats: &[Seat]) -> DrawnInterval {
         let corners =
             seats.iter().map(Seat::area).flat_map(|area| [(area.x, area.y), (area.right(), area.bottom())]);
         let own = bounds(corners.map(|(x, y)| self.flow.point(x, y)));
-        (own.x, own.right())
+        DrawnInterval::new(own.x, own.right())
     }
 
     /// Returns the distance between the nodes and each lane.
     fn way(&self, seats: &[Seat]) -> f64 {
-        let (start, end) = self.extent(seats);
-        let (before, after) = self.depths(0.0);
+        let extent = self.extent(seats);
+        let before = self.depth_before(0.0);
+        let after = self.depth_after(0.0);
         let lanes =
             [&self.clients, &self.services].into_iter().filter(|lane| !lane.is_empty()).count().max(1);
-        let spare = self.length() - (end - start) - before - after - self.word_room();
+        let spare = self.length() - extent.length() - before - after - self.word_room();
         let way_max = if self.is_line() { WAY_MAX } else { RING_WAY_MAX };
         (spare / lanes as f64).min(way_max).max(self.way_min().min(spare.max(0.0) / lanes as f64))
     }
@@ -142,14 +147,15 @@ impl<'a> Seating<'a> {
 
     fn finish(&self, mut node_seats: Vec<Seat>) -> ClusterLayout {
         let way = self.way(&node_seats);
-        let (start, end) = self.extent(&node_seats);
-        let (before, after) = self.depths(way);
-        let spare = (self.length() - (end - start) - before - after - self.word_room()).max(0.0);
+        let extent = self.extent(&node_seats);
+        let before = self.depth_before(way);
+        let after = self.depth_after(way);
+        let spare = (self.length() - extent.length() - before - after - self.word_room()).max(0.0);
         // Clients go around a ring to their nodes, so the ring itself takes the middle.
         let lead =
             if self.is_line() { spare / 2.0 } else { ((spare + after - before) / 2.0).clamp(0.0, spare) };
         let first = self.flow.along(self.area.x, self.area.y) + lead;
-        let shift = self.flow.point(first + before - start, 0.0);
+        let shift = self.flow.point(first + before - extent.from, 0.0);
         node_seats.iter_mut().for_each(|seat| seat.centre = seat.centre.moved(shift, 1.0));
         let mut layout = ClusterLayout {
             size: self.plan.size,
@@ -163,7 +169,7 @@ impl<'a> Seating<'a> {
             routes: RouteCache::default(),
         };
         self.nodes.iter().zip(node_seats).for_each(|(node, seat)| layout.seats[node.id.index()] = seat);
-        self.place_lanes(&mut layout, first, first + before + (end - start) + after);
+        self.place_lanes(&mut layout, first, first + before + extent.length() + after);
         sides::pull_apart(&mut layout, &self.pattern, &self.plan.groups);
         self.plan
             .members

@@ -58,7 +58,7 @@ fn split_line(layout: &mut ClusterLayout, sides: &[Vec<usize>]) {
         let gap = places[side[0] - 1].towards(places[side[0]], 0.5);
         let end =
             |sign: f64| on_arena(layout, gap, gap.moved(step.turned(), sign * (radius * OVERHANG + 12.0)));
-        let wall = (end(-1.0), end(1.0));
+        let wall = DrawnSegment::new(end(-1.0), end(1.0));
         layout.walls.push(wall);
     }
 }
@@ -111,7 +111,7 @@ fn walls_from(
 ) -> Vec<DrawnSegment> {
     let end =
         |gap: &DrawnPoint| on_arena(layout, *gap, gap.moved(hub.direction_to(*gap), radius * OVERHANG + 6.0));
-    gaps.iter().map(|gap| (hub, end(gap))).collect()
+    gaps.iter().map(|gap| DrawnSegment::new(hub, end(gap))).collect()
 }
 
 /// Shortens a wall that would leave the arena, or run into a client or a service.
@@ -127,6 +127,6 @@ fn on_arena(layout: &ClusterLayout, inner: DrawnPoint, outer: DrawnPoint) -> Dra
 fn clearance(layout: &ClusterLayout, walls: &[DrawnSegment]) -> f64 {
     let distances = layout
         .obstacles()
-        .flat_map(|seat| walls.iter().map(move |(hub, end)| seat.distance_to_segment(*hub, *end)));
+        .flat_map(|seat| walls.iter().map(move |wall| seat.distance_to_segment(wall.from, wall.to)));
     distances.fold(f64::MAX, f64::min)
 }

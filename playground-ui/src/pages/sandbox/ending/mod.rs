@@ -53,7 +53,7 @@ pub fn PathEndingPage(SlugProps { slug }: &SlugProps) -> Html {
     let path = progress.path(if slug == SHORT_PATH { "" } else { slug });
     let page = path.and_then(|path| {
         let ending = path.ending.clone()?;
-        let last = split_stage(path.tasks.last()?).0.to_owned();
+        let last = split_stage(path.tasks.last()?).task.to_owned();
         let next = path.next.as_ref().and_then(|id| progress.find_on_path(id)).as_ref().map(destination_of);
         let steps = Vec::from_iter(progress.on_path(&path.tasks).iter().map(|step| step.standing().is_passed()));
         Some(html! { <OwnSystem {ending} {last} {next} {steps} path={slug.clone()} path_title={path.title.clone()} /> })
