@@ -130,7 +130,7 @@ fn measure(sample: &StorySample<'_>) -> Result<Option<StoryScore>, String> {
     let statements =
         python::code_statements(&programs.own.source).map_err(|error| format_diagnostics(&[error]))?;
     let edited = edits_of(task, &programs.own.source);
-    let (_, story) =
+    let judge::ExplainedFailure { story, .. } =
         guarded(|| judge::explain(&programs, &run)).map_err(|errors| format_diagnostics(&errors))?;
     let marks = match task.project {
         Some(_) if story.suspect.is_some() => guarded(|| judge::marks_of_clues(&programs, &run))

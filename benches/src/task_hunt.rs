@@ -82,7 +82,8 @@ impl ProgramSet {
     fn hunt(self, program: &TaskProgram, budget: u64) -> Result<HuntReport, Vec<Diagnostic>> {
         let mut hunts: Vec<_> = judge::list_hunts(&program.spec)?.into_iter().map(|hunt| hunt.name).collect();
         hunts.retain(|name| {
-            self != Self::Mistakes || !matches!(Variation::parse(name), Some((_, Variation::Seeds)))
+            self != Self::Mistakes
+                || Variation::parse(name).is_none_or(|varied| varied.variation != Variation::Seeds)
         });
         if !hunts.is_empty()
             && let Some(hunter) = Hunter::new(program, &hunts)?

@@ -73,7 +73,7 @@ pub fn draw_program(
 ) -> Result<DrawnRun, String> {
     let plan = RunPlan::whole(&report.scenario, report.seed);
     let events = report.statistics.events;
-    let pictures = guarded(|| judge::pictures(program, &plan, (events, last), options));
+    let pictures = guarded(|| judge::pictures(program, &plan, events, last, options));
     let judge::RunPictures { frames, error, pass, report } =
         pictures.map_err(|errors| format_diagnostics(&errors))?;
     let changes = frames.iter().map(|frame| frame.event).collect();

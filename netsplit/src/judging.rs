@@ -28,7 +28,7 @@ pub fn record(
     program: &str,
     scenario: &str,
     seed: u64,
-) -> Result<(ScenarioReport, RecordedRun), Vec<Diagnostic>> {
+) -> Result<judge::RunWithRecord, Vec<Diagnostic>> {
     guarded(|| judge::record(spec, program, scenario, seed))
 }
 

@@ -85,7 +85,7 @@ impl ProgramJob {
 
     fn run(&self) {
         let mut series = RunSeries::new(&self.scenarios, self.seed, self.seeds);
-        while let Some((scenario, seed)) = series.next_run() {
+        while let Some(judge::NextRun { scenario, seed }) = series.next_run() {
             let failure = match judging::run(&self.spec, &self.program, &scenario, seed) {
                 Ok(report) => {
                     series.finish_run(&report);

@@ -14,7 +14,7 @@ pub(super) fn record(job: &RunJob<'_>, file: &Path) -> Result<RunResult, RunErro
             .to_owned()
             .into());
     };
-    let (report, recorded) =
+    let judge::RunWithRecord { report, recorded } =
         on_judge_thread(|| judging::record(&spec, &job.programs.own.source, name, job.options.first_seed()))?;
     files::write(file, recorded.to_json())?;
     let count = recorded.recording.choices.len();

@@ -122,7 +122,7 @@ fn run_seeds(
     let seeds = job.options.seeds_per_scenario();
     let mut series = RunSeries::new(&[name.to_owned()], seeds[0], seeds.len() as u32);
     let mut result = None;
-    while let Some((_, seed)) = series.next_run() {
+    while let Some(judge::NextRun { seed, .. }) = series.next_run() {
         let report = run(seed)?;
         if series.finish_run(&report) {
             result = Some(ScenarioVerdict { report, other_passing_seeds: Vec::new() });

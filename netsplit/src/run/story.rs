@@ -39,7 +39,7 @@ pub(crate) fn tell_story(
     drop(counter);
     let mut text = shrunk.as_ref().map_or(String::new(), format_shrinking);
     let smallest = shrunk.as_ref().map_or(failing, |shrunk| &shrunk.smallest);
-    let (report, story) = judged(|| judge::explain(programs, smallest))?;
+    let judge::ExplainedFailure { report, story } = judged(|| judge::explain(programs, smallest))?;
     text += &(format_story(&story, &failing.check, &programs.own.source, file) + "\n");
     if let Some(Outcome::Fail { witness, .. }) = report.checks.first().map(|check| &check.outcome) {
         let lines = format_operations(&report.trace, witness).unwrap_or_default();
@@ -105,7 +105,7 @@ fn format_story(story: &Story, check: &str, source: &str, file: &ProgramPaths) -
 fn format_excerpt(excerpt: &[ExcerptLine<'_>], file: &ProgramPaths) -> Vec<String> {
     let mut lines = Vec::new();
     let mut named = None;
-    for (number, text, has_run) in excerpt {
+    for ExcerptLine { number, text, has_run } in excerpt {
         let PathAndLine { path, line: number } = file.locate(*number);
         if file.has_several() && named.replace(path) != Some(path) {
             lines.push(format!("{:14}{path}:", ""));

@@ -57,7 +57,7 @@ fn unknown_names(
     let skipped = rules
         .skip
         .iter()
-        .filter(|name| !is_scenario(Variation::parse(name).map_or(name, |(scenario, _)| scenario)));
+        .filter(|name| !is_scenario(Variation::parse(name).map_or(name, |varied| varied.scenario)));
     let mut problems: Vec<_> =
         types.map(|name| format!("{name:?} is not the type of any message.")).collect();
     problems.extend(checks.map(|name| format!("{name:?} is not a check.")));
@@ -77,8 +77,8 @@ fn names_type(source: &str, kind: &str) -> bool {
 
 fn try_solution(context: &TaskContext<'_>, name: &str) -> Result<Option<Advice>, String> {
     // A task has many hunts, and another probe tries its scenarios with more seeds.
-    let seeds = match Variation::parse(name) {
-        Some((_, Variation::Seeds)) => 0,
+    let seeds = match Variation::parse(name).map(|varied| varied.variation) {
+        Some(Variation::Seeds) => 0,
         Some(_) => 1,
         None => SEEDS_PER_RUN as usize,
     };
@@ -90,7 +90,8 @@ fn try_solution(context: &TaskContext<'_>, name: &str) -> Result<Option<Advice>,
             return Err(format!("the solution breaks an invariant with seed {seed}."));
         }
         // At other times, a scenario may end without reaching a check. The hunt then discards that run.
-        let is_only_undecided = matches!(Variation::parse(name), Some((_, Variation::Times)))
+        let is_only_undecided = Variation::parse(name)
+            .is_some_and(|varied| varied.variation == Variation::Times)
             && report.checks.iter().all(|check| !check.outcome.is_fail())
             && report.diagnostics.iter().all(|found| found.severity != Severity::Fatal);
         if let Some(reason) = crate::invariant::problem(&report) {

@@ -55,11 +55,17 @@ pub fn list_delta(prefix_length: usize, suffix: Vec<Value>) -> Value {
     Value::map([(PREFIX_LENGTH_FIELD, Value::Int(prefix_length)), (SUFFIX_FIELD, Value::List(suffix))])
 }
 
+#[derive(Clone, Copy)]
+pub(crate) struct ListDelta<'a> {
+    pub prefix_length: usize,
+    pub suffix: &'a [Value],
+}
+
 /// Decodes a [`list_delta`]. Returns `None` for any other value.
-pub(crate) fn as_list_delta(value: &Value) -> Option<(usize, &[Value])> {
+pub(crate) fn as_list_delta(value: &Value) -> Option<ListDelta<'_>> {
     match (value.get(PREFIX_LENGTH_FIELD), value.get(SUFFIX_FIELD)) {
         (Some(Value::Int(prefix_length)), Some(Value::List(suffix))) => {
-            Some((usize::try_from(*prefix_length).ok()?, suffix))
+            Some(ListDelta { prefix_length: usize::try_from(*prefix_length).ok()?, suffix })
         }
         _ => None,
     }

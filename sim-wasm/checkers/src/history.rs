@@ -156,9 +156,10 @@ impl History {
             let location = Location(u32::try_from(index).unwrap_or(u32::MAX));
             match &event.kind {
                 EventKind::Invoke { op, client, node, body } if include(*op) => {
-                    builder.invoke(*op, (*client, *node), trace, body, (location, event.at));
+                    let invocation = TraceInvocation { op: *op, client: *client, node: *node, body };
+                    builder.invoke(invocation, trace, location, event.at);
                 }
-                EventKind::Return { op, outcome } => builder.complete(*op, outcome, (location, event.at)),
+                EventKind::Return { op, outcome } => builder.complete(*op, outcome, location, event.at),
                 EventKind::Phase(phase) => builder.is_final = *phase == Phase::Recover,
                 _ => {}
             }
@@ -195,15 +196,17 @@ struct TraceHistoryBuilder {
     nodes: BTreeMap<ProcessId, Arc<str>>,
 }
 
+#[derive(Clone, Copy)]
+struct TraceInvocation<'a> {
+    op: OpId,
+    client: ProcessId,
+    node: ProcessId,
+    body: &'a Payload,
+}
+
 impl TraceHistoryBuilder {
-    fn invoke(
-        &mut self,
-        op: OpId,
-        (client, node): (ProcessId, ProcessId),
-        trace: &Trace,
-        body: &Payload,
-        (location, at): (Location, Time),
-    ) {
+    fn invoke(&mut self, invocation: TraceInvocation<'_>, trace: &Trace, location: Location, at: Time) {
+        let TraceInvocation { op, client, node, body } = invocation;
         let input = payload_value(body);
         let process = self.allocate_process(client, trace);
         let node = self.node(client, node, trace);
@@ -240,7 +243,7 @@ impl TraceHistoryBuilder {
         u32::try_from(self.processes.len() - 1).expect("a history has fewer processes than 2^32")
     }
 
-    fn complete(&mut self, op: OpId, outcome: &OpOutcome, (location, at): (Location, Time)) {
+    fn complete(&mut self, op: OpId, outcome: &OpOutcome, location: Location, at: Time) {
         let Some((client, index)) = self.open.remove(&op) else { return };
         let operation = &mut self.operations[index];
         operation.returned_at = Some(at);

@@ -58,6 +58,13 @@ pub enum Verdict {
     },
 }
 
+/// A part of a failure message, and the places in the evidence that prove it.
+#[derive(Debug, Default)]
+pub(crate) struct WitnessedReason {
+    pub reason: String,
+    pub witness: Vec<Location>,
+}
+
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Failure {
     /// An explanation for a learner, in full sentences: which operations happened, and why they violate the

@@ -16,7 +16,8 @@ pub const TAG_BYTES: usize = 16;
 /// # Errors
 /// Fails unless the key has [`SEAL_KEY_BYTES`] and the nonce has [`NONCE_BYTES`].
 pub fn seal(key: &[u8], nonce: &[u8], plaintext: &[u8], associated: &[u8]) -> Result<Vec<u8>, CryptoError> {
-    let (cipher, nonce) = cipher(key, nonce)?;
+    let cipher = cipher(key)?;
+    let nonce: [u8; NONCE_BYTES] = to_array("a nonce", nonce)?;
     let mut sealed = Vec::with_capacity(plaintext.len() + TAG_BYTES);
     sealed.extend_from_slice(plaintext);
     let tag = cipher
@@ -32,7 +33,8 @@ pub fn seal(key: &[u8], nonce: &[u8], plaintext: &[u8], associated: &[u8]) -> Re
 /// Fails if the key or the nonce has the wrong length. Returns [`CryptoError::DecryptionFailed`] if `sealed`
 /// does not match the key, the nonce and the associated data.
 pub fn open(key: &[u8], nonce: &[u8], sealed: &[u8], associated: &[u8]) -> Result<Vec<u8>, CryptoError> {
-    let (cipher, nonce) = cipher(key, nonce)?;
+    let cipher = cipher(key)?;
+    let nonce: [u8; NONCE_BYTES] = to_array("a nonce", nonce)?;
     let (ciphertext, tag) = sealed.split_last_chunk::<TAG_BYTES>().ok_or(CryptoError::DecryptionFailed)?;
     let mut plaintext = ciphertext.to_vec();
     cipher
@@ -41,7 +43,7 @@ pub fn open(key: &[u8], nonce: &[u8], sealed: &[u8], associated: &[u8]) -> Resul
     Ok(plaintext)
 }
 
-fn cipher(key: &[u8], nonce: &[u8]) -> Result<(ChaCha20Poly1305, [u8; NONCE_BYTES]), CryptoError> {
+fn cipher(key: &[u8]) -> Result<ChaCha20Poly1305, CryptoError> {
     let key: [u8; SEAL_KEY_BYTES] = to_array("the key of a box", key)?;
-    Ok((ChaCha20Poly1305::new(&key.into()), to_array("a nonce", nonce)?))
+    Ok(ChaCha20Poly1305::new(&key.into()))
 }

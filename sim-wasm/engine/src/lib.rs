@@ -47,7 +47,7 @@ pub use faults::triggers::{CrashMode, Trigger, TriggerAction};
 pub use network::latency::Latency;
 pub use network::partition::{Links, PartitionShape, links_between, links_except};
 pub use network::segments::DataArrival;
-pub use network::{Bandwidth, LinkRules, LinkScope, Probability};
+pub use network::{Bandwidth, FaultRate, LinkRules, LinkScope, Probability};
 pub use process::envelope::LineError;
 pub use process::lines::{INIT_TIME_MAX, LineProtocol, UNSENT_TIME_MAX, quote_line};
 pub use process::observers::StepObserver;
@@ -66,8 +66,8 @@ pub use run::log::EventLog;
 pub use run::manual::{HeldMessage, ManualRun};
 pub use run::record::{Recorder, RunRecord};
 pub use stream::{
-    FlowCounters, Notice, ReadResult, ReceiverState, Segment, SegmentKind, Side, Socket, StreamError,
-    StreamRules, Streams,
+    AddressedNotice, FlowCounters, Notice, ReadResult, ReceiverState, Segment, SegmentKind, Side, Socket,
+    StreamError, StreamRules, Streams,
 };
 pub use trace::{CurrentViews, FieldChange, ViewChange, ViewSnapshot};
-pub use world::World;
+pub use world::{StartedOperation, World};

@@ -73,6 +73,11 @@ pub struct World {
     director_draws: u64,
 }
 
+pub struct StartedOperation {
+    pub op: OpId,
+    pub event: EventId,
+}
+
 impl World {
     #[must_use]
     pub fn new(mut chooser: Box<dyn Chooser>, limits: Limits) -> Self {
@@ -281,11 +286,14 @@ impl World {
     // ---- operations ----------------------------------------------------------------------------
 
     /// Records the start of a client operation.
-    pub fn invoke(&mut self, client: ProcessId, node: ProcessId, body: Arc<Payload>) -> (OpId, EventId) {
+    pub fn invoke(&mut self, client: ProcessId, node: ProcessId, body: Arc<Payload>) -> StartedOperation {
         let op = OpId(self.operation_count);
         self.operation_count += 1;
         self.recorder.statistics.operations += 1;
-        (op, self.recorder.record(self.now, || EventKind::Invoke { op, client, node, body }))
+        StartedOperation {
+            op,
+            event: self.recorder.record(self.now, || EventKind::Invoke { op, client, node, body }),
+        }
     }
 
     /// Records the end of a client operation, which must come from [`Self::invoke`].

@@ -24,13 +24,13 @@ fn the_handshake_opens_both_endpoints() {
     let syn = take_segments(&mut streams).remove(0);
     let expected =
         Segment { connection: ConnectionId(0), from: Side::Initiator, sequence: 0, kind: SegmentKind::Syn };
-    assert_eq!((streams.route(&syn), &syn), ((CLIENT, SERVER), &expected));
+    assert_eq!(((streams.sender(&syn), streams.receiver(&syn)), &syn), ((CLIENT, SERVER), &expected));
     streams.receive(syn, LISTENING);
     assert_eq!(take_notices(&mut streams), [(SERVER, Notice::Accepted)]);
     assert_eq!((streams.owner(client.other()), streams.peer(client.other())), (Some(SERVER), Some(CLIENT)));
     let syn_ack = take_segments(&mut streams).remove(0);
     assert_eq!(
-        (syn_ack.sequence, &syn_ack.kind, streams.route(&syn_ack)),
+        (syn_ack.sequence, &syn_ack.kind, (streams.sender(&syn_ack), streams.receiver(&syn_ack))),
         (0, &SegmentKind::SynAck, (SERVER, CLIENT))
     );
     streams.receive(syn_ack, LISTENING);

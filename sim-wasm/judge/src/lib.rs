@@ -30,16 +30,16 @@ pub use programs::list::{list, list_all, list_hunts, list_searches};
 pub use programs::live_programs::live_simulator;
 pub use programs::mixing::can_mix;
 pub use programs::prepared::MAELSTROM_RETAINED_BYTES_MAX;
-pub use recorded_run::{RecordedRun, record, replay};
+pub use recorded_run::{RecordedRun, RunWithRecord, record, replay};
 pub use replay::debug::{debug, debugged_report};
 pub use replay::inspector::{NodeVariables, inspect};
 pub use replay::pictures::{PictureOptions, RunPictures, pictures};
 pub use replay::views::badges;
 pub use replay::why::{WhySession, recorded_events};
 pub use run::{run, run_for_verdict, run_paced, run_plan};
-pub use series::RunSeries;
+pub use series::{NextRun, RunSeries};
 pub use shrink::shrink;
-pub use story::{ClueMark, compare, explain, marks_of_clues};
+pub use story::{ClueMark, ComparedEdit, ExplainedFailure, compare, explain, marks_of_clues};
 pub use verdict::history::check_histories;
 
 /// The name of the check that every scenario has. It passes if enough happened in the run to test the

@@ -75,13 +75,18 @@ impl RecordedRun {
     }
 }
 
+pub struct RunWithRecord {
+    pub report: ScenarioReport,
+    pub recorded: RecordedRun,
+}
+
 /// Runs like [`crate::run`], and also records the random choices.
 pub fn record(
     spec: &TaskSpec,
     program: &str,
     scenario: &str,
     seed: u64,
-) -> Result<(ScenarioReport, RecordedRun), Vec<Diagnostic>> {
+) -> Result<RunWithRecord, Vec<Diagnostic>> {
     let (sender, receiver) = mpsc::channel();
     let chooser = ChoiceRecorder { chooser: Random { seed }, choices: sender };
     let task = PreparedTask::new(spec, program)?;
@@ -98,7 +103,7 @@ pub fn record(
         recording: RecordedChoices { seed, choices },
         sources: Some(ScenarioSources { scenarios: spec.scenarios.clone(), library: spec.library.clone() }),
     };
-    Ok((report, recorded))
+    Ok(RunWithRecord { report, recorded })
 }
 
 /// Runs any program with recorded choices. Uses the scenarios of the recording, or those of `spec` if the

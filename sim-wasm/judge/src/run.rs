@@ -113,7 +113,7 @@ pub(crate) fn build_report_without_digest(
 ) -> ScenarioReport {
     let Engine { mut world, director, .. } = engine;
     // A run that is cut short has undecided checks, so the learner needs to know why it stopped.
-    if let Some((message, advice)) = early_stop_message(stop_reason, &world, &director) {
+    if let Some(EarlyStop { message, advice }) = early_stop_message(stop_reason, &world, &director) {
         let error = Diagnostic::new(Severity::Fatal, Origin::Program, message, Some(advice.to_owned()));
         world.diagnose(error.with_topic(DiagnosticTopic::Limit));
     }
@@ -171,12 +171,17 @@ fn adapt_to_project(report: &mut ScenarioReport) {
     report.checks.iter_mut().for_each(|check| check.blind_spots.clear());
 }
 
+struct EarlyStop {
+    message: String,
+    advice: &'static str,
+}
+
 /// Returns a message and advice for a run that stopped early, unless another diagnostic already explains it.
 fn early_stop_message(
     stop_reason: &StopReason,
     world: &World,
     director: &ScriptDirector,
-) -> Option<(String, &'static str)> {
+) -> Option<EarlyStop> {
     const FLOOD_ADVICE: &str =
         "Look for messages that cause more and more messages, or for timers that never stop.";
     const TRIGGER_ADVICE: &str = "The scenario waits for something that may never happen. `wait_for(..., timeout=1000)` stops waiting after 1000 ms.";
@@ -191,13 +196,17 @@ fn early_stop_message(
     let location = director.blocked_at().map_or(String::new(), |line| format!(" in {line}"));
     match stop_reason {
         StopReason::Limit(limit) if !director.has_failed() && !location.is_empty() => {
-            Some((format!("{limit}, while the scenario was waiting{location}"), advice))
+            Some(EarlyStop { message: format!("{limit}, while the scenario was waiting{location}"), advice })
         }
-        StopReason::Limit(limit) if !director.has_failed() => Some((limit.clone(), advice)),
-        StopReason::Idle if !director.is_done() && !director.has_failed() => Some((
-            format!("the simulation ran out of events while the scenario was still waiting{location}"),
+        StopReason::Limit(limit) if !director.has_failed() => {
+            Some(EarlyStop { message: limit.clone(), advice })
+        }
+        StopReason::Idle if !director.is_done() && !director.has_failed() => Some(EarlyStop {
+            message: format!(
+                "the simulation ran out of events while the scenario was still waiting{location}"
+            ),
             advice,
-        )),
+        }),
         StopReason::Limit(_)
         | StopReason::Done
         | StopReason::Idle

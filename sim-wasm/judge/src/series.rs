@@ -17,6 +17,11 @@ pub struct RunSeries {
     passed: bool,
 }
 
+pub struct NextRun {
+    pub scenario: String,
+    pub seed: u64,
+}
+
 impl RunSeries {
     #[must_use]
     pub fn new(scenarios: &[String], first_seed: u64, seeds: u32) -> Self {
@@ -32,9 +37,9 @@ impl RunSeries {
 
     /// Returns the scenario and the seed whose report [`Self::finish_run`] expects.
     #[must_use]
-    pub fn next_run(&self) -> Option<(String, u64)> {
+    pub fn next_run(&self) -> Option<NextRun> {
         let (scenario, finished) = self.queue.front()?;
-        Some((scenario.clone(), self.first_seed.wrapping_add(u64::from(*finished))))
+        Some(NextRun { scenario: scenario.clone(), seed: self.first_seed.wrapping_add(u64::from(*finished)) })
     }
 
     /// Returns whether the report now stands for its scenario. That is the one that doesn't pass, or else the first that

@@ -43,7 +43,7 @@ fn draw_with(source: &str, body: &str, options: PictureOptions<'_>) -> RunPictur
     let plan = RunPlan::whole("play", 1);
     let events = report.statistics.events;
     let options = PictureOptions { spec: Some(&picture), ..options };
-    let pictures = judge::pictures(&program, &plan, (events, None), options).unwrap();
+    let pictures = judge::pictures(&program, &plan, events, None, options).unwrap();
     assert_eq!(pictures.report.digest, report.digest);
     pictures
 }

@@ -56,7 +56,8 @@ fn spec() -> TaskSpec {
 }
 
 fn record(seed: u64) -> (trace::ScenarioReport, RecordedRun) {
-    judge::record(&spec(), PROGRAM, "rally", seed).expect("the program loads")
+    let run = judge::record(&spec(), PROGRAM, "rally", seed).expect("the program loads");
+    (run.report, run.recorded)
 }
 
 #[test]

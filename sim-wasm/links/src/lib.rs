@@ -10,7 +10,7 @@ mod text;
 
 pub use assignment::Assignment;
 pub use failure::FailureLink;
-pub use session::SessionLink;
+pub use session::{EncodedSession, SessionLink};
 pub use text::{
     LINK_BYTES_MAX, LinkError, decode, decode_bytes, decode_bytes_up_to, encode, encode_bytes, file_slug,
 };

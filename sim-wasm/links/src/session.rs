@@ -20,24 +20,31 @@ pub struct SessionLink {
     pub digest: Option<Digest>,
 }
 
+#[derive(Debug, PartialEq)]
+pub struct EncodedSession {
+    /// Needs no escaping in an address.
+    pub text: String,
+    pub omits_program: bool,
+}
+
 impl SessionLink {
     #[must_use]
     pub fn new(run: &LiveRun, position: Place) -> Self {
         Self { record: run.record().clone(), position, digest: Some(run.digest(position)) }
     }
 
-    /// Returns text that needs no escaping in an address, and whether it omits the learner's program.
+    /// Omits the learner's program if the link would be too long with it.
     ///
     /// # Errors
     /// Fails if the session is too long even without the program.
-    pub fn encode(mut self) -> Result<(String, bool), LinkError> {
+    pub fn encode(mut self) -> Result<EncodedSession, LinkError> {
         if let Some(text) = self.text() {
-            return Ok((text, false));
+            return Ok(EncodedSession { text, omits_program: false });
         }
         let RunStart::Cluster(setup) = &mut self.record.start else { return Err(LinkError::TooLong) };
         setup.program.take().ok_or(LinkError::TooLong)?;
         self.digest = None;
-        Ok((self.text().ok_or(LinkError::TooLong)?, true))
+        Ok(EncodedSession { text: self.text().ok_or(LinkError::TooLong)?, omits_program: true })
     }
 
     fn text(&self) -> Option<String> {

@@ -2,7 +2,7 @@
 
 use crate::clients::LiveClients;
 use engine::ProcessState::{Dead, Paused, Running, Starting};
-use engine::{Engine, Latency, LinkScope, Links, Probability, ProcessState, World, links_between};
+use engine::{Engine, FaultRate, Latency, LinkScope, Links, Probability, ProcessState, World, links_between};
 use std::collections::BTreeSet;
 use trace::{EventKind, FaultId, FaultKind, ProcessId, ProcessKind, Time};
 use worker_api::live::LiveAction;
@@ -44,9 +44,9 @@ pub fn perform(action: &LiveAction, engine: &mut Engine<LiveClients>, cuts: &mut
         }
         LiveAction::SetLoss { percent: percent @ 0..=100 } => {
             let probability = Probability { numerator: percent.into(), denominator: 100 };
-            world.set_loss((percent > 0).then_some((probability, LinkScope::Nodes)));
+            world.set_loss((percent > 0).then_some(FaultRate { probability, scope: LinkScope::Nodes }));
         }
-        LiveAction::SetLatency { min_ms, max_ms } if min_ms <= max_ms => set_latency(world, (min_ms, max_ms)),
+        LiveAction::SetLatency { min_ms, max_ms } if min_ms <= max_ms => set_latency(world, min_ms, max_ms),
         LiveAction::SetClockSkew { process, ms } => return set_clock_skew(world, process, ms),
         LiveAction::EndLoad => return engine.director.end_load(world),
         _ => return false,
@@ -68,7 +68,7 @@ fn is_in(world: &World, process: ProcessId, states: &[ProcessState]) -> bool {
 }
 
 /// Clients get the same latency as nodes, so that the viewer sees requests travel.
-pub fn set_latency(world: &mut World, (min_ms, max_ms): (u32, u32)) {
+pub fn set_latency(world: &mut World, min_ms: u32, max_ms: u32) {
     let latency = Latency::Uniform(Time::from_ms(min_ms.into()), Time::from_ms(max_ms.into()));
     world.set_latency(latency);
     world.set_client_latency(latency);

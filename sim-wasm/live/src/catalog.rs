@@ -1,6 +1,6 @@
 //! Lists the modules, services, workloads and topologies that a setup can name.
 
-use modules::{FAMILIES, ModuleRole};
+use modules::{FAMILIES, ModuleFamily, ModuleRole};
 use settings::Setting;
 use worker_api::live::{Catalog, CatalogEntry, CatalogOption};
 use workloads::{TOPOLOGIES, WORKLOADS};
@@ -20,7 +20,7 @@ pub fn catalog() -> Catalog {
 fn module_entries(role: ModuleRole) -> Vec<CatalogEntry> {
     FAMILIES
         .iter()
-        .flat_map(|(family, modules)| modules.iter().map(move |module| (family, module)))
+        .flat_map(|ModuleFamily { heading, modules }| modules.iter().map(move |module| (heading, module)))
         .filter(|(_, module)| module.role == role)
         .map(|(family, module)| entry(module.name, family, module.description, module.settings))
         .collect()

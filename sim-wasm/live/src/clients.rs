@@ -41,6 +41,11 @@ struct ViewerRequest {
     op: OpId,
 }
 
+struct AnsweredRequest {
+    op: OpId,
+    outcome: OpOutcome,
+}
+
 impl LiveClients {
     pub fn new(viewer_clients: Vec<ProcessId>, timeout: Time, load: Option<Load>) -> Self {
         Self { viewer_clients, timeout, load, ..Self::default() }
@@ -83,7 +88,7 @@ impl LiveClients {
         fields.retain(|(name, _)| name != "msg_id");
         fields.push(("msg_id".to_owned(), Value::Int(msg_id)));
         let payload = Arc::new(Payload::Body(Value::Map(fields)));
-        let (op, _) = world.invoke(client, node, Arc::clone(&payload));
+        let op = world.invoke(client, node, Arc::clone(&payload)).op;
         world.send(client, node, payload);
         world.schedule_wakeup(self.timeout, token);
         self.pending.insert(token, ViewerRequest { client, msg_id, op });
@@ -118,7 +123,7 @@ impl LiveClients {
                 world.complete(request.op, OpOutcome::Unknown { code: OUTCOME_UNKNOWN });
             }
             DirectorInput::Message { client, payload, .. }
-                if let Some((op, outcome)) = self.take_request(client, payload) =>
+                if let Some(AnsweredRequest { op, outcome }) = self.take_request(client, payload) =>
             {
                 world.complete(op, outcome);
             }
@@ -134,7 +139,7 @@ impl LiveClients {
     }
 
     /// Closes the viewer's request that a message responds to, if there is one.
-    fn take_request(&mut self, client: ProcessId, payload: &Arc<Payload>) -> Option<(OpId, OpOutcome)> {
+    fn take_request(&mut self, client: ProcessId, payload: &Arc<Payload>) -> Option<AnsweredRequest> {
         let Payload::Body(body) = &**payload else { return None };
         let msg_id = body.get("in_reply_to")?.as_int()?;
         let (&token, _) =
@@ -146,7 +151,7 @@ impl LiveClients {
             Some("error") => OpOutcome::Unknown { code },
             _ => OpOutcome::Ok(Arc::clone(payload)),
         };
-        Some((op, outcome))
+        Some(AnsweredRequest { op, outcome })
     }
 }
 

@@ -82,7 +82,8 @@ pub fn build_engine(
     // The simulator enforces the time limit itself, because a silent cluster never reaches the engine's.
     let limits = Limits { events_max: EVENTS_MAX, time_max: Time(u64::MAX), ..Limits::default() };
     let mut world = World::new(Box::new(Random { seed: setup.seed }), limits);
-    set_latency(&mut world, setup.latency_ms);
+    let (min_ms, max_ms) = setup.latency_ms;
+    set_latency(&mut world, min_ms, max_ms);
     world.record_views(&[], &[]);
     if let (Some(load), Some(source)) = (available.invariants, &setup.program) {
         load(source, &mut world);
@@ -127,7 +128,7 @@ fn module_process(
     setup: &ProcessSetup,
 ) -> Result<Box<dyn Process>, String> {
     let modules =
-        || available.families.iter().flat_map(|(_, modules)| *modules).filter(|module| module.role == role);
+        || available.families.iter().flat_map(|family| family.modules).filter(|module| module.role == role);
     let Some(module) = modules().find(|module| module.name == setup.module) else {
         let suggestion = nearest(&setup.module, modules().map(|module| module.name));
         return Err(format!(

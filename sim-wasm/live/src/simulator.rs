@@ -11,8 +11,8 @@ use modules::{FAMILIES, HOME_FAMILIES};
 use std::ops::RangeInclusive;
 use trace::{Origin, Time};
 use worker_api::live::{
-    LiveRun, LiveSlice, Place, PuzzleRequest, RunStart, SLICE_EVENTS_MAX, SessionRecord, SliceRequest,
-    TIME_MAX,
+    LiveRun, LiveSlice, Place, PuzzleRequest, RecordDifference, RunStart, SLICE_EVENTS_MAX, SessionRecord,
+    SliceRequest, TIME_MAX,
 };
 
 /// Snapshots are at least this many events apart.
@@ -87,7 +87,8 @@ impl LiveSimulator {
             record.validate().map_err(StartError::from).and_then(|()| build(&record.start, self.programs));
         start.map_or_else(failed_start, |mut playback| {
             puzzle::play(&mut playback, moves);
-            OpenSession { record, playback, snapshots: Vec::new(), drawn_events: 0 }.slice_after((0, 0))
+            OpenSession { record, playback, snapshots: Vec::new(), drawn_events: 0 }
+                .slice_after(KeptCounts::default())
         })
     }
 
@@ -115,15 +116,16 @@ impl LiveSimulator {
         let (session, kept) = if let Some(mut session) = previous {
             session.switch_to(record, self.programs)?;
             let world = session.playback.world();
-            let kept = (world.recorder().log.len(), world.views().count());
+            let kept = KeptCounts { events: world.recorder().log.len(), views: world.views().count() };
             // A replay gets further than the original only if a handler was stopped for taking too long.
-            (session, if kept.0 <= known_events { kept } else { (0, 0) })
+            (session, if kept.events <= known_events { kept } else { KeptCounts::default() })
         } else {
             let mut playback = build(&record.start, self.programs)?;
             if let Some((place, actions)) = known_part {
                 playback.catch_up(&record.actions[..actions], place, known_events as u64);
             }
-            let kept = (known_events.min(playback.world().recorder().log.len()), 0);
+            let kept =
+                KeptCounts { events: known_events.min(playback.world().recorder().log.len()), views: 0 };
             (
                 OpenSession {
                     record,
@@ -149,10 +151,18 @@ fn failed_start(error: StartError) -> LiveSlice {
     LiveSlice { diagnostics, end, ..LiveSlice::default() }
 }
 
+/// How much of the run the viewer already has, so that a slice can leave it out.
+#[derive(Clone, Copy, Default)]
+struct KeptCounts {
+    events: usize,
+    views: usize,
+}
+
 impl OpenSession {
     /// Goes back to the first place at which the new record differs, if the run may have passed it.
     fn switch_to(&mut self, record: SessionRecord, programs: LivePrograms) -> Result<(), StartError> {
-        if let Some((shared, place)) = self.record.first_difference(&record)
+        if let Some(RecordDifference { shared_actions: shared, place }) =
+            self.record.first_difference(&record)
             && place.at <= self.playback.world().now()
         {
             let known_events = self.playback.event_count();
@@ -207,21 +217,21 @@ impl OpenSession {
         }
     }
 
-    fn slice_after(&mut self, (kept_events, kept_views): (usize, usize)) -> LiveSlice {
+    fn slice_after(&mut self, kept: KeptCounts) -> LiveSlice {
         let mut scenario = self.playback.scenario_slice();
         let world = self.playback.world();
         // The world of a scenario records views only for its checks, and its errors are no use to the viewer.
         let (kept_views, views) = match &mut scenario {
             Some(scenario) => (0, std::mem::take(&mut scenario.badges.views)),
-            None => (kept_views, world.views().skip(kept_views).cloned().collect()),
+            None => (kept.views, world.views().skip(kept.views).cloned().collect()),
         };
         let diagnostics =
             world.recorder().diagnostics.iter().filter(|found| found.origin != Origin::Scenario);
         let neighbours = world.directory().neighbours.iter();
         let links = neighbours.flat_map(|(node, others)| others.iter().map(|other| (*node, *other)));
         LiveSlice {
-            kept_events,
-            events: world.recorder().log.iter_from(kept_events).cloned().collect(),
+            kept_events: kept.events,
+            events: world.recorder().log.iter_from(kept.events).cloned().collect(),
             kept_views,
             views,
             links: links.filter(|(node, other)| node < other).collect(),

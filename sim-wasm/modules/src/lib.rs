@@ -92,43 +92,47 @@ impl Module {
     }
 }
 
-/// A heading and its modules.
-pub type ModuleFamily = (&'static str, &'static [Module]);
+#[derive(Debug)]
+pub struct ModuleFamily {
+    pub heading: &'static str,
+    pub modules: &'static [Module],
+}
 
 /// The only module of the smallest worker. The linker leaves the others out, as long as that worker uses only this table.
-pub static HOME_FAMILIES: &[ModuleFamily] = &[("Home page", &[consensus::RAFT])];
+pub static HOME_FAMILIES: &[ModuleFamily] =
+    &[ModuleFamily { heading: "Home page", modules: &[consensus::RAFT] }];
 
 /// All modules, grouped under the headings of `docs/modules.md`.
 /// With a `const`, every crate that reads the table would compile much of the modules' code again.
 pub static FAMILIES: &[ModuleFamily] = &[
-    ("Maelstrom's services", services::MODULES),
-    ("Services for tasks", task_services::MODULES),
-    ("Messages", messages::MODULES),
-    ("Unique identifiers", identifiers::MODULES),
-    ("Gossip", gossip::MODULES),
-    ("Wire protocols", wire::MODULES),
-    ("CRDTs and counters", crdts::MODULES),
-    ("Consensus and atomic commit", consensus::MODULES),
-    ("Sharding", sharding::MODULES),
-    ("Caches", caches::MODULES),
-    ("Proxies and load balancers", proxies::MODULES),
-    ("Message queues", queues::MODULES),
-    ("Storage engines", storage::MODULES),
-    ("File systems", files::MODULES),
-    ("Orchestration, scheduling and migrations", operations::MODULES),
-    ("Coordination services", coordination::MODULES),
-    ("Event sourcing", events::MODULES),
-    ("Batch and stream processing", processing::MODULES),
-    ("Search", search::MODULES),
-    ("Clocks and time", clocks::MODULES),
-    ("Decentralised systems", decentralised::MODULES),
-    ("Observability", observability::MODULES),
-    ("Security", security::MODULES),
-    ("Nodes for demos", demos::MODULES),
+    ModuleFamily { heading: "Maelstrom's services", modules: services::MODULES },
+    ModuleFamily { heading: "Services for tasks", modules: task_services::MODULES },
+    ModuleFamily { heading: "Messages", modules: messages::MODULES },
+    ModuleFamily { heading: "Unique identifiers", modules: identifiers::MODULES },
+    ModuleFamily { heading: "Gossip", modules: gossip::MODULES },
+    ModuleFamily { heading: "Wire protocols", modules: wire::MODULES },
+    ModuleFamily { heading: "CRDTs and counters", modules: crdts::MODULES },
+    ModuleFamily { heading: "Consensus and atomic commit", modules: consensus::MODULES },
+    ModuleFamily { heading: "Sharding", modules: sharding::MODULES },
+    ModuleFamily { heading: "Caches", modules: caches::MODULES },
+    ModuleFamily { heading: "Proxies and load balancers", modules: proxies::MODULES },
+    ModuleFamily { heading: "Message queues", modules: queues::MODULES },
+    ModuleFamily { heading: "Storage engines", modules: storage::MODULES },
+    ModuleFamily { heading: "File systems", modules: files::MODULES },
+    ModuleFamily { heading: "Orchestration, scheduling and migrations", modules: operations::MODULES },
+    ModuleFamily { heading: "Coordination services", modules: coordination::MODULES },
+    ModuleFamily { heading: "Event sourcing", modules: events::MODULES },
+    ModuleFamily { heading: "Batch and stream processing", modules: processing::MODULES },
+    ModuleFamily { heading: "Search", modules: search::MODULES },
+    ModuleFamily { heading: "Clocks and time", modules: clocks::MODULES },
+    ModuleFamily { heading: "Decentralised systems", modules: decentralised::MODULES },
+    ModuleFamily { heading: "Observability", modules: observability::MODULES },
+    ModuleFamily { heading: "Security", modules: security::MODULES },
+    ModuleFamily { heading: "Nodes for demos", modules: demos::MODULES },
 ];
 
 pub fn modules(role: ModuleRole) -> impl Iterator<Item = &'static Module> {
-    FAMILIES.iter().flat_map(|(_, modules)| *modules).filter(move |module| module.role == role)
+    FAMILIES.iter().flat_map(|family| family.modules).filter(move |module| module.role == role)
 }
 
 #[must_use]

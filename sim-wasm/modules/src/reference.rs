@@ -1,6 +1,6 @@
 //! Writes `docs/modules.md`, the reference of all modules, from their table. A test fails when the page is out of date.
 
-use crate::{FAMILIES, Module, ModuleRole};
+use crate::{FAMILIES, Module, ModuleFamily, ModuleRole};
 use settings::options_table;
 use std::fmt::Write as _;
 
@@ -23,7 +23,7 @@ second node.
 #[must_use]
 pub fn reference() -> String {
     let mut text = INTRODUCTION.to_owned();
-    for (family, modules) in FAMILIES {
+    for ModuleFamily { heading: family, modules } in FAMILIES {
         // Writing to a String cannot fail.
         let _ = write!(text, "\n## {family}\n");
         modules.iter().for_each(|module| describe(module, &mut text));

@@ -3,8 +3,8 @@
 //! Procedure Calls (1984, section 3.1).
 
 use engine::{
-    CrashMode, CrashPolicy, Director, DirectorInput, Engine, Latency, Limits, LinkScope, Links, Probability,
-    Random, Trigger, TriggerAction, World,
+    CrashMode, CrashPolicy, Director, DirectorInput, Engine, FaultRate, Latency, Limits, LinkScope, Links,
+    Probability, Random, Trigger, TriggerAction, World,
 };
 use modules::{ModuleRole, module};
 use rand::prelude::*;
@@ -286,7 +286,7 @@ fn random_faults(seed: u64) -> LedgerFaults {
 fn inject_network_fault(rng: &mut SmallRng, world: &mut World, processes: &ShopProcesses) {
     let frontend = *processes.frontends.choose(rng).unwrap();
     let probability = Probability { numerator: rng.gen_range(0..3), denominator: 4 };
-    let rule = (probability.numerator > 0).then_some((probability, LinkScope::Nodes));
+    let rule = (probability.numerator > 0).then_some(FaultRate { probability, scope: LinkScope::Nodes });
     match rng.gen_range(0..7) {
         0 => world.set_loss(rule),
         1 => world.set_duplication(rule),
@@ -315,7 +315,7 @@ fn inject_node_fault(rng: &mut SmallRng, world: &mut World, processes: &ShopProc
         2 => world.add_trigger(after_ack(processes), 1, false, false, kill_ledger),
         3 => {
             let op = *[DiskOp::Append, DiskOp::Sync, DiskOp::Truncate].choose(rng).unwrap();
-            world.kill_at_disk(ledger, (Some(op), None), 1, true, CrashMode::default());
+            world.kill_at_disk(ledger, Some(op), None, 1, true, CrashMode::default());
         }
         4 => world.fail_next_sync(ledger, "journal"),
         5 => match rng.gen_range(0..3) {

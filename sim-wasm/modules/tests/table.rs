@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 #[test]
 fn every_module_has_a_unique_name_a_description_and_valid_defaults() {
-    let all: Vec<_> = FAMILIES.iter().flat_map(|(_, modules)| *modules).collect();
+    let all: Vec<_> = FAMILIES.iter().flat_map(|family| family.modules).collect();
     let names: BTreeSet<_> = all.iter().map(|module| module.name).collect();
     assert_eq!(names.len(), all.len());
     assert!(all.iter().all(|module| module.description.ends_with('.')));

@@ -43,6 +43,6 @@ pub use run::director::{
 };
 pub use run::node::{NodeRules, ScriptNodes, ScriptProcess};
 pub use run::node_program::NodeProgram;
-pub use run::record::{FlowRecorder, LineRecorder, RecorderScope, RunFlow};
+pub use run::record::{FlowRecorder, LineRecorder, RecordedHandlers, RecorderScope, RunFlow};
 pub use syntax::mutants::{Mutant, mutants};
 pub use syntax::text::function_names;

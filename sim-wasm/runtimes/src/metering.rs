@@ -3,7 +3,7 @@
 //! The counters are new globals behind the module's own, so no index changes. The module is validated first, and therefore
 //! can't name them.
 
-use crate::module::{MEMORY, damaged, inspect};
+use crate::module::{InspectedModule, MEMORY, damaged, inspect};
 use wasi::runtime::{GuestEnd, ModuleNeeds};
 use wasm_encoder::{
     BlockType, CodeSection, ConstExpr, Encode, EntityType, ExportKind, GlobalType, InstructionSink,
@@ -43,7 +43,7 @@ impl MeteredModule {
     /// # Errors
     /// Says why the module can't be a node, in a sentence that begins with "it".
     pub fn new(bytes: &[u8], owner: MemoryOwner) -> Result<Self, String> {
-        let (needs, types) = inspect(bytes)?;
+        let InspectedModule { needs, types } = inspect(bytes)?;
         let [fuel, pages_max, pages, operand] =
             [0, 1, 2, 3].map(|offset| types.as_ref().global_count() + offset);
         let meter = ModuleMeter { fuel, pages_max, pages, operand, first_pages: needs.pages, owner };

@@ -25,8 +25,13 @@ pub fn is_module(bytes: &[u8]) -> bool {
     bytes.starts_with(b"\0asm")
 }
 
+pub struct InspectedModule {
+    pub needs: ModuleNeeds,
+    pub types: Types,
+}
+
 /// The error says why the module can't run, in a sentence that begins with "it".
-pub fn inspect(bytes: &[u8]) -> Result<(ModuleNeeds, Types), String> {
+pub fn inspect(bytes: &[u8]) -> Result<InspectedModule, String> {
     if !is_module(bytes) {
         return Err(format!("it isn't WebAssembly. {TARGETS}"));
     }
@@ -45,7 +50,7 @@ pub fn inspect(bytes: &[u8]) -> Result<(ModuleNeeds, Types), String> {
     if (0..known.table_count()).map(|index| known.table_at(index).initial).sum::<u64>() > TABLE_ELEMENTS_MAX {
         return Err(format!("its tables have more than {TABLE_ELEMENTS_MAX} functions."));
     }
-    Ok((ModuleNeeds { functions, pages: known.memory_at(0).initial as u32 }, types))
+    Ok(InspectedModule { needs: ModuleNeeds { functions, pages: known.memory_at(0).initial as u32 }, types })
 }
 
 pub fn damaged(error: impl std::fmt::Display) -> String {

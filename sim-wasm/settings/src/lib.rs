@@ -3,6 +3,7 @@
 
 use spelling::nearest;
 use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
 use trace::Value;
 
 /// The declaration of one option.
@@ -109,10 +110,11 @@ impl SettingType {
 pub const fn count(
     name: &'static str,
     default: u64,
-    (min, max): (u64, u64),
+    allowed: RangeInclusive<u64>,
     description: &'static str,
 ) -> Setting {
-    Setting { name, value_type: SettingType::Count { default, min, max }, description }
+    let value_type = SettingType::Count { default, min: *allowed.start(), max: *allowed.end() };
+    Setting { name, value_type, description }
 }
 
 /// Declares a setting that is true or false.
@@ -242,7 +244,7 @@ mod tests {
     use super::*;
 
     const TABLE: &[Setting] = &[
-        count("keys", 3, (1, 9), "Keys."),
+        count("keys", 3, 1..=9, "Keys."),
         Setting {
             name: "model",
             value_type: SettingType::Choice { default: "set", choices: &["set", "queue"] },

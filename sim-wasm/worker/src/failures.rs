@@ -43,12 +43,12 @@ impl FailureSession {
                 judge::shrink(&programs, &run, on_progress)?.map(Response::Shrunk)
             }
             FailureRequest::Explain { programs, run } => {
-                let (report, story) = judge::explain(&programs, &run)?;
+                let judge::ExplainedFailure { report, story } = judge::explain(&programs, &run)?;
                 post_in_parts(report, post);
                 Some(Response::Story(story))
             }
             FailureRequest::Compare { programs, edited, run } => {
-                let (report, comparison) = judge::compare(&programs, &edited, &run)?;
+                let judge::ComparedEdit { report, comparison } = judge::compare(&programs, &edited, &run)?;
                 post_in_parts(report, post);
                 Some(Response::Compared(comparison))
             }

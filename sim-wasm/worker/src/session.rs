@@ -105,7 +105,7 @@ fn judge_all(
     let total = job.seeds.max(1).saturating_mul(names.len() as u32);
     let mut done = 0;
     let mut series = judge::RunSeries::new(&names, job.seed, job.seeds);
-    while let Some((scenario, seed)) = series.next_run() {
+    while let Some(judge::NextRun { scenario, seed }) = series.next_run() {
         // This also tells the page's supervisor that the worker is alive, which restarts its timeout.
         post(Response::Progress { scenario: scenario.clone(), seed, done, total });
         let report = judge::run(&job.spec, &job.program, &scenario, seed)?;

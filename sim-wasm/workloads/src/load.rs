@@ -296,7 +296,7 @@ impl Load {
     }
 
     fn client_info(&self, client: usize, now: Time) -> ClientInfo<'_> {
-        client_info((&self.clients, self.client_count), &self.node_names, client, now)
+        client_info(&self.clients, self.client_count, &self.node_names, client, now)
     }
 }
 
@@ -322,7 +322,8 @@ impl ClientSlot {
 
 /// Describes the client of a slot to the workload.
 fn client_info<'a>(
-    (slots, client_count): (&'a [ClientSlot], usize),
+    slots: &'a [ClientSlot],
+    client_count: usize,
     nodes: &'a [String],
     client: usize,
     now: Time,

@@ -14,8 +14,8 @@ fn told(source: &str, (right, wrong): (&str, &str), check: &str) -> (Story, Vec<
     }
     let failing = FailingRun { plan: RunPlan::whole("blocked", 1), check: check.to_owned() };
     let shrunk = judge::shrink(&programs, &failing, &mut drop).unwrap().unwrap();
-    let (_, story) = judge::explain(&programs, &shrunk.smallest).unwrap();
-    let lines = story.first_lines(&programs.own.source).iter().map(|line| line.1.to_owned()).collect();
+    let story = judge::explain(&programs, &shrunk.smallest).unwrap().story;
+    let lines = story.first_lines(&programs.own.source).iter().map(|line| line.text.to_owned()).collect();
     (story, lines)
 }
 
@@ -80,10 +80,11 @@ fn keeper_story(scenario: &str, check: &str, edits: &[KeeperEdit]) -> (Story, St
     let mut own = program(include_str!("programs/keeper_scenarios.py"), &source);
     own.spec.kind = worker_api::TaskKind::Project;
     let failing = FailingRun { plan: RunPlan::whole(scenario, 1), check: check.to_owned() };
-    let (report, story) = judge::explain(&ProgramPair { reference: own.clone(), own }, &failing).unwrap();
+    let judge::ExplainedFailure { report, story } =
+        judge::explain(&ProgramPair { reference: own.clone(), own }, &failing).unwrap();
     assert!(story.reason.is_some(), "{scenario} doesn't fail: {:?}", report.diagnostics);
     let excerpt = story.marked_step().into_iter().flat_map(|step| step.excerpt(&source));
-    let code = excerpt.map(|(_, text, _)| text).collect();
+    let code = excerpt.map(|line| line.text).collect();
     (story, code)
 }
 

@@ -65,12 +65,12 @@ fn story_against(solution: &str, source: &str, earlier: Option<&str>) -> Story {
     programs.own.spec.given.push(file("shop.py", GIVEN));
     programs.own.spec.given.extend(earlier.map(|text| file(tracks::EARLIER_FILE, text)));
     let failing = FailingRun { plan: RunPlan::whole("prices", 1), check: "price".to_owned() };
-    judge::explain(&programs, &failing).unwrap().1
+    judge::explain(&programs, &failing).unwrap().story
 }
 
 fn assert_marks_the_limit(story: &Story, source: &str) {
     assert!(story.marked_step().unwrap().text.contains("buy_ok(price=50)"), "{story:#?}");
-    let lines = Vec::from_iter(story.first_lines(source).into_iter().map(|(_, text, _)| text));
+    let lines = Vec::from_iter(story.first_lines(source).into_iter().map(|line| line.text));
     assert!(lines.iter().any(|line| line.contains("count > 10")), "{lines:?}");
     assert!(lines.iter().all(|line| !line.contains("orders.insert")), "{lines:?}");
 }
@@ -132,7 +132,7 @@ fn story_in_task(id: &str, source: &str) -> Story {
         let check = judge::run_plan(&programs.own, &plan).unwrap().first_failure()?.name;
         Some(FailingRun { plan, check })
     });
-    judge::explain(&programs, &failures.next().unwrap()).unwrap().1
+    judge::explain(&programs, &failures.next().unwrap()).unwrap().story
 }
 
 #[test]
@@ -141,7 +141,7 @@ fn a_call_of_a_function_that_never_runs_is_among_the_first_lines() {
     let source = right.replace("await confirm_leadership()", "confirm_leadership()");
     let story = story_in_task("08-store/read-index", &source);
     let lines = story.first_lines(&source);
-    assert!(lines.iter().any(|(_, text, _)| text.contains("confirm_leadership()")), "{lines:?}");
+    assert!(lines.iter().any(|line| line.text.contains("confirm_leadership()")), "{lines:?}");
 }
 
 #[test]
@@ -177,7 +177,8 @@ fn no_sentence_has_a_part_of_a_value() {
             let story_in = |scenario: &str| {
                 let failing =
                     FailingRun { plan: RunPlan::whole(scenario, 1), check: mistake.failing_check.clone() };
-                Some(judge::explain(&programs, &failing).unwrap().1).filter(|story| story.reason.is_some())
+                Some(judge::explain(&programs, &failing).unwrap().story)
+                    .filter(|story| story.reason.is_some())
             };
             let mut scenarios = judge::list(&programs.own.spec).unwrap();
             scenarios.retain(|scenario| scenario.checks.contains(&mistake.failing_check));

@@ -90,10 +90,10 @@ fn a_proposer_that_ignores_accepted_values_breaks_agreement_until_it_is_fixed() 
     let (failing, moves) = counterexample(&programs, "paxos");
     // Each proposer needs its request, and two each of `prepare`, `promise` and `accept`.
     assert_eq!((failing.check.as_str(), moves.len()), ("agreement", 14));
-    let (_, story) = judge::explain(&programs, &failing).unwrap();
+    let story = judge::explain(&programs, &failing).unwrap().story;
     assert!(story.cause.contains("`proposal` is [2, \"a\"]"), "{story:#?}");
     assert_eq!(
-        judge::compare(&programs, &programs.reference, &failing).unwrap().1.verdict,
+        judge::compare(&programs, &programs.reference, &failing).unwrap().comparison.verdict,
         ReplayVerdict::PassesNow
     );
 }
@@ -143,7 +143,7 @@ fn each_kind_of_fault_is_tried_only_within_its_bound() {
         let programs = planted(&counter_search(bounds, property), COUNTERS, right, wrong);
         let (failing, moves) = counterexample(&programs, "counters");
         assert_eq!(moves.len(), length, "{bounds}: {moves:#?}");
-        assert!(judge::explain(&programs, &failing).unwrap().1.reason.is_some(), "{bounds}");
+        assert!(judge::explain(&programs, &failing).unwrap().story.reason.is_some(), "{bounds}");
         let unbounded =
             search(&program(&counter_search("", property), &programs.own.source), "counters", true);
         assert_eq!(unbounded.end, Some(SearchEnd::AllStates), "{bounds}");
@@ -200,7 +200,7 @@ def rivals():
     let mut raft = program(scenarios, "");
     raft.spec.node_programs = NodePrograms::Module("raft".to_owned());
     let programs = ProgramPair { own: raft.clone(), reference: raft };
-    let (_, story) = judge::explain(&programs, &counterexample(&programs, "rivals").0).unwrap();
+    let story = judge::explain(&programs, &counterexample(&programs, "rivals").0).unwrap().story;
     assert!(story.steps.last().unwrap().text.contains("to \"leader\""), "{:#?}", story.steps);
 }
 

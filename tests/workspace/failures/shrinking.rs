@@ -82,7 +82,7 @@ fn no_part_of_a_shrunk_run_can_be_left_out_and_its_link_is_short() {
     };
     let fails = |program, parts| {
         let plan = RunPlan::Seeded { scenario: scenario.clone(), seed, parts: PartSelection::Only(parts) };
-        let (report, _) = judge::explain(
+        let judge::ExplainedFailure { report, .. } = judge::explain(
             &ProgramPair { own: program, ..programs.clone() },
             &FailingRun { plan, ..run.clone() },
         )
@@ -178,7 +178,7 @@ fn seeds_with_some_faults_find_a_bug_and_accept_a_right_program() {
     let subset =
         found.iter().find(|run| matches!(run.plan, RunPlan::Seeded { parts: PartSelection::SomeFaults, .. }));
     assert!(
-        judge::explain(&wrong, subset.unwrap()).unwrap().1.reason.is_some(),
+        judge::explain(&wrong, subset.unwrap()).unwrap().story.reason.is_some(),
         "the failure can be repeated"
     );
 }
@@ -202,5 +202,5 @@ async def two_ways():
     let failing = FailingRun { plan: RunPlan::whole("two_ways", 1), check: "same".to_owned() };
     let shrunk = judge::shrink(&programs, &failing, &mut drop).unwrap().unwrap();
     assert_eq!(shrunk.size.requests, 2, "without the read, the same words are about a broken promise");
-    assert_eq!(judge::explain(&programs, &shrunk.smallest).unwrap().1.reason.unwrap(), "4 omitted");
+    assert_eq!(judge::explain(&programs, &shrunk.smallest).unwrap().story.reason.unwrap(), "4 omitted");
 }

@@ -9,7 +9,8 @@ const SYNC: &str = "    await disk.sync(\"updates.new\")\n";
 #[test]
 fn a_story_names_the_crash_and_the_lines_that_ran() {
     let programs = planted(SCENARIOS, REPLICAS, SYNC, "");
-    let (report, story) = judge::explain(&programs, &shrunk(&programs).smallest).unwrap();
+    let judge::ExplainedFailure { report, story } =
+        judge::explain(&programs, &shrunk(&programs).smallest).unwrap();
     let texts: Vec<&str> = story.steps.iter().map(|step| step.text.as_str()).collect();
     assert!(texts.len() <= 5, "{texts:#?}");
     assert!(
@@ -38,7 +39,8 @@ fn a_story_names_the_crash_and_the_lines_that_ran() {
 fn the_same_faults_tell_a_fix_from_no_change_and_from_a_broken_program() {
     let programs = planted(SCENARIOS, REPLICAS, SYNC, "");
     let failing = shrunk(&programs).smallest;
-    let compare = |source: &str| judge::compare(&programs, &program(SCENARIOS, source), &failing).unwrap().1;
+    let compare =
+        |source: &str| judge::compare(&programs, &program(SCENARIOS, source), &failing).unwrap().comparison;
     let same = compare(&format!("# A comment.\n{}", programs.own.source));
     assert!(
         matches!(same.verdict, ReplayVerdict::StillFails { .. }) && same.rows.iter().all(|row| !row.differs),
@@ -63,7 +65,7 @@ fn a_difference_deep_inside_a_long_message_is_named() {
     let source = "from sim import node, reply\n@node.on('dump')\ndef dump(msg):\n    \
         reply(msg, {'type': 'dump_ok', 'pages': [{'keys': [0]}] * 40 + [{'keys': [1, 2]}]})\n";
     let failing = FailingRun { plan: RunPlan::whole("a", 1), check: "same".to_owned() };
-    let (_, story) = judge::explain(&planted(scenarios, source, "[1, 2]", "[1]"), &failing).unwrap();
+    let story = judge::explain(&planted(scenarios, source, "[1, 2]", "[1]"), &failing).unwrap().story;
     let difference =
         "n1 sends `dump_ok` here, and its `pages[40][\"keys\"]` is [1, 2]. With yours, it is [1].";
     assert!(story.cause.ends_with(difference), "{}", story.cause);
@@ -96,7 +98,7 @@ def add(msg):
         reference: program(scenarios, source),
     };
     let failing = FailingRun { plan: RunPlan::whole("a", 1), check: "ok".to_owned() };
-    let (_, story) = judge::explain(&programs, &failing).unwrap();
+    let story = judge::explain(&programs, &failing).unwrap().story;
     let text = String::from_iter(story.steps.iter().map(|step| step.text.as_str()));
     for change in [
         r#"changes `store.shards[11].data["x"]` from 20 to 21"#,

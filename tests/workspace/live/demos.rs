@@ -185,7 +185,7 @@ fn a_starter_shows_the_captions_of_its_module_and_fits_into_a_link() {
         let (viewer, place, shown) = follow_steps(&demo, edited);
         let (_, _, expected) = follow_steps(&demo, demo.cluster().unwrap().clone());
         missing.extend(expected.difference(&shown).map(|title| format!("{}: {title}", demo.card.slug)));
-        let (_, omits_program) = SessionLink::new(&viewer.run, place).encode().unwrap();
+        let omits_program = SessionLink::new(&viewer.run, place).encode().unwrap().omits_program;
         too_long.extend(omits_program.then(|| demo.card.slug.clone()));
     }
     assert!(missing.is_empty(), "these captions don't appear: {missing:#?}");

@@ -1,7 +1,7 @@
 //! Tests that links reproduce sessions, stay short, and fail cleanly.
 
 use crate::live::viewer::*;
-use links::{LINK_BYTES_MAX, LinkError, SessionLink};
+use links::{EncodedSession, LINK_BYTES_MAX, LinkError, SessionLink};
 use trace::Digest;
 use worker_api::live::{LiveAction, Place, StepStart};
 
@@ -24,7 +24,7 @@ fn setup_of(link: &mut SessionLink) -> &mut worker_api::live::LiveSetup {
 
 #[test]
 fn a_link_reproduces_a_session_and_detects_another_run() {
-    let mut link = SessionLink::decode(&link().encode().unwrap().0).unwrap();
+    let mut link = SessionLink::decode(&link().encode().unwrap().text).unwrap();
     let digest = |link: &SessionLink| {
         let mut viewer = TestViewer::open(link.record.clone());
         viewer.watch(90);
@@ -46,11 +46,11 @@ fn published_links_keep_their_meaning() {
 fn a_program_is_included_if_it_fits() {
     let mut link = link();
     setup_of(&mut link).program = Some(STARTER.repeat(10));
-    let (text, omits_program) = link.clone().encode().unwrap();
+    let EncodedSession { text, omits_program } = link.clone().encode().unwrap();
     assert!(!omits_program && text.len() <= LINK_BYTES_MAX);
     assert_eq!(SessionLink::decode(&text).as_ref(), Ok(&link));
     setup_of(&mut link).program = Some(incompressible());
-    let (text, omits_program) = link.clone().encode().unwrap();
+    let EncodedSession { text, omits_program } = link.clone().encode().unwrap();
     let decoded = SessionLink::decode(&text).unwrap();
     assert_eq!((omits_program, decoded.record.start.program(), decoded.digest), (true, None, None));
     link.record.actions[0].action = request(&incompressible());
@@ -60,7 +60,7 @@ fn a_program_is_included_if_it_fits() {
 #[test]
 fn a_damaged_link_never_gives_another_session() {
     let original = link();
-    let (text, _) = original.clone().encode().unwrap();
+    let EncodedSession { text, .. } = original.clone().encode().unwrap();
     for index in 0..text.len() {
         assert_eq!(SessionLink::decode(&text[..index]), Err(LinkError::Malformed));
         for typo in ["A", "_", "é", " ", ""] {
@@ -82,6 +82,6 @@ fn a_link_with_an_inconsistent_session_is_rejected() {
     for change in changes {
         let mut link = link();
         change(&mut link);
-        assert_eq!(SessionLink::decode(&link.encode().unwrap().0), Err(LinkError::Malformed));
+        assert_eq!(SessionLink::decode(&link.encode().unwrap().text), Err(LinkError::Malformed));
     }
 }

@@ -44,7 +44,7 @@ fn originals() -> Vec<(Rc<Demo>, SessionLink)> {
 fn a_changed_text_never_gives_another_session() {
     let mut rng = Xoshiro256PlusPlus::seed_from_u64(1);
     let encoded: Vec<_> =
-        originals().into_iter().map(|(_, link)| (link.clone().encode().unwrap().0, link)).collect();
+        originals().into_iter().map(|(_, link)| (link.clone().encode().unwrap().text, link)).collect();
     for (text, original) in encoded.iter().cycle().take(cases(CASES)) {
         let mut bytes = text.clone().into_bytes();
         for _ in 0..rng.gen_range(1..4) {
@@ -116,7 +116,7 @@ fn a_changed_session_is_rejected_or_plays_without_a_panic() {
     let mut rng = Xoshiro256PlusPlus::seed_from_u64(1);
     let mut started = 0;
     for (demo, original) in originals().iter().cycle().take(cases(CASES)) {
-        let (text, _) = mutated(original, &mut rng).encode().unwrap();
+        let text = mutated(original, &mut rng).encode().unwrap().text;
         started += usize::from(SessionLink::decode(&text).is_ok_and(|link| open(demo, link)));
     }
     assert!((cases(CASES) / 2..cases(CASES) * 19 / 20).contains(&started), "{started} sessions started");

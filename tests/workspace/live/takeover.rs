@@ -45,7 +45,7 @@ fn act_at_random(viewer: &mut TestViewer, rng: &mut impl Rng) -> usize {
         index = (index + rng.gen_range(1..20)).min(viewer.run.trace.events.len() - 1);
         let place = Place::new(&viewer.run.trace, viewer.run.trace.events[index].at, index + 1);
         let request =
-            requests.choose(rng).filter(|_| rng.gen_ratio(1, 3)).map(|(_, request)| request.clone());
+            requests.choose(rng).filter(|_| rng.gen_ratio(1, 3)).map(|request| request.action.clone());
         let action = request.unwrap_or_else(|| random_action(rng, &viewer.run, place));
         viewer.run.act(place, action).unwrap();
         viewer.watch(place.at.as_ms() + 20);
@@ -77,7 +77,7 @@ fn take_over(task: &Task, rng: &mut impl Rng) -> Result<(), String> {
     )?;
     let may_stop = !matches!(name, tracks::ProgramName::Solution | tracks::ProgramName::Module(_));
     ensure(run.end.is_none() || may_stop, &format!("the run stops: {:?}", run.end))?;
-    let (text, _) = SessionLink::new(run, end).encode().unwrap();
+    let text = SessionLink::new(run, end).encode().unwrap().text;
     let link = SessionLink::decode_for(&without_picture(run), &text).unwrap();
     // This viewer has no judged trace, so its worker sends every event.
     let mut reader = TestViewer::open(link.record);
@@ -151,7 +151,7 @@ fn codes(viewer: &TestViewer) -> Vec<Option<i64>> {
 #[test]
 fn actors_outlast_a_scenario_that_cannot_continue() {
     let mut viewer = proxy();
-    let (_, read) = scenario_requests(&viewer.run.trace).remove(0);
+    let read = scenario_requests(&viewer.run.trace).remove(0).action;
     viewer.act(150, LiveAction::Crash(N1));
     viewer.act(1_000, LiveAction::Restart(N1));
     viewer.act(1_100, read);
@@ -164,7 +164,7 @@ fn actors_outlast_a_scenario_that_cannot_continue() {
 #[test]
 fn a_repeated_request_takes_the_next_id_of_its_client() {
     let mut viewer = proxy();
-    let (_, read) = scenario_requests(&viewer.run.trace).remove(0);
+    let read = scenario_requests(&viewer.run.trace).remove(0).action;
     viewer.act(150, read);
     viewer.watch(1_000);
     let ids = viewer.run.trace.events.iter().filter_map(|event| match &event.kind {
@@ -191,7 +191,7 @@ fn healing_one_link_of_a_scenario_leaves_its_other_links_cut() {
 #[test]
 fn the_debugger_follows_a_request_of_the_viewer() {
     let mut viewer = proxy();
-    let (_, read) = scenario_requests(&viewer.run.trace).remove(0);
+    let read = scenario_requests(&viewer.run.trace).remove(0).action;
     viewer.act(2_000, read);
     viewer.watch(2_100);
     let events = &viewer.run.trace.events;
@@ -240,9 +240,9 @@ fn the_picture_of_every_task_survives_a_request_and_crashes() {
         let mut viewer = open(&program, task.showcase(&[]).map_or(&first, |run| run.scenario), Some(task));
         let trace = viewer.run.trace.clone();
         let start_ms = trace.events[(trace.events.len() / 2).min(QUICK_EVENTS_MAX)].at.as_ms();
-        let request = scenario_requests(&trace).into_iter().rfind(|(at, _)| at.as_ms() <= start_ms);
+        let request = scenario_requests(&trace).into_iter().rfind(|request| request.at.as_ms() <= start_ms);
         let servers = (0..).zip(&trace.processes).filter(|(_, info)| info.kind != trace::ProcessKind::Client);
-        let mut actions = Vec::from_iter(request.map(|(_, request)| request));
+        let mut actions = Vec::from_iter(request.map(|request| request.action));
         actions.extend([LiveAction::Crash(N1), LiveAction::Restart(N1)]);
         actions.extend(servers.map(|(id, _)| LiveAction::Crash(ProcessId(id))).take(9));
         for (ms, action) in (start_ms..).step_by(51).zip(actions) {

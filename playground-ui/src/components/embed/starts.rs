@@ -4,7 +4,7 @@ use super::EmbedStart;
 use crate::session::LiveSession;
 use crate::strings::embed as texts;
 use crate::strings::session::guide;
-use links::SessionLink;
+use links::{EncodedSession, SessionLink};
 
 pub fn session_starts(session: &LiveSession) -> Vec<EmbedStart> {
     let state = session.state();
@@ -24,7 +24,8 @@ pub fn session_starts(session: &LiveSession) -> Vec<EmbedStart> {
     // An author's demo and a task's run can open at their start, even without steps.
     let count = demo.steps.len().max((demo.card.is_third_party || state.judged.is_some()).into());
     let mut starts: Vec<_> = (0..count).map(at_step).collect();
-    if let Ok((link, false)) = SessionLink::new(&state.run, state.place()).encode()
+    if let Ok(EncodedSession { text: link, omits_program: false }) =
+        SessionLink::new(&state.run, state.place()).encode()
         && state.is_settled()
     {
         starts.push(EmbedStart {

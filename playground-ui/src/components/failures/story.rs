@@ -65,7 +65,7 @@ fn story_view(story: &Rc<Story>, props: &StoryViewProps) -> Html {
         return html! { <p data-test="story-passes">{ text }</p> };
     }
     let first_lines = story.first_lines(&props.state.config.program);
-    let rows: Vec<_> = first_lines.into_iter().map(|(line, text, _)| (line, text.to_owned())).collect();
+    let rows: Vec<_> = first_lines.into_iter().map(|line| (line.number, line.text.to_owned())).collect();
     let advice = html! {
         <>
             if story.suspect.is_none() {

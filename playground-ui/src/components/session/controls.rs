@@ -16,7 +16,7 @@ use crate::route::Route;
 use crate::session::{LiveSession, SessionCommand, SessionOptions};
 use crate::strings::session::{problems, status};
 use crate::view::{PageView, go_to};
-use links::{LINK_BYTES_MAX, LinkError, SessionLink};
+use links::{EncodedSession, LINK_BYTES_MAX, LinkError, SessionLink};
 use picture::DrawnPoint;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -263,7 +263,7 @@ impl SessionControls {
         if !state.is_settled() && state.worker.failure.is_none() {
             return Err(SessionCommand::Confirm(status::NOT_COPIED));
         }
-        let (link, omits_program) =
+        let EncodedSession { text: link, omits_program } =
             SessionLink::new(&state.run, state.place()).encode().map_err(|error| warn(&error.to_string()))?;
         // A project and an author's demo have no module that could run in the program's place.
         let needs_program = session.demo.starter.is_empty() || session.demo.own_program().is_some();

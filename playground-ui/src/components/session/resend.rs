@@ -8,9 +8,9 @@ use crate::session::{LiveSession, SessionState};
 use crate::strings::live_run as texts;
 use crate::strings::session::forms;
 use std::rc::Rc;
-use trace::{ProcessId, ProcessKind, Time};
+use trace::{ProcessId, ProcessKind};
 use web_sys::HtmlSelectElement;
-use worker_api::live::{LiveAction, SentContent, scenario_requests};
+use worker_api::live::{LiveAction, SentContent, TimedRequest, scenario_requests};
 use yew::prelude::*;
 
 /// The list has this many requests on each side of the clock.
@@ -24,11 +24,11 @@ pub struct ResendProps {
     pub process: ProcessId,
 }
 
-fn requests(state: &SessionState) -> Vec<(Time, LiveAction)> {
+fn requests(state: &SessionState) -> Vec<TimedRequest> {
     let mut all =
         scenario_requests(&state.judged.as_ref().expect("only a judged run has a scenario").report.trace);
     // A scenario also sends long lists for its checks, which nobody would edit by hand.
-    let is_handy = |(_, request): &(Time, LiveAction)| parts(request).text.len() <= HANDY_BYTES_MAX;
+    let is_handy = |request: &TimedRequest| parts(&request.action).text.len() <= HANDY_BYTES_MAX;
     if all.iter().any(is_handy) {
         all.retain(is_handy);
     }
@@ -65,23 +65,23 @@ pub fn ResendFields(ResendProps { session, process }: &ResendProps) -> Html {
     let chosen = use_state(|| None);
     let all = use_memo((), |()| requests(&state));
     let trace = &state.run.trace;
-    let now = all.partition_point(|(at, _)| *at <= state.place().at);
+    let now = all.partition_point(|request| request.at <= state.place().at);
     let nearby = now.saturating_sub(NEARBY_MAX)..all.len().min(now + NEARBY_MAX);
     let mut by_distance = (nearby.start..now).rev().chain(now..nearby.end);
     let own = by_distance.clone().find(|index| {
-        let RequestParts { from, to, .. } = parts(&all[*index].1);
+        let RequestParts { from, to, .. } = parts(&all[*index].action);
         [from, to].contains(process)
     });
     let Some(index) = chosen.or(own).or_else(|| by_distance.next()) else {
         return html! { <p>{ texts::NO_REQUESTS }</p> };
     };
     let option = |other: usize| {
-        let RequestParts { from, text, .. } = parts(&all[other].1);
+        let RequestParts { from, text, .. } = parts(&all[other].action);
         let label =
-            format!("{} ms, {}: {}", all[other].0.as_ms(), trace.process_name(from), shorten(&text, 60));
+            format!("{} ms, {}: {}", all[other].at.as_ms(), trace.process_name(from), shorten(&text, 60));
         select_option(&other.to_string(), &label, other == index)
     };
-    let RequestParts { to, label, text, .. } = parts(&all[index].1);
+    let RequestParts { to, label, text, .. } = parts(&all[index].action);
     let is_node = trace.processes.get(process.index()).is_some_and(|info| info.kind == ProcessKind::Node);
     let to = if is_node && chosen.or(own).is_none() { *process } else { to };
     let servers = trace.processes.iter().enumerate().filter(|(_, info)| info.kind != ProcessKind::Client);
@@ -101,7 +101,7 @@ pub fn ResendFields(ResendProps { session, process }: &ResendProps) -> Html {
 }
 
 pub fn read_resend(state: &SessionState, values: &FormValues) -> Option<FormResult> {
-    let (_, original) = requests(state).into_iter().nth(values.number(texts::REQUEST)?)?;
+    let original = requests(state).into_iter().nth(values.number(texts::REQUEST)?)?.action;
     let to = ProcessId(values.number(forms::TO)?);
     let text = values.text(forms::BODY).unwrap_or_default();
     Some(changed(&original, to, text).map(|action| vec![action]))

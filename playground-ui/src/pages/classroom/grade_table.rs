@@ -10,21 +10,14 @@ use yew::prelude::*;
 /// Highlighting a longer program would block the page.
 const SHOWN_CHARS_MAX: usize = 100_000;
 
-/// The cell whose details are shown.
-#[derive(Clone, Copy)]
-pub struct OpenCell {
-    row: usize,
-    column: usize,
-}
-
-pub fn table(book: &Gradebook, on_open: &Callback<Option<OpenCell>>) -> Html {
+pub fn table(book: &Gradebook, on_open: &Callback<Option<GradeCell>>) -> Html {
     let head = |(column, graded): (usize, &GradedTask)| {
         let passed = book.rows.iter().filter(|row| row.grades[column].has_passed()).count();
         html! { <th scope="col" title={graded.id.clone()}>{ &graded.title }<small>{ texts::share(passed, book.rows.len()) }</small></th> }
     };
     let row = |(index, row): (usize, &StudentRow)| {
         let cells = row.grades.iter().enumerate().map(|(column, grade)| {
-            cell(grade, on_open.reform(move |_| Some(OpenCell { row: index, column })))
+            cell(grade, on_open.reform(move |_| Some(GradeCell { row: index, column })))
         });
         html! {
             <tr>
@@ -85,8 +78,8 @@ pub fn common_failures(book: &Gradebook) -> Html {
     }
 }
 
-pub fn details(book: &Gradebook, open: Option<OpenCell>, on_open: &Callback<Option<OpenCell>>) -> Html {
-    let shown = open.and_then(|OpenCell { row: index, column }| {
+pub fn details(book: &Gradebook, open: Option<GradeCell>, on_open: &Callback<Option<GradeCell>>) -> Html {
+    let shown = open.and_then(|GradeCell { row: index, column }| {
         let row = book.rows.get(index)?;
         let graded = book.tasks.get(column)?;
         let program = book.program(GradeCell { row: index, column });

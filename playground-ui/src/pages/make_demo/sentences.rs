@@ -44,8 +44,8 @@ pub fn SentenceEditor(props: &AddButtonsProps) -> Html {
                 if let Some(session) = &props.session { <AddStepButton {session} /> }
                 <p class="form-error" role="alert">{ *refusal }</p>
             </form>
-            <ol>{ for settings.steps().enumerate().map(|(index, (result, moment))| {
-                step_item(props, index, result, moment, refusal.setter())
+            <ol>{ for settings.steps().enumerate().map(|(index, step)| {
+                step_item(props, index, step, refusal.setter())
             }) }</ol>
         </div>
     }

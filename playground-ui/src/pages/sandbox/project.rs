@@ -12,7 +12,7 @@ use crate::route::{Link, Route};
 use crate::session::SessionOptions;
 use crate::strings::project::session as texts;
 use crate::strings::task;
-use links::SessionLink;
+use links::{EncodedSession, SessionLink};
 use std::rc::Rc;
 use trace::Value;
 use tracks::demo::{Demo, DemoAction, DemoButton, Selector};
@@ -75,7 +75,11 @@ fn demo(project: &Task, is_shared: bool) -> Option<Rc<Demo>> {
 pub fn project_link(project: &Task, program: &str) -> Option<String> {
     let cluster = setup(project.cluster()?).with_program(program, |_| true);
     let run = LiveRun::new(SessionRecord::new(cluster));
-    let Ok((link, false)) = SessionLink::new(&run, Place::default()).encode() else { return None };
+    let Ok(EncodedSession { text: link, omits_program: false }) =
+        SessionLink::new(&run, Place::default()).encode()
+    else {
+        return None;
+    };
     Some(Route::Sandbox.url(&format!(
         "{}&project={}",
         SessionOptions::link_query(None, &link),

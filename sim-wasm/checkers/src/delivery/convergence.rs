@@ -7,11 +7,11 @@ use crate::progress::condition::{Condition, ViewClaim};
 use crate::progress::timeline::{ClusterPredicate, Evaluation, evaluate_timeline, holds_since};
 use crate::progress::views::{Equality, FIELD, FieldObservation, NODES, UNORDERED, last_heal, observe_field};
 use crate::values::int_value;
-use crate::verdict::{Finding, Location, MalformedEvidence};
+use crate::verdict::{Finding, Location, MalformedEvidence, WitnessedReason};
 use settings::{Setting, Settings, any, count, word};
 use trace::{Time, Value};
 
-const WITHIN: Setting = count("within", 1_000, (0, 1_000_000_000), "How long it may take, in ms.");
+const WITHIN: Setting = count("within", 1_000, 0..=1_000_000_000, "How long it may take, in ms.");
 const TO: Setting =
     any("to", "The value that all nodes must have in the end. Without it, any value will do.");
 const UPDATE: Setting = word(
@@ -72,7 +72,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
     let deadline = start.at + Time::from_ms(settings.count(WITHIN.name));
     Ok(match holds_since(&evaluations).filter(|since| *since <= deadline) {
         Some(since) => Finding::pass().with("after_ms", int_value(since.since(start.at).as_ms())),
-        None => divergence_failure(&views, &evaluations, (&predicate, settings), (&start, deadline)),
+        None => divergence_failure(&views, &evaluations, &predicate, settings, &start, deadline),
     })
 }
 
@@ -87,9 +87,9 @@ fn time_limit_start(
     evidence: &Evidence,
     settings: &Settings,
 ) -> Result<Option<TimeLimitStart>, MalformedEvidence> {
-    let heal = last_heal(evidence).map(|(at, location, _)| TimeLimitStart {
-        at,
-        location,
+    let heal = last_heal(evidence).map(|heal| TimeLimitStart {
+        at: heal.at,
+        location: heal.location,
         description: "the end of all faults".to_owned(),
     });
     let update = settings.word(UPDATE.name);
@@ -115,10 +115,13 @@ fn max_live_nodes(observations: &[FieldObservation]) -> usize {
 fn divergence_failure(
     observations: &[FieldObservation],
     evaluations: &[Evaluation],
-    (predicate, settings): (&ClusterPredicate, &Settings),
-    (start, deadline): (&TimeLimitStart, Time),
+    predicate: &ClusterPredicate,
+    settings: &Settings,
+    start: &TimeLimitStart,
+    deadline: Time,
 ) -> Finding {
-    let (explanation, mut locations) = predicate.explain_last_violation(observations, evaluations, settings);
+    let WitnessedReason { reason: explanation, witness: mut locations } =
+        predicate.explain_last_violation(observations, evaluations, settings);
     let within = deadline.since(start.at);
     let since = &start.description;
     let claim = predicate.describe("must be");

@@ -50,7 +50,9 @@ pub(super) const EXACTLY_ONCE: Check = Check {
     settings: SETTINGS,
     description: description!("**Exactly once**: every id that was sent is applied exactly once."),
     is_measurement: false,
-    run: |evidence, settings| judge(evidence, settings, (true, true)),
+    run: |evidence, settings| {
+        judge(evidence, settings, DeliveryGuarantee { at_least_once: true, at_most_once: true })
+    },
 };
 
 pub(super) const AT_MOST_ONCE: Check = Check {
@@ -59,7 +61,9 @@ pub(super) const AT_MOST_ONCE: Check = Check {
     settings: SETTINGS,
     description: description!("**At most once**: every id that was sent is applied once or never."),
     is_measurement: false,
-    run: |evidence, settings| judge(evidence, settings, (false, true)),
+    run: |evidence, settings| {
+        judge(evidence, settings, DeliveryGuarantee { at_least_once: false, at_most_once: true })
+    },
 };
 
 pub(super) const AT_LEAST_ONCE: Check = Check {
@@ -68,7 +72,9 @@ pub(super) const AT_LEAST_ONCE: Check = Check {
     settings: SETTINGS,
     description: description!("**At least once**: every id that was sent is applied once or more often."),
     is_measurement: false,
-    run: |evidence, settings| judge(evidence, settings, (true, false)),
+    run: |evidence, settings| {
+        judge(evidence, settings, DeliveryGuarantee { at_least_once: true, at_most_once: false })
+    },
 };
 
 /// The sends and applications of all IDs in a run.
@@ -83,6 +89,13 @@ struct Applications<'a> {
     unsent: Vec<(u32, &'a Record)>,
     /// Each repeated application: the ID, the record, and the record of the first application.
     repeated: Vec<(u32, &'a Record, &'a Record)>,
+}
+
+#[derive(Clone, Copy)]
+struct LostId<'a> {
+    id: u32,
+    /// The node that lacks it.
+    node: &'a str,
 }
 
 impl<'a> Applications<'a> {
@@ -125,22 +138,22 @@ impl<'a> Applications<'a> {
         }
     }
 
-    /// Returns each ID that was sent but not applied, with the node that lacks it.
-    fn lost<'b>(&'b self, settings: &'b Settings) -> Vec<(u32, &'b str)> {
+    /// Returns each ID that was sent but not applied.
+    fn lost<'b>(&'b self, settings: &'b Settings) -> Vec<LostId<'b>> {
         let nodes = self.required_nodes(settings);
         let pairs = self.sent.keys().flat_map(|id| nodes.iter().map(|node| (*id, *node)));
-        pairs.filter(|pair| !self.applied.contains_key(pair)).collect()
+        pairs.filter(|pair| !self.applied.contains_key(pair)).map(|(id, node)| LostId { id, node }).collect()
     }
 
     fn id(&self, id: u32) -> &Value {
         self.ids.value(id)
     }
 
-    fn unsent_failure(&self, (id, record): &(u32, &Record)) -> Finding {
-        let value = self.id(*id);
+    fn unsent_failure(&self, id: u32, record: &Record) -> Finding {
+        let value = self.id(id);
         let process = &record.node;
         let at = record.at;
-        let (later, mut locations) = match self.sent.get(id) {
+        let (later, mut locations) = match self.sent.get(&id) {
             Some(sent) => (format!("{} sent it only later, at {}", sent.node, sent.at), vec![sent.location]),
             None => ("no process ever sent it".to_owned(), Vec::new()),
         };
@@ -148,8 +161,8 @@ impl<'a> Applications<'a> {
         Finding::fail(format!("At {at}, {process} applied id {value}, but {later}."), locations)
     }
 
-    fn repeated_failure(&self, (id, record, previous): &(u32, &Record, &Record)) -> Finding {
-        let id = self.id(*id);
+    fn repeated_failure(&self, id: u32, record: &Record, previous: &Record) -> Finding {
+        let id = self.id(id);
         let first = previous.at;
         let second = record.at;
         let reason = if record.node == previous.node {
@@ -163,7 +176,7 @@ impl<'a> Applications<'a> {
         Finding::fail(reason, vec![previous.location, record.location])
     }
 
-    fn lost_failure(&self, lost: &[(u32, &str)], (id, node): (u32, &str)) -> Option<Finding> {
+    fn lost_failure(&self, lost: &[LostId<'_>], LostId { id, node }: LostId<'_>) -> Option<Finding> {
         let sent = self.sent.get(&id)?;
         let id = self.id(id);
         let process = &sent.node;
@@ -186,20 +199,26 @@ impl<'a> Applications<'a> {
     }
 }
 
+#[derive(Clone, Copy)]
+struct DeliveryGuarantee {
+    at_least_once: bool,
+    at_most_once: bool,
+}
+
 fn judge(
     evidence: &Evidence,
     settings: &Settings,
-    (at_least_once, at_most_once): (bool, bool),
+    DeliveryGuarantee { at_least_once, at_most_once }: DeliveryGuarantee,
 ) -> Result<Finding, MalformedEvidence> {
     let applications = Applications::read(&evidence.records, settings)?;
     if applications.applied.is_empty() && (applications.sent.is_empty() || !at_least_once) {
         return Ok(Finding::unknown("no node applied anything, so there is nothing to judge"));
     }
     let lost = applications.lost(settings);
-    let finding = if let Some(unsent) = applications.unsent.first() {
-        applications.unsent_failure(unsent)
-    } else if let Some(repeated) = applications.repeated.first().filter(|_| at_most_once) {
-        applications.repeated_failure(repeated)
+    let finding = if let Some(&(id, record)) = applications.unsent.first() {
+        applications.unsent_failure(id, record)
+    } else if let Some(&(id, record, previous)) = applications.repeated.first().filter(|_| at_most_once) {
+        applications.repeated_failure(id, record, previous)
     } else {
         let first = lost.first().filter(|_| at_least_once);
         first.and_then(|first| applications.lost_failure(&lost, *first)).unwrap_or_else(Finding::pass)
@@ -212,7 +231,7 @@ fn judge(
         )
         .with("sent", int_value(applications.sent.len()))
         .with("applied", int_value(applied.len()))
-        .with("lost", applications.id_list(lost.iter().map(|(id, _)| *id)))
+        .with("lost", applications.id_list(lost.iter().map(|lost| lost.id)))
         .with("repeated", applications.id_list(applications.repeated.iter().map(|(id, ..)| *id)))
         .with("unsent", applications.id_list(applications.unsent.iter().map(|(id, _)| *id))))
 }

@@ -65,7 +65,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
         let first = by_set.entry(set).or_insert(replica);
         first.is_shared |= first.record.node != record.node;
         if violation.is_none() && !equality.are_equal(first.state, value) {
-            violation = Some(divergence_failure(first, (record, value), (list, state_field)));
+            violation = Some(divergence_failure(first, record, value, list, state_field));
         }
     }
     if let (0, Some(record)) = (view_count, missing_state) {
@@ -102,8 +102,10 @@ fn require_updates<'a>(
 
 fn divergence_failure(
     first: &ReplicaState,
-    (record, value): (&Record, &Value),
-    (list, state_field): (&[Value], &str),
+    record: &Record,
+    value: &Value,
+    list: &[Value],
+    state_field: &str,
 ) -> Finding {
     let updates = Value::List(list.to_vec());
     let summary = if first.record.node == record.node {

@@ -66,7 +66,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
     let logs: Vec<DeliveryLog> = logs.into_values().collect();
     let checker = TotalOrderChecker { logs: &logs, ids: &ids };
     let finding = match duplicate {
-        Some(duplicate) => duplicate_failure(duplicate),
+        Some((first, second, id)) => duplicate_failure(first, second, id),
         None if settings.flag(PREFIX.name) => checker.check_prefixes(),
         None => checker
             .check_pairs()
@@ -75,7 +75,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
     Ok(finding.with("nodes", int_value(logs.len())).with("delivered", Value::Int(count)))
 }
 
-fn duplicate_failure((first, second, id): (&Record, &Record, &Value)) -> Finding {
+fn duplicate_failure(first: &Record, second: &Record, id: &Value) -> Finding {
     let reason = format!(
         "{} delivered message {id} at {} and again at {} (expected once).",
         second.node, first.at, second.at
@@ -111,7 +111,7 @@ impl TotalOrderChecker<'_> {
                     .collect();
                 let inversion = common.windows(2).find(|pair| pair[0].1 > pair[1].1);
                 if let Some(pair) = inversion {
-                    return self.inversion_failure((left, right), (pair[0].0, pair[1].0));
+                    return self.inversion_failure(left, right, pair[0].0, pair[1].0);
                 }
                 shared = shared.max(common.len());
             }
@@ -122,7 +122,7 @@ impl TotalOrderChecker<'_> {
         Finding::unknown("no two nodes delivered the same two messages, so there is no order to compare")
     }
 
-    fn inversion_failure(&self, (left, right): (&DeliveryLog, &DeliveryLog), (a, b): (u32, u32)) -> Finding {
+    fn inversion_failure(&self, left: &DeliveryLog, right: &DeliveryLog, a: u32, b: u32) -> Finding {
         let delivery = |log: &DeliveryLog, message: u32| {
             log.positions
                 .get(&message)

@@ -121,7 +121,7 @@ impl HistoryBuilder {
         self.now_ns = self.now_ns.max(entry.raw.get("time").and_then(Value::as_int).unwrap_or_default());
         let at = Time(u64::try_from(self.now_ns / 1_000).unwrap_or_default());
         if entry.kind == HistoryEntryKind::Invoke {
-            return self.invoke(entry, dialect.input(entry)?, (location, at));
+            return self.invoke(entry, dialect.input(entry)?, location, at);
         }
         let call = self.open_call(entry)?;
         let completion = match entry.kind {
@@ -129,7 +129,7 @@ impl HistoryBuilder {
             HistoryEntryKind::Ok => Completion::Ok(dialect.output(entry, call)?),
             _ => Completion::Fail { error: entry.raw.get("error").cloned().unwrap_or(Value::Null) },
         };
-        self.complete(&entry.process, completion, (location, at));
+        self.complete(&entry.process, completion, location, at);
         Ok(())
     }
 
@@ -137,7 +137,8 @@ impl HistoryBuilder {
         &mut self,
         entry: &HistoryEntry,
         fields: Vec<(String, Value)>,
-        (location, at): (Location, Time),
+        location: Location,
+        at: Time,
     ) -> Result<(), String> {
         if let Some(open) = self.open.get(&entry.process) {
             let open = &self.history.operations[*open].function;
@@ -186,7 +187,7 @@ impl HistoryBuilder {
         }
     }
 
-    fn complete(&mut self, process: &str, completion: Completion, (location, at): (Location, Time)) {
+    fn complete(&mut self, process: &str, completion: Completion, location: Location, at: Time) {
         let Some(index) = self.open.remove(process) else { return };
         let operation = &mut self.history.operations[index];
         operation.returned_at = Some(at);

@@ -33,6 +33,11 @@ const KEYED_CAS: &str = "it can be [key [from to]] or [key from to] if all other
 
 type RequestFields = Vec<(String, Value)>;
 
+struct KeyedValue<'a> {
+    key: Option<&'a Value>,
+    value: &'a Value,
+}
+
 impl<'a> JepsenDialect<'a> {
     /// Detects whether the objects have keys, which requires the whole history.
     pub fn detect(entries: &[RawEntry], functions: FunctionRenames<'a>) -> Self {
@@ -57,22 +62,24 @@ impl<'a> JepsenDialect<'a> {
         self.functions.iter().find(|(from, _)| *from == function).map_or(function, |(_, to)| to)
     }
 
-    fn key_and_value<'e>(&self, entry: &'e HistoryEntry) -> Result<(Option<&'e Value>, &'e Value), String> {
+    fn key_and_value<'e>(&self, entry: &'e HistoryEntry) -> Result<KeyedValue<'e>, String> {
         match self.keys {
             KeyNotation::Pair if can_have_key(self.name_in_check(&entry.function)) => match &entry.value {
-                Value::List(pair) if pair.len() == 2 => Ok((Some(&pair[0]), &pair[1])),
+                Value::List(pair) if pair.len() == 2 => {
+                    Ok(KeyedValue { key: Some(&pair[0]), value: &pair[1] })
+                }
                 other => Err(format!(
                     "the value of this `{}` must be a key and a value, not {other}",
                     entry.function
                 )),
             },
-            KeyNotation::Field => Ok((entry.raw.get("key"), &entry.value)),
-            _ => Ok((None, &entry.value)),
+            KeyNotation::Field => Ok(KeyedValue { key: entry.raw.get("key"), value: &entry.value }),
+            _ => Ok(KeyedValue { key: None, value: &entry.value }),
         }
     }
 
     fn read_output(&self, entry: &HistoryEntry, call: &Operation) -> Result<Value, String> {
-        let (key, value) = self.key_and_value(entry)?;
+        let KeyedValue { key, value } = self.key_and_value(entry)?;
         if let Some((requested, key)) =
             call.argument("key").zip(key).filter(|(requested, key)| requested != key)
         {
@@ -91,7 +98,7 @@ impl Dialect for JepsenDialect<'_> {
         {
             return Ok(["key", "from", "to"].map(str::to_owned).into_iter().zip(parts.clone()).collect());
         }
-        let (key, value) = self.key_and_value(entry)?;
+        let KeyedValue { key, value } = self.key_and_value(entry)?;
         let fields = match (self.name_in_check(&entry.function), value) {
             ("cas", Value::List(pair)) if pair.len() == 2 => {
                 vec![("from".to_owned(), pair[0].clone()), ("to".to_owned(), pair[1].clone())]
@@ -107,7 +114,9 @@ impl Dialect for JepsenDialect<'_> {
             ("txn", _) => single_field("txn", &without_read_results(value)),
             ("send", _) => parse_send(value).map_or_else(
                 || single_field("txn", value),
-                |(key, message)| vec![("key".to_owned(), key), ("msg".to_owned(), message.clone())],
+                |SendStep { key, message }| {
+                    vec![("key".to_owned(), key), ("msg".to_owned(), message.clone())]
+                },
             ),
             ("poll", Value::List(polls)) if polls.len() > 1 => single_field("txn", value),
             // Without `keys`, the client forgets all its positions.
@@ -185,18 +194,23 @@ fn single_micro_op<'a>(value: &'a Value, name: &str) -> Option<&'a [Value]> {
     (first.as_text() == Some(name)).then_some(rest)
 }
 
+struct SendStep<'a> {
+    key: Value,
+    message: &'a Value,
+}
+
 /// Returns the key and message of `[[:send key message]]`. The key becomes a string, to match the keys of
 /// poll results.
-fn parse_send(value: &Value) -> Option<(Value, &Value)> {
+fn parse_send(value: &Value) -> Option<SendStep<'_>> {
     let [key, message] = single_micro_op(value, "send")? else { return None };
     let text = key.as_text().map_or_else(|| key.to_json(), str::to_owned);
-    Some((Value::Text(text), message))
+    Some(SendStep { key: Value::Text(text), message })
 }
 
 /// Returns the offset of `[[:send key [offset message]]]`, or null if there is none.
 fn send_offset(value: &Value) -> Value {
     match parse_send(value) {
-        Some((_, Value::List(pair))) if pair.len() == 2 => pair[0].clone(),
+        Some(SendStep { message: Value::List(pair), .. }) if pair.len() == 2 => pair[0].clone(),
         _ => Value::Null,
     }
 }

@@ -10,17 +10,19 @@ use trace::Value;
 pub fn parse_values(text: &str) -> Result<Vec<(u32, Value)>, FormatError> {
     let error = |line: u32, message: &str| FormatError { line, message: message.to_owned() };
     let mut items = split(text, 1, b",\n");
-    if let Some((line, array)) = items.first().copied().filter(|(_, json)| json.starts_with('[')) {
-        if let Some((line, _)) = items.get(1) {
+    if let Some(JsonPart { line, json: array }) =
+        items.first().copied().filter(|part| part.json.starts_with('['))
+    {
+        if let Some(JsonPart { line, .. }) = items.get(1) {
             return Err(error(*line, "there is more text after the end of the history"));
         }
         let unclosed = || error(line, "the array that starts the file has no closing `]`");
         items = split(inside(array, '[', ']').ok_or_else(unclosed)?, line, b",");
     }
-    if let Some((line, _)) = items.iter().find(|(_, json)| json.lines().any(is_ellipsis)) {
+    if let Some(JsonPart { line, .. }) = items.iter().find(|part| part.json.lines().any(is_ellipsis)) {
         return Err(error(*line, "operations are left out here, but a check needs the whole history"));
     }
-    let parse = |(line, json)| match parse_object(json, parse_case_field) {
+    let parse = |JsonPart { line, json }| match parse_object(json, parse_case_field) {
         Ok(value) => Ok((line, value)),
         Err(cause) => Err(error(line, &format!("this is not valid JSON: {cause}"))),
     };
@@ -40,10 +42,10 @@ fn parse_strictly(json: &str) -> JsonResult {
 }
 
 fn parse_object(json: &str, parse_field: fn(&str, &str) -> JsonResult) -> JsonResult {
-    let field = |pair: &[(u32, &str)]| {
-        let [(_, name), (_, value)] = pair else { return None };
-        let Ok(Value::Text(name)) = Value::from_json(name) else { return None };
-        let value = parse_field(&name, value).map_err(|cause| format!("in `{name}`, {cause}"));
+    let field = |pair: &[JsonPart<'_>]| {
+        let [name, value] = pair else { return None };
+        let Ok(Value::Text(name)) = Value::from_json(name.json) else { return None };
+        let value = parse_field(&name, value.json).map_err(|cause| format!("in `{name}`, {cause}"));
         Some((name, value))
     };
     parse_strictly(json).or_else(|error| {
@@ -58,7 +60,7 @@ fn parse_case_field(name: &str, json: &str) -> JsonResult {
     let Some(items) = inside(json, '[', ']').filter(|_| name == "history") else {
         return parse_strictly(json);
     };
-    let operation = |(_, json)| parse_object(json, |_, json| parse_strictly(json));
+    let operation = |item: JsonPart<'_>| parse_object(item.json, |_, json| parse_strictly(json));
     split(items, 1, b",").into_iter().map(operation).collect::<Result<_, _>>().map(Value::List)
 }
 
@@ -66,8 +68,14 @@ fn inside(json: &str, open: char, close: char) -> Option<&str> {
     json.strip_prefix(open)?.strip_suffix(close)
 }
 
+#[derive(Clone, Copy)]
+struct JsonPart<'a> {
+    line: u32,
+    json: &'a str,
+}
+
 /// Splits at the separators outside of strings and brackets. Returns the non-empty parts with their lines.
-fn split<'a>(text: &'a str, mut line: u32, separators: &[u8]) -> Vec<(u32, &'a str)> {
+fn split<'a>(text: &'a str, mut line: u32, separators: &[u8]) -> Vec<JsonPart<'a>> {
     let mut parts = Vec::new();
     let mut start = None;
     let mut depth = 0_usize;
@@ -84,13 +92,16 @@ fn split<'a>(text: &'a str, mut line: u32, separators: &[u8]) -> Vec<(u32, &'a s
         }
         if depth == 0 && !is_quoted && separators.contains(&byte) {
             parts.extend(
-                start.take().map(|(line, from): (u32, usize)| (line, text[from..position].trim_end())),
+                start.take().map(|(line, from): (u32, usize)| JsonPart {
+                    line,
+                    json: text[from..position].trim_end(),
+                }),
             );
         } else if !byte.is_ascii_whitespace() {
             start = start.or(Some((line, position)));
         }
         line += u32::from(byte == b'\n');
     }
-    parts.extend(start.map(|(line, from)| (line, text[from..].trim_end())));
+    parts.extend(start.map(|(line, from)| JsonPart { line, json: text[from..].trim_end() }));
     parts
 }

@@ -81,7 +81,7 @@ fn parse_columns(mut rest: &str) -> Result<Value, String> {
         if rest.trim().is_empty() {
             return Err(LINE_FORM.to_owned());
         }
-        let (value, after) = edn::parse_first(rest).map_err(|error| error.message)?;
+        let edn::FirstValue { value, rest: after } = edn::parse_first(rest).map_err(|error| error.message)?;
         rest = after;
         Ok(value)
     };

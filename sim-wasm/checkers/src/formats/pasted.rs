@@ -92,24 +92,31 @@ pub fn is_ellipsis(text: &str) -> bool {
     matches!(text.trim(), "..." | "…" | "[...]" | "[…]")
 }
 
+struct NumberedLine<'a> {
+    number: u64,
+    text: &'a str,
+}
+
 /// Splits `12: text` into the number and the text.
-fn split_number(line: &str) -> Option<(u64, &str)> {
+fn split_number(line: &str) -> Option<NumberedLine<'_>> {
     let line = line.trim_start();
     let (digits, rest) = line.split_at(line.find(|next: char| !next.is_ascii_digit()).unwrap_or(line.len()));
     let after_bar = rest.trim_start().strip_prefix(['|', '│']);
     let after_space = (rest.is_empty() || rest.starts_with(char::is_whitespace)).then_some(rest);
     let after_mark = rest.strip_prefix([':', '.', ')']);
     let text = after_bar.or(after_mark).or(after_space)?;
-    Some((digits.parse().ok()?, text))
+    Some(NumberedLine { number: digits.parse().ok()?, text })
 }
 
 /// Removes the numbers if all lines have one and they increase. In `0 :invoke :read nil`, the number is a process.
 fn remove_line_numbers(lines: &mut [&str]) {
     let filled = lines.iter().filter(|line| !line.trim().is_empty());
     let Some(numbered) = filled.map(|line| split_number(line)).collect::<Option<Vec<_>>>() else { return };
-    let first = numbered.iter().map(|(_, rest)| rest.trim()).find(|rest| !rest.is_empty());
-    if first.is_some_and(|rest| !rest.starts_with(':')) && numbered.is_sorted_by(|one, next| one.0 < next.0) {
-        lines.iter_mut().for_each(|line| *line = split_number(line).map_or("", |(_, rest)| rest));
+    let first = numbered.iter().map(|line| line.text.trim()).find(|rest| !rest.is_empty());
+    if first.is_some_and(|rest| !rest.starts_with(':'))
+        && numbered.is_sorted_by(|one, next| one.number < next.number)
+    {
+        lines.iter_mut().for_each(|line| *line = split_number(line).map_or("", |line| line.text));
     }
 }
 

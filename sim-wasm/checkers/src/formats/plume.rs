@@ -20,8 +20,9 @@ const ABORTED: i64 = -1;
 pub fn read(text: &str) -> Result<Evidence, FormatError> {
     let mut transactions: FastMap<(i64, i64), Vec<SessionStep>> = FastMap::default();
     for (line, text) in content_lines(text) {
-        let (id, step) = parse_step(line, text).map_err(|message| FormatError { line, message })?;
-        transactions.entry(id).or_default().push(step);
+        let PlumeStep { session, transaction, step } =
+            parse_step(line, text).map_err(|message| FormatError { line, message })?;
+        transactions.entry((session, transaction)).or_default().push(step);
     }
     let mut history = History::default();
     let initial = initial_writes(transactions.values().flatten());
@@ -36,15 +37,24 @@ pub fn read(text: &str) -> Result<Evidence, FormatError> {
     Ok(Evidence { history, ..Evidence::default() })
 }
 
-/// Returns a step with the numbers of its session and its transaction.
-fn parse_step(line: u32, text: &str) -> Result<((i64, i64), SessionStep), String> {
+struct PlumeStep {
+    session: i64,
+    transaction: i64,
+    step: SessionStep,
+}
+
+fn parse_step(line: u32, text: &str) -> Result<PlumeStep, String> {
     let words: Vec<&str> = text.split(['(', ',', ')']).map(str::trim).collect();
     let [function, key, value, session, id, ""] = words.as_slice() else {
         return Err(format!(
             "`{text}` is not a step; a line must be `r(key,value,session,transaction)` or `w(...)`"
         ));
     };
-    Ok(((parse_int(session)?, parse_int(id)?), SessionStep::parse(line, [function, key, value])?))
+    Ok(PlumeStep {
+        session: parse_int(session)?,
+        transaction: parse_int(id)?,
+        step: SessionStep::parse(line, [function, key, value])?,
+    })
 }
 
 /// Returns a write of 0 for each key, unless the file has one.

@@ -47,7 +47,7 @@ impl Subhistories {
         let mut key_values: Vec<Option<Value>> = Vec::new();
         let mut key_indices: Vec<Option<usize>> = Vec::new();
         let mut parts: Vec<Subhistory> = Vec::new();
-        for (history_index, call) in encode_calls(history, model)? {
+        for IndexedCall { history_index, call } in encode_calls(history, model)? {
             // Slot 0 is reserved for operations without a key.
             let key = history.operations[history_index].argument("key");
             let slot = key.map_or(0, |key| keys.intern(key) as usize + 1);
@@ -93,11 +93,16 @@ impl Subhistory {
     }
 }
 
+struct IndexedCall {
+    history_index: usize,
+    call: u32,
+}
+
 /// Returns the history index and the call ID of each operation that can affect the verdict.
 fn encode_calls(
     history: &History,
     model: &mut dyn ObjectModel,
-) -> Result<Vec<(usize, u32)>, MalformedEvidence> {
+) -> Result<Vec<IndexedCall>, MalformedEvidence> {
     let mut calls = Vec::with_capacity(history.operations.len());
     for (history_index, operation) in history.operations.iter().enumerate() {
         let process = history.process(operation);
@@ -113,7 +118,7 @@ fn encode_calls(
         }
         let call = model.encode(operation, process)?;
         if operation.is_ok() || model.call_effect(call) != CallEffect::ReadOnly {
-            calls.push((history_index, call));
+            calls.push(IndexedCall { history_index, call });
         }
     }
     Ok(calls)

@@ -26,7 +26,7 @@ const EARLY_READS: &str =
 const SETTINGS: &[Setting] = &[count(
     "budget",
     1_000_000,
-    (1, 1_000_000_000),
+    1..=1_000_000_000,
     "The most steps that the search for possible sums may take. Each `add` with an unknown outcome takes one step per \
      range of sums found so far.",
 )];
@@ -60,7 +60,7 @@ pub(super) const PN_COUNTER: Check = Check {
 };
 
 /// Acceptable sums as sorted inclusive ranges that neither touch nor overlap.
-type SumRanges = Vec<(i128, i128)>;
+type SumRanges = Vec<SumRange>;
 
 /// The adds and the final reads of a history.
 struct CounterHistory<'a> {
@@ -109,7 +109,7 @@ fn judge(
 }
 
 fn ranges_value(ranges: &SumRanges) -> Value {
-    let pair = |&(low, high)| Value::List(vec![saturated_value(low), saturated_value(high)]);
+    let pair = |&SumRange { low, high }| Value::List(vec![saturated_value(low), saturated_value(high)]);
     Value::List(ranges.iter().take(RANGES_MAX).map(pair).collect())
 }
 
@@ -120,8 +120,8 @@ fn saturated_value(sum: i128) -> Value {
 }
 
 fn contains(ranges: &SumRanges, sum: i128) -> bool {
-    let after = ranges.partition_point(|(low, _)| *low <= sum);
-    after.checked_sub(1).is_some_and(|index| sum <= ranges[index].1)
+    let after = ranges.partition_point(|range| range.low <= sum);
+    after.checked_sub(1).is_some_and(|index| sum <= ranges[index].high)
 }
 
 impl<'a> CounterHistory<'a> {
@@ -163,12 +163,13 @@ impl<'a> CounterHistory<'a> {
 
     /// Returns every sum of the acknowledged adds and a subset of the indeterminate ones.
     fn acceptable_sums(&self, budget: &mut Budget) -> Result<SumRanges, BudgetExhausted> {
-        let mut ranges = vec![(self.sum, self.sum)];
+        let mut ranges = vec![SumRange { low: self.sum, high: self.sum }];
         for delta in self.grouped_deltas() {
             for _ in &ranges {
                 budget.step()?;
             }
-            let shifted = ranges.iter().map(|(low, high)| (low + delta, high + delta));
+            let shifted =
+                ranges.iter().map(|SumRange { low, high }| SumRange { low: low + delta, high: high + delta });
             let mut both: SumRanges = ranges.iter().copied().chain(shifted).collect();
             both.sort_unstable();
             ranges = merge_ranges(&both);
@@ -245,13 +246,20 @@ impl<'a> CounterHistory<'a> {
     }
 }
 
+/// Both ends are included. Unlike `RangeInclusive`, these can be sorted.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct SumRange {
+    low: i128,
+    high: i128,
+}
+
 /// Merges ranges that touch or overlap. The input must be sorted.
-fn merge_ranges(ordered: &[(i128, i128)]) -> SumRanges {
+fn merge_ranges(ordered: &[SumRange]) -> SumRanges {
     let mut merged: SumRanges = Vec::with_capacity(ordered.len());
-    for &(low, high) in ordered {
+    for &SumRange { low, high } in ordered {
         match merged.last_mut() {
-            Some((_, end)) if low <= *end + 1 => *end = high.max(*end),
-            _ => merged.push((low, high)),
+            Some(SumRange { high: end, .. }) if low <= *end + 1 => *end = high.max(*end),
+            _ => merged.push(SumRange { low, high }),
         }
     }
     merged
@@ -262,7 +270,7 @@ fn describe_ranges(ranges: &SumRanges) -> String {
     let mut parts: Vec<String> = ranges
         .iter()
         .take(DESCRIBED_RANGES_MAX)
-        .map(|(low, high)| if low == high { low.to_string() } else { format!("{low} to {high}") })
+        .map(|SumRange { low, high }| if low == high { low.to_string() } else { format!("{low} to {high}") })
         .collect();
     if let Some(rest) = ranges.len().checked_sub(DESCRIBED_RANGES_MAX).filter(|rest| *rest > 0) {
         parts.push(format!("a value in {}", pluralize(rest, "more range")));

@@ -27,7 +27,7 @@ pub(super) const LIN_KV: Check = Check {
 const BUDGET: Setting = count(
     "budget",
     2_000_000,
-    (1, 1_000_000_000),
+    1..=1_000_000_000,
     "The most steps that the search may take for one key. One step tries one operation.",
 );
 

@@ -43,7 +43,7 @@ struct CallGroup<'a> {
 fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
     let history = &evidence.history;
     let group_by = settings.word("by");
-    let (names, groups) = group_calls(history, group_by)?;
+    let CallGroups { names, groups } = group_calls(history, group_by)?;
     let total: u128 = groups.iter().map(|group| group.ok_count as u128).sum();
     let squares: u128 = groups.iter().map(|group| (group.ok_count as u128).pow(2)).sum();
     let numbered = || groups.iter().zip(0_u32..);
@@ -54,7 +54,10 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
         return Ok(Finding::unknown("no call succeeded, so there is nothing to compare"));
     };
     let subject = describe_groups(group_by, groups.len());
-    let named = |index, group: &CallGroup<'_>| (unquoted(names.value(index)), group.ok_count);
+    let named = |index, group: &CallGroup<'_>| NamedCount {
+        name: unquoted(names.value(index)),
+        ok_count: group.ok_count,
+    };
     let top = named(top, max);
     let bottom = named(bottom, min);
     let measurement = Measurement {
@@ -71,10 +74,12 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
     Ok(finding.with("least", int_value(min.ok_count)).with("most", int_value(max.ok_count)))
 }
 
-fn group_calls<'a>(
-    history: &'a History,
-    group_by: &str,
-) -> Result<(Interner, Vec<CallGroup<'a>>), MalformedEvidence> {
+struct CallGroups<'a> {
+    names: Interner,
+    groups: Vec<CallGroup<'a>>,
+}
+
+fn group_calls<'a>(history: &'a History, group_by: &str) -> Result<CallGroups<'a>, MalformedEvidence> {
     let mut names = Interner::default();
     let mut groups: Vec<CallGroup<'a>> = Vec::new();
     for operation in &history.operations {
@@ -88,10 +93,19 @@ fn group_calls<'a>(
         }
         groups[index as usize].ok_count += usize::from(operation.is_ok());
     }
-    Ok((names, groups))
+    Ok(CallGroups { names, groups })
 }
 
-fn describe_extremes(subject: &str, (top, max): &(String, usize), (bottom, min): &(String, usize)) -> String {
+struct NamedCount {
+    name: String,
+    ok_count: usize,
+}
+
+fn describe_extremes(
+    subject: &str,
+    NamedCount { name: top, ok_count: max }: &NamedCount,
+    NamedCount { name: bottom, ok_count: min }: &NamedCount,
+) -> String {
     if max == min {
         return format!("Of {subject}, each had {}.", pluralize(*max, "successful call"));
     }

@@ -30,14 +30,14 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
     let history = &evidence.history;
     let field = settings.word("field");
     let responses = classify_responses(history, field)?;
-    let hits = responses.iter().filter(|(is_hit, _)| *is_hit).count();
+    let hits = responses.iter().filter(|response| response.is_hit).count();
     let Some(ratio) = Ratio::new(hits, responses.len()) else {
         return Ok(Finding::unknown(format!(
             "no response has the field `{field}`, so there are neither hits nor misses"
         )));
     };
     let example = |expected: bool| {
-        responses.iter().find(|(is_hit, _)| *is_hit == expected).map(|(_, operation)| *operation)
+        responses.iter().find(|response| response.is_hit == expected).map(|response| response.operation)
     };
     let hit = example(true);
     let miss = example(false);
@@ -56,16 +56,21 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
     Ok(measurement.judge(settings).with("hits", int_value(hits)).with("answers", int_value(responses.len())))
 }
 
+struct ClassifiedResponse<'a> {
+    is_hit: bool,
+    operation: &'a Operation,
+}
+
 /// Returns the successful operations whose response has `field`, each with whether it was a hit.
 fn classify_responses<'a>(
     history: &'a History,
     field: &str,
-) -> Result<Vec<(bool, &'a Operation)>, MalformedEvidence> {
-    let mut responses: Vec<(bool, &Operation)> = Vec::new();
+) -> Result<Vec<ClassifiedResponse<'a>>, MalformedEvidence> {
+    let mut responses = Vec::new();
     for operation in &history.operations {
         match operation.output().and_then(|output| output.get(field)) {
             None => {}
-            Some(Value::Bool(is_hit)) => responses.push((*is_hit, operation)),
+            Some(Value::Bool(is_hit)) => responses.push(ClassifiedResponse { is_hit: *is_hit, operation }),
             Some(other) => {
                 let location = operation.returned.unwrap_or(operation.called);
                 return Err(MalformedEvidence::at(

@@ -60,7 +60,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
     else {
         return Ok(Finding::unknown("the first and the last record have no key in common"));
     };
-    let example = rebalancing.moved.first().map_or_else(String::new, |(key, from, to)| {
+    let example = rebalancing.moved.first().map_or_else(String::new, |KeyOwners { key, from, to }| {
         format!(" For example, key {key} moved from {} to {}.", unquoted(from), unquoted(to))
     });
     let minimum_note = if is_excess { format!(", but only {min_moves} had to") } else { String::new() };
@@ -97,12 +97,18 @@ fn owners<'a>(record: &'a Record, field: &str) -> Result<&'a [(String, Value)], 
     }
 }
 
+struct KeyOwners<'a> {
+    key: &'a str,
+    from: &'a Value,
+    to: &'a Value,
+}
+
 /// The difference between two maps from key to owner.
 struct Rebalancing<'a> {
     /// The number of keys that are in both maps.
     keys: usize,
     /// The keys that moved, sorted, each with its old and its new owner.
-    moved: Vec<(&'a str, &'a Value, &'a Value)>,
+    moved: Vec<KeyOwners<'a>>,
     min_moves: usize,
 }
 
@@ -110,23 +116,29 @@ impl<'a> Rebalancing<'a> {
     fn between(first: &'a [(String, Value)], last: &'a [(String, Value)]) -> Self {
         let before: BTreeMap<&str, &Value> = first.iter().map(|(key, owner)| (key.as_str(), owner)).collect();
         let after: BTreeMap<&str, &Value> = last.iter().map(|(key, owner)| (key.as_str(), owner)).collect();
-        let common: Vec<_> =
-            before.iter().filter_map(|(key, from)| Some((*key, *from, *after.get(key)?))).collect();
+        let common: Vec<_> = before
+            .iter()
+            .filter_map(|(key, from)| Some(KeyOwners { key, from, to: after.get(key)? }))
+            .collect();
         let min_moves = min_moves(&common, &after);
         let keys = common.len();
-        Self { keys, moved: common.into_iter().filter(|(_, from, to)| from != to).collect(), min_moves }
+        Self {
+            keys,
+            moved: common.into_iter().filter(|owners| owners.from != owners.to).collect(),
+            min_moves,
+        }
     }
 }
 
 /// Returns the fewest moves that give every owner in `after` an equal share. Each owner keeps up to one share
 /// of its keys. The shares with one extra key go to the owners with the most keys.
-fn min_moves(common: &[(&str, &Value, &Value)], after: &BTreeMap<&str, &Value>) -> usize {
+fn min_moves(common: &[KeyOwners<'_>], after: &BTreeMap<&str, &Value>) -> usize {
     let mut owners = Interner::default();
     for owner in after.values() {
         owners.intern(owner);
     }
     let mut owned = vec![0_usize; owners.len()];
-    for owner in common.iter().filter_map(|(_, from, _)| owners.find(from)) {
+    for owner in common.iter().filter_map(|key| owners.find(key.from)) {
         owned[owner as usize] += 1;
     }
     if owned.is_empty() {

@@ -125,24 +125,35 @@ fn registers<'a>(
     Ok(registers)
 }
 
+struct Overwriter<'a> {
+    called: Location,
+    write: &'a Operation,
+}
+
+struct ValueWrite {
+    called: Location,
+    latest_return: Option<Location>,
+}
+
 impl<'a> RegisterHistory<'a> {
     fn read_ages(&self) -> impl Iterator<Item = ReadAge<'a>> {
         let overwriters = self.overwriters();
         let writes_by_value = self.writes_by_value();
         self.reads.iter().map(move |(read, value)| {
             let writes = writes_by_value.get(value).map_or(&[][..], Vec::as_slice);
-            let called_before = writes.partition_point(|(called, _)| Some(*called) < read.returned);
+            let called_before = writes.partition_point(|write| Some(write.called) < read.returned);
             let overwriter = match called_before.checked_sub(1).and_then(|index| writes.get(index)) {
                 // No client had written the value, so any write overwrites it.
                 None => overwriters.first(),
                 // A write of the value may take effect at any time, so no write certainly overwrites it.
-                Some((_, None)) => None,
-                Some((_, Some(returned))) => {
-                    overwriters.get(overwriters.partition_point(|(called, _)| called <= returned))
+                Some(ValueWrite { latest_return: None, .. }) => None,
+                Some(ValueWrite { latest_return: Some(returned), .. }) => {
+                    overwriters.get(overwriters.partition_point(|overwriter| overwriter.called <= *returned))
                 }
             };
-            let write =
-                overwriter.map(|(_, write)| *write).filter(|write| write.returned < Some(read.called));
+            let write = overwriter
+                .map(|overwriter| overwriter.write)
+                .filter(|write| write.returned < Some(read.called));
             let overwritten_at = write.and_then(|write| write.returned_at).unwrap_or(read.called_at);
             ReadAge { age: read.called_at.since(overwritten_at), read, overwritten_by: write }
         })
@@ -150,14 +161,15 @@ impl<'a> RegisterHistory<'a> {
 
     /// Returns the call of each successful write, with the write that returned first among those called then
     /// or later.
-    fn overwriters(&self) -> Vec<(Location, &'a Operation)> {
+    fn overwriters(&self) -> Vec<Overwriter<'a>> {
         let mut first: Option<&'a Operation> = None;
         let mut overwriters = Vec::new();
         for write in self.writes.iter().rev().filter(|write| write.operation.is_ok()) {
             if first.is_none_or(|first| write.operation.returned < first.returned) {
                 first = Some(write.operation);
             }
-            overwriters.extend(first.map(|first| (write.operation.called, first)));
+            overwriters
+                .extend(first.map(|first| Overwriter { called: write.operation.called, write: first }));
         }
         overwriters.reverse();
         overwriters
@@ -165,13 +177,13 @@ impl<'a> RegisterHistory<'a> {
 
     /// Returns the writes of each value in call order, each with the latest return so far. That return is
     /// `None` once a write has an unknown outcome.
-    fn writes_by_value(&self) -> BTreeMap<u32, Vec<(Location, Option<Location>)>> {
-        let mut writes_by_value: BTreeMap<u32, Vec<(Location, Option<Location>)>> = BTreeMap::new();
+    fn writes_by_value(&self) -> BTreeMap<u32, Vec<ValueWrite>> {
+        let mut writes_by_value: BTreeMap<u32, Vec<ValueWrite>> = BTreeMap::new();
         for write in &self.writes {
             let writes = writes_by_value.entry(write.value).or_default();
             let returned = write.operation.returned;
-            let last = writes.last().map_or(returned, |(_, last)| Some((*last)?.max(returned?)));
-            writes.push((write.operation.called, last));
+            let last = writes.last().map_or(returned, |last| Some(last.latest_return?.max(returned?)));
+            writes.push(ValueWrite { called: write.operation.called, latest_return: last });
         }
         writes_by_value
     }

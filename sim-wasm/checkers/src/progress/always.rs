@@ -5,8 +5,8 @@ use super::condition::{
 };
 use super::timeline::{ClusterPredicate, evaluate_timeline};
 use super::views::{
-    Equality, FIELD, FieldObservation, LiveNodes, NODES, UNORDERED, describe_field, describe_node_field,
-    observe_field,
+    Equality, FIELD, FieldObservation, LiveNodes, LiveValue, NODES, UNORDERED, describe_field,
+    describe_node_field, observe_field,
 };
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
@@ -84,7 +84,7 @@ fn check_each(
 ) -> Result<Option<Finding>, MalformedEvidence> {
     for observation in observations {
         let Some(value) = observation.value else { continue };
-        if !condition.holds(value, (observation.record, field))? {
+        if !condition.holds(value, observation.record, field)? {
             let record = observation.record;
             let expected = condition.describe();
             let subject = describe_node_field(&record.node, field);
@@ -111,17 +111,15 @@ fn check_monotonic(
         };
         let (old, before) =
             last.insert(node, (value, observation.record)).unwrap_or((value, observation.record));
-        if compare_numbers(value, old)
-            .ok_or_else(|| not_a_number(value, (observation.record, field)))?
-            .is_lt()
+        if compare_numbers(value, old).ok_or_else(|| not_a_number(value, observation.record, field))?.is_lt()
         {
-            return Ok(Some(decrease_failure((old, before), (value, observation.record), field)));
+            return Ok(Some(decrease_failure(old, before, value, observation.record, field)));
         }
     }
     Ok(None)
 }
 
-fn decrease_failure((old, before): (&Value, &Record), (new, now): (&Value, &Record), field: &str) -> Finding {
+fn decrease_failure(old: &Value, before: &Record, new: &Value, now: &Record, field: &str) -> Finding {
     let subject = describe_node_field(&now.node, field);
     let reason = format!("At {}, {subject} went back from {old} to {new}. It must never decrease.", now.at);
     Finding::fail(reason, vec![before.location, now.location])
@@ -141,7 +139,11 @@ fn check_agreement(observations: &[FieldObservation], field: &str, settings: &Se
     for group in observations.chunk_by(|a, b| a.record.at == b.record.at) {
         group.iter().for_each(|observation| live.update(observation));
         has_compared |= live.len() > 1;
-        let Some([(value, record), (other, other_record)]) = equality.differing_pair(&live) else { continue };
+        let Some([LiveValue { value, record, .. }, LiveValue { value: other, record: other_record, .. }]) =
+            equality.differing_pair(&live)
+        else {
+            continue;
+        };
         let first = describe_node_field(&record.node, field);
         let second = describe_node_field(&other_record.node, field);
         let at = record.at.max(other_record.at);
@@ -169,7 +171,7 @@ fn sometimes(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malfor
             let mut held = None;
             for observation in &observations {
                 let Some(value) = observation.value else { continue };
-                let holds = condition.holds(value, (observation.record, field))?;
+                let holds = condition.holds(value, observation.record, field)?;
                 held = held.or(holds.then_some(observation.record.at));
             }
             held

@@ -57,7 +57,7 @@ impl ViewClaim {
         let same = flag(SAME);
         let enabled_flags: Vec<&str> = [grows, same].into_iter().flatten().collect();
         let supported_flags: Vec<&str> = flags.iter().map(|flag| flag.name).collect();
-        match Condition::read_optional(settings, "", (&enabled_flags, &supported_flags))? {
+        match Condition::read_optional(settings, "", &enabled_flags, &supported_flags)? {
             Some(condition) => Ok(Self::Each(condition)),
             None => Ok(if grows.is_some() { Self::Monotonic } else { Self::Same }),
         }
@@ -70,7 +70,7 @@ impl Condition {
     /// # Errors
     /// Fails unless exactly one condition is set.
     pub(crate) fn read(settings: &Settings, prefix: &str) -> Result<Self, MalformedEvidence> {
-        let condition = Self::read_optional(settings, prefix, (&[], &[]))?;
+        let condition = Self::read_optional(settings, prefix, &[], &[])?;
         Ok(condition.expect("the result is only `None` if a flag is enabled"))
     }
 
@@ -78,7 +78,8 @@ impl Condition {
     fn read_optional(
         settings: &Settings,
         prefix: &str,
-        (enabled_flags, supported_flags): (&[&str], &[&str]),
+        enabled_flags: &[&str],
+        supported_flags: &[&str],
     ) -> Result<Option<Self>, MalformedEvidence> {
         let value_of = |setting: Setting| {
             let value = settings.value(&format!("{prefix}{}", setting.name));
@@ -122,7 +123,8 @@ impl Condition {
     pub(crate) fn holds(
         &self,
         value: &Value,
-        (record, field): (&Record, &str),
+        record: &Record,
+        field: &str,
     ) -> Result<bool, MalformedEvidence> {
         match self {
             Self::Is(expected, equality) => Ok(equality.are_equal(value, expected)),
@@ -131,7 +133,7 @@ impl Condition {
             }
             Self::Between(min, max) => {
                 let compare_to = |bound: &Value| {
-                    compare_numbers(value, bound).ok_or_else(|| not_a_number(value, (record, field)))
+                    compare_numbers(value, bound).ok_or_else(|| not_a_number(value, record, field))
                 };
                 let above = min.as_ref().map(compare_to).transpose()?.is_none_or(Ordering::is_ge);
                 let below = max.as_ref().map(compare_to).transpose()?.is_none_or(Ordering::is_le);
@@ -169,7 +171,7 @@ pub(crate) fn compare_numbers(a: &Value, b: &Value) -> Option<Ordering> {
     }
 }
 
-pub(crate) fn not_a_number(value: &Value, (record, field): (&Record, &str)) -> MalformedEvidence {
+pub(crate) fn not_a_number(value: &Value, record: &Record, field: &str) -> MalformedEvidence {
     let subject = describe_node_field(&record.node, field);
     MalformedEvidence::at(record.location, format!("{subject} is {value}, but the condition needs a number"))
 }

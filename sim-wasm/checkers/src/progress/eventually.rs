@@ -6,14 +6,14 @@ use super::views::{FIELD, FieldObservation, NODES, UNORDERED, last_heal, observe
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::values::int_value;
-use crate::verdict::{Finding, Location, MalformedEvidence};
+use crate::verdict::{Finding, Location, MalformedEvidence, WitnessedReason};
 use settings::{Setting, SettingType, Settings, count, flag};
 use trace::Time;
 
 const WITHIN: Setting = count(
     "within",
     0,
-    (0, 1_000_000_000),
+    0..=1_000_000_000,
     "How long it may take after all faults have ended (phase `heal`), in ms. If it is 0, there is time until the end of the \
      run.",
 );
@@ -93,8 +93,12 @@ fn time_window(evidence: &Evidence, settings: &Settings) -> Option<TimeWindow> {
     match settings.count(WITHIN.name) {
         0 => Some(TimeWindow { from: Time::ZERO, deadline: Time(u64::MAX), heal: None }),
         within => {
-            let (from, location, _) = last_heal(evidence)?;
-            Some(TimeWindow { from, deadline: from + Time::from_ms(within), heal: Some(location) })
+            let heal = last_heal(evidence)?;
+            Some(TimeWindow {
+                from: heal.at,
+                deadline: heal.at + Time::from_ms(within),
+                heal: Some(heal.location),
+            })
         }
     }
 }
@@ -113,7 +117,7 @@ impl EventuallyChecker<'_> {
         if let Some(since) = since.filter(|since| *since <= self.window.deadline) {
             return Finding::pass().with("since_ms", int_value(since.as_ms()));
         }
-        let (explanation, locations) =
+        let WitnessedReason { reason: explanation, witness: locations } =
             self.predicate.explain_last_violation(self.observations, self.timeline, self.settings);
         let period = match self.window.heal {
             Some(_) => format!(
@@ -136,7 +140,7 @@ impl EventuallyChecker<'_> {
             return Finding::pass().with("since_ms", int_value(evaluation.at.max(self.window.from).as_ms()));
         }
         let observation_count = candidates.last().map_or(0, |(evaluation, _)| evaluation.observation_count);
-        let (explanation, locations) =
+        let WitnessedReason { reason: explanation, witness: locations } =
             self.predicate.explain_violation(&self.observations[..observation_count], self.settings);
         let period = match self.window.heal {
             Some(_) => {

@@ -7,9 +7,10 @@ use crate::phrases;
 use crate::values::int_value;
 use crate::verdict::{Finding, MalformedEvidence};
 use settings::{Setting, Settings, count, word};
+use std::ops::RangeInclusive;
 use trace::{EventId, EventKind, FaultKind, OpOutcome, Value};
 
-const COUNT_RANGE: (u64, u64) = (0, 1_000_000_000);
+const COUNT_RANGE: RangeInclusive<u64> = 0..=1_000_000_000;
 
 /// One kind of event to count, with the setting for its minimum and its singular noun for messages.
 struct EventCounter {

@@ -25,7 +25,7 @@ const THEN_AT_MOST: Setting =
 const WITHIN: Setting = count(
     "within",
     1_000,
-    (0, 1_000_000_000),
+    0..=1_000_000_000,
     "How long it may take until the second condition holds, in ms.",
 );
 const ON: Setting = Setting {
@@ -101,7 +101,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
     let mut counts = LeadsToCounts::default();
     for observation in &views {
         let Some(value) = observation.value else { continue };
-        if antecedent.holds(value, (observation.record, field))? {
+        if antecedent.holds(value, observation.record, field)? {
             let key = checker.key(observation.record);
             counts.add(observation, checker.outcome(observation, spans.get(key)));
         }
@@ -156,7 +156,7 @@ impl LeadsToChecker<'_> {
             let at = observation.record.at;
             let spans = by_node.entry(self.key(observation.record)).or_default();
             let holds = match observation.value {
-                Some(value) => self.consequent.holds(value, (observation.record, self.consequent_field))?,
+                Some(value) => self.consequent.holds(value, observation.record, self.consequent_field)?,
                 None => {
                     spans.crashes.push((observation.index, at));
                     false

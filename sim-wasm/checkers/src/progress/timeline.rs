@@ -2,8 +2,8 @@
 //! and the result is valid until the next timestamp.
 
 use super::condition::{Condition, ViewClaim};
-use super::views::{Equality, FieldObservation, LiveNodes, describe_field, describe_node_field};
-use crate::verdict::{Location, MalformedEvidence};
+use super::views::{Equality, FieldObservation, LiveNodes, LiveValue, describe_field, describe_node_field};
+use crate::verdict::{MalformedEvidence, WitnessedReason};
 use settings::Settings;
 use trace::Time;
 
@@ -60,8 +60,8 @@ impl ClusterPredicate<'_> {
             return Ok(live.len() > 1 && equality.differing_pair(live).is_none());
         };
         let mut satisfied = 0;
-        for (_, value, record) in live.iter() {
-            satisfied += usize::from(condition.holds(value, (record, self.field))?);
+        for LiveValue { value, record, .. } in live.iter() {
+            satisfied += usize::from(condition.holds(value, record, self.field)?);
         }
         Ok(satisfied > 0 && (self.is_existential || satisfied == live.len()))
     }
@@ -71,10 +71,13 @@ impl ClusterPredicate<'_> {
         &self,
         observations: &[FieldObservation],
         settings: &Settings,
-    ) -> (String, Vec<Location>) {
+    ) -> WitnessedReason {
         let live = LiveNodes::after(observations);
         match &self.claim {
-            _ if live.len() == 0 => ("there was no record of a live node".to_owned(), Vec::new()),
+            _ if live.len() == 0 => WitnessedReason {
+                reason: "there was no record of a live node".to_owned(),
+                witness: Vec::new(),
+            },
             ViewClaim::Each(condition) => self.explain_unmet_condition(condition, &live),
             _ => self.explain_disagreement(&live, settings),
         }
@@ -87,18 +90,21 @@ impl ClusterPredicate<'_> {
         observations: &[FieldObservation],
         timeline: &[Evaluation],
         settings: &Settings,
-    ) -> (String, Vec<Location>) {
+    ) -> WitnessedReason {
         let Some(last) = timeline.iter().rposition(|evaluation| !evaluation.holds) else {
             let first = timeline.first().map_or(Time::ZERO, |evaluation| evaluation.at);
-            return (format!("Before {first}, there was no record of a live node"), Vec::new());
+            return WitnessedReason {
+                reason: format!("Before {first}, there was no record of a live node"),
+                witness: Vec::new(),
+            };
         };
-        let (explanation, locations) =
+        let WitnessedReason { reason: explanation, witness: locations } =
             self.explain_violation(&observations[..timeline[last].observation_count], settings);
         let period = timeline.get(last + 1).map_or_else(
             || "At the end of the run".to_owned(),
             |next| format!("From {} to {}", timeline[last].at, next.at),
         );
-        (format!("{period}, {explanation}"), locations)
+        WitnessedReason { reason: format!("{period}, {explanation}"), witness: locations }
     }
 
     /// Describes the predicate with the given verb: "`role` must be \"leader\" on all live nodes".
@@ -111,36 +117,47 @@ impl ClusterPredicate<'_> {
         }
     }
 
-    fn explain_unmet_condition(&self, condition: &Condition, live: &LiveNodes) -> (String, Vec<Location>) {
-        let locations = live.iter().map(|(_, _, record)| record.location);
+    fn explain_unmet_condition(&self, condition: &Condition, live: &LiveNodes) -> WitnessedReason {
+        let locations = live.iter().map(|live| live.record.location);
         if self.is_existential {
             let values: Vec<String> =
-                live.iter().map(|(node, value, _)| format!("{node}: {value}")).collect();
+                live.iter().map(|LiveValue { node, value, .. }| format!("{node}: {value}")).collect();
             let subject = describe_field(self.field);
-            return (
-                format!("no live node's {subject} was {} ({})", condition.describe(), values.join(", ")),
-                locations.collect(),
-            );
+            return WitnessedReason {
+                reason: format!(
+                    "no live node's {subject} was {} ({})",
+                    condition.describe(),
+                    values.join(", ")
+                ),
+                witness: locations.collect(),
+            };
         }
-        let violator = live
-            .iter()
-            .find(|(_, value, record)| !condition.holds(value, (record, self.field)).unwrap_or(false));
-        violator.map_or_else(Default::default, |(node, value, record)| {
-            (format!("{} was {value}", describe_node_field(node, self.field)), vec![record.location])
+        let violator = live.iter().find(|LiveValue { value, record, .. }| {
+            !condition.holds(value, record, self.field).unwrap_or(false)
+        });
+        violator.map_or_else(Default::default, |LiveValue { node, value, record }| WitnessedReason {
+            reason: format!("{} was {value}", describe_node_field(node, self.field)),
+            witness: vec![record.location],
         })
     }
 
-    fn explain_disagreement(&self, live: &LiveNodes, settings: &Settings) -> (String, Vec<Location>) {
-        let Some([(value, record), (other, other_record)]) =
+    fn explain_disagreement(&self, live: &LiveNodes, settings: &Settings) -> WitnessedReason {
+        let Some([LiveValue { value, record, .. }, LiveValue { value: other, record: other_record, .. }]) =
             Equality::from_settings(settings).differing_pair(live)
         else {
-            let locations = live.iter().map(|(_, _, record)| record.location).collect();
-            return ("only one node was alive, so there was nothing to compare".to_owned(), locations);
+            let locations = live.iter().map(|live| live.record.location).collect();
+            return WitnessedReason {
+                reason: "only one node was alive, so there was nothing to compare".to_owned(),
+                witness: locations,
+            };
         };
         let mut locations = vec![record.location, other_record.location];
         locations.sort_unstable();
         let first = describe_node_field(&record.node, self.field);
         let second = describe_node_field(&other_record.node, self.field);
-        (format!("{first} was {value}, but {second} was {other}"), locations)
+        WitnessedReason {
+            reason: format!("{first} was {value}, but {second} was {other}"),
+            witness: locations,
+        }
     }
 }

@@ -105,8 +105,8 @@ impl<'a> LiveNodes<'a> {
     }
 
     /// Returns the name, value and record of each node, sorted by name.
-    pub(crate) fn iter(&self) -> impl Iterator<Item = (&'a str, &'a Value, &'a Record)> {
-        self.0.iter().map(|(node, (value, record))| (*node, *value, *record))
+    pub(crate) fn iter(&self) -> impl Iterator<Item = LiveValue<'a>> {
+        self.0.iter().map(|(node, (value, record))| LiveValue { node, value, record })
     }
 
     pub(crate) fn len(&self) -> usize {
@@ -118,6 +118,12 @@ impl<'a> LiveNodes<'a> {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Equality {
     is_unordered: bool,
+}
+
+pub(crate) struct LiveValue<'a> {
+    pub node: &'a str,
+    pub value: &'a Value,
+    pub record: &'a Record,
 }
 
 impl Equality {
@@ -135,11 +141,11 @@ impl Equality {
     }
 
     /// Returns two nodes with different values, if there are any.
-    pub(crate) fn differing_pair<'a>(self, live: &LiveNodes<'a>) -> Option<[(&'a Value, &'a Record); 2]> {
+    pub(crate) fn differing_pair<'a>(self, live: &LiveNodes<'a>) -> Option<[LiveValue<'a>; 2]> {
         let mut all = live.iter();
-        let (_, value, record) = all.next()?;
-        let (_, other, other_record) = all.find(|(_, other, _)| !self.are_equal(value, other))?;
-        Some([(value, record), (other, other_record)])
+        let first = all.next()?;
+        let other = all.find(|other| !self.are_equal(first.value, other.value))?;
+        Some([first, other])
     }
 }
 
@@ -153,12 +159,20 @@ fn have_the_same_elements(left: &[Value], right: &[Value]) -> bool {
     sorted(left) == sorted(right)
 }
 
-/// Returns the time, location and event index of the last `heal` phase.
-pub(crate) fn last_heal(evidence: &Evidence) -> Option<(Time, Location, usize)> {
+#[derive(Clone, Copy)]
+pub(crate) struct HealEvent {
+    pub at: Time,
+    pub location: Location,
+    /// The index in the trace.
+    pub index: usize,
+}
+
+/// Returns the last `heal` phase.
+pub(crate) fn last_heal(evidence: &Evidence) -> Option<HealEvent> {
     let events = &evidence.trace.events;
     let index = events.iter().rposition(|event| event.kind == EventKind::Phase(Phase::Heal))?;
     let location = evidence.location(EventId(u32::try_from(index).unwrap_or(u32::MAX)));
-    Some((events[index].at, location, index))
+    Some(HealEvent { at: events[index].at, location, index })
 }
 
 /// Returns the time of the last event or record.

@@ -1,6 +1,6 @@
 //! Liveness checks for clients: an operation succeeds soon after the faults end, and no wait is too long.
 
-use super::views::{end_time, last_heal};
+use super::views::{HealEvent, end_time, last_heal};
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::values::int_value;
@@ -12,10 +12,10 @@ use trace::{EventId, EventKind, OpId, OpOutcome, Payload, ProcessId, Time, Value
 const WITHIN: Setting = count(
     "within",
     1_000,
-    (1, 1_000_000_000),
+    1..=1_000_000_000,
     "How long it may take after all faults have ended (phase `heal`), in ms.",
 );
-const GAP: Setting = count("gap", 1_000, (1, 1_000_000_000), "The longest allowed wait, in ms.");
+const GAP: Setting = count("gap", 1_000, 1..=1_000_000_000, "The longest allowed wait, in ms.");
 const EACH_CLIENT: Setting = flag(
     "each_client",
     false,
@@ -102,16 +102,16 @@ fn call_events(evidence: &Evidence) -> Vec<CallEvent> {
 }
 
 /// Returns one group per client if `per_client` is set, and otherwise one group with the key `None`.
-fn group_by_client(events: &[CallEvent], per_client: bool) -> Vec<(Option<ProcessId>, Vec<CallEvent>)> {
+fn group_by_client(events: &[CallEvent], per_client: bool) -> BTreeMap<Option<ProcessId>, Vec<CallEvent>> {
     let mut groups: BTreeMap<Option<ProcessId>, Vec<CallEvent>> = BTreeMap::new();
     for event in events {
         groups.entry(per_client.then_some(event.client)).or_default().push(*event);
     }
-    groups.into_iter().collect()
+    groups
 }
 
 fn progress(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
-    let Some((from, heal, heal_index)) = last_heal(evidence) else {
+    let Some(HealEvent { at: from, location: heal, index: heal_index }) = last_heal(evidence) else {
         return Ok(Finding::unknown(NEVER_HEALED));
     };
     let deadline = from + Time::from_ms(settings.count(WITHIN.name));
@@ -127,7 +127,7 @@ fn progress(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malform
         } else if end_time(evidence) < deadline {
             undecided = true;
         } else {
-            return Ok(no_progress_failure(evidence, client, (from, deadline), (heal, call)));
+            return Ok(no_progress_failure(evidence, client, from, deadline, heal, call));
         }
     }
     Ok(match (has_calls, undecided) {
@@ -153,8 +153,10 @@ fn first_pending_call(events: &[CallEvent], heal_index: usize, deadline: Time) -
 fn no_progress_failure(
     evidence: &Evidence,
     client: Option<ProcessId>,
-    (from, deadline): (Time, Time),
-    (heal, call): (Location, CallEvent),
+    from: Time,
+    deadline: Time,
+    heal: Location,
+    call: CallEvent,
 ) -> Finding {
     let owner = client.map_or_else(String::new, |id| format!(" of {}", evidence.trace.process_name(id)));
     let reason = format!(
@@ -179,7 +181,7 @@ struct ClientWait {
 fn bounded_wait(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
     let start = match (settings.choice(SINCE.name), last_heal(evidence)) {
         ("start", _) => None,
-        (_, Some((from, _, heal_index))) => Some((from, heal_index)),
+        (_, Some(heal)) => Some(heal),
         _ => {
             return Ok(Finding::unknown(NEVER_HEALED));
         }
@@ -188,10 +190,12 @@ fn bounded_wait(evidence: &Evidence, settings: &Settings) -> Result<Finding, Mal
     let mut worst: Option<Time> = None;
     for (client, events) in group_by_client(&call_events(evidence), settings.flag(EACH_CLIENT.name)) {
         let waits = find_waits(&events, start, settings.flag(REFUSALS.name), end_time(evidence));
-        if let Some((wait, until)) = waits.iter().find(|(wait, until)| until.since(wait.since) > gap) {
-            return Ok(long_wait_failure(evidence, (client, &events), (wait, *until), gap));
+        if let Some(FinishedWait { wait, until }) =
+            waits.iter().find(|FinishedWait { wait, until }| until.since(wait.since) > gap)
+        {
+            return Ok(long_wait_failure(evidence, client, &events, wait, *until, gap));
         }
-        worst = worst.max(waits.iter().map(|(wait, until)| until.since(wait.since)).max());
+        worst = worst.max(waits.iter().map(|FinishedWait { wait, until }| until.since(wait.since)).max());
     }
     Ok(worst.map_or_else(
         || Finding::unknown("no client waited for a response, so there is nothing to judge"),
@@ -199,17 +203,23 @@ fn bounded_wait(evidence: &Evidence, settings: &Settings) -> Result<Finding, Mal
     ))
 }
 
-/// Returns all waits after `start`, each with its end time.
+struct FinishedWait {
+    wait: ClientWait,
+    until: Time,
+}
+
+/// Returns all waits after `start`.
 fn find_waits(
     events: &[CallEvent],
-    start: Option<(Time, usize)>,
+    start: Option<HealEvent>,
     refusals_end_wait: bool,
     end: Time,
-) -> Vec<(ClientWait, Time)> {
-    let (from, heal_index) = start.unwrap_or((Time::ZERO, 0));
+) -> Vec<FinishedWait> {
+    let from = start.map_or(Time::ZERO, |heal| heal.at);
+    let heal_index = start.map_or(0, |heal| heal.index);
     let mut pending: BTreeMap<OpId, CallEvent> = BTreeMap::new();
     let mut wait: Option<ClientWait> = None;
-    let mut finished: Vec<(ClientWait, Time)> = Vec::new();
+    let mut finished: Vec<FinishedWait> = Vec::new();
     // This is the time of the last unsuccessful completion during the current wait.
     let mut last_completion: Option<Time> = None;
     for event in events {
@@ -221,7 +231,7 @@ fn find_waits(
             continue;
         }
         if ends_wait {
-            finished.extend(wait.take().map(|wait| (wait, event.at)));
+            finished.extend(wait.take().map(|wait| FinishedWait { wait, until: event.at }));
             wait = (!pending.is_empty()).then_some(ClientWait { since: event.at, trigger: *event });
             last_completion = None;
         } else if matches!(event.kind, CallEventKind::Call) {
@@ -232,7 +242,7 @@ fn find_waits(
     }
     let wait = wait.or_else(|| oldest_wait(&pending, from));
     let until = if pending.is_empty() { last_completion } else { Some(end) };
-    finished.extend(wait.zip(until));
+    finished.extend(wait.zip(until).map(|(wait, until)| FinishedWait { wait, until }));
     finished
 }
 
@@ -263,8 +273,10 @@ fn update_pending(
 
 fn long_wait_failure(
     evidence: &Evidence,
-    (client, events): (Option<ProcessId>, &[CallEvent]),
-    (wait, until): (&ClientWait, Time),
+    client: Option<ProcessId>,
+    events: &[CallEvent],
+    wait: &ClientWait,
+    until: Time,
     gap: Time,
 ) -> Finding {
     let subject = client.map_or("Clients", |id| evidence.trace.process_name(id));

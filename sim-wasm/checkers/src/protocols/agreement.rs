@@ -55,11 +55,11 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
         let differs = |earlier: &Record| field(earlier, decided) != Some(value);
         let before = *node_decisions.entry((key.clone(), &record.node)).or_insert(record);
         if differs(before) {
-            return Ok(conflict_failure(before, record, (decided, instance)));
+            return Ok(conflict_failure(before, record, decided, instance));
         }
         let earliest = *first_decisions.entry(key.clone()).or_insert(record);
         if differs(earliest) {
-            return Ok(conflict_failure(earliest, record, (decided, instance)));
+            return Ok(conflict_failure(earliest, record, decided, instance));
         }
         if instances_with_proposals.contains(&key) && !proposals.contains(&(key, values.intern(value))) {
             return Ok(validity_failure(record, value, instance));
@@ -80,7 +80,7 @@ fn instance_suffix(record: &Record, instance: &str) -> String {
     }
 }
 
-fn conflict_failure(first: &Record, second: &Record, (decided, instance): (&str, &str)) -> Finding {
+fn conflict_failure(first: &Record, second: &Record, decided: &str, instance: &str) -> Finding {
     let value = |record: &Record| field(record, decided).unwrap_or(&Value::Null).to_string();
     let advice = if first.node == second.node {
         "A decision must never change, not even after a restart."

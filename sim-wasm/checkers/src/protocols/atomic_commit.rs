@@ -57,12 +57,12 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
     let participants = settings.words("participants");
     let mut transactions: BTreeMap<String, CommitState<'_>> = BTreeMap::new();
     for record in live_records(evidence)? {
-        let vote = read_choice(record, name_of("vote"), (name_of("yes"), name_of("no")))?;
-        let decision = read_choice(record, name_of("decision"), (name_of("commit"), name_of("abort")))?;
+        let vote = read_choice(record, name_of("vote"), name_of("yes"), name_of("no"))?;
+        let decision = read_choice(record, name_of("decision"), name_of("commit"), name_of("abort"))?;
         let key = instance_key(record, name_of("transaction"));
         let transaction = transactions.entry(key).or_insert_with(|| CommitState::new(record, settings));
         let violation = transaction.apply_record(record, vote, decision);
-        if let Some((reason, witness)) =
+        if let Some(AtomicityViolation { reason, witness }) =
             violation.or_else(|| transaction.check_votes(record, decision, &participants))
         {
             return Ok(Finding::fail(reason, locations(witness)));
@@ -81,8 +81,10 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
     Ok(finding.with("committed", int_value(committed)).with("aborted", int_value(aborted)))
 }
 
-/// A failure message and its witness.
-type AtomicityViolation<'a> = (String, Vec<&'a Record>);
+struct AtomicityViolation<'a> {
+    reason: String,
+    witness: Vec<&'a Record>,
+}
 
 impl<'a> CommitState<'a> {
     fn new(record: &Record, settings: &Settings) -> Self {
@@ -109,7 +111,7 @@ impl<'a> CommitState<'a> {
         if let Some(decision) = decision {
             let (first, first_record) = *self.decided.get_or_insert((decision, record));
             if first != decision {
-                return Some(self.conflicting_decisions((first, first_record), record));
+                return Some(self.conflicting_decisions(first, first_record, record));
             }
             if decision {
                 self.committed = self.committed.or(Some(record));
@@ -120,12 +122,13 @@ impl<'a> CommitState<'a> {
             "{} decided to commit {} at {}, but {} voted no at {}. A single no must abort the transaction.",
             committed.node, self.name, committed.at, no_vote.node, no_vote.at
         );
-        Some((reason, vec![committed, no_vote]))
+        Some(AtomicityViolation { reason, witness: vec![committed, no_vote] })
     }
 
     fn conflicting_decisions(
         &self,
-        (commits, first): (bool, &'a Record),
+        commits: bool,
+        first: &'a Record,
         second: &'a Record,
     ) -> AtomicityViolation<'a> {
         let verb = |commits| if commits { "commit" } else { "abort" };
@@ -144,7 +147,7 @@ impl<'a> CommitState<'a> {
             verb(!commits),
             second.at
         );
-        (reason, vec![first, second])
+        AtomicityViolation { reason, witness: vec![first, second] }
     }
 
     /// Returns a violation if `record` decides to commit before all participants have voted yes.
@@ -160,6 +163,6 @@ impl<'a> CommitState<'a> {
             "{} decided to commit {} at {}, but {missing_voter} had not voted yes. A commit needs a yes from every participant.",
             record.node, self.name, record.at
         );
-        Some((reason, vec![record]))
+        Some(AtomicityViolation { reason, witness: vec![record] })
     }
 }

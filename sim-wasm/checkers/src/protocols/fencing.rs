@@ -37,8 +37,11 @@ pub(super) const CHECK: Check = Check {
     run,
 };
 
-/// The highest token that a resource has accepted, and its first use.
-type HighestToken<'a> = (Ballot, &'a Record);
+/// The highest token that a resource has accepted.
+struct HighestToken<'a> {
+    token: Ballot,
+    first_use: &'a Record,
+}
 
 fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
     let name_of = |setting| settings.word(setting);
@@ -47,18 +50,19 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
     let mut refused = 0;
     for record in live_records(evidence)? {
         let Some(token) = Ballot::read(record, name_of("token"))? else { continue };
-        if read_choice(record, name_of("accepted"), ("true", "false"))? == Some(false) {
+        if read_choice(record, name_of("accepted"), "true", "false")? == Some(false) {
             refused += 1;
             continue;
         }
         accepted += 1;
         let key = instance_key(record, name_of("resource"));
-        let highest = resources.entry(key).or_insert_with(|| (token.clone(), record));
-        if let Some(reason) = check_token(highest, (&token, record), settings) {
-            return Ok(Finding::fail(reason, locations([highest.1, record])));
+        let highest =
+            resources.entry(key).or_insert_with(|| HighestToken { token: token.clone(), first_use: record });
+        if let Some(reason) = check_token(highest, &token, record, settings) {
+            return Ok(Finding::fail(reason, locations([highest.first_use, record])));
         }
-        if token > highest.0 {
-            *highest = (token, record);
+        if token > highest.token {
+            *highest = HighestToken { token, first_use: record };
         }
     }
     if accepted == 0 {
@@ -69,8 +73,9 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
 
 /// Returns a failure message if the resource should have rejected the token.
 fn check_token(
-    (highest, first_use): &HighestToken<'_>,
-    (token, record): (&Ballot, &Record),
+    HighestToken { token: highest, first_use }: &HighestToken<'_>,
+    token: &Ballot,
+    record: &Record,
     settings: &Settings,
 ) -> Option<String> {
     let holder = |record| holder_of(record, settings.word("holder"));

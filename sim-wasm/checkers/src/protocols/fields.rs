@@ -129,7 +129,8 @@ pub(super) fn missing_field(record: &Record, name: &str, context: &str) -> Malfo
 pub(super) fn read_choice<'a>(
     record: &'a Record,
     name: &str,
-    (true_word, false_word): (&str, &str),
+    true_word: &str,
+    false_word: &str,
 ) -> Result<Option<bool>, MalformedEvidence> {
     let parse = |value: &'a Value| match unquoted(value) {
         word if word == true_word => Some(true),

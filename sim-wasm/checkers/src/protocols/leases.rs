@@ -64,7 +64,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
         if let Some((end, other)) =
             others.min_by_key(|(_, other)| other.location).filter(|_| until > record.at)
         {
-            return Ok(overlap_failure((other, *end), (record, until), &name_suffix(record, lock)));
+            return Ok(overlap_failure(other, *end, record, until, &name_suffix(record, lock)));
         }
     }
     if count == 0 {
@@ -85,8 +85,10 @@ fn parse_ms(value: &Value) -> Option<Time> {
 }
 
 fn overlap_failure(
-    (first, first_end): (&Record, Time),
-    (second, second_end): (&Record, Time),
+    first: &Record,
+    first_end: Time,
+    second: &Record,
+    second_end: Time,
     lock: &str,
 ) -> Finding {
     let reason = format!(

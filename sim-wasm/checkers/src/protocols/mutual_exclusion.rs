@@ -21,7 +21,7 @@ pub(super) const CHECK: Check = Check {
         word("acquired", "acquired", "The value of that field when a process acquires the lock."),
         word("released", "released", "The value of that field when it releases the lock."),
         word("lock", "lock", "The field that names the lock, if there are several."),
-        count("holders_max", 1, (1, HOLDERS_MAX), "How many processes may hold a lock at the same time."),
+        count("holders_max", 1, 1..=HOLDERS_MAX, "How many processes may hold a lock at the same time."),
     ],
     description: "**Mutual exclusion**: at most `holders_max` processes hold a lock at the same time. A record says that its process \
            acquired or released the lock. A process that crashes releases its locks. It changes nothing if a process acquires a \

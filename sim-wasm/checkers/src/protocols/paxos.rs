@@ -37,7 +37,7 @@ pub(super) const CHECK: Check = Check {
         count(
             "quorum",
             0,
-            (0, QUORUM_MAX),
+            0..=QUORUM_MAX,
             "How many acceptors form a quorum. 0 stands for a majority of the members.",
         ),
     ],

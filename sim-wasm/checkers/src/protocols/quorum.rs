@@ -56,22 +56,24 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
     for record in live_records(evidence)? {
         if let Some(failure) = check_sizes(
             record,
-            (name_of("r"), name_of("w"), name_of("n")),
+            name_of("r"),
+            name_of("w"),
+            name_of("n"),
             writes_must_overlap,
             &mut checked_sizes,
         )? {
             return Ok(failure);
         }
         let Some(nodes) = read_list(record, name_of("nodes"))? else { continue };
-        let is_read = read_choice(record, name_of("kind"), (name_of("read"), name_of("write")))?;
+        let is_read = read_choice(record, name_of("kind"), name_of("read"), name_of("write"))?;
         let is_read = is_read.ok_or_else(|| missing_field(record, name_of("kind"), "used a quorum"))?;
         let nodes: BTreeSet<String> = nodes.iter().map(unquoted).collect();
         let quorums = epochs.entry(instance_key(record, name_of("epoch"))).or_default();
         let others = quorums.required_overlaps(is_read, writes_must_overlap);
-        for (is_other_read, (other, other_record)) in others {
+        for other in others {
             compared += 1;
-            if nodes.is_disjoint(other) {
-                return Ok(disjoint_failure((is_other_read, other, other_record), (is_read, &nodes, record)));
+            if nodes.is_disjoint(other.nodes) {
+                return Ok(disjoint_failure(other, QuorumUse { is_read, nodes: &nodes, record }));
             }
         }
         let same_kind = if is_read { &mut quorums.reads } else { &mut quorums.writes };
@@ -88,42 +90,56 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
         .with("quorums", int_value(used)))
 }
 
-impl<'a> EpochQuorums<'a> {
-    /// Returns the quorums that a new quorum must overlap, each with whether it is a read quorum.
+impl EpochQuorums<'_> {
+    /// Returns the quorums that a new quorum must overlap.
     fn required_overlaps(
         &self,
         is_read: bool,
         writes_must_overlap: bool,
-    ) -> impl Iterator<Item = (bool, (&BTreeSet<String>, &&'a Record))> {
-        let reads = self.reads.iter().filter(move |_| !is_read).map(|used| (true, used));
-        let writes =
-            self.writes.iter().filter(move |_| is_read || writes_must_overlap).map(|used| (false, used));
+    ) -> impl Iterator<Item = QuorumUse<'_>> {
+        let reads = self.reads.iter().filter(move |_| !is_read).map(|(nodes, record)| QuorumUse {
+            is_read: true,
+            nodes,
+            record,
+        });
+        let writes = self
+            .writes
+            .iter()
+            .filter(move |_| is_read || writes_must_overlap)
+            .map(|(nodes, record)| QuorumUse { is_read: false, nodes, record });
         reads.chain(writes)
     }
 }
 
-type QuorumUse<'q> = (bool, &'q BTreeSet<String>, &'q Record);
+#[derive(Clone, Copy)]
+struct QuorumUse<'q> {
+    is_read: bool,
+    nodes: &'q BTreeSet<String>,
+    record: &'q Record,
+}
 
 fn disjoint_failure(first: QuorumUse<'_>, second: QuorumUse<'_>) -> Finding {
-    let describe = |(is_read, nodes, record): QuorumUse<'_>| {
+    let describe = |QuorumUse { is_read, nodes, record }: QuorumUse<'_>| {
         let names: Vec<&str> = nodes.iter().map(String::as_str).collect();
         let verb = if is_read { "read from" } else { "wrote to" };
         format!("{} {verb} {} at {}", record.node, join_and(&names, "no node"), record.at)
     };
-    let advice = if first.0 || second.0 {
+    let advice = if first.is_read || second.is_read {
         "So the read can miss the write."
     } else {
         "So no node can tell which write came first."
     };
     let reason =
         format!("{}, and {}. These quorums have no common node. {advice}", describe(first), describe(second));
-    Finding::fail(reason, locations([first.2, second.2]))
+    Finding::fail(reason, locations([first.record, second.record]))
 }
 
 /// Returns a failure if the quorum sizes in a record don't guarantee an overlap.
 fn check_sizes(
     record: &Record,
-    (r, w, n): (&str, &str, &str),
+    r: &str,
+    w: &str,
+    n: &str,
     writes_must_overlap: bool,
     checked_sizes: &mut usize,
 ) -> Result<Option<Finding>, MalformedEvidence> {

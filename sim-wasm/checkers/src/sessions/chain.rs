@@ -3,7 +3,7 @@
 use super::graph::{PrecedenceEdge, PrecedenceGraph, PrecedenceKind};
 use super::model::{INITIAL, TxnId};
 use super::text::{SessionText, TxnAccess};
-use crate::verdict::Location;
+use crate::verdict::WitnessedReason;
 
 /// A builder for the description of a path through the graph.
 pub(super) struct AccessChain<'g, 'm, 'a> {
@@ -42,7 +42,7 @@ impl<'g, 'm, 'a> AccessChain<'g, 'm, 'a> {
 
     /// Appends the transactions of a path, with the accesses that cause its edges.
     pub fn follow(mut self, path: &[PrecedenceEdge]) -> Self {
-        for (kind, to) in path {
+        for PrecedenceEdge { kind, to } in path {
             let from = self.clauses.last().map_or(INITIAL, |last| last.transaction);
             let (source_access, target_access) = match *kind {
                 PrecedenceKind::Session => (None, None),
@@ -76,7 +76,7 @@ impl<'g, 'm, 'a> AccessChain<'g, 'm, 'a> {
     }
 
     /// Returns the description and its witness. Skips transactions without relevant accesses.
-    pub fn describe(self) -> (String, Vec<Location>) {
+    pub fn describe(self) -> WitnessedReason {
         let text = SessionText(self.graph.model);
         let clauses: Vec<&ChainClause> = self
             .clauses
@@ -95,6 +95,6 @@ impl<'g, 'm, 'a> AccessChain<'g, 'm, 'a> {
             });
         }
         let locations = clauses.iter().map(|clause| self.graph.model.location(clause.transaction)).collect();
-        (description, locations)
+        WitnessedReason { reason: description, witness: locations }
     }
 }

@@ -1,7 +1,7 @@
 //! Computes happened-before from session order and reads with vector clocks, as AWDIT does for causal
 //! consistency.
 
-use super::graph::{PrecedenceGraph, ReadEdges};
+use super::graph::{PrecedenceEdge, PrecedenceGraph, ReadEdges};
 use super::model::{INITIAL, SessionHistory, TxnId};
 use crate::budget::{Budget, BudgetExhausted};
 
@@ -26,7 +26,7 @@ impl SessionClocks {
         }
         let mut clocks = Self { sessions, counts: vec![0; sessions * transactions] };
         for from in order.into_iter().filter(|from| *from != INITIAL) {
-            for (_, to) in graph.edges_from(from) {
+            for PrecedenceEdge { to, .. } in graph.edges_from(from) {
                 clocks.propagate(model, from, to);
             }
         }

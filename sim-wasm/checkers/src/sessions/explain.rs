@@ -30,11 +30,11 @@ pub(super) fn cycle_failure(
 
 /// Returns the inferences that a path depends on, transitively. Each comes after its own dependencies.
 pub(super) fn supporting_inferences(graph: &PrecedenceGraph, path: &[PrecedenceEdge]) -> Vec<usize> {
-    let mut inferences: Vec<usize> = path.iter().filter_map(|(kind, _)| inference_index(*kind)).collect();
+    let mut inferences: Vec<usize> = path.iter().filter_map(|edge| inference_index(edge.kind)).collect();
     let mut next = 0;
     while let Some(index) = inferences.get(next).copied() {
         next += 1;
-        for other in visibility_path(graph, index).into_iter().filter_map(|(kind, _)| inference_index(kind)) {
+        for other in visibility_path(graph, index).into_iter().filter_map(|edge| inference_index(edge.kind)) {
             if !inferences.contains(&other) {
                 inferences.push(other);
             }
@@ -56,7 +56,7 @@ const fn inference_index(kind: PrecedenceKind) -> Option<usize> {
 fn visibility_path(graph: &PrecedenceGraph, index: usize) -> Vec<PrecedenceEdge> {
     let inference = graph.inferred[index];
     match inference.visibility {
-        Visibility::Session => vec![(PrecedenceKind::Session, inference.reader)],
+        Visibility::Session => vec![PrecedenceEdge { kind: PrecedenceKind::Session, to: inference.reader }],
         Visibility::Seen { write, by } => {
             let to_write = (write != inference.earlier)
                 .then(|| {
@@ -64,8 +64,9 @@ fn visibility_path(graph: &PrecedenceGraph, index: usize) -> Vec<PrecedenceEdge>
                 })
                 .flatten();
             let read = graph.model.transaction(by).reads.iter().find(|read| read.from == write);
-            let read = read.map(|read| (PrecedenceKind::Read(read.key), by));
-            let session = (by != inference.reader).then_some((PrecedenceKind::Session, inference.reader));
+            let read = read.map(|read| PrecedenceEdge { kind: PrecedenceKind::Read(read.key), to: by });
+            let session = (by != inference.reader)
+                .then_some(PrecedenceEdge { kind: PrecedenceKind::Session, to: inference.reader });
             to_write.into_iter().flatten().chain(read).chain(session).collect()
         }
         // The path existed when the edge was inferred, so it uses only earlier inferences.
@@ -95,11 +96,11 @@ impl CycleExplainer<'_, '_, '_> {
     /// last.
     fn explain_causal_cycle(&mut self, start: TxnId, cycle: &[PrecedenceEdge]) -> String {
         let read =
-            cycle.iter().position(|(kind, _)| matches!(kind, PrecedenceKind::Read(_))).unwrap_or_default();
+            cycle.iter().position(|edge| matches!(edge.kind, PrecedenceKind::Read(_))).unwrap_or_default();
         let edge = cycle.get(read).copied();
         let mut rotated = rest_of_cycle(cycle, read);
         rotated.extend(edge);
-        let first = edge.map_or(start, |(_, first)| first);
+        let first = edge.map_or(start, |edge| edge.to);
         let description =
             self.describe_chain(AccessChain::starting_at(self.graph, first).follow(&rotated).close_cycle());
         format!(
@@ -128,7 +129,7 @@ impl CycleExplainer<'_, '_, '_> {
             return format!("{read}. {explanation}: {description}.");
         }
         let edge =
-            cycle.iter().position(|(kind, _)| inference_index(*kind) == Some(index)).unwrap_or_default();
+            cycle.iter().position(|edge| inference_index(edge.kind) == Some(index)).unwrap_or_default();
         let chain = AccessChain::starting_at(self.graph, later)
             .with_access(wrote)
             .follow(&rest_of_cycle(cycle, edge))
@@ -173,16 +174,16 @@ impl CycleExplainer<'_, '_, '_> {
 
     /// Describes the paths of session and read edges between the inferred edges of a cycle.
     fn describe_connections(&mut self, cycle: &[PrecedenceEdge]) -> Vec<String> {
-        let Some(edge) = cycle.iter().position(|(kind, _)| inference_index(*kind).is_some()) else {
+        let Some(edge) = cycle.iter().position(|edge| inference_index(edge.kind).is_some()) else {
             return Vec::new();
         };
         let mut rotated = rest_of_cycle(cycle, edge);
         rotated.extend(cycle.get(edge));
         let mut connections = Vec::new();
         let inference = |kind: PrecedenceKind| inference_index(kind).map(|index| self.graph.inferred[index]);
-        let mut previous = cycle.get(edge).and_then(|(kind, _)| inference(*kind));
-        for part in rotated.split_inclusive(|(kind, _)| inference_index(*kind).is_some()) {
-            let Some(((kind, _), path)) = part.split_last() else { break };
+        let mut previous = cycle.get(edge).and_then(|edge| inference(edge.kind));
+        for part in rotated.split_inclusive(|edge| inference_index(edge.kind).is_some()) {
+            let Some((PrecedenceEdge { kind, .. }, path)) = part.split_last() else { break };
             let Some(from) = previous else { break };
             let next = inference(*kind);
             if let (false, Some(next)) = (path.is_empty() || from.later == INITIAL, next) {
@@ -196,8 +197,8 @@ impl CycleExplainer<'_, '_, '_> {
     }
 
     fn describe_chain(&mut self, chain: AccessChain) -> String {
-        let (description, locations) = chain.describe();
-        self.witness.extend(locations);
-        description
+        let described = chain.describe();
+        self.witness.extend(described.witness);
+        described.reason
     }
 }

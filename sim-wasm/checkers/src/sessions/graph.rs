@@ -21,8 +21,11 @@ pub(super) enum PrecedenceKind {
     Inferred(usize),
 }
 
-/// The kind and the target of an edge.
-pub(super) type PrecedenceEdge = (PrecedenceKind, TxnId);
+#[derive(Clone, Copy)]
+pub(super) struct PrecedenceEdge {
+    pub kind: PrecedenceKind,
+    pub to: TxnId,
+}
 
 /// `earlier` precedes `later`, because both write `key`, and `reader` read it from `later` although `earlier`
 /// was visible.
@@ -70,6 +73,12 @@ const INFERRED_COST: u64 = 1 << 24;
 /// The search for a shorter cycle starts from at most this many transactions.
 const STARTS_MAX: usize = 64;
 
+pub(super) struct PrecedenceCycle {
+    pub start: TxnId,
+    /// Leads from `start` back to it.
+    pub path: Vec<PrecedenceEdge>,
+}
+
 impl<'m, 'a> PrecedenceGraph<'m, 'a> {
     /// Creates a graph without inferred edges.
     pub fn new(model: &'m SessionHistory<'a>, reads: ReadEdges) -> Self {
@@ -105,23 +114,31 @@ impl<'m, 'a> PrecedenceGraph<'m, 'a> {
             }
         });
         let inferred = self.inferred_by_source.get(&from).into_iter().flatten();
-        let session = self.model.session_successors(from).map(|to| (PrecedenceKind::Session, to));
+        let session = self
+            .model
+            .session_successors(from)
+            .map(|to| PrecedenceEdge { kind: PrecedenceKind::Session, to });
         session
-            .chain(readers.map(|(reader, key)| (PrecedenceKind::Read(*key), *reader)))
-            .chain(inferred.map(|index| (PrecedenceKind::Inferred(*index), self.inferred[*index].later)))
+            .chain(
+                readers.map(|(reader, key)| PrecedenceEdge { kind: PrecedenceKind::Read(*key), to: *reader }),
+            )
+            .chain(inferred.map(|index| PrecedenceEdge {
+                kind: PrecedenceKind::Inferred(*index),
+                to: self.inferred[*index].later,
+            }))
     }
 
     /// The result omits the transactions that are on a cycle or reachable from one.
     pub fn topological_order(&self) -> Vec<TxnId> {
         let mut in_degree = vec![0_u32; self.model.transactions.len()];
         for from in self.model.ids() {
-            self.edges_from(from).for_each(|(_, to)| in_degree[to as usize] += 1);
+            self.edges_from(from).for_each(|edge| in_degree[edge.to as usize] += 1);
         }
         let mut order: Vec<TxnId> = if in_degree[INITIAL as usize] == 0 { vec![INITIAL] } else { Vec::new() };
         let mut next = 0;
         while let Some(from) = order.get(next).copied() {
             next += 1;
-            for (_, to) in self.edges_from(from) {
+            for PrecedenceEdge { to, .. } in self.edges_from(from) {
                 in_degree[to as usize] -= 1;
                 if in_degree[to as usize] == 0 {
                     order.push(to);
@@ -131,8 +148,8 @@ impl<'m, 'a> PrecedenceGraph<'m, 'a> {
         order
     }
 
-    /// Finds a short cycle with few inferred edges. Returns a transaction and a path from it back to itself.
-    pub fn find_cycle(&self) -> Option<(TxnId, Vec<PrecedenceEdge>)> {
+    /// Finds a short cycle with few inferred edges.
+    pub fn find_cycle(&self) -> Option<PrecedenceCycle> {
         let order = self.topological_order();
         if order.len() == self.model.transactions.len() {
             return None;
@@ -142,7 +159,7 @@ impl<'m, 'a> PrecedenceGraph<'m, 'a> {
             let path = self.cheapest_path(start, start, |_| true)?;
             Some((path_cost(&path), start, path))
         });
-        cycles.min_by_key(|(cost, ..)| *cost).map(|(_, start, path)| (start, path))
+        cycles.min_by_key(|(cost, ..)| *cost).map(|(_, start, path)| PrecedenceCycle { start, path })
     }
 
     /// Finds a cycle by walking backwards from a transaction that is not in `order` until one repeats.
@@ -152,7 +169,7 @@ impl<'m, 'a> PrecedenceGraph<'m, 'a> {
         let unsorted = || self.model.ids().filter(|txn| is_unsorted[*txn as usize]);
         let mut predecessors = FastMap::default();
         for from in unsorted() {
-            predecessors.extend(self.edges_from(from).map(|(_, to)| (to, from)));
+            predecessors.extend(self.edges_from(from).map(|edge| (edge.to, from)));
         }
         let mut seen = FastMap::default();
         let mut current = unsorted().next();
@@ -180,7 +197,9 @@ impl<'m, 'a> PrecedenceGraph<'m, 'a> {
             if current == to && distance > 0 {
                 return Some(reconstruct_path(&predecessors, from, to));
             }
-            for (kind, next) in self.edges_from(current).filter(|(kind, _)| is_allowed(*kind)) {
+            for PrecedenceEdge { kind, to: next } in
+                self.edges_from(current).filter(|edge| is_allowed(edge.kind))
+            {
                 let cost = distance + edge_cost(kind);
                 if cheapest.get(&next).is_none_or(|best| cost < *best) {
                     cheapest.insert(next, cost);
@@ -201,7 +220,7 @@ fn reconstruct_path(
     let mut path = Vec::new();
     let mut current = to;
     while let Some((previous, kind)) = predecessors.get(&current) {
-        path.push((*kind, current));
+        path.push(PrecedenceEdge { kind: *kind, to: current });
         current = *previous;
         if current == from {
             break;
@@ -219,5 +238,5 @@ const fn edge_cost(kind: PrecedenceKind) -> u64 {
 }
 
 fn path_cost(path: &[PrecedenceEdge]) -> u64 {
-    path.iter().map(|(kind, _)| edge_cost(*kind)).sum()
+    path.iter().map(|edge| edge_cost(edge.kind)).sum()
 }

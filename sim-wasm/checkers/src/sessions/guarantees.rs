@@ -9,7 +9,7 @@
 
 use super::clocks::SessionClocks;
 use super::explain::{ExplainVisibility, cycle_failure};
-use super::graph::{Inference, PrecedenceGraph, ReadEdges, Visibility};
+use super::graph::{Inference, PrecedenceCycle, PrecedenceGraph, ReadEdges, Visibility};
 use super::judge::SessionVerdict;
 use super::model::{ExternalRead, INITIAL, SessionHistory, TxnId};
 use super::text::{SessionText, TxnAccess};
@@ -35,10 +35,7 @@ pub(super) fn read_your_writes(
                 constrained += 1;
                 if let Some(cause) = stale_cause(model, *written, *read, first_read[&read.from]) {
                     return Ok(SessionVerdict::Fail(read_your_writes_failure(
-                        model,
-                        (*written, *reader),
-                        *read,
-                        cause,
+                        model, *written, *reader, *read, cause,
                     )));
                 }
             }
@@ -77,7 +74,8 @@ fn stale_cause(
 
 fn read_your_writes_failure(
     model: &SessionHistory,
-    (written, reader): (TxnId, TxnId),
+    written: TxnId,
+    reader: TxnId,
     read: ExternalRead,
     cause: StaleCause,
 ) -> Failure {
@@ -207,7 +205,9 @@ pub(super) fn writes_follow_reads(
         let graph = PrecedenceGraph::new(model, ReadEdges::All);
         let cycle = graph.find_cycle();
         let failure = cycle
-            .map(|(start, cycle)| cycle_failure(&graph, start, &cycle, explain_monotonic_reads))
+            .map(|PrecedenceCycle { start, path: cycle }| {
+                cycle_failure(&graph, start, &cycle, explain_monotonic_reads)
+            })
             .unwrap_or_default();
         return Ok(SessionVerdict::Fail(failure.with_anomaly("writes-follow-reads")));
     };
@@ -370,7 +370,7 @@ fn check_each_session(
         for _ in model.ids() {
             budget.step()?;
         }
-        if let Some((start, cycle)) = graph.find_cycle() {
+        if let Some(PrecedenceCycle { start, path: cycle }) = graph.find_cycle() {
             return Ok(SessionVerdict::Fail(cycle_failure(&graph, start, &cycle, explain)));
         }
     }

@@ -8,7 +8,7 @@
 
 use super::clocks::SessionClocks;
 use super::explain::{ExplainVisibility, cycle_failure, supporting_inferences};
-use super::graph::{Inference, PrecedenceGraph, ReadEdges, Visibility};
+use super::graph::{Inference, PrecedenceCycle, PrecedenceGraph, ReadEdges, Visibility};
 use super::judge::SessionVerdict;
 use super::model::{ExternalRead, INITIAL, SessionHistory, TxnId};
 use super::text::SessionText;
@@ -157,7 +157,7 @@ pub(super) fn find_non_repeatable_read(model: &SessionHistory) -> Option<Failure
             if first == read.from {
                 continue;
             }
-            return Some(non_repeatable_failure(model, reader, read.key, (first, read.from)));
+            return Some(non_repeatable_failure(model, reader, read.key, first, read.from));
         }
     }
     None
@@ -167,7 +167,8 @@ fn non_repeatable_failure(
     model: &SessionHistory,
     reader: TxnId,
     key: u32,
-    (first, second): (TxnId, TxnId),
+    first: TxnId,
+    second: TxnId,
 ) -> Failure {
     use super::text::TxnAccess::Read;
     let text = SessionText(model);
@@ -189,7 +190,7 @@ fn check_acyclic(
     explain: ExplainVisibility,
     name: fn(&[Inference]) -> Option<&'static str>,
 ) -> SessionVerdict {
-    let Some((start, cycle)) = graph.find_cycle() else {
+    let Some(PrecedenceCycle { start, path: cycle }) = graph.find_cycle() else {
         return SessionVerdict::Pass { reads: graph.model.read_count };
     };
     let inferences: Vec<Inference> =

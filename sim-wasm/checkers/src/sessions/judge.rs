@@ -12,7 +12,7 @@ use settings::{Setting, Settings, any, count};
 
 pub(super) const SETTINGS: &[Setting] = &[
     any("initial", "The initial value of every key."),
-    count("budget", 200_000_000, (1, 1_000_000_000_000), "The most steps that the search may take."),
+    count("budget", 200_000_000, 1..=1_000_000_000_000, "The most steps that the search may take."),
 ];
 
 /// The result of a check on a history in which every read has a unique writer.

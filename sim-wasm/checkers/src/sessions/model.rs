@@ -3,7 +3,7 @@
 //! A single read or write is a transaction with one step. Failed operations are dropped. An operation with an
 //! unknown outcome is kept only if one of its writes was read. Dropping the others can't cause a violation.
 
-use super::reads::{AnomalousRead, ReadResolver};
+use super::reads::{AnomalousRead, ReadResolver, ResolvedRead};
 use super::steps::{Interners, RegisterStep, parse_steps};
 use crate::fast_map::FastMap;
 use crate::history::{History, Operation};
@@ -68,7 +68,7 @@ impl<'a> SessionHistory<'a> {
             .map(|operation| parse_steps(operation, &mut interners))
             .collect::<Result<_, _>>()?;
         let mut resolver = ReadResolver::new(history, &all_steps, initial);
-        let external_reads: Vec<Vec<(u32, Option<usize>)>> =
+        let external_reads: Vec<Vec<ResolvedRead>> =
             (0..all_steps.len()).map(|operation| resolver.resolve_reads(operation)).collect();
         let mut model = Self {
             history,
@@ -88,13 +88,9 @@ impl<'a> SessionHistory<'a> {
     }
 
     /// Adds the successful operations, and those with an unknown outcome whose writes were read.
-    fn add_transactions(
-        &mut self,
-        all_steps: &[Vec<RegisterStep>],
-        external_reads: &[Vec<(u32, Option<usize>)>],
-    ) {
+    fn add_transactions(&mut self, all_steps: &[Vec<RegisterStep>], external_reads: &[Vec<ResolvedRead>]) {
         let mut was_read = vec![false; all_steps.len()];
-        external_reads.iter().flatten().filter_map(|(_, from)| *from).for_each(|from| was_read[from] = true);
+        external_reads.iter().flatten().filter_map(|read| read.writer).for_each(|from| was_read[from] = true);
         let mut ids = vec![INITIAL; all_steps.len()];
         for (index, operation) in self.history.operations.iter().enumerate() {
             if operation.is_ok() || (operation.is_open() && was_read[index]) {
@@ -104,7 +100,7 @@ impl<'a> SessionHistory<'a> {
         for (index, reads) in external_reads.iter().enumerate().filter(|(_, reads)| !reads.is_empty()) {
             let from = |from: Option<usize>| from.map_or(INITIAL, |from| ids[from]);
             self.transactions[ids[index] as usize].reads =
-                reads.iter().map(|(key, source)| ExternalRead { key: *key, from: from(*source) }).collect();
+                reads.iter().map(|read| ExternalRead { key: read.key, from: from(read.writer) }).collect();
         }
     }
 

@@ -14,7 +14,7 @@
 //! its predecessors. So one pass from the session's last transaction to its first reaches the fixed point.
 
 use super::explain::cycle_failure;
-use super::graph::{PrecedenceGraph, ReadEdges, Visibility};
+use super::graph::{PrecedenceCycle, PrecedenceGraph, ReadEdges, Visibility};
 use super::isolation::find_non_repeatable_read;
 use super::judge::SessionVerdict;
 use super::model::{INITIAL, SessionHistory, TxnId};
@@ -40,7 +40,7 @@ pub(super) fn pram(model: &SessionHistory, budget: &mut Budget) -> Result<Sessio
         for _ in model.ids() {
             budget.step()?;
         }
-        if let Some((start, cycle)) = view.graph.find_cycle() {
+        if let Some(PrecedenceCycle { start, path: cycle }) = view.graph.find_cycle() {
             let failure = cycle_failure(&view.graph, start, &cycle, |text, inference| {
                 let newer = text.write(inference.earlier, inference.key);
                 format!("{newer} had already reached {}", text.client(inference.reader))

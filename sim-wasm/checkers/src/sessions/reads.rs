@@ -59,6 +59,12 @@ pub(super) struct ReadResolver<'a> {
     pub read_count: usize,
 }
 
+pub(super) struct ResolvedRead {
+    pub key: u32,
+    /// The index of the operation, or `None` for the initial value.
+    pub writer: Option<usize>,
+}
+
 impl<'a> ReadResolver<'a> {
     pub fn new(history: &'a History, all_steps: &'a [Vec<RegisterStep>], initial: u32) -> Self {
         let mut by_value: FastMap<(u32, u32), Vec<WritePosition>> = FastMap::default();
@@ -72,9 +78,8 @@ impl<'a> ReadResolver<'a> {
         Self { history, steps: all_steps, initial, by_value, anomalous_reads: Vec::new(), read_count: 0 }
     }
 
-    /// Returns the key and the writer of each external read of a successful operation. The writer of the
-    /// initial value is `None`.
-    pub fn resolve_reads(&mut self, operation: usize) -> Vec<(u32, Option<usize>)> {
+    /// Returns the external reads of a successful operation.
+    pub fn resolve_reads(&mut self, operation: usize) -> Vec<ResolvedRead> {
         if !self.history.operations[operation].is_ok() {
             return Vec::new();
         }
@@ -89,7 +94,7 @@ impl<'a> ReadResolver<'a> {
                     self.read_count += 1;
                     match self.find_writer(operation, key, value, own_writes.get(&key).copied()) {
                         Ok(None) => {}
-                        Ok(Some(from)) => external_reads.push((key, from)),
+                        Ok(Some(from)) => external_reads.push(ResolvedRead { key, writer: from }),
                         Err(kind) => self.anomalous_reads.push(AnomalousRead { operation, key, value, kind }),
                     }
                 }

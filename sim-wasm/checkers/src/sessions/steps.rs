@@ -79,10 +79,10 @@ fn parse_step(
     response: Option<&Value>,
     interners: &mut Interners,
 ) -> Result<RegisterStep, MalformedEvidence> {
-    let (function, key, written) = split_step(operation, request)?;
+    let StepParts { function, key, value: written } = split_step(operation, request)?;
     let response = response.map(|response| split_step(operation, response)).transpose()?;
-    let differs = response.is_some_and(|(response_function, response_key, value)| {
-        (response_function, response_key) != (function, key) || (function == "w" && value != written)
+    let differs = response.is_some_and(|response| {
+        (response.function, response.key) != (function, key) || (function == "w" && response.value != written)
     });
     if differs {
         return Err(malformed_response(
@@ -94,22 +94,26 @@ fn parse_step(
     match function {
         "r" => Ok(RegisterStep::Read {
             key,
-            value: response.map(|(_, _, value)| interners.values.intern(value)),
+            value: response.map(|response| interners.values.intern(response.value)),
         }),
         "w" => Ok(RegisterStep::Write { key, value: interners.values.intern(written) }),
         _ => Err(malformed_step(operation, request)),
     }
 }
 
+#[derive(Clone, Copy)]
+struct StepParts<'a> {
+    function: &'a str,
+    key: &'a Value,
+    value: &'a Value,
+}
+
 /// Splits `[function, key, value]`.
-fn split_step<'a>(
-    operation: &Operation,
-    step: &'a Value,
-) -> Result<(&'a str, &'a Value, &'a Value), MalformedEvidence> {
+fn split_step<'a>(operation: &Operation, step: &'a Value) -> Result<StepParts<'a>, MalformedEvidence> {
     if let Value::List(items) = step
         && let [Value::Text(function), key, value] = items.as_slice()
     {
-        return Ok((function, key, value));
+        return Ok(StepParts { function, key, value });
     }
     Err(malformed_step(operation, step))
 }

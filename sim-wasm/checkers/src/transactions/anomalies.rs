@@ -57,10 +57,14 @@ impl FoundAnomalies {
         self.by_name.keys().cloned().collect()
     }
 
-    /// Returns the total number of cases of an anomaly, and the stored ones.
+    /// Returns the total number of cases of an anomaly, which can be more than the stored ones.
     #[must_use]
-    pub fn cases(&self, name: &str) -> (u64, &[AnomalyCase]) {
-        self.by_name.get(name).map_or((0, &[]), |(count, cases)| (*count, cases))
+    pub fn count(&self, name: &str) -> u64 {
+        self.by_name.get(name).map_or(0, |(count, _)| *count)
+    }
+
+    pub fn cases(&self, name: &str) -> &[AnomalyCase] {
+        self.by_name.get(name).map_or(&[], |(_, cases)| cases)
     }
 }
 

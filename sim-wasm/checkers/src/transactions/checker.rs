@@ -23,8 +23,16 @@ pub trait Dependencies {
     /// Returns the data dependencies, strongest (most certain) first.
     fn precedence(&self) -> [Relation; 3];
 
-    /// Explains a data dependency on a key, without a full stop. `names` are the labels of `from` and `to`.
-    fn explain(&self, from: u32, to: u32, relation: Relation, key: u32, names: (&str, &str)) -> String;
+    /// Explains a data dependency on a key, without a full stop. The names are the labels of `from` and `to`.
+    fn explain(
+        &self,
+        from: u32,
+        to: u32,
+        relation: Relation,
+        key: u32,
+        from_name: &str,
+        to_name: &str,
+    ) -> String;
 }
 
 /// Searches the graph for cycles, and builds the finding from them and the anomalies already `found`.
@@ -151,7 +159,7 @@ impl IsolationChecker<'_> {
         for (position, hop) in hops.iter().enumerate() {
             let from = name(position);
             let to = name(position + 1);
-            let reason = self.describe_hop(hop, (&from, &to));
+            let reason = self.describe_hop(hop, &from, &to);
             text += &format!("{reason}, so {from} came before {to}.\n");
         }
         let cycle = (0..=hops.len()).map(name).collect::<Vec<_>>().join(" → ");
@@ -163,7 +171,7 @@ impl IsolationChecker<'_> {
         text
     }
 
-    fn describe_hop(&self, hop: &Hop, (from, to): (&str, &str)) -> String {
+    fn describe_hop(&self, hop: &Hop, from: &str, to: &str) -> String {
         let client = |txn: u32| self.txns.history.client(self.txns.operation(txn));
         let is_same_client = client(hop.from) == client(hop.to);
         match hop.relation {
@@ -183,7 +191,7 @@ impl IsolationChecker<'_> {
                     _ => format!("{from} had returned before {to} started"),
                 }
             }
-            relation => self.dependencies.explain(hop.from, hop.to, relation, hop.key, (from, to)),
+            relation => self.dependencies.explain(hop.from, hop.to, relation, hop.key, from, to),
         }
     }
 
@@ -208,7 +216,7 @@ impl IsolationChecker<'_> {
             Verdict::Pass
         };
         let count = |status| Value::Int(i64::try_from(self.txns.count(status)).unwrap_or(i64::MAX));
-        let cases = |name: &String| Value::Int(i64::try_from(self.found.cases(name).0).unwrap_or(i64::MAX));
+        let cases = |name: &String| Value::Int(i64::try_from(self.found.count(name)).unwrap_or(i64::MAX));
         let others: NameSet = found.difference(&reported).cloned().collect();
         let subject = self.first_case(&violations).map(|case| self.txns.subject(case)).unwrap_or_default();
         Finding { subject: Box::new(subject), ..Finding::new(verdict) }
@@ -223,7 +231,7 @@ impl IsolationChecker<'_> {
 
     /// Returns the case that the failure message explains.
     fn first_case(&self, violations: &NameSet) -> Option<&AnomalyCase> {
-        by_severity(violations).iter().find_map(|name| self.found.cases(name).1.first())
+        by_severity(violations).iter().find_map(|name| self.found.cases(name).first())
     }
 
     fn unknown_reason(&self, reported: &NameSet, is_untimed: bool) -> Option<String> {
@@ -259,7 +267,7 @@ impl IsolationChecker<'_> {
     fn failure(&self, violations: &NameSet, impossible_models: &NameSet) -> Failure {
         let mut anomalies = Vec::new();
         for name in by_severity(violations) {
-            for case in self.found.cases(&name).1 {
+            for case in self.found.cases(&name) {
                 let reason = format!("{}\n{}", self.txns.describe(&case.transactions), case.reason);
                 anomalies.push(Anomaly {
                     name: name.clone(),

@@ -1,7 +1,8 @@
 //! Parses the version orders that the settings `versions` and `transaction_order` declare.
 
 use super::parse::{TransactionStatus, Transactions};
-use super::versions::{KeyAccess, VersionConstraint, VersionId, Versions};
+use super::version_constraints::VersionConstraint;
+use super::versions::{KeyAccess, VersionId, Versions};
 use crate::verdict::MalformedEvidence;
 use std::collections::BTreeMap;
 use trace::Value;
@@ -10,7 +11,7 @@ use trace::Value;
 #[must_use]
 pub fn chain_constraints(key: u32, initial: VersionId, writes: &[VersionId]) -> Vec<VersionConstraint> {
     let versions: Vec<VersionId> = [initial].into_iter().chain(writes.iter().copied()).collect();
-    versions.windows(2).map(|pair| (key, pair[0], pair[1])).collect()
+    versions.windows(2).map(|pair| VersionConstraint { key, earlier: pair[0], later: pair[1] }).collect()
 }
 
 /// Parses the `versions` setting into an order per key.

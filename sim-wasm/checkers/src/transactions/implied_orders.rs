@@ -5,7 +5,8 @@
 
 use super::parse::{TransactionStatus, Transactions};
 use super::requirements::IsolationRequirements;
-use super::versions::{AccessPairs, KeyAccess, VersionConstraint, VersionOrderSource, Versions};
+use super::version_constraints::{VersionConstraint, VersionOrderSource};
+use super::versions::{AccessPairs, KeyAccess, Versions};
 use std::collections::BTreeMap;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -88,7 +89,13 @@ fn atomic_reads(txns: &Transactions<'_>, versions: &Versions<'_>) -> Vec<Version
         writers.dedup();
         for writer in writers.into_iter().filter(|writer| *writer != reader) {
             let shorter = std::cmp::min_by_key(accesses, &by_txn[writer as usize], |list| list.len());
-            let constraint = |key: u32| Some((key, find(writer, key)?.write?, find(reader, key)?.read?));
+            let constraint = |key: u32| {
+                Some(VersionConstraint {
+                    key,
+                    earlier: find(writer, key)?.write?,
+                    later: find(reader, key)?.read?,
+                })
+            };
             constraints.extend(shorter.iter().filter_map(|(key, _)| constraint(*key)));
         }
     }

@@ -21,8 +21,12 @@ pub const CHECK: Check = Check {
     run,
 };
 
-/// A read-only transaction, and the keys for which it saw a value.
-type GroupRead<'a> = (&'a Operation, BTreeSet<String>);
+/// A read-only transaction.
+struct GroupRead<'a> {
+    operation: &'a Operation,
+    /// The keys for which it saw a value.
+    seen: BTreeSet<String>,
+}
 
 fn run(evidence: &Evidence, _: &Settings) -> Result<Finding, MalformedEvidence> {
     let history = &evidence.history;
@@ -33,15 +37,18 @@ fn run(evidence: &Evidence, _: &Settings) -> Result<Finding, MalformedEvidence> 
     let groups_overlap = groups.keys().flatten().any(|key| !keys.insert(key));
     for mut reads in groups.into_values() {
         // Without a fork, each read contains all smaller ones. So it is enough to compare neighbours.
-        reads.sort_by_key(|(_, seen)| seen.len());
-        for ((first, smaller), (second, larger)) in reads.iter().zip(&reads[1..]) {
-            if let Some((one, other)) = smaller.difference(larger).zip(larger.difference(smaller)).next() {
+        reads.sort_by_key(|read| read.seen.len());
+        for (smaller, larger) in reads.iter().zip(&reads[1..]) {
+            if let Some((one, other)) =
+                smaller.seen.difference(&larger.seen).zip(larger.seen.difference(&smaller.seen)).next()
+            {
                 let reason = format!(
                     "{} saw the write of key {one} without that of key {other}, but {} saw the opposite.",
-                    history.describe_as(first, "transaction"),
-                    history.describe_as(second, "transaction")
+                    history.describe_as(smaller.operation, "transaction"),
+                    history.describe_as(larger.operation, "transaction")
                 );
-                let mut witness: Vec<_> = first.locations().chain(second.locations()).collect();
+                let mut witness: Vec<_> =
+                    smaller.operation.locations().chain(larger.operation.locations()).collect();
                 witness.sort_unstable();
                 return Ok(Finding::fail(reason, witness));
             }
@@ -61,23 +68,29 @@ fn reads_by_group(
     let mut written = BTreeSet::new();
     for operation in history.operations.iter().filter(|operation| !operation.is_failed()) {
         let steps = parse_steps(operation)?;
-        if let Some((_, key, _)) =
-            steps.iter().find(|(kind, key, _)| *kind == "w" && !written.insert(key.to_json()))
+        if let Some(ForkStep { key, .. }) =
+            steps.iter().find(|step| step.kind == "w" && !written.insert(step.key.to_json()))
         {
             let message = format!("key {key} is written twice; use `rw_register` for such a history");
             return Err(MalformedEvidence::at(operation.called, message));
         }
-        if operation.is_ok() && steps.iter().all(|(kind, ..)| *kind == "r") {
-            let key = |(_, key, _): &(&str, &Value, &Value)| key.to_json();
-            let seen = steps.iter().filter(|(.., value)| **value != Value::Null).map(key).collect();
-            groups.entry(steps.iter().map(key).collect()).or_default().push((operation, seen));
+        if operation.is_ok() && steps.iter().all(|step| step.kind == "r") {
+            let key = |step: &ForkStep<'_>| step.key.to_json();
+            let seen = steps.iter().filter(|step| *step.value != Value::Null).map(key).collect();
+            groups.entry(steps.iter().map(key).collect()).or_default().push(GroupRead { operation, seen });
         }
     }
     Ok(groups)
 }
 
-/// Returns the kind, key and value of each step, from the response if there is one.
-fn parse_steps(operation: &Operation) -> Result<Vec<(&str, &Value, &Value)>, MalformedEvidence> {
+struct ForkStep<'a> {
+    kind: &'a str,
+    key: &'a Value,
+    value: &'a Value,
+}
+
+/// Returns the steps, from the response if there is one.
+fn parse_steps(operation: &Operation) -> Result<Vec<ForkStep<'_>>, MalformedEvidence> {
     if operation.function != "txn" {
         return Err(operation.unknown_function(&["txn"]));
     }
@@ -90,8 +103,8 @@ fn parse_steps(operation: &Operation) -> Result<Vec<(&str, &Value, &Value)>, Mal
     })
 }
 
-fn parse_step(step: &Value) -> Option<(&str, &Value, &Value)> {
+fn parse_step(step: &Value) -> Option<ForkStep<'_>> {
     let Value::List(parts) = step else { return None };
     let [Value::Text(kind), key, value] = parts.as_slice() else { return None };
-    (kind == "r" || kind == "w").then_some((kind, key, value))
+    (kind == "r" || kind == "w").then_some(ForkStep { kind, key, value })
 }

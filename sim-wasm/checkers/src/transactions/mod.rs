@@ -19,6 +19,7 @@ mod parse;
 mod register_analysis;
 mod requirements;
 mod rw_register;
+mod version_constraints;
 mod versions;
 
 use crate::check::{Check, Family};

@@ -180,7 +180,7 @@ impl<'a> Transactions<'a> {
         first: usize,
         location: Location,
     ) -> Result<(), MalformedEvidence> {
-        let (function, key) = function_and_key(micro_op)
+        let MicroOpHead { function, key } = function_and_key(micro_op)
             .ok_or_else(|| MalformedEvidence::at(location, self.invalid_micro_op_message(micro_op)))?;
         let key = self.keys.intern(key);
         if function == "r" {
@@ -317,10 +317,16 @@ fn parse_micro_ops(txn: &Value) -> Result<&[Value], String> {
     }
 }
 
-fn function_and_key(micro_op: &Value) -> Option<(&str, &Value)> {
+#[derive(Clone, Copy, PartialEq)]
+struct MicroOpHead<'a> {
+    function: &'a str,
+    key: &'a Value,
+}
+
+fn function_and_key(micro_op: &Value) -> Option<MicroOpHead<'_>> {
     let Value::List(parts) = micro_op else { return None };
     match parts.as_slice() {
-        [Value::Text(function), key] | [Value::Text(function), key, _] => Some((function, key)),
+        [Value::Text(function), key] | [Value::Text(function), key, _] => Some(MicroOpHead { function, key }),
         _ => None,
     }
 }
@@ -351,7 +357,7 @@ fn validated_response<'a>(
         let requested = function_and_key(micro_op);
         let returned = function_and_key(result);
         let is_valid = match micro_op_value(result) {
-            written if requested.is_none_or(|(function, _)| function != "r") => {
+            written if requested.is_none_or(|head| head.function != "r") => {
                 written == micro_op_value(micro_op)
             }
             Some(Value::List(_) | Value::Null) => true,

@@ -17,6 +17,11 @@ pub struct RegisterAnalysis<'a> {
     pub has_all_writes: bool,
 }
 
+struct ReadSource {
+    writer: u32,
+    value: Value,
+}
+
 impl RegisterAnalysis<'_> {
     pub fn report_version_cycle(&self, cycle: &VersionCycle, found: &mut FoundAnomalies) {
         let values: Vec<String> =
@@ -170,7 +175,8 @@ impl RegisterAnalysis<'_> {
             let micro_ops = self.txns.micro_ops_of(txn);
             for (position, micro_op) in micro_ops.iter().enumerate() {
                 if micro_ops[..position].iter().any(|earlier| earlier.key == micro_op.key)
-                    && let Some((writer, _)) = self.source_of(micro_op).filter(|(writer, _)| *writer != txn)
+                    && let Some(ReadSource { writer, .. }) =
+                        self.source_of(micro_op).filter(|source| source.writer != txn)
                 {
                     graph.link(writer, txn, Relation::WriteRead, micro_op.key);
                 }
@@ -179,11 +185,11 @@ impl RegisterAnalysis<'_> {
     }
 
     /// Returns the transaction that installed the value of a read, and that value.
-    fn source_of(&self, micro_op: &MicroOp<'_>) -> Option<(u32, Value)> {
+    fn source_of(&self, micro_op: &MicroOp<'_>) -> Option<ReadSource> {
         let MicroAction::Read(Some(read)) = micro_op.action else { return None };
         let writer = self.txns.write_info(self.txns.write_of(micro_op.key, read)?);
         let is_installed = writer.is_last && self.txns.status(writer.txn) != TransactionStatus::Aborted;
-        is_installed.then(|| (writer.txn, read.clone()))
+        is_installed.then(|| ReadSource { writer: writer.txn, value: read.clone() })
     }
 
     /// Links the writer and the readers of `version` to the writers of its successors.
@@ -230,7 +236,7 @@ impl Dependencies for RegisterAnalysis<'_> {
         }
     }
 
-    fn explain(&self, from: u32, to: u32, relation: Relation, key: u32, (a, b): (&str, &str)) -> String {
+    fn explain(&self, from: u32, to: u32, relation: Relation, key: u32, a: &str, b: &str) -> String {
         let name = self.txns.key(key);
         let one = self.access(from, key);
         let other = self.access(to, key);
@@ -242,9 +248,9 @@ impl Dependencies for RegisterAnalysis<'_> {
                 let of_key = self.txns.micro_ops_of(to).iter().filter(|micro_op| micro_op.key == key);
                 let found = of_key
                     .filter_map(|micro_op| self.source_of(micro_op))
-                    .find(|(writer, _)| *writer == from);
+                    .find(|source| source.writer == from);
                 let read =
-                    found.map_or_else(|| value(other.and_then(|access| access.read)), |(_, read)| read);
+                    found.map_or_else(|| value(other.and_then(|access| access.read)), |source| source.value);
                 return format!("{b} read {read} from {name}, which {a} had written");
             }
             Relation::ReadWrite => (one.and_then(|access| access.read), "read"),

@@ -24,16 +24,12 @@ pub const ANOMALIES: Setting = words(
 pub const BUDGET: Setting = count(
     "budget",
     20_000_000,
-    (1, 1_000_000_000_000),
+    1..=1_000_000_000_000,
     "The most steps that all searches for cycles may take together.",
 );
 
-pub const CYCLES_MAX: Setting = count(
-    "cycles_max",
-    3,
-    (1, 1_000),
-    "How many cases of each anomaly to describe. All of them are counted.",
-);
+pub const CYCLES_MAX: Setting =
+    count("cycles_max", 3, 1..=1_000, "How many cases of each anomaly to describe. All of them are counted.");
 
 /// The consistency models and forbidden anomalies that the settings select.
 #[derive(Debug)]

@@ -8,7 +8,8 @@ use super::implied_orders::{ImpliedOrder, has_unordered_versions};
 use super::parse::{Transactions, WriteKind};
 use super::register_analysis::RegisterAnalysis;
 use super::requirements::{self, IsolationRequirements};
-use super::versions::{AccessPairs, VersionConstraint, VersionId, VersionOrderSource, Versions};
+use super::version_constraints::{VersionConstraint, VersionOrderSource};
+use super::versions::{AccessPairs, VersionId, Versions};
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::verdict::{Finding, MalformedEvidence};
@@ -131,7 +132,8 @@ fn judge(
     let mut cycles = Vec::new();
     for (source, mut constraints) in sources {
         // A key with a declared version order needs no inference.
-        constraints.retain(|(key, ..)| source == VersionOrderSource::Declared || !is_declared(*key));
+        constraints
+            .retain(|constraint| source == VersionOrderSource::Declared || !is_declared(constraint.key));
         if !constraints.is_empty() {
             cycles.extend(versions.add_constraints(source, &constraints));
         }

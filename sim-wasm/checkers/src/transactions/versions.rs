@@ -3,6 +3,7 @@
 
 use super::graph::AdjacencyList;
 use super::parse::{INITIAL, MicroAction, TransactionStatus, Transactions};
+use super::version_constraints::{VersionConstraint, VersionOrderSource};
 use indexmap::IndexSet;
 use rustc_hash::FxBuildHasher;
 use std::collections::{BTreeMap, BTreeSet};
@@ -11,40 +12,6 @@ use trace::Value;
 /// Identifies a version. Write IDs come first, then each key's initial version, then values that no
 /// transaction wrote.
 pub type VersionId = u32;
-
-/// A key, an earlier version and a later version.
-pub type VersionConstraint = (u32, VersionId, VersionId);
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum VersionOrderSource {
-    /// The store's own order: the setting `versions`.
-    Declared,
-    /// The setting `transaction_order`.
-    TransactionOrder,
-    /// The setting `wfr_keys`: a transaction read the earlier version and then wrote the later one.
-    WritesFollowReads,
-    /// A transaction read the later version, and another key from the writer of the earlier one.
-    AtomicReads,
-    /// The setting `sequential_keys`: one process observed the versions in this order.
-    Sequential,
-    /// The setting `linearizable_keys`: the versions were observed in this order in real time.
-    Linearizable,
-}
-
-impl VersionOrderSource {
-    /// Returns the phrase that follows "according to" in explanations.
-    #[must_use]
-    pub const fn description(self) -> &'static str {
-        match self {
-            Self::Declared => "the store's order of versions",
-            Self::TransactionOrder => "the given order of transactions",
-            Self::WritesFollowReads => "what the writers had read before",
-            Self::AtomicReads => "a transaction that read from both writers",
-            Self::Sequential => "the order in which a process saw them",
-            Self::Linearizable => "their order in real time",
-        }
-    }
-}
 
 /// Selects the pairs of accesses whose order in time is the order of their versions.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -188,14 +155,20 @@ impl<'a> Versions<'a> {
         let non_initial = (0_u32..).zip(&key_of).filter(|(version, _)| !self.is_initial(*version));
         let from_initial = non_initial.map(|(version, key)| (self.initial(*key), version));
         let known = self.edges.iter().map(|edge| (edge.from, edge.to));
-        let new = constraints.iter().map(|(_, from, to)| (*from, *to));
+        let new = constraints.iter().map(|constraint| (constraint.earlier, constraint.later));
         let edges: Vec<(u32, u32)> =
             from_initial.chain(known).chain(new).filter(|(from, to)| from != to).collect();
         let size = u32::try_from(self.writers.len()).unwrap_or(u32::MAX);
         let cycles = AdjacencyList::from_edges(size, edges.iter().copied()).components();
         let cyclic_keys: BTreeSet<u32> = cycles.iter().map(|versions| key_of[versions[0] as usize]).collect();
-        let accepted = constraints.iter().filter(|(key, from, to)| from != to && !cyclic_keys.contains(key));
-        self.edges.extend(accepted.map(|&(_, from, to)| VersionEdge { from, to, source }));
+        let accepted = constraints.iter().filter(|VersionConstraint { key, earlier, later }| {
+            earlier != later && !cyclic_keys.contains(key)
+        });
+        self.edges.extend(accepted.map(|constraint| VersionEdge {
+            from: constraint.earlier,
+            to: constraint.later,
+            source,
+        }));
         let cycle = |versions: Vec<u32>| VersionCycle { key: key_of[versions[0] as usize], source, versions };
         cycles.into_iter().map(cycle).collect()
     }
@@ -210,7 +183,9 @@ impl<'a> Versions<'a> {
     /// Returns the constraints that hold if a transaction's write replaces the version that it read.
     #[must_use]
     pub fn writes_follow_reads(&self) -> Vec<VersionConstraint> {
-        let constraint = |key: u32, access: &KeyAccess| Some((key, access.read?, access.write?));
+        let constraint = |key: u32, access: &KeyAccess| {
+            Some(VersionConstraint { key, earlier: access.read?, later: access.write? })
+        };
         self.all_accesses().filter_map(|(key, access)| constraint(key, access)).collect()
     }
 
@@ -237,7 +212,7 @@ impl<'a> Versions<'a> {
                 continue;
             };
             if let Some(before) = last.insert(process_and_key, end) {
-                constraints.push((key, before, first));
+                constraints.push(VersionConstraint { key, earlier: before, later: first });
             }
         }
         constraints
@@ -284,7 +259,11 @@ impl<'a> Versions<'a> {
                 }
                 frontier.extend(access.write.or(access.read).map(|end| (location, end)));
             } else if let Some(first) = first {
-                constraints.extend(frontier.iter().map(|(_, before)| (key, *before, first)));
+                constraints.extend(frontier.iter().map(|(_, before)| VersionConstraint {
+                    key,
+                    earlier: *before,
+                    later: first,
+                }));
             }
         }
         constraints
@@ -366,13 +345,17 @@ mod tests {
             let constraints = Versions::new(&txns).linearizable(AccessPairs::All);
             let is_before = |one: usize, other: usize| spans[one].1 < spans[other].0;
             assert!(
-                constraints.iter().all(|&(_, one, other)| is_before(one as usize, other as usize)),
+                constraints.iter().all(|found| is_before(found.earlier as usize, found.later as usize)),
                 "{spans:?}"
             );
             for (one, other) in
                 (0..spans.len()).flat_map(|one| (0..spans.len()).map(move |other| (one, other)))
             {
-                let is_linked = constraints.contains(&(0, one as u32, other as u32));
+                let is_linked = constraints.contains(&VersionConstraint {
+                    key: 0,
+                    earlier: one as u32,
+                    later: other as u32,
+                });
                 let is_between =
                     (0..spans.len()).any(|middle| is_before(one, middle) && is_before(middle, other));
                 assert_eq!(is_linked, is_before(one, other) && !is_between, "{spans:?}: {one} and {other}");

@@ -124,7 +124,7 @@ impl Disk {
         let id = self.files.id_or_create(name);
         self.files.change(id, |file| {
             file.extend(end);
-            let (offset, data) = shift_and_clip(offset, data, shift, file.len());
+            let ClippedWrite { offset, data } = shift_and_clip(offset, data, shift, file.len());
             file.overwrite(offset, data);
         });
         self.count_write(name, data.len());
@@ -253,12 +253,16 @@ impl Disk {
     }
 }
 
-/// Shifts a write by `shift` bytes and clips it to a file of `length` bytes. Returns the new offset and the
-/// remaining data.
-fn shift_and_clip(offset: usize, data: &[u8], shift: i64, length: usize) -> (usize, &[u8]) {
+struct ClippedWrite<'a> {
+    offset: usize,
+    data: &'a [u8],
+}
+
+/// Shifts a write by `shift` bytes and clips it to a file of `length` bytes.
+fn shift_and_clip(offset: usize, data: &[u8], shift: i64, length: usize) -> ClippedWrite<'_> {
     let from = i64::try_from(offset).unwrap_or(i64::MAX).saturating_add(shift);
     let clipped = usize::try_from(from.min(0).unsigned_abs()).unwrap_or(usize::MAX);
     let offset = usize::try_from(from.max(0)).unwrap_or(usize::MAX).min(length);
     let data = &data[clipped.min(data.len())..];
-    (offset, &data[..data.len().min(length - offset)])
+    ClippedWrite { offset, data: &data[..data.len().min(length - offset)] }
 }

@@ -65,10 +65,16 @@ impl ByzantineState {
             Payload::Body(body) if occurs(self.rules.equivocate, choose) => falsify(body, choose),
             _ => None,
         };
-        let mut messages = vec![(sender, falsified.map_or(payload, |body| Arc::new(Payload::Body(body))))];
+        let mut messages = vec![ByzantineMessage {
+            sender,
+            payload: falsified.map_or(payload, |body| Arc::new(Payload::Body(body))),
+        }];
         if !self.received.is_empty() && occurs(self.rules.replay, choose) {
             let (original_sender, replayed) = &self.received[choose(self.received.len() as u64) as usize];
-            messages.push((if can_forge { *original_sender } else { from }, Arc::clone(replayed)));
+            messages.push(ByzantineMessage {
+                sender: if can_forge { *original_sender } else { from },
+                payload: Arc::clone(replayed),
+            });
         }
         messages
     }
@@ -78,8 +84,11 @@ fn occurs(probability: Option<Probability>, choose: &mut dyn FnMut(u64) -> u64) 
     probability.is_some_and(|ratio| choose(u64::from(ratio.denominator)) < u64::from(ratio.numerator))
 }
 
-/// The claimed sender and the payload.
-type ByzantineMessage = (ProcessId, Arc<Payload>);
+pub(crate) struct ByzantineMessage {
+    /// The claimed sender, which may be forged.
+    pub sender: ProcessId,
+    pub payload: Arc<Payload>,
+}
 
 impl World {
     /// Returns the messages that a Byzantine process sends in place of `payload`.
@@ -93,7 +102,9 @@ impl World {
         let nodes = self.directory.nodes.iter().copied();
         let forgeable: Vec<_> = nodes.filter(|node| can_forge && *node != from && *node != to).collect();
         let entry = &mut self.processes[from.index()];
-        let Some(byzantine) = &entry.byzantine else { return vec![(from, payload)] };
+        let Some(byzantine) = &entry.byzantine else {
+            return vec![ByzantineMessage { sender: from, payload }];
+        };
         entry.byzantine_sends += 1;
         let subject = link_key(from, to);
         let mut draw_count = 0;

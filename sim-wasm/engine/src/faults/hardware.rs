@@ -158,7 +158,8 @@ impl World {
     pub fn kill_at_disk(
         &mut self,
         process: ProcessId,
-        (op, file): (Option<DiskOp>, Option<String>),
+        op: Option<DiskOp>,
+        file: Option<String>,
         nth: u32,
         after: bool,
         mode: CrashMode,

@@ -12,7 +12,7 @@ pub mod triggers;
 
 use crate::network::latency::Latency;
 use crate::network::partition::{Links, PartitionShape};
-use crate::network::{Bandwidth, CutState, Eavesdropper, LinkRules, LinkScope, Probability, RandomFault};
+use crate::network::{Bandwidth, CutState, Eavesdropper, FaultRate, LinkRules, RandomFault};
 use crate::process::table::ProcessState;
 use crate::random::chooser::{Draw, DrawKind};
 use crate::random::rng::ChooserRng;
@@ -53,7 +53,7 @@ impl World {
     }
 
     /// Drops messages at random. `None` ends the fault.
-    pub fn set_loss(&mut self, fault: Option<(Probability, LinkScope)>) {
+    pub fn set_loss(&mut self, fault: Option<FaultRate>) {
         let old = self.network.loss.take();
         self.network.loss = self.replace_rule(old, fault, Time::ZERO, |numerator, denominator| {
             FaultKind::Loss { numerator, denominator }
@@ -61,7 +61,7 @@ impl World {
     }
 
     /// Duplicates messages at random. `None` ends the fault.
-    pub fn set_duplication(&mut self, fault: Option<(Probability, LinkScope)>) {
+    pub fn set_duplication(&mut self, fault: Option<FaultRate>) {
         let old = self.network.duplication.take();
         let kind = |numerator, denominator| FaultKind::Duplication { numerator, denominator };
         self.network.duplication = self.replace_rule(old, fault, Time::ZERO, kind);
@@ -69,21 +69,21 @@ impl World {
 
     /// Corrupts messages at random. Only processes that read raw text receive those messages. `None` ends the
     /// fault.
-    pub fn set_corruption(&mut self, fault: Option<(Probability, LinkScope)>) {
+    pub fn set_corruption(&mut self, fault: Option<FaultRate>) {
         let old = self.network.corruption.take();
         let kind = |numerator, denominator| FaultKind::Corruption { numerator, denominator };
         self.network.corruption = self.replace_rule(old, fault, Time::ZERO, kind);
     }
 
     /// Changes a value in random messages, undetectably for the receiver. `None` ends the fault.
-    pub fn set_falsification(&mut self, fault: Option<(Probability, LinkScope)>) {
+    pub fn set_falsification(&mut self, fault: Option<FaultRate>) {
         let old = self.network.falsification.take();
         let kind = |numerator, denominator| FaultKind::Falsification { numerator, denominator };
         self.network.falsification = self.replace_rule(old, fault, Time::ZERO, kind);
     }
 
     /// Delays random messages by up to `delay_max`. `None` ends the fault.
-    pub fn set_reordering(&mut self, fault: Option<(Probability, LinkScope)>, delay_max: Time) {
+    pub fn set_reordering(&mut self, fault: Option<FaultRate>, delay_max: Time) {
         let old = self.network.reordering.take();
         let kind = |numerator, denominator| FaultKind::Reordering { numerator, denominator, delay_max };
         self.network.reordering = self.replace_rule(old, fault, delay_max, kind);
@@ -92,14 +92,14 @@ impl World {
     fn replace_rule(
         &mut self,
         old: Option<RandomFault>,
-        new: Option<(Probability, LinkScope)>,
+        new: Option<FaultRate>,
         delay_max: Time,
         kind: impl Fn(u32, u32) -> FaultKind,
     ) -> Option<RandomFault> {
         if let Some(rule) = old {
             self.end_fault(rule.fault);
         }
-        new.map(|(probability, scope)| {
+        new.map(|FaultRate { probability, scope }| {
             let fault = self.start_fault(kind(probability.numerator, probability.denominator));
             RandomFault { fault, probability, scope, delay_max }
         })

@@ -9,6 +9,14 @@ use crate::world::World;
 use std::sync::Arc;
 use trace::{DropReason, EventId, EventKind, MessageId, Payload, ProcessId, ProcessKind};
 
+/// The send that all copies of a message come from.
+#[derive(Clone, Copy)]
+struct CopyOrigin {
+    message: MessageId,
+    sent: EventId,
+    default_outcome: DeliveryOutcome,
+}
+
 impl World {
     pub fn send(&mut self, from: ProcessId, to: ProcessId, payload: Arc<Payload>) -> MessageId {
         self.transmit(from, to, payload, false)
@@ -48,7 +56,7 @@ impl World {
                 InFlightMessage { message, from, to, payload, sent, copy: 0, altered: false, outcome };
             self.queue.push(at, ScheduledEvent::Arrive(arrival));
         } else {
-            self.schedule_copies(key, payload, (message, sent, outcome));
+            self.schedule_copies(key, payload, CopyOrigin { message, sent, default_outcome: outcome });
         }
         if let Some(payload) = for_triggers {
             self.fire_triggers_after(Occurrence::Sent { from, to, payload: &payload });
@@ -56,13 +64,8 @@ impl World {
         message
     }
 
-    fn schedule_copies(
-        &mut self,
-        key: MessageKey,
-        payload: Arc<Payload>,
-        origin: (MessageId, EventId, DeliveryOutcome),
-    ) {
-        let message = origin.0;
+    fn schedule_copies(&mut self, key: MessageKey, payload: Arc<Payload>, origin: CopyOrigin) {
+        let message = origin.message;
         let copies = self.network.copy_count(key, &mut *self.chooser);
         // The last copy takes the payload itself, so a message without duplicates needs no clone.
         for copy in 1..copies {
@@ -85,7 +88,7 @@ impl World {
         key: MessageKey,
         copy: u32,
         payload: Arc<Payload>,
-        (message, sent, default_outcome): (MessageId, EventId, DeliveryOutcome),
+        CopyOrigin { message, sent, default_outcome }: CopyOrigin,
     ) {
         let directory = &self.directory;
         let now = self.now;

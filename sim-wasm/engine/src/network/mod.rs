@@ -12,7 +12,7 @@ mod rules;
 pub mod segments;
 mod transit;
 
-pub use rules::{Bandwidth, LinkRules, LinkScope, Probability};
+pub use rules::{Bandwidth, FaultRate, LinkRules, LinkScope, Probability};
 pub(crate) use transit::Transit;
 
 use latency::Latency;

@@ -38,6 +38,13 @@ impl Bandwidth {
     }
 }
 
+/// How often a random fault strikes, and on which links.
+#[derive(Clone, Copy)]
+pub struct FaultRate {
+    pub probability: Probability,
+    pub scope: LinkScope,
+}
+
 /// The settings of one directed link. `None` selects the network's default.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct LinkRules {

@@ -1,13 +1,14 @@
 //! Carries the segments of [`crate::Streams`] over the network. A segment that is lost or cut off is
 //! retransmitted with exponential backoff, until its connection times out.
 
+use super::transit::SegmentDeparture;
 use super::{LinkScope, Probability, link_key};
 use crate::process::Input;
 use crate::process::table::ProcessState;
 use crate::random::chooser::{Draw, DrawKind};
 use crate::run::director_input::OwnedDirectorInput;
 use crate::run::scheduled::{InFlightSegment, PendingNotice, ScheduledEvent};
-use crate::stream::{ReceiverState, Segment, SegmentKind, Side, Socket, Streams};
+use crate::stream::{AddressedNotice, ReceiverState, Segment, SegmentKind, Side, Socket, Streams};
 use crate::world::World;
 use std::collections::{BTreeMap, BTreeSet};
 use trace::{ConnectionId, EventId, EventKind, ProcessId, ProcessKind, StreamEvent, Time};
@@ -84,7 +85,7 @@ impl World {
             let Some(segment) = self.streams.next_segment(&mut choose) else { break };
             self.send_segment(segment);
         }
-        while let Some((process, socket, notice)) = self.streams.next_notice() {
+        while let Some(AddressedNotice { process, socket, notice }) = self.streams.next_notice() {
             let incarnation = self.processes[process.index()].incarnation;
             let cause = self.recorder.cause;
             let pending = PendingNotice { process, incarnation, socket, notice, cause };
@@ -93,7 +94,8 @@ impl World {
     }
 
     fn send_segment(&mut self, segment: Segment) {
-        let (from, to) = self.streams.route(&segment);
+        let from = self.streams.sender(&segment);
+        let to = self.streams.receiver(&segment);
         let connection = segment.connection;
         let sender = Socket { connection, side: segment.from };
         if matches!(segment.kind, SegmentKind::Syn) {
@@ -128,7 +130,8 @@ impl World {
     /// Returns the departure time of a data segment, and makes its writer wait for the link. So connections
     /// and messages take turns on a slow link.
     fn occupy_link(&mut self, writer: Socket, from: ProcessId, to: ProcessId, bytes: usize) -> Time {
-        let (departs_at, free_at) = self.network.segment_departure(from, to, self.now, bytes as u64);
+        let SegmentDeparture { departs_at, free_at } =
+            self.network.segment_departure(from, to, self.now, bytes as u64);
         if free_at > self.now {
             self.streams.set_link_busy(writer, true);
             self.queue.push(free_at, ScheduledEvent::LinkFree { writer, cause: self.recorder.cause });
@@ -182,7 +185,8 @@ impl World {
     }
 
     pub(crate) fn on_segment_arrival(&mut self, in_flight: InFlightSegment) {
-        let (from, to) = self.streams.route(&in_flight.segment);
+        let from = self.streams.sender(&in_flight.segment);
+        let to = self.streams.receiver(&in_flight.segment);
         self.recorder.cause = in_flight.sent;
         let entry = &self.processes[to.index()];
         let unreachable = entry.state == ProcessState::Starting
@@ -235,7 +239,7 @@ impl World {
             return;
         }
         if should_retransmit {
-            let (from, _) = self.streams.route(&in_flight.segment);
+            let from = self.streams.sender(&in_flight.segment);
             let connection = in_flight.segment.connection;
             let detail = StreamEvent::Reset { to: from };
             let event = self.recorder.record(self.now, || EventKind::Stream { connection, detail });

@@ -20,6 +20,17 @@ impl MessageKey {
     }
 }
 
+struct MessageDeparture {
+    departs_at: Time,
+    overflows: bool,
+}
+
+pub struct SegmentDeparture {
+    pub departs_at: Time,
+    /// The time at which the sender may send the next segment.
+    pub free_at: Time,
+}
+
 impl Network {
     /// Returns the arrival time in the common case without random faults, link rules or uplinks. Otherwise
     /// returns `None`.
@@ -51,7 +62,7 @@ impl Network {
         bytes: impl Fn() -> u64,
         chooser: &mut dyn Chooser,
     ) -> Transit {
-        let (departs_at, overflows) = self.departure(key.from, key.custom, now, bytes);
+        let MessageDeparture { departs_at, overflows } = self.departure(key.from, key.custom, now, bytes);
         let mut at = departs_at + self.latency_of(key).sample(chooser, key.draw(DrawKind::Latency, copy));
         if let Some(rule) = self.reordering
             && self.fault_occurs(self.reordering, key, DrawKind::Reorder, copy, chooser)
@@ -77,7 +88,7 @@ impl Network {
         custom: usize,
         now: Time,
         bytes: impl Fn() -> u64,
-    ) -> (Time, bool) {
+    ) -> MessageDeparture {
         let mut departs_at = now;
         if !self.uplinks.is_empty()
             && let Some(uplink) = self.uplinks.get_mut(&from)
@@ -85,17 +96,18 @@ impl Network {
             departs_at = uplink.transmit(departs_at, bytes());
         }
         let Some(custom) = self.custom_links.get_mut(custom.wrapping_sub(1)) else {
-            return (departs_at, false);
+            return MessageDeparture { departs_at, overflows: false };
         };
-        let Some(transmitter) = &mut custom.transmitter else { return (departs_at, false) };
+        let Some(transmitter) = &mut custom.transmitter else {
+            return MessageDeparture { departs_at, overflows: false };
+        };
         let size = bytes();
         if custom.rules.queue_bytes.is_some_and(|limit| transmitter.queued_bytes(departs_at) + size > limit) {
-            return (departs_at, true);
+            return MessageDeparture { departs_at, overflows: true };
         }
-        (transmitter.transmit(departs_at, size), false)
+        MessageDeparture { departs_at: transmitter.transmit(departs_at, size), overflows: false }
     }
 
-    /// Returns the time at which a segment departs, and the time at which its sender may send the next one.
     /// A segment never overflows the link's queue, because its sender waits instead.
     pub fn segment_departure(
         &mut self,
@@ -103,17 +115,17 @@ impl Network {
         to: ProcessId,
         now: Time,
         bytes: u64,
-    ) -> (Time, Time) {
+    ) -> SegmentDeparture {
         let past_uplink = self.uplinks.get_mut(&from).map_or(now, |uplink| uplink.transmit(now, bytes));
         let index = usize::from(self.link(from, to).custom).wrapping_sub(1);
         let Some(link) = self.custom_links.get_mut(index).and_then(|custom| custom.transmitter.as_mut())
         else {
-            return (past_uplink, past_uplink);
+            return SegmentDeparture { departs_at: past_uplink, free_at: past_uplink };
         };
         let enters_link = link.free_at.max(past_uplink);
         let departs_at = link.transmit(past_uplink, bytes);
         // An uplink can transmit the next segment while the link transmits this one.
-        (departs_at, if past_uplink > now { enters_link } else { departs_at })
+        SegmentDeparture { departs_at, free_at: if past_uplink > now { enters_link } else { departs_at } }
     }
 
     fn is_lost(&self, key: MessageKey, copy: u32, chooser: &mut dyn Chooser) -> bool {

@@ -10,6 +10,7 @@
 //! bugs in Netsplit.
 
 use super::Effect;
+use crate::faults::byzantine::ByzantineMessage;
 use crate::faults::triggers::{CrashMode, Occurrence};
 use crate::run::scheduled::{PendingSync, ScheduledEvent};
 use crate::world::World;
@@ -48,8 +49,8 @@ impl World {
     pub(crate) fn apply_effect(&mut self, process: ProcessId, event: EventId, effect: Effect) {
         assert!(self.processes[process.index()].is_alive(), "a crashed process has no effects");
         match effect {
-            Effect::Send { to, payload } => self.send_checked(process, event, (process, to), payload),
-            Effect::SendAs { from, to, payload } => self.send_checked(process, event, (from, to), payload),
+            Effect::Send { to, payload } => self.send_checked(process, event, process, to, payload),
+            Effect::SendAs { from, to, payload } => self.send_checked(process, event, from, to, payload),
             Effect::SetTimer { token, after } => {
                 // The process measures the delay on its own clock, which can drift, but the queue has the true time.
                 let at = self.now + self.processes[process.index()].clock.true_duration(after);
@@ -121,7 +122,8 @@ impl World {
         &mut self,
         process: ProcessId,
         event: EventId,
-        (from, to): (ProcessId, ProcessId),
+        from: ProcessId,
+        to: ProcessId,
         payload: Arc<Payload>,
     ) {
         if let Some(message) = self.size_error(&payload) {
@@ -145,7 +147,7 @@ impl World {
             self.transmit(from, to, payload, from != process);
             return;
         }
-        for (sender, payload) in self.byzantine_messages(from, to, payload) {
+        for ByzantineMessage { sender, payload } in self.byzantine_messages(from, to, payload) {
             // Each of these messages can fire a trigger that crashes the sender.
             if self.processes[process.index()].is_alive() {
                 self.transmit(sender, to, payload, from != process);

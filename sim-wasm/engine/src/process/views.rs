@@ -106,7 +106,7 @@ impl ViewRecorder {
         self.watched.as_ref().is_some_and(|selected| selected.is_empty() || selected.contains(&process))
     }
 
-    fn record(&mut self, (event, at, process): (EventId, Time, ProcessId), mut update: ViewUpdate) {
+    fn record(&mut self, event: EventId, at: Time, process: ProcessId, mut update: ViewUpdate) {
         if let (ViewUpdate::Whole(Some(Value::Map(pairs))), false) = (&mut update, self.fields.is_empty()) {
             pairs.retain(|(name, _)| self.fields.contains(name));
         }
@@ -164,7 +164,7 @@ impl World {
         for process in self.process_ids() {
             if self.views.is_watched(process) {
                 let update = ViewUpdate::Whole(self.view(process));
-                self.views.record((event, self.now, process), update);
+                self.views.record(event, self.now, process, update);
             }
         }
     }
@@ -175,7 +175,7 @@ impl World {
             let fields = std::mem::take(&mut self.views.fields);
             let update = self.inspect(process, |program, context| program.view_update(&fields, context));
             self.views.fields = fields;
-            self.views.record((event, self.now, process), update.unwrap_or(ViewUpdate::Whole(None)));
+            self.views.record(event, self.now, process, update.unwrap_or(ViewUpdate::Whole(None)));
         }
     }
 
@@ -198,7 +198,7 @@ mod tests {
         for view in views {
             let update = ViewUpdate::Whole((!view.is_empty()).then(|| json(view)));
             let current = update.clone();
-            recorder.record((EventId(0), Time::ZERO, ProcessId(0)), update);
+            recorder.record(EventId(0), Time::ZERO, ProcessId(0), update);
             assert_eq!(ViewUpdate::Whole(recorder.current.get(ProcessId(0)).cloned()), current);
         }
         recorder.snapshots.iter().map(|snapshot| snapshot.change.clone()).collect()
@@ -234,7 +234,7 @@ mod tests {
             ViewUpdate::Fields(vec![("log".to_owned(), FieldChange::Spliced { prefix_len, suffix })])
         };
         for update in [field(0, &[1, 2, 3]), field(0, &[1, 2, 3]), field(0, &[1, 2, 7]), field(3, &[8])] {
-            recorder.record((EventId(0), Time::ZERO, ProcessId(0)), update);
+            recorder.record(EventId(0), Time::ZERO, ProcessId(0), update);
         }
         assert_eq!(recorder.current.get(ProcessId(0)), Some(&json(r#"{"log": [1, 2, 7, 8]}"#)));
         assert_eq!(recorder.snapshots.len(), 3);

@@ -9,6 +9,7 @@
 //! can look at a run, continue it in slices, or fork it.
 
 use super::director_input::DirectorInput;
+use super::queue::DueEvent;
 use crate::world::World;
 use trace::Time;
 
@@ -145,7 +146,9 @@ impl<D: Director> Engine<D> {
         if let Some(limit) = self.world.limit_reached() {
             return Some(StopReason::Limit(limit));
         }
-        let Some((at, scheduled)) = self.world.queue.pop() else { return Some(StopReason::Idle) };
+        let Some(DueEvent { due: at, event: scheduled }) = self.world.queue.pop() else {
+            return Some(StopReason::Idle);
+        };
         self.advance_to(at);
         let mut continues = match self.world.dispatch(scheduled) {
             Some(input) => self.director.handle(input.borrow(), &mut self.world),

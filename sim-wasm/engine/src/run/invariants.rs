@@ -146,7 +146,7 @@ mod tests {
     #[should_panic = "only a copy in flight is delivered"]
     fn delivering_a_copy_twice_is_a_bug() {
         let mut engine = started_engine();
-        let (due, arrival) = engine.world.queue.pop().unwrap();
+        let crate::run::queue::DueEvent { due, event: arrival } = engine.world.queue.pop().unwrap();
         engine.world.queue.push(due, arrival.clone());
         engine.world.queue.push(due, arrival);
         engine.run();

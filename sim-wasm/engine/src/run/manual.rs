@@ -3,6 +3,7 @@
 //! Messages take any time here, so there is no common clock. Each process has its own, which advances only when one
 //! of its timers fires. The effect of an event therefore depends only on the earlier events of its process.
 
+use super::queue::DueEvent;
 use super::scheduled::{DeliveryOutcome, InFlightMessage, ScheduledEvent};
 use crate::world::World;
 use std::fmt::Write as _;
@@ -18,8 +19,13 @@ pub struct HeldMessage(InFlightMessage);
 
 impl HeldMessage {
     #[must_use]
-    pub const fn link(&self) -> (ProcessId, ProcessId) {
-        (self.0.from, self.0.to)
+    pub const fn from(&self) -> ProcessId {
+        self.0.from
+    }
+
+    #[must_use]
+    pub const fn to(&self) -> ProcessId {
+        self.0.to
     }
 
     #[must_use]
@@ -61,7 +67,9 @@ impl ManualRun {
     pub fn take_messages(&mut self) -> Vec<HeldMessage> {
         let mut messages = Vec::new();
         let is_message = |event: &ScheduledEvent| matches!(event, ScheduledEvent::Arrive(_));
-        while let Some((_, ScheduledEvent::Arrive(arrival))) = self.world.queue.remove_first(is_message) {
+        while let Some(DueEvent { event: ScheduledEvent::Arrive(arrival), .. }) =
+            self.world.queue.remove_first(is_message)
+        {
             messages.push(HeldMessage(InFlightMessage { outcome: DeliveryOutcome::Normal, ..arrival }));
         }
         messages.sort_by_key(|message| message.0.message);
@@ -93,7 +101,7 @@ impl ManualRun {
     pub fn fire_timer(&mut self, owner: ProcessId) {
         let is_timer =
             |event: &_| matches!(*event, ScheduledEvent::Timer { process, .. } if process == owner);
-        let Some((due, timer)) = self.world.queue.remove_first(is_timer) else { return };
+        let Some(DueEvent { due, event: timer }) = self.world.queue.remove_first(is_timer) else { return };
         self.clocks[owner.index()] = due.max(self.clocks[owner.index()]);
         self.step(owner, |world| drop(world.dispatch(timer)));
     }
@@ -107,7 +115,7 @@ impl ManualRun {
     /// Finishes the oldest sync of a process. This takes no time on its clock.
     pub fn finish_sync(&mut self, process: ProcessId) {
         let incarnation = self.world.processes[process.index()].incarnation;
-        if let Some((_, sync)) =
+        if let Some(DueEvent { event: sync, .. }) =
             self.world.queue.remove_first(|event| is_sync_of(event, process, incarnation))
         {
             self.step(process, |world| drop(world.dispatch(sync)));
@@ -164,7 +172,7 @@ impl ManualRun {
             ScheduledEvent::Effects(deferred) => deferred.process == owner,
             _ => false,
         };
-        while let Some((due, event)) = world.queue.remove_first(is_internal) {
+        while let Some(DueEvent { due, event }) = world.queue.remove_first(is_internal) {
             world.now = world.now.max(due);
             world.dispatch(event);
         }

@@ -47,6 +47,12 @@ impl<T> Default for EventQueue<T> {
     }
 }
 
+#[derive(Debug, PartialEq)]
+pub struct DueEvent<T> {
+    pub due: Time,
+    pub event: T,
+}
+
 impl<T> EventQueue<T> {
     /// Schedules an event.
     ///
@@ -72,12 +78,12 @@ impl<T> EventQueue<T> {
         EventHandle(slot)
     }
 
-    pub fn pop(&mut self) -> Option<(Time, T)> {
+    pub fn pop(&mut self) -> Option<DueEvent<T>> {
         while let Some((at, _, slot)) = self.pop_entry() {
             self.free.push(slot);
             if let Some(event) = self.slab[slot as usize].take() {
                 self.len -= 1;
-                return Some((at, event));
+                return Some(DueEvent { due: at, event });
             }
         }
         assert!(self.len == 0, "every event has an entry");
@@ -118,13 +124,13 @@ impl<T> EventQueue<T> {
     }
 
     /// Removes the earliest event that matches, and returns it with its due time. This takes linear time.
-    pub fn remove_first(&mut self, matches: impl Fn(&T) -> bool) -> Option<(Time, T)> {
+    pub fn remove_first(&mut self, matches: impl Fn(&T) -> bool) -> Option<DueEvent<T>> {
         let &(at, _, slot) = self
             .entries()
             .filter(|(.., slot)| self.slab[*slot as usize].as_ref().is_some_and(&matches))
             .min()?;
         self.len -= 1;
-        Some((at, self.slab[slot as usize].take()?))
+        Some(DueEvent { due: at, event: self.slab[slot as usize].take()? })
     }
 
     /// Cancels an event. The handle is valid only until the event is due, because its slot is then reused.
@@ -159,7 +165,7 @@ mod tests {
         for (at, name) in [(5, "c"), (1, "a"), (5, "d"), (1, "b")] {
             queue.push(Time(at), name);
         }
-        let order: Vec<&str> = std::iter::from_fn(|| queue.pop()).map(|(_, name)| name).collect();
+        let order: Vec<&str> = std::iter::from_fn(|| queue.pop()).map(|popped| popped.event).collect();
         assert_eq!(order, ["a", "b", "c", "d"]);
     }
 
@@ -176,10 +182,11 @@ mod tests {
             // Pops are interleaved with pushes, as in a run.
             if number % 2 == 1 {
                 let popped = queue.pop().unwrap();
-                assert_eq!(Some(popped), scheduled.pop_first());
+                assert_eq!(Some((popped.due, popped.event)), scheduled.pop_first());
             }
         }
-        let rest: Vec<(Time, u64)> = std::iter::from_fn(|| queue.pop()).collect();
+        let rest: Vec<(Time, u64)> =
+            std::iter::from_fn(|| queue.pop()).map(|popped| (popped.due, popped.event)).collect();
         assert_eq!(rest, scheduled.into_iter().collect::<Vec<_>>());
     }
 
@@ -190,7 +197,7 @@ mod tests {
         queue.push(Time(2), "kept");
         queue.cancel(handle);
         assert_eq!(queue.len(), 1);
-        assert_eq!(queue.pop(), Some((Time(2), "kept")));
+        assert_eq!(queue.pop(), Some(DueEvent { due: Time(2), event: "kept" }));
         queue.push(Time(3), "new");
         queue.push(Time(3), "newer");
         assert_eq!(queue.slab.len(), 2);

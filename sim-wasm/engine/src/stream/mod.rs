@@ -47,11 +47,18 @@ pub struct Streams {
     control: VecDeque<(Socket, SegmentKind)>,
     /// Endpoints that may have data or a FIN to send.
     dirty: VecDeque<Socket>,
-    notices: VecDeque<(ProcessId, Socket, Notice)>,
+    notices: VecDeque<AddressedNotice>,
     /// The endpoints of each process that are opening or open, and no others.
     open: BTreeMap<ProcessId, BTreeSet<Socket>>,
     /// The endpoints that were open when their process exited.
     orphans: BTreeMap<ProcessId, Vec<Socket>>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct AddressedNotice {
+    pub process: ProcessId,
+    pub socket: Socket,
+    pub notice: Notice,
 }
 
 impl Streams {
@@ -62,7 +69,7 @@ impl Streams {
     }
 
     /// Removes the next pending notice and returns it with its recipient.
-    pub fn next_notice(&mut self) -> Option<(ProcessId, Socket, Notice)> {
+    pub fn next_notice(&mut self) -> Option<AddressedNotice> {
         self.notices.pop_front()
     }
 
@@ -112,7 +119,7 @@ impl Streams {
 
     fn notify(&mut self, socket: Socket, notice: Notice) {
         let owner = self.connection_mut(socket).endpoints[socket.side.index()].owner;
-        self.notices.push_back((owner, socket, notice));
+        self.notices.push_back(AddressedNotice { process: owner, socket, notice });
     }
 
     fn mark_dirty(&mut self, socket: Socket) {

@@ -45,9 +45,13 @@ impl Streams {
 
     /// Returns the sender and the receiver of a segment, which must come from these streams.
     #[must_use]
-    pub fn route(&self, segment: &Segment) -> (ProcessId, ProcessId) {
-        let endpoints = &self.connections[segment.connection.index()].endpoints;
-        (endpoints[segment.from.index()].owner, endpoints[segment.from.other().index()].owner)
+    pub fn sender(&self, segment: &Segment) -> ProcessId {
+        self.connections[segment.connection.index()].endpoints[segment.from.index()].owner
+    }
+
+    #[must_use]
+    pub fn receiver(&self, segment: &Segment) -> ProcessId {
+        self.connections[segment.connection.index()].endpoints[segment.from.other().index()].owner
     }
 
     /// Returns whether a lost segment should be sent again. A closed endpoint retransmits only resets and

@@ -102,7 +102,7 @@ impl Streams {
     /// Closes the endpoints of a crashed process and drops its notices. Peers get a reset. After a `silent`
     /// crash, such as a power failure, they find out only when they send.
     pub fn on_crash(&mut self, process: ProcessId, silent: bool) {
-        self.notices.retain(|(recipient, ..)| *recipient != process);
+        self.notices.retain(|pending| pending.process != process);
         if silent {
             self.drop_lingering(process);
         }

@@ -21,7 +21,7 @@ pub fn take_segment_kinds(streams: &mut Streams) -> Vec<SegmentKind> {
 }
 
 pub fn take_notices(streams: &mut Streams) -> Vec<(ProcessId, Notice)> {
-    std::iter::from_fn(|| streams.next_notice()).map(|(process, _, notice)| (process, notice)).collect()
+    std::iter::from_fn(|| streams.next_notice()).map(|next| (next.process, next.notice)).collect()
 }
 
 /// Delivers segments, including the responses to them, until none is left.

@@ -4,9 +4,9 @@
 use super::programs::program;
 use super::script::{ScriptCommand, ms, number};
 use engine::{
-    Bandwidth, ByzantineRules, CrashMode, CrashPolicy, Director, DirectorInput, Latency, LinkRules,
-    LinkScope, Links, PartitionShape, Probability, Side, Socket, StreamRules, Trigger, TriggerAction, World,
-    links_between, links_except,
+    Bandwidth, ByzantineRules, CrashMode, CrashPolicy, Director, DirectorInput, FaultRate, Latency,
+    LinkRules, LinkScope, Links, PartitionShape, Probability, Side, Socket, StreamRules, Trigger,
+    TriggerAction, World, links_between, links_except,
 };
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -61,7 +61,7 @@ impl GoldenDirector {
         let client = process_id(client, world);
         let node = process_id(node, world);
         if is_request {
-            let (op, _) = world.invoke(client, node, Arc::clone(&body));
+            let op = world.invoke(client, node, Arc::clone(&body)).op;
             self.pending.insert(self.last_request_id, op);
         }
         world.send(client, node, body);
@@ -150,7 +150,7 @@ fn link_rule(words: &[&str], rules: &mut LinkRules) {
 }
 
 fn random_fault_command(words: &[&str], world: &mut World) -> bool {
-    let all = |ratio: &str| Some((probability(ratio), LinkScope::All));
+    let all = |ratio: &str| Some(FaultRate { probability: probability(ratio), scope: LinkScope::All });
     match words {
         ["lose", ratio] => world.set_loss(all(ratio)),
         ["duplicate", ratio] => world.set_duplication(all(ratio)),
@@ -255,7 +255,7 @@ fn crash_command(words: &[&str], world: &mut World) -> bool {
         [when @ ("before" | "after"), op, nth] => {
             let op = DiskOp::ALL.into_iter().find(|known| known.name() == *op);
             let op = op.unwrap_or_else(|| panic!("unknown disk operation {rest:?}"));
-            world.kill_at_disk(process, (Some(op), None), number(nth), *when == "after", mode);
+            world.kill_at_disk(process, Some(op), None, number(nth), *when == "after", mode);
         }
         ["when", kind, "reaches", nth] => {
             let trigger = Trigger::Delivered { from: None, to: None, kind: Some((*kind).to_owned()) };

@@ -70,6 +70,6 @@ pub fn gather(
 
 fn record(request: &DebugRequest, wanted: Vec<EventId>) -> Result<Vec<HandlerSteps>, Vec<Diagnostic>> {
     let Some(last) = wanted.iter().max().copied() else { return Ok(Vec::new()) };
-    let (_, recorder) = replay(request, RecorderScope::OwnCode(wanted), u64::from(last.0) + 1)?;
-    Ok(recorder.expect("a node has run the learner's code").take().0)
+    let recorder = replay(request, RecorderScope::OwnCode(wanted), u64::from(last.0) + 1)?.recorder;
+    Ok(recorder.expect("a node has run the learner's code").take().handlers)
 }

@@ -40,9 +40,9 @@ impl HuntedRun {
 
     /// Runs the program or the solution in a task's scenario, or in one of its variations.
     pub fn varied(task: &PreparedTask, programs: &TaskPrograms, name: &str, seed: u64) -> Self {
-        let events_max = match Variation::parse(name) {
-            None | Some((_, Variation::Seeds)) => Limits::default().events_max,
-            Some((_, Variation::Times | Variation::Requests | Variation::Nudged)) => VARIED_EVENTS_MAX,
+        let events_max = match Variation::parse(name).map(|varied| varied.variation) {
+            None | Some(Variation::Seeds) => Limits::default().events_max,
+            Some(Variation::Times | Variation::Requests | Variation::Nudged) => VARIED_EVENTS_MAX,
         };
         Self::new(task, programs, name, seed, events_max)
     }

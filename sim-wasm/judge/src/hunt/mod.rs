@@ -19,7 +19,7 @@ use hunted_run::{HuntVerdict, HuntedRun};
 use python::ScenarioKind;
 use trace::Diagnostic;
 use variations::VariedHunts;
-use worker_api::failure::{HuntPlan, HuntReport, HuntRun, TaskProgram, Variation};
+use worker_api::failure::{HuntPlan, HuntReport, HuntRun, TaskProgram, Variation, VariedScenario};
 
 /// A shorter run takes about as long, because of its start.
 const RUN_EVENTS_MIN: u64 = 300;
@@ -75,7 +75,7 @@ impl Hunter {
 
     fn run_scenario(&self, scenario: &str, seed: u64) -> HuntReport {
         if let Some(varied) = &self.varied
-            && let Some((scenario, variation)) = Variation::parse(scenario)
+            && let Some(VariedScenario { scenario, variation }) = Variation::parse(scenario)
         {
             return varied.run(&self.task, scenario, variation, seed);
         }

@@ -10,7 +10,7 @@ use python::ScenarioKind;
 use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::Diagnostic;
-use worker_api::failure::{HuntReport, Variation, VariationRules};
+use worker_api::failure::{HuntReport, Variation, VariationRules, VariedScenario};
 use worker_api::{FIRST_SEED, UNCAUGHT_ERROR};
 
 /// The events that a find may spend on other seeds, to rule out bad luck.
@@ -84,7 +84,7 @@ impl VariedHunts {
 
     /// Returns a variation's share of the events, and `None` for any other hunt. Other requests find more than other seeds.
     fn share(&self, task: &PreparedTask, hunt: &str) -> Option<u64> {
-        let (scenario, variation) = Variation::parse(hunt)?;
+        let VariedScenario { scenario, variation } = Variation::parse(hunt)?;
         Some(match variation {
             Variation::Seeds => 1,
             Variation::Times => 2,
@@ -97,7 +97,7 @@ impl VariedHunts {
     /// For the same share, a short scenario gets more runs than a long one.
     fn weight(&self, task: &PreparedTask, hunt: &str, share: u64) -> u64 {
         let cost = match Variation::parse(hunt) {
-            Some((scenario, _)) => self.survey(task, scenario).cost,
+            Some(VariedScenario { scenario, .. }) => self.survey(task, scenario).cost,
             None => DECLARED_RUN_COST,
         };
         1 + share * WEIGHT_SCALE / (cost + 2 * START_EVENTS)

@@ -68,7 +68,7 @@ impl ClientHistories {
         let position = next_position(&ops);
         let is_answered = |op: &&mut SearchOp| {
             op.response.is_none()
-                && setup.requests[op.request].is_answered_by((content.from, content.to), &content.payload)
+                && setup.requests[op.request].is_answered_by(content.from, content.to, &content.payload)
         };
         let Some(op) = ops.iter_mut().find(is_answered) else { return id };
         op.response = Some((message, position));

@@ -229,9 +229,10 @@ impl LocalStates {
     }
 
     fn take_sends(&mut self, run: &mut ManualRun) -> Rc<[ContentId]> {
-        let contents = run.take_messages().into_iter().map(|message| {
-            let (from, to) = message.link();
-            MessageContent { from, to, payload: Arc::clone(message.payload()) }
+        let contents = run.take_messages().into_iter().map(|message| MessageContent {
+            from: message.from(),
+            to: message.to(),
+            payload: Arc::clone(message.payload()),
         });
         contents.map(|content| self.message_id(content)).collect()
     }

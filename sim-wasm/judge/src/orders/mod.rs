@@ -18,6 +18,7 @@ mod symmetry;
 pub(crate) use play::with_completion;
 pub use play::{next_moves, suggest_move};
 pub(crate) use replay::MoveRun;
+use setup::SearchProperty;
 
 use crate::programs::prepared::PreparedTask;
 use model::{ClusterModel, SearchState};
@@ -42,7 +43,7 @@ pub fn search_orders(
     on_progress: &mut dyn FnMut(SearchReport),
 ) -> Result<SearchReport, Vec<Diagnostic>> {
     let mut model = ClusterModel::new(&PreparedTask::of(program)?, name, reduces)?;
-    let initial = model.opening().0;
+    let initial = model.opening().state;
     let options = SearchOptions {
         sleep_sets: reduces,
         symmetry: reduces,
@@ -50,9 +51,14 @@ pub fn search_orders(
         depth_max: model.setup.moves_max,
         stops_at_violation: true,
     };
-    let (mut search, end) =
+    let EndedSearch { mut search, end } =
         run_to_end(model, &initial, options, &mut |search| on_progress(report(search, &initial, None)))?;
     Ok(report(&mut search, &initial, Some(end)))
+}
+
+struct EndedSearch {
+    search: Search<ClusterModel>,
+    end: SearchEnd,
 }
 
 fn run_to_end(
@@ -60,7 +66,7 @@ fn run_to_end(
     initial: &SearchState,
     options: SearchOptions,
     on_progress: &mut dyn FnMut(&mut Search<ClusterModel>),
-) -> Result<(Search<ClusterModel>, SearchEnd), Vec<Diagnostic>> {
+) -> Result<EndedSearch, Vec<Diagnostic>> {
     let mut search = Search::new(model, initial.clone(), options);
     loop {
         let status = search.run(STATES_PER_REPORT);
@@ -78,7 +84,7 @@ fn run_to_end(
             }
             SearchStatus::Running | SearchStatus::Bounded => SearchEnd::Limit,
         };
-        return Ok((search, end));
+        return Ok(EndedSearch { search, end });
     }
 }
 
@@ -106,7 +112,7 @@ fn property_report(
     let path = search.discovery(index);
     let has_rested = search.states_at_rest() > 0;
     let model = search.model_mut();
-    let (kind, name) = model.setup.properties[index].clone();
+    let SearchProperty { kind, name } = model.setup.properties[index].clone();
     let last = path.iter().flatten().fold(initial.clone(), |state, action| model.apply(&state, *action));
     let reason = model.verdicts(&last)[index].clone().unwrap_or_default();
     let unknown = |reason: &str| Outcome::Unknown { reason: reason.to_owned() };

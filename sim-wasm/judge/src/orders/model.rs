@@ -72,7 +72,7 @@ pub struct ClusterModel {
 
 impl ClusterModel {
     pub fn new(task: &PreparedTask, name: &str, seeks_symmetry: bool) -> Result<Self, Vec<Diagnostic>> {
-        let (setup, property_judge) = setup::load(task, name)?;
+        let setup::LoadedSearch { setup, property_judge } = setup::load(task, name)?;
         let mut locals = LocalStates::new(&property_judge.world, setup.remembered_types.clone())?;
         let starts: Vec<LocalTransition> = setup.servers().map(|process| locals.start(process)).collect();
         let mut histories = ClientHistories::default();
@@ -242,7 +242,7 @@ impl Model for ClusterModel {
     type Action = SearchAction;
 
     fn properties(&self) -> Vec<PropertyKind> {
-        self.setup.properties.iter().map(|(kind, _)| *kind).collect()
+        self.setup.properties.iter().map(|property| property.kind).collect()
     }
 
     fn actions(&mut self, state: &SearchState, actions: &mut Vec<SearchAction>) {

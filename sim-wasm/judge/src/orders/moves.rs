@@ -2,7 +2,7 @@
 
 use super::local::{ContentId, LocalInput};
 use super::model::{ClusterModel, SearchAction, SearchActionKind, SearchState};
-use super::setup::body_of;
+use super::setup::{SearchProperty, body_of};
 use search::{Model, PropertyKind};
 use trace::Value;
 use worker_api::failure::{ChosenMessage, Move};
@@ -10,13 +10,26 @@ use worker_api::failure::{ChosenMessage, Move};
 /// A cluster that isn't quiet after this many moves without faults never will be.
 const SETTLING_MOVES_MAX: usize = 500;
 
+#[derive(Debug)]
+pub struct ViolatedProperty {
+    pub name: String,
+    pub reason: String,
+}
+
 /// The result of making a list of moves. It ends early if they violate a property.
 pub struct FollowedMoves {
     pub state: SearchState,
     /// The moves that were possible, including those of the opening.
     pub made: Vec<Move>,
     /// The name of the violated property, and the reason.
-    pub violation: Option<(String, String)>,
+    pub violation: Option<ViolatedProperty>,
+}
+
+pub struct SearchOpening {
+    /// The state in which the search begins.
+    pub state: SearchState,
+    /// The moves that lead there.
+    pub moves: Vec<Move>,
 }
 
 impl ClusterModel {
@@ -68,8 +81,7 @@ impl ClusterModel {
         moves
     }
 
-    /// Returns the state in which the search begins, and the moves that lead there.
-    pub fn opening(&mut self) -> (SearchState, Vec<Move>) {
+    pub fn opening(&mut self) -> SearchOpening {
         let mut state = self.started.clone();
         let mut moves = Vec::new();
         for index in 0..self.setup.requests.iter().filter(|request| request.is_first).count() {
@@ -78,11 +90,11 @@ impl ClusterModel {
                 other => other.budget().is_none(),
             }));
         }
-        (state, moves)
+        SearchOpening { state, moves }
     }
 
     pub fn follow(&mut self, moves: &[Move]) -> FollowedMoves {
-        let (mut state, mut made) = self.opening();
+        let SearchOpening { mut state, moves: mut made } = self.opening();
         let mut remaining = moves.iter();
         let mut violation = self.violation(&state);
         while let (None, Some(choice)) = (&violation, remaining.next()) {
@@ -95,13 +107,16 @@ impl ClusterModel {
         FollowedMoves { state, made, violation }
     }
 
-    fn violation(&mut self, state: &SearchState) -> Option<(String, String)> {
+    fn violation(&mut self, state: &SearchState) -> Option<ViolatedProperty> {
         let verdicts = self.verdicts(state);
         let is_at_rest = self.is_at_rest(state);
-        self.setup.properties.iter().zip(verdicts.iter()).find_map(|((kind, name), reason)| {
-            let applies = *kind == PropertyKind::Always || (*kind == PropertyKind::Eventually && is_at_rest);
-            Some((name.clone(), reason.clone().filter(|_| applies)?))
-        })
+        self.setup.properties.iter().zip(verdicts.iter()).find_map(
+            |(SearchProperty { kind, name }, reason)| {
+                let applies =
+                    *kind == PropertyKind::Always || (*kind == PropertyKind::Eventually && is_at_rest);
+                Some(ViolatedProperty { name: name.clone(), reason: reason.clone().filter(|_| applies)? })
+            },
+        )
     }
 }
 

@@ -2,8 +2,8 @@
 
 use super::local::LocalInput;
 use super::model::{ClusterModel, SearchAction, SearchActionKind};
-use super::run_to_end;
-use super::setup::MoveBudget;
+use super::setup::{MoveBudget, SearchProperty};
+use super::{EndedSearch, run_to_end};
 use crate::programs::prepared::PreparedTask;
 use crate::story::describe_message;
 use search::{PropertyKind, SearchOptions};
@@ -23,7 +23,7 @@ pub fn next_moves(program: &TaskProgram, search: &str, moves: &[Move]) -> Result
     actions.retain(|_| followed.violation.is_none());
     let option = |action| MoveOption { choice: model.move_of(action), subject: subject_of(&model, action) };
     let options = actions.into_iter().map(option).collect();
-    Ok(NextMoves { options, violated: followed.violation.map(|(name, _)| name) })
+    Ok(NextMoves { options, violated: followed.violation.map(|violation| violation.name) })
 }
 
 fn subject_of(model: &ClusterModel, action: SearchAction) -> String {
@@ -61,10 +61,10 @@ pub fn suggest_move(
         depth_max: model.setup.moves_max,
         ..SearchOptions::default()
     };
-    let (search, end) =
+    let EndedSearch { search, end } =
         run_to_end(model, &state, options, &mut |search| on_progress(search.counts().unique))?;
     let mut properties = search.model().setup.properties.iter().enumerate();
-    let found = properties.find_map(|(index, (kind, name))| {
+    let found = properties.find_map(|(index, SearchProperty { kind, name })| {
         let path = search.discovery(index).filter(|_| *kind != PropertyKind::Sometimes)?;
         let choice = search.model().move_of(*path.first()?);
         Some(BreakingMove::Found { choice, property: name.clone(), steps: path.len() })

@@ -1,6 +1,7 @@
 //! Makes a list of moves in a whole cluster, which gives an ordinary trace.
 
 use super::model::ClusterModel;
+use super::moves::ViolatedProperty;
 use super::setup::{SearchSetup, body_of};
 use crate::programs::prepared::PreparedTask;
 use engine::{HeldMessage, ManualRun};
@@ -16,7 +17,7 @@ pub struct MoveRun {
     setup: SearchSetup,
     unstarted: VecDeque<ProcessId>,
     moves: VecDeque<Move>,
-    violation: Option<(String, String)>,
+    violation: Option<ViolatedProperty>,
     in_flight: Vec<HeldMessage>,
     copy_count: u16,
     /// The operation of each request that was sent, until its response.
@@ -50,7 +51,7 @@ impl MoveRun {
             self.make(&choice);
         }
         for message in self.run.take_messages() {
-            if self.setup.is_client(message.link().1) {
+            if self.setup.is_client(message.to()) {
                 self.deliver_to_client(message);
             } else {
                 self.in_flight.push(message);
@@ -84,7 +85,8 @@ impl MoveRun {
 
     fn take(&mut self, chosen: &ChosenMessage) -> Option<HeldMessage> {
         let index = self.in_flight.iter().position(|message| {
-            message.link() == (chosen.from, chosen.to) && body_of(message.payload()).to_json() == chosen.body
+            (message.from(), message.to()) == (chosen.from, chosen.to)
+                && body_of(message.payload()).to_json() == chosen.body
         })?;
         Some(self.in_flight.remove(index))
     }
@@ -94,29 +96,32 @@ impl MoveRun {
         let next =
             requests.find(|(index, request)| request.client == client && !self.ops.contains_key(index));
         let Some((index, request)) = next else { return };
-        self.ops
-            .insert(index, Some(self.run.world.invoke(client, request.node, Arc::clone(&request.payload)).0));
+        self.ops.insert(
+            index,
+            Some(self.run.world.invoke(client, request.node, Arc::clone(&request.payload)).op),
+        );
         self.run.send(client, request.node, Arc::clone(&request.payload));
         self.run.advance_shown_time();
         self.run.take_messages().into_iter().for_each(|message| self.run.deliver(message));
     }
 
     fn deliver_to_client(&mut self, message: HeldMessage) {
-        let link = message.link();
+        let from = message.from();
+        let to = message.to();
         let payload = Arc::clone(message.payload());
         self.run.advance_shown_time();
         self.run.deliver(message);
         let mut answered = self
             .ops
             .iter_mut()
-            .filter(|(index, _)| self.setup.requests[**index].is_answered_by(link, &payload));
+            .filter(|(index, _)| self.setup.requests[**index].is_answered_by(from, to, &payload));
         if let Some(op) = answered.find_map(|(_, op)| op.take()) {
             self.run.world.complete(op, python::outcome_of(body_of(&payload)));
         }
     }
 
     pub fn into_report(mut self) -> ScenarioReport {
-        let checks = self.violation.iter().map(|(name, reason)| {
+        let checks = self.violation.iter().map(|ViolatedProperty { name, reason }| {
             let witness = vec![self.run.world.record_violation(name, reason)];
             CheckReport::new(name, Outcome::fail(witness, reason.clone()))
         });

@@ -25,6 +25,12 @@ pub struct SearchRequest {
     pub is_first: bool,
 }
 
+#[derive(Clone, Debug)]
+pub struct SearchProperty {
+    pub kind: PropertyKind,
+    pub name: String,
+}
+
 #[derive(Debug, Clone)]
 pub struct SearchSetup {
     pub title: String,
@@ -37,14 +43,16 @@ pub struct SearchSetup {
     pub moves_max: u32,
     pub remembered_types: Vec<Value>,
     pub requests: Vec<SearchRequest>,
-    pub properties: Vec<(PropertyKind, String)>,
+    pub properties: Vec<SearchProperty>,
 }
 
-/// Returns the setup, and an engine in which no process has started. Its director evaluates the properties.
-pub fn load(
-    task: &PreparedTask,
-    name: &str,
-) -> Result<(SearchSetup, Engine<ScriptDirector>), Vec<Diagnostic>> {
+pub struct LoadedSearch {
+    pub setup: SearchSetup,
+    /// No process has started in it. Its director evaluates the properties.
+    pub property_judge: Engine<ScriptDirector>,
+}
+
+pub fn load(task: &PreparedTask, name: &str) -> Result<LoadedSearch, Vec<Diagnostic>> {
     let mut engine = task.engine(name, Box::new(Random { seed: 1 }), Limits::default());
     engine.run_to(0);
     let declaration = engine
@@ -60,7 +68,10 @@ pub fn load(
         return Err(diagnostics);
     };
     let setup = read(title, &description, &mut engine.world);
-    Ok((setup.map_err(|message| vec![scenario_error(format!("search {name}: {message}"))])?, engine))
+    Ok(LoadedSearch {
+        setup: setup.map_err(|message| vec![scenario_error(format!("search {name}: {message}"))])?,
+        property_judge: engine,
+    })
 }
 
 fn items<'a>(description: &'a Value, key: &str) -> &'a [Value] {
@@ -123,7 +134,7 @@ fn read_request(
     Ok(SearchRequest { client, node, payload: Arc::new(Payload::Body(Value::Map(body))), is_first })
 }
 
-fn read_property(property: &Value) -> Result<(PropertyKind, String), String> {
+fn read_property(property: &Value) -> Result<SearchProperty, String> {
     let kind = match property.get("kind").and_then(Value::as_text) {
         Some("always") => PropertyKind::Always,
         Some("sometimes") => PropertyKind::Sometimes,
@@ -131,7 +142,7 @@ fn read_property(property: &Value) -> Result<(PropertyKind, String), String> {
     };
     let name =
         property.get("name").and_then(Value::as_text).ok_or("the name of a property must be a text")?;
-    Ok((kind, name.to_owned()))
+    Ok(SearchProperty { kind, name: name.to_owned() })
 }
 
 impl SearchSetup {
@@ -167,8 +178,9 @@ impl SearchSetup {
 }
 
 impl SearchRequest {
-    pub fn is_answered_by(&self, link: (ProcessId, ProcessId), response: &Payload) -> bool {
-        link == (self.node, self.client)
+    pub fn is_answered_by(&self, from: ProcessId, to: ProcessId, response: &Payload) -> bool {
+        from == self.node
+            && to == self.client
             && body_of(response).get("in_reply_to") == body_of(&self.payload).get("msg_id")
     }
 }

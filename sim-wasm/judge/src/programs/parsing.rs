@@ -11,7 +11,11 @@ type ScenarioTexts = (String, Vec<(String, String)>);
 type ProgramTexts = (Vec<GivenFile>, Vec<String>, String);
 
 /// A program with the notes that each of its runs reports.
-pub type NotedProgram = (NodeProgram, Vec<Diagnostic>);
+#[derive(Clone)]
+pub struct NotedProgram {
+    pub program: NodeProgram,
+    pub notes: Vec<Diagnostic>,
+}
 
 thread_local! {
     static LAST_SCENARIOS: RefCell<Option<(ScenarioTexts, Scenarios)>> = const { RefCell::new(None) };
@@ -40,7 +44,7 @@ pub fn parse_program(spec: &TaskSpec, source: &str) -> Result<NotedProgram, Diag
     let parse = || {
         let program = NodeProgram::new(&spec.given, &spec.replaced, source)?;
         let notes = program.code().differences().chain(program.code().warnings()).collect();
-        Ok((program, notes))
+        Ok(NotedProgram { program, notes })
     };
     LAST_PROGRAM.with_borrow_mut(|last| reuse(last, sources, parse))
 }

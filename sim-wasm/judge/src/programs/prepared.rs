@@ -1,5 +1,6 @@
 //! A parsed program and its task's parsed scenarios, from which any number of runs can start.
 
+use super::parsing::NotedProgram;
 use crate::hunt::SolutionOracle;
 use crate::programs::external::find_program;
 use crate::programs::parsing::{parse_program, parse_scenarios};
@@ -55,7 +56,8 @@ impl PreparedTask {
                 (scenarios, Some(SubmittedProgram::External(external)))
             }
             Submission::Node => {
-                let (mut program, program_notes) = parse_program(spec, program).map_err(single_error)?;
+                let NotedProgram { mut program, notes: program_notes } =
+                    parse_program(spec, program).map_err(single_error)?;
                 notes = program_notes;
                 edit(&mut program);
                 (scenarios, Some(SubmittedProgram::Python(Arc::new(ScriptNodes::new(program)))))
@@ -114,9 +116,9 @@ impl PreparedTask {
         chooser: Box<dyn Chooser>,
         limits: Limits,
     ) -> Engine<ScriptDirector> {
-        let variation = Variation::parse(scenario);
+        let variation = Variation::parse(scenario).map(|varied| varied.variation);
         let rules = self.spec.variation.as_ref();
-        let (Some((_, Variation::Requests)), Some(rules)) = (variation, rules) else {
+        let (Some(Variation::Requests), Some(rules)) = (variation, rules) else {
             return self.engine_with(&self.programs, scenario, chooser, limits);
         };
         let solution =

@@ -15,8 +15,9 @@ pub fn debug(request: &DebugRequest) -> Result<DebugAnswer, Vec<Diagnostic>> {
         DebugQuery::Handlers(wanted) => {
             let last = wanted.iter().max().map_or(0, |event| u64::from(event.0) + 1);
             let scope = RecorderScope::Handlers(wanted.clone());
-            let (mut run, recorder) = replay(request, scope, last.min(request.events))?;
-            let (mut handlers, skipped) = recorder.map(|recorder| recorder.take()).unwrap_or_default();
+            let RecordedReplay { mut run, recorder } = replay(request, scope, last.min(request.events))?;
+            let python::RecordedHandlers { mut handlers, skipped } =
+                recorder.map(|recorder| recorder.take()).unwrap_or_default();
             let is_silent = |event: &&EventId| {
                 !skipped.contains(event) && handlers.iter().all(|handler| handler.event != **event)
             };
@@ -25,9 +26,10 @@ pub fn debug(request: &DebugRequest) -> Result<DebugAnswer, Vec<Diagnostic>> {
             Ok(DebugAnswer::Handlers(with_times(handlers, &mut run)))
         }
         DebugQuery::Line(line) => {
-            let (mut run, recorder) = replay(request, RecorderScope::Line(line.clone()), request.events)?;
+            let RecordedReplay { mut run, recorder } =
+                replay(request, RecorderScope::Line(line.clone()), request.events)?;
             let statement = recorder.as_ref().and_then(LineRecorder::first_statement);
-            let handlers = recorder.map(|recorder| recorder.take().0).unwrap_or_default();
+            let handlers = recorder.map(|recorder| recorder.take().handlers).unwrap_or_default();
             Ok(DebugAnswer::Line { statement, handlers: with_times(handlers, &mut run) })
         }
         DebugQuery::Condition(text) => Ok(DebugAnswer::Condition(match NodeCondition::new(text) {
@@ -45,10 +47,15 @@ pub fn debugged_report(
     request: &DebugRequest,
     handlers: Vec<EventId>,
 ) -> Result<ScenarioReport, Vec<Diagnostic>> {
-    match replay(request, RecorderScope::Handlers(handlers), u64::MAX)?.0 {
+    match replay(request, RecorderScope::Handlers(handlers), u64::MAX)?.run {
         Repetition::Planned(run) => Ok(run.into_report()),
         Repetition::Live(..) => unreachable!("a live session has no report"),
     }
+}
+
+pub struct RecordedReplay<'a> {
+    pub run: Repetition<'a>,
+    pub recorder: Option<LineRecorder>,
 }
 
 /// Repeats the first `events` events. There is no recorder if no node runs the learner's program.
@@ -56,7 +63,7 @@ pub fn replay(
     request: &DebugRequest,
     scope: RecorderScope,
     events: u64,
-) -> Result<(Repetition<'_>, Option<LineRecorder>), Vec<Diagnostic>> {
+) -> Result<RecordedReplay<'_>, Vec<Diagnostic>> {
     let mut recorder = None;
     let run = python::with_instruction_percent(INSTRUCTION_PERCENT, || {
         let mut run =
@@ -64,7 +71,7 @@ pub fn replay(
         run.run_to(events);
         Ok::<_, Vec<Diagnostic>>(run)
     });
-    Ok((run?, recorder))
+    Ok(RecordedReplay { run: run?, recorder })
 }
 
 /// Leaves out the handlers whose events the replay didn't reach.

@@ -54,7 +54,8 @@ pub struct RunPictures {
 pub fn pictures(
     program: &TaskProgram,
     plan: &RunPlan,
-    (events, last): (u64, Option<EventId>),
+    events: u64,
+    last: Option<EventId>,
     options: PictureOptions<'_>,
 ) -> Result<RunPictures, Vec<Diagnostic>> {
     let mut run = PlannedRun::new(&PreparedTask::of(program)?, plan, Limits::default())?;

@@ -19,6 +19,11 @@ const CONTEXT_ROWS: usize = 3;
 /// This many steps of each run are aligned from there on.
 const ALIGNED_STEPS_MAX: usize = 30;
 
+pub struct ComparedEdit {
+    pub report: ScenarioReport,
+    pub comparison: RunComparison,
+}
+
 /// Returns the report of the edited program, and the comparison. The report has only the checks that mean something
 /// in this run.
 ///
@@ -28,7 +33,7 @@ pub fn compare(
     programs: &ProgramPair,
     edited: &TaskProgram,
     failing: &FailingRun,
-) -> Result<(ScenarioReport, RunComparison), Vec<Diagnostic>> {
+) -> Result<ComparedEdit, Vec<Diagnostic>> {
     let task = PreparedTask::for_check(edited, &failing.check)?;
     let own = PreparedTask::for_check(&programs.own, &failing.check)?;
     let end = RunEnd::AtFailureOf(&failing.check);
@@ -52,9 +57,9 @@ pub fn compare(
             (plan, after)
         }
     };
-    let (rows, skipped) = align(&before, &after, &edited.source);
+    let StepAlignment { rows, skipped } = align(&before, &after, &edited.source);
     let verdict = verdict(&after.report.checks, &failing.check);
-    Ok((after.report, RunComparison { plan, verdict, rows, skipped }))
+    Ok(ComparedEdit { report: after.report, comparison: RunComparison { plan, verdict, rows, skipped } })
 }
 
 /// The runs of the old program, the edited program and the reference with the same faults.
@@ -164,8 +169,13 @@ fn keyed_steps<'a>(run: &'a SteppedRun, shared: &SharedVariables<'_>) -> Vec<Key
     keyed
 }
 
-/// Returns the rows, and the number of equal steps before them.
-fn align(before: &SteppedRun, after: &SteppedRun, source: &str) -> (Vec<AlignedSteps>, usize) {
+struct StepAlignment {
+    rows: Vec<AlignedSteps>,
+    /// The number of equal steps before the rows.
+    skipped: usize,
+}
+
+fn align(before: &SteppedRun, after: &SteppedRun, source: &str) -> StepAlignment {
     let shared = SharedVariables::of(before, after);
     let old = keyed_steps(before, &shared);
     let new = keyed_steps(after, &shared);
@@ -186,7 +196,7 @@ fn align(before: &SteppedRun, after: &SteppedRun, source: &str) -> (Vec<AlignedS
             after: new.map(|new| StepTeller::new(after, &variables).step(new.step)),
         });
     }
-    (rows, skipped)
+    StepAlignment { rows, skipped }
 }
 
 /// Pairs the steps that have the same cause, along a longest common subsequence.

@@ -163,6 +163,11 @@ pub struct StepDifference<'a> {
     reference_step: Option<usize>,
 }
 
+struct DifferingMessage {
+    kind: String,
+    field: FieldDifference,
+}
+
 impl<'a> StepDifference<'a> {
     pub fn first(
         own: &'a SteppedRun,
@@ -244,7 +249,7 @@ impl<'a> StepDifference<'a> {
 
     /// Returns the variables and the field that differ.
     pub fn names(self) -> Vec<String> {
-        let field = self.differing_message().map(|(_, field)| field.path);
+        let field = self.differing_message().map(|message| message.field.path);
         self.variables().map(str::to_owned).chain(field).collect()
     }
 
@@ -265,7 +270,7 @@ impl<'a> StepDifference<'a> {
     }
 
     /// If both steps send the same types of messages to the same receivers, returns the first one that differs.
-    fn differing_message(self) -> Option<(String, FieldDifference)> {
+    fn differing_message(self) -> Option<DifferingMessage> {
         let sent = |run: &'a SteppedRun, step: usize| {
             let mut bodies =
                 Vec::from_iter(run.sent(step).filter_map(|message| Some((message.to, message.body()?))));
@@ -281,7 +286,10 @@ impl<'a> StepDifference<'a> {
             return None;
         }
         pairs.find_map(|((_, one), (_, other))| {
-            Some((type_of(one), differing_field("", [Some(one), Some(other)])?))
+            Some(DifferingMessage {
+                kind: type_of(one),
+                field: differing_field("", [Some(one), Some(other)])?,
+            })
         })
     }
 
@@ -291,7 +299,8 @@ impl<'a> StepDifference<'a> {
         let node = self.own.name(own.process?);
         let at = self.reference_step.map_or(own.at, |step| self.reference.steps[step].at);
         let when = if at == marked_at { "here".to_owned() } else { format!("at {}", at.label()) };
-        if let Some((kind, FieldDifference { path, values })) = self.differing_message()
+        if let Some(DifferingMessage { kind, field: FieldDifference { path, values } }) =
+            self.differing_message()
             && let Some(path) = if_short(path).filter(|_| at == own.at)
         {
             let field = format!("With ours, {node} sends `{kind}` {when}, and its `{path}` is");

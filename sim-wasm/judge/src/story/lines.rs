@@ -27,7 +27,7 @@ fn points_for_doublings(number: usize, points: i64) -> i64 {
 pub fn likeliest_lines(run: &SteppedRun, cause: &StoryCause, statements: &[CodeStatement<'_>]) -> Vec<u32> {
     let ranker = LineRanker { run, cause, statements };
     let mut ranked = Vec::new();
-    for edge @ (line, _) in run.steps[cause.step].edges() {
+    for edge @ CodeEdge { line, .. } in run.steps[cause.step].edges() {
         if let Some(statement) = statements.iter().find(|statement| *statement.lines.start() == line) {
             let has_raised = cause.line.is_some_and(|raising| statement.lines.contains(&raising));
             ranked.push((Reverse((has_raised, ranker.points(statement, edge))), line));

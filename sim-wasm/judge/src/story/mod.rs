@@ -26,7 +26,7 @@ mod takeover;
 mod value;
 
 pub use clues::ClueMark;
-pub use comparison::compare;
+pub use comparison::{ComparedEdit, compare};
 pub(crate) use difference::with_sorted_keys;
 pub(crate) use sentences::describe_message;
 pub(crate) use takeover::{DecisiveCall, decisive_call};
@@ -53,15 +53,17 @@ const UNKNOWN_CAUSE: &str =
 
 const INVARIANT_CAUSE: &str = "The mistake is in the last step, in an earlier one, or in the invariant.";
 
+pub struct ExplainedFailure {
+    pub report: ScenarioReport,
+    pub story: Story,
+}
+
 /// Repeats a run up to its failure. The report has only the failing check, because the others may need parts that
 /// were left out.
 ///
 /// # Errors
 /// Fails like [`crate::run`].
-pub fn explain(
-    programs: &ProgramPair,
-    failing: &FailingRun,
-) -> Result<(ScenarioReport, Story), Vec<Diagnostic>> {
+pub fn explain(programs: &ProgramPair, failing: &FailingRun) -> Result<ExplainedFailure, Vec<Diagnostic>> {
     let explained = ExplainedRun::record(programs, failing)?;
     let story = explained.story()?;
     let mut report = explained.run.report;
@@ -70,7 +72,7 @@ pub fn explain(
     if matches!(failing.plan, RunPlan::Seeded { parts: PartSelection::Only(_), .. }) {
         report.title = format!("Shortened from: {}", report.title);
     }
-    Ok((report, story))
+    Ok(ExplainedFailure { report, story })
 }
 
 /// Returns the mark of every clue that applies to a run, so that a benchmark can judge each clue alone.

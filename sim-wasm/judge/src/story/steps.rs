@@ -13,8 +13,12 @@ use worker_api::failure::{FailingRun, RunPlan, TaskProgram};
 /// A message is late if it takes this much longer than twice the median.
 const LATE_MARGIN: Time = Time::from_ms(25);
 
-/// A line, and the next new line that runs after it.
-pub type CodeEdge = (u32, Option<u32>);
+#[derive(Clone, Copy, PartialEq)]
+pub struct CodeEdge {
+    pub line: u32,
+    /// The next new line that runs after it.
+    pub next: Option<u32>,
+}
 
 /// A handler call, or something that the scenario or the network does.
 #[derive(Debug, Clone)]
@@ -63,7 +67,10 @@ impl RunStep {
     }
 
     pub fn edges(&self) -> impl Iterator<Item = CodeEdge> {
-        self.lines.iter().enumerate().map(|(index, line)| (*line, self.lines.get(index + 1).copied()))
+        self.lines
+            .iter()
+            .enumerate()
+            .map(|(index, line)| CodeEdge { line: *line, next: self.lines.get(index + 1).copied() })
     }
 }
 

@@ -36,18 +36,19 @@ fn a_failure_of_another_design_is_shrunk_told_and_repeated() {
     assert_eq!(result.size, RunSize { faults: 1, requests: 3, nodes: 3, delays: 0 });
     assert!(result.is_minimal);
 
-    let (report, story) = judge::explain(&programs, &result.smallest).unwrap();
+    let judge::ExplainedFailure { report, story } = judge::explain(&programs, &result.smallest).unwrap();
     assert_eq!(report.statistics.operations, 3 + 3, "every node still gets the topology");
     assert_eq!(story.suspect, None, "another design is never compared with the reference");
     let texts: Vec<&str> = story.steps.iter().map(|step| step.text.as_str()).collect();
     assert!(texts.contains(&"n1 restarts. It has `store.value` = 1 instead of 2."), "{texts:#?}");
     let restart = story.steps.iter().find(|step| step.summary.starts_with("n1 restarts. It has")).unwrap();
     let excerpt = restart.excerpt(&programs.own.source);
-    let shows = |code: &str| excerpt.iter().any(|(_, text, _)| text.contains(code));
+    let shows = |code: &str| excerpt.iter().any(|line| line.text.contains(code));
     assert!(shows("def recover(self)") && !shows("def get("), "{excerpt:#?}");
 
-    let verdict =
-        |source: &str| judge::compare(&programs, &program(source), &result.smallest).unwrap().1.verdict;
+    let verdict = |source: &str| {
+        judge::compare(&programs, &program(source), &result.smallest).unwrap().comparison.verdict
+    };
     assert_eq!(verdict(QUIET), ReplayVerdict::PassesNow);
     // This design needs two retries for each request, and the crash must hit its own leader.
     let forgetful = verdict(&format!("{CHATTY}node.start(lambda: disk.write('value', '0'))\n"));

@@ -205,11 +205,12 @@ fn a_broken_invariant_is_shrunk_told_and_repeated_with_new_code() {
     let failing = FailingRun { plan: RunPlan::whole("few", 1), check: "invariant stays".to_owned() };
     let shrunk = judge::shrink(&programs, &failing, &mut |_| {}).unwrap().unwrap();
     assert_eq!((shrunk.original_size.requests, shrunk.size.requests), (5, 1));
-    let (report, story) = judge::explain(&programs, &shrunk.smallest).unwrap();
+    let judge::ExplainedFailure { report, story } = judge::explain(&programs, &shrunk.smallest).unwrap();
     assert!(story.reason.unwrap().ends_with("It promised 1."));
     assert_eq!(story.steps.last().unwrap().event, report.broken_invariant.unwrap().event);
-    let verdict =
-        |edited: &TaskProgram| judge::compare(&programs, edited, &shrunk.smallest).unwrap().1.verdict;
+    let verdict = |edited: &TaskProgram| {
+        judge::compare(&programs, edited, &shrunk.smallest).unwrap().comparison.verdict
+    };
     assert!(matches!(verdict(&programs.own), ReplayVerdict::StillFails { .. }));
     assert_eq!(
         verdict(&joined(&COUNTER.replace("+= 1", "+= 0"), SENT_TOTAL_STAYS)),
@@ -223,7 +224,7 @@ fn the_story_of_a_failed_check_tells_the_step_that_breaks_an_invariant() {
     own.spec.scenarios = SCENARIOS.replace("activity(True)", "check('responds', False, 'It ends badly.')");
     let programs = ProgramPair { reference: own.clone(), own };
     let failing = FailingRun { plan: RunPlan::whole("few", 1), check: "responds".to_owned() };
-    let (report, story) = judge::explain(&programs, &failing).unwrap();
+    let judge::ExplainedFailure { report, story } = judge::explain(&programs, &failing).unwrap();
     let notes: Vec<_> = story.steps.iter().filter_map(|step| step.note.as_deref()).collect();
     assert_eq!(notes, ["This step breaks the invariant `stays`. It promised 2."]);
     assert_eq!(story.suspect, None);

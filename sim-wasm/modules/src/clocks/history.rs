@@ -36,7 +36,7 @@ impl MvccStore {
             }
             "tell" => {
                 let to = message.text("to").and_then(|name| context.lookup(name));
-                let to = to.ok_or((MALFORMED, "`to` must name a node"))?;
+                let to = to.ok_or(StoreRefusal { code: MALFORMED, text: "`to` must name a node" })?;
                 let stamp = self.clock.tick(wall_ms);
                 self.record(message, "send", Some(stamp), wall_ms);
                 context.send(to, "note", [("id", field(message.body, "id")), ("stamp", stamp.to_value())]);

@@ -34,7 +34,7 @@ pub const MODULES: &[Module] = &[Module {
     settings: &[count(
         "uncertainty_ms",
         0,
-        (0, 250),
+        0..=250,
         "the smallest error of its wall clock that a node assumes",
     )],
     factory: |settings| {
@@ -47,8 +47,10 @@ pub const MODULES: &[Module] = &[Module {
 const REQUESTS_MAX: usize = 1000;
 const MS_PER_DAY: u64 = 86_400_000;
 
-/// An error code and its explanation.
-type StoreRefusal = (i64, &'static str);
+struct StoreRefusal {
+    code: i64,
+    text: &'static str,
+}
 
 /// The step that waits for a response or a timer. The number is the ID of a write or a snapshot.
 #[derive(Debug, Clone)]
@@ -88,7 +90,15 @@ fn owner(key: &str, context: &NodeContext<'_, '_>) -> ProcessId {
 }
 
 fn stamp_field(message: &Message<'_>, name: &str) -> Result<HybridStamp, StoreRefusal> {
-    message.get(name).and_then(HybridStamp::parse).ok_or((MALFORMED, "a timestamp must be `[ms, count]`"))
+    message
+        .get(name)
+        .and_then(HybridStamp::parse)
+        .ok_or(StoreRefusal { code: MALFORMED, text: "a timestamp must be `[ms, count]`" })
+}
+
+struct AdmittedRequest {
+    key: String,
+    stamp: HybridStamp,
 }
 
 impl MvccStore {
@@ -103,17 +113,21 @@ impl MvccStore {
         request: &Message<'_>,
         stamp: HybridStamp,
         context: &NodeContext<'_, '_>,
-    ) -> Result<(String, HybridStamp), StoreRefusal> {
-        let key = request.text("key").ok_or((MALFORMED, "`key` must be a text"))?;
+    ) -> Result<AdmittedRequest, StoreRefusal> {
+        let key =
+            request.text("key").ok_or(StoreRefusal { code: MALFORMED, text: "`key` must be a text" })?;
         if owner(key, context) != context.me() {
-            return Err((REFUSED, "another node owns this key"));
+            return Err(StoreRefusal { code: REFUSED, text: "another node owns this key" });
         }
         // After this wait, the wall clock has passed every timestamp that the crash erased.
         if context.incarnation() > 1 && context.now_ms() <= MAX_OFFSET_MS {
-            return Err((UNAVAILABLE, "starting"));
+            return Err(StoreRefusal { code: UNAVAILABLE, text: "starting" });
         }
-        let next = self.clock.receive(stamp, context.clock_ms()).ok_or((REFUSED, TOO_FAR_AHEAD))?;
-        Ok((key.to_owned(), next))
+        let next = self
+            .clock
+            .receive(stamp, context.clock_ms())
+            .ok_or(StoreRefusal { code: REFUSED, text: TOO_FAR_AHEAD })?;
+        Ok(AdmittedRequest { key: key.to_owned(), stamp: next })
     }
 
     fn on_request(
@@ -122,7 +136,7 @@ impl MvccStore {
         context: &mut NodeContext<'_, '_>,
     ) -> Result<(), StoreRefusal> {
         if self.writes.len() + self.copies.len() + self.reads.len() + self.snapshots.len() >= REQUESTS_MAX {
-            return Err((UNAVAILABLE, "too many requests are under way"));
+            return Err(StoreRefusal { code: UNAVAILABLE, text: "too many requests are under way" });
         }
         match request.kind {
             "event" | "tell" | "note" => self.on_event(request, context)?,
@@ -148,7 +162,7 @@ impl Protocol for MvccStore {
 
     fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         if message.in_reply_to().is_none() {
-            if let Err((code, text)) = self.on_request(message, context) {
+            if let Err(StoreRefusal { code, text }) = self.on_request(message, context) {
                 context.reply_error(message, code, text);
             }
         } else if let Some(call) = self.calls.complete(message, context) {

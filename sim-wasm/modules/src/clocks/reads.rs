@@ -36,7 +36,7 @@ impl MvccStore {
         context: &mut NodeContext<'_, '_>,
     ) -> Result<(), StoreRefusal> {
         let stamp = stamp_field(request, "stamp")?;
-        let (key, _) = self.admit(request, stamp, context)?;
+        let key = self.admit(request, stamp, context)?.key;
         self.serve_read(VersionRead { key, stamp, reader: ReplyTo::new(request) }, context);
         Ok(())
     }
@@ -62,7 +62,8 @@ impl MvccStore {
             if is_strong { HybridStamp::first_of(self.latest_ms) } else { stamp_field(request, "stamp")? };
         let keys: Option<BTreeSet<&str>> = request.list("keys").iter().map(Value::as_text).collect();
         let keys = keys.filter(|keys| keys.len() <= KEYS_MAX);
-        let keys = keys.ok_or((MALFORMED, "`keys` must be a list of at most 64 texts"))?;
+        let keys =
+            keys.ok_or(StoreRefusal { code: MALFORMED, text: "`keys` must be a list of at most 64 texts" })?;
         let id = self.next_id();
         let client = ReplyTo::new(request);
         self.snapshots

@@ -2,7 +2,7 @@
 //! waits until its timestamp is past (Corbett and others, Spanner, 2012, section 4.1.2).
 
 use super::hybrid::HybridStamp;
-use super::{MvccStore, StoreCall, StoreRefusal, stamp_field};
+use super::{AdmittedRequest, MvccStore, StoreCall, StoreRefusal, stamp_field};
 use crate::kit::bodies::field;
 use crate::kit::{Message, NodeContext, ReplyTo, list};
 use trace::Value;
@@ -60,7 +60,7 @@ impl MvccStore {
             Some(_) => stamp_field(request, "seen")?,
             None => HybridStamp::default(),
         };
-        let (key, stamp) = self.admit(request, floor, context)?;
+        let AdmittedRequest { key, stamp } = self.admit(request, floor, context)?;
         let value = field(request.body, "value");
         let client = ReplyTo::new(request);
         let id = self.next_id();

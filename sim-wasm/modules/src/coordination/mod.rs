@@ -12,7 +12,7 @@ use crate::kit::{DurableProcess, DurableProtocol, Fields, Message, NodeContext, 
 use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
 use trace::{ProcessId, Value};
-use tree::{ZnodeEvent, ZnodeTree};
+use tree::{ZnodeChange, ZnodeTree};
 use watches::{WatchKind, WatchTable};
 
 pub const MODULES: &[Module] = &[Module {
@@ -64,7 +64,7 @@ struct CoordinationServer {
     last_session: i64,
     checked_at_ms: u64,
     /// The changes of the last record, which trigger watches after its sync.
-    changes: Vec<(String, ZnodeEvent)>,
+    changes: Vec<ZnodeChange>,
     /// The client whose record is being synced.
     client: Option<ReplyTo>,
     /// The sender of the last request, if its session had ended. Only the picture reads this.
@@ -176,7 +176,7 @@ impl DurableProtocol for CoordinationServer {
     }
 
     fn on_saved(&mut self, record: &Value, context: &mut NodeContext<'_, '_>) -> Option<Save> {
-        for (path, event) in &self.changes {
+        for ZnodeChange { path, event } in &self.changes {
             self.watches.trigger(path, *event, context);
         }
         let kind = record.get("type")?.as_text()?;

@@ -55,6 +55,12 @@ pub fn valid_path(path: Option<&str>) -> Result<&str, KeeperError> {
         .ok_or(BAD_ARGUMENTS)
 }
 
+#[derive(Clone, Debug)]
+pub struct ZnodeChange {
+    pub path: String,
+    pub event: ZnodeEvent,
+}
+
 impl ZnodeTree {
     fn children<'a>(&'a self, parent: &'a str) -> impl Iterator<Item = &'a str> {
         let paths = self.0.keys().filter(move |path| *path != "/" && parent_of(path) == parent);
@@ -132,7 +138,7 @@ impl ZnodeTree {
         ])
     }
 
-    pub fn apply(&mut self, record: &Message<'_>) -> Option<(String, ZnodeEvent)> {
+    pub fn apply(&mut self, record: &Message<'_>) -> Option<ZnodeChange> {
         let path = record.text("path")?;
         let data = field(record.body, "data");
         let event = match record.kind {
@@ -152,15 +158,15 @@ impl ZnodeTree {
                 ZnodeEvent::Deleted
             }
         };
-        Some((path.to_owned(), event))
+        Some(ZnodeChange { path: path.to_owned(), event })
     }
 
-    pub fn remove_ephemerals(&mut self, session: i64) -> Vec<(String, ZnodeEvent)> {
+    pub fn remove_ephemerals(&mut self, session: i64) -> Vec<ZnodeChange> {
         let mut changes = Vec::new();
         self.0.retain(|path, znode| {
             let is_owned = znode.owner == Some(session);
             if is_owned {
-                changes.push((path.clone(), ZnodeEvent::Deleted));
+                changes.push(ZnodeChange { path: path.clone(), event: ZnodeEvent::Deleted });
             }
             !is_owned
         });

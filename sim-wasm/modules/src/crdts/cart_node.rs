@@ -33,9 +33,14 @@ struct CartNode {
     tags_created: u64,
 }
 
-fn cart_entry(element: &Value) -> Option<(&str, i64)> {
+struct CartEntry<'a> {
+    item: &'a str,
+    quantity: i64,
+}
+
+fn cart_entry(element: &Value) -> Option<CartEntry<'_>> {
     let Value::List(pair) = element else { return None };
-    Some((pair.first()?.as_text()?, pair.get(1)?.as_int()?))
+    Some(CartEntry { item: pair.first()?.as_text()?, quantity: pair.get(1)?.as_int()? })
 }
 
 impl CartNode {
@@ -59,7 +64,7 @@ impl CartNode {
                 let quantity = request.int("quantity").filter(|quantity| *quantity > 0)?;
                 self.add(list([Value::text(request.text("item")?), Value::Int(quantity)]), context);
             }
-            _ => self.remove(request.text("item")?, |element| Some(cart_entry(element)?.0)),
+            _ => self.remove(request.text("item")?, |element| Some(cart_entry(element)?.item)),
         }
         Some(())
     }
@@ -86,7 +91,7 @@ impl CartNode {
 
     fn cart(&self) -> Value {
         let mut totals: BTreeMap<String, i64> = BTreeMap::new();
-        for (item, quantity) in self.adds.iter().filter_map(|(_, element)| cart_entry(element)) {
+        for CartEntry { item, quantity } in self.adds.iter().filter_map(|(_, element)| cart_entry(element)) {
             let total = totals.entry(item.to_owned()).or_default();
             *total = total.saturating_add(quantity);
         }

@@ -25,6 +25,12 @@ pub struct HintStore {
     pub heard_at_ms: BTreeMap<ProcessId, u64>,
 }
 
+pub struct CopyTarget {
+    pub node: ProcessId,
+    /// The node that it stands for.
+    pub primary: ProcessId,
+}
+
 impl HintStore {
     pub fn is_up(&self, node: ProcessId, context: &NodeContext<'_, '_>) -> bool {
         node == context.me() || context.now_ms() < self.heard_at_ms.get(&node).unwrap_or(&0) + SILENCE_MS
@@ -34,13 +40,13 @@ impl HintStore {
         context.peers().into_iter().filter(|peer| !self.is_up(*peer, context)).collect()
     }
 
-    /// Returns each node that gets a copy, with the primary that it stands for.
-    pub fn targets(&self, key: &str, context: &NodeContext<'_, '_>) -> Vec<(ProcessId, ProcessId)> {
+    /// Returns each node that gets a copy.
+    pub fn targets(&self, key: &str, context: &NodeContext<'_, '_>) -> Vec<CopyTarget> {
         let nodes = preference_list(key, context);
         let mut spare = nodes.iter().skip(REPLICA_COUNT).filter(|node| self.is_up(**node, context));
         let choose = |primary: &ProcessId| {
             let node = if self.is_up(*primary, context) { primary } else { spare.next()? };
-            Some((*node, *primary))
+            Some(CopyTarget { node: *node, primary: *primary })
         };
         nodes.iter().take(REPLICA_COUNT).filter_map(choose).collect()
     }

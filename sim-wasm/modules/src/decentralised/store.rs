@@ -108,9 +108,10 @@ impl RingStore {
         };
         if self.is_sloppy && request.write.is_some() {
             let targets = self.fallback.targets(&request.key, context);
-            nodes = targets.iter().map(|(node, _)| *node).collect();
-            let names =
-                targets.iter().map(|(node, home)| (context.name(*node), Value::text(context.name(*home))));
+            nodes = targets.iter().map(|target| target.node).collect();
+            let names = targets
+                .iter()
+                .map(|target| (context.name(target.node), Value::text(context.name(target.primary))));
             set_field(&mut body, "type", Value::text("copy"));
             set_field(&mut body, "targets", Value::map(names));
         }

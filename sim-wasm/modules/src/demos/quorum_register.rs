@@ -83,8 +83,15 @@ fn new_entry(time: i64, writer: &str, value: Value) -> Value {
     Value::map([("time", Value::Int(time)), ("writer", Value::text(writer)), ("value", value)])
 }
 
-fn version(entry: &Value) -> (i64, Option<&str>) {
-    (number(entry, "time"), entry.get("writer").and_then(Value::as_text))
+#[derive(PartialEq, PartialOrd)]
+struct EntryVersion<'a> {
+    time: i64,
+    /// Breaks ties.
+    writer: Option<&'a str>,
+}
+
+fn version(entry: &Value) -> EntryVersion<'_> {
+    EntryVersion { time: number(entry, "time"), writer: entry.get("writer").and_then(Value::as_text) }
 }
 
 /// Returns `None` if the request asks for an impossible size.

@@ -35,11 +35,18 @@ pub const MODULE: Module = Module {
     factory: |_| Box::new(ProtocolProcess::new(LastWriterStore::default())),
 };
 
-/// The time in ms and the node's name. The name breaks ties, and is compared as text.
-pub(super) type LwwTimestamp = (i64, String);
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct LwwTimestamp {
+    pub ms: i64,
+    /// The name breaks ties, and is compared as text.
+    pub node: String,
+}
 
 /// A key whose entry changed, with its new timestamp.
-pub(super) type KeyUpdate = (String, LwwTimestamp);
+pub(super) struct KeyUpdate {
+    pub key: String,
+    pub timestamp: LwwTimestamp,
+}
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct LastWriterStore {
@@ -57,9 +64,9 @@ impl LastWriterStore {
         let mut updates = Vec::new();
         for (key, entry) in entries {
             let Some((timestamp, value)) = parse_entry(entry) else { continue };
-            self.newest_ms = self.newest_ms.max(timestamp.0);
+            self.newest_ms = self.newest_ms.max(timestamp.ms);
             if self.table.get(key).is_none_or(|(current, _)| *current < timestamp) {
-                updates.push((key.clone(), timestamp.clone()));
+                updates.push(KeyUpdate { key: key.clone(), timestamp: timestamp.clone() });
                 self.table.insert(key.clone(), (timestamp, value));
             }
         }
@@ -81,11 +88,11 @@ impl LastWriterStore {
 
     /// Returns the timestamp of a key. A missing key has the smallest timestamp.
     pub fn timestamp(&self, key: &str) -> LwwTimestamp {
-        self.table.get(key).map_or((0, String::new()), |(timestamp, _)| timestamp.clone())
+        self.table.get(key).map_or_else(LwwTimestamp::default, |(timestamp, _)| timestamp.clone())
     }
 
     fn table(&self) -> Value {
-        let entry = |((ms, node), value): &(LwwTimestamp, Value)| {
+        let entry = |(LwwTimestamp { ms, node }, value): &(LwwTimestamp, Value)| {
             Value::List(vec![Value::Int(*ms), Value::text(node), value.clone()])
         };
         Value::map(self.table.iter().map(|(key, current)| (key.clone(), entry(current))))
@@ -122,7 +129,7 @@ impl LastWriterStore {
 fn parse_entry(entry: &Value) -> Option<(LwwTimestamp, Value)> {
     let Value::List(parts) = entry else { return None };
     let [Value::Int(ms), Value::Text(node), value] = parts.as_slice() else { return None };
-    Some(((*ms, node.clone()), value.clone()))
+    Some((LwwTimestamp { ms: *ms, node: node.clone() }, value.clone()))
 }
 
 impl Protocol for LastWriterStore {

@@ -35,7 +35,7 @@ pub(super) fn handle_request(message: &Message<'_>, context: &mut NodeContext<'_
 
 fn statistics(nodes: &[NodeMeasurements], now_ms: i64) -> Vec<(&'static str, Value)> {
     let is_local = |measurements: &'_ NodeMeasurements, observation: &KeyObservation| {
-        observation.timestamp.1 == measurements.node
+        observation.timestamp.node == measurements.node
     };
     let puts: Vec<&KeyObservation> = nodes
         .iter()
@@ -116,5 +116,9 @@ fn parse_measurements(node: &str, value: &Value) -> NodeMeasurements {
 fn parse_observation(observation: &Value) -> Option<KeyObservation> {
     let Value::List(parts) = observation else { return None };
     let [at_ms, Value::Text(key), Value::Int(ms), Value::Text(node)] = parts.as_slice() else { return None };
-    Some(KeyObservation { at_ms: parse_ms(at_ms)?, key: key.clone(), timestamp: (*ms, node.clone()) })
+    Some(KeyObservation {
+        at_ms: parse_ms(at_ms)?,
+        key: key.clone(),
+        timestamp: LwwTimestamp { ms: *ms, node: node.clone() },
+    })
 }

@@ -95,7 +95,7 @@ impl MeasuredStore {
 
     fn record_updates(&mut self, updates: Vec<KeyUpdate>, context: &NodeContext<'_, '_>) {
         self.updates
-            .extend(updates.into_iter().map(|(key, timestamp)| observation(&key, &timestamp, context)));
+            .extend(updates.into_iter().map(|update| observation(&update.key, &update.timestamp, context)));
     }
 
     fn get(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
@@ -118,7 +118,7 @@ impl MeasuredStore {
 
 fn observation(key: &str, timestamp: &LwwTimestamp, context: &NodeContext<'_, '_>) -> Value {
     let at = context.clock_ms().cast_signed();
-    list([Value::Int(at), Value::text(key), Value::Int(timestamp.0), Value::text(&timestamp.1)])
+    list([Value::Int(at), Value::text(key), Value::Int(timestamp.ms), Value::text(&timestamp.node)])
 }
 
 impl Protocol for MeasuredStore {

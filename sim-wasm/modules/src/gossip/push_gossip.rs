@@ -20,8 +20,8 @@ pub const MODULE: Module = Module {
            some rounds of 20 ms. A rumor is a number, and a higher one replaces a lower one.",
     role: ModuleRole::Node,
     settings: &[
-        count("fanout", 1, (1, 100), "The number of peers that a node tells per round."),
-        count("rounds", 12, (1, 1_000), "The number of rounds in which a node repeats a rumor."),
+        count("fanout", 1, 1..=100, "The number of peers that a node tells per round."),
+        count("rounds", 12, 1..=1_000, "The number of rounds in which a node repeats a rumor."),
     ],
     factory: |settings| {
         let fanout = settings.count("fanout").cast_signed();

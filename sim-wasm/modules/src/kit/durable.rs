@@ -100,7 +100,7 @@ impl<P: DurableProtocol> DurableProcess<P> {
             Err(DiskError::Missing(_)) => Vec::new(),
             other => other.map_err(|_| "is unreadable")?,
         };
-        let (records, length) = journal::decode(&bytes).ok_or("is damaged")?;
+        let journal::IntactRecords { records, length } = journal::decode(&bytes).ok_or("is damaged")?;
         if length < bytes.len() {
             context.disk.truncate(FILE, length, context.effects).map_err(|_| "can't be repaired")?;
         }

@@ -17,9 +17,16 @@ fn intact_json(line: &[u8]) -> Option<&str> {
     (u32::from_str_radix(stored, 16) == Ok(checksum(json))).then_some(json)
 }
 
-/// Returns the intact records and their length in bytes. A crash can tear only the last record, so damage
+#[derive(Debug, PartialEq)]
+pub struct IntactRecords {
+    pub records: Vec<Value>,
+    /// In bytes.
+    pub length: usize,
+}
+
+/// Returns the intact records. A crash can tear only the last record, so damage
 /// before an intact one means that synced data is lost. The result is `None` then.
-pub fn decode(bytes: &[u8]) -> Option<(Vec<Value>, usize)> {
+pub fn decode(bytes: &[u8]) -> Option<IntactRecords> {
     let mut lines = bytes.split_inclusive(|byte| *byte == b'\n');
     let mut records = Vec::new();
     let mut length = 0;
@@ -28,7 +35,7 @@ pub fn decode(bytes: &[u8]) -> Option<(Vec<Value>, usize)> {
         records.push(Value::from_json(json).ok()?);
         length += line.len();
     }
-    lines.all(|line| intact_json(line).is_none()).then_some((records, length))
+    lines.all(|line| intact_json(line).is_none()).then_some(IntactRecords { records, length })
 }
 
 /// Returns the record at the start of the bytes, or `None` if it is damaged.
@@ -46,7 +53,10 @@ mod tests {
         let second = encode(&Value::Int(2));
         let changed = second.replace(" 2", " 3");
         for tail in (0..second.len()).map(|length| &second[..length]).chain([changed.as_str()]) {
-            assert_eq!(decode(format!("{first}{tail}").as_bytes()), Some((vec![Value::Int(1)], first.len())));
+            assert_eq!(
+                decode(format!("{first}{tail}").as_bytes()),
+                Some(IntactRecords { records: vec![Value::Int(1)], length: first.len() })
+            );
         }
         assert_eq!(decode(format!("{changed}{first}").as_bytes()), None);
     }

@@ -127,7 +127,8 @@ impl OpenLoopNode {
     fn record(
         &mut self,
         direction: &str,
-        (from, to): (ProcessId, ProcessId),
+        from: ProcessId,
+        to: ProcessId,
         kind: &str,
         context: &NodeContext<'_, '_>,
     ) {
@@ -145,7 +146,7 @@ impl OpenLoopNode {
 
     /// Logs and sends a message. All outgoing messages except calls must use this function.
     fn send(&mut self, to: ProcessId, kind: &str, fields: Fields, context: &mut NodeContext<'_, '_>) {
-        self.record("out", (context.me(), to), kind, context);
+        self.record("out", context.me(), to, kind, context);
         context.send(to, kind, fields);
     }
 
@@ -216,7 +217,7 @@ impl OpenLoopNode {
         let timeout_ms = load.timeout_ms;
         let request =
             [("type", Value::text("ask")), ("number", Value::Int(i64::try_from(number).unwrap_or(i64::MAX)))];
-        self.record("out", (context.me(), to), "ask", context);
+        self.record("out", context.me(), to, "ask", context);
         self.calls.send_with_timeout(timeout_ms, to, &Value::map(request), context.now_ms(), context);
     }
 
@@ -234,7 +235,7 @@ fn response_fields(message: &Message<'_>, fields: Fields) -> Fields {
 
 impl Protocol for OpenLoopNode {
     fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
-        self.record("in", (message.from, context.me()), message.kind, context);
+        self.record("in", message.from, context.me(), message.kind, context);
         match message.kind {
             _ if message.in_reply_to().is_some() => {
                 if let Some(sent_ms) = self.calls.complete(message, context) {

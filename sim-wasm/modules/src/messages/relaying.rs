@@ -5,12 +5,17 @@ use crate::kit::error_codes::{MALFORMED, OUTCOME_UNKNOWN};
 use crate::kit::{Message, NodeContext, ReplyTo};
 use trace::{ProcessId, Value};
 
+pub(super) struct RelayOrder<'a> {
+    pub to: ProcessId,
+    pub request: &'a Value,
+}
+
 /// Returns the destination and body in `relay {to, ask}`. If either is invalid, responds with error 12
 /// (malformed).
 pub(super) fn parse_request<'a>(
     message: &Message<'a>,
     context: &mut NodeContext<'_, '_>,
-) -> Option<(ProcessId, &'a Value)> {
+) -> Option<RelayOrder<'a>> {
     let to = message.text("to").and_then(|name| context.lookup(name));
     let request = message.get("ask").filter(|request| request.get("type").is_some());
     if to.is_none() || request.is_none() {
@@ -20,7 +25,7 @@ pub(super) fn parse_request<'a>(
             r#"a relay says whom to ask what: {"to": "n2", "ask": {"type": "price", ...}}"#,
         );
     }
-    to.zip(request)
+    Some(RelayOrder { to: to?, request: request? })
 }
 
 /// Sends the client the whole response, even if it is an error.

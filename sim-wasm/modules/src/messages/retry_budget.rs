@@ -81,7 +81,7 @@ struct ForwardedRequest {
 impl RetryLayer {
     /// For a retry, the caller must already have taken a token from the budget.
     fn send_attempt(&mut self, request: ForwardedRequest, context: &mut NodeContext<'_, '_>) {
-        let Some((downstream, timeout_ms)) = downstream(context) else {
+        let Some(NextLayer { process: downstream, timeout_ms }) = downstream(context) else {
             request.reply_to.reply_error(OUTCOME_UNKNOWN, "there is nobody below", context);
             return;
         };
@@ -104,15 +104,20 @@ impl RetryLayer {
     }
 }
 
+struct NextLayer {
+    process: ProcessId,
+    timeout_ms: u64,
+}
+
 /// Returns the next process in the chain, and the timeout in ms for a call to it.
-fn downstream(context: &NodeContext<'_, '_>) -> Option<(ProcessId, u64)> {
+fn downstream(context: &NodeContext<'_, '_>) -> Option<NextLayer> {
     let mut later_nodes = context.nodes().into_iter().skip_while(|node| *node != context.me()).skip(1);
     let Some(next) = later_nodes.next() else {
-        return Some((context.lookup("server")?, LAST_LAYER_TIMEOUT_MS));
+        return Some(NextLayer { process: context.lookup("server")?, timeout_ms: LAST_LAYER_TIMEOUT_MS });
     };
     let layers_below = 1 + later_nodes.count();
     let add_layer = |ms: u64, _| ms.saturating_mul(u64::from(ATTEMPTS_MAX)).saturating_add(TIMEOUT_MARGIN_MS);
-    Some((next, (0..layers_below).fold(LAST_LAYER_TIMEOUT_MS, add_layer)))
+    Some(NextLayer { process: next, timeout_ms: (0..layers_below).fold(LAST_LAYER_TIMEOUT_MS, add_layer) })
 }
 
 impl Protocol for RetryLayer {

@@ -48,7 +48,7 @@ impl RpcRelay {
             context.reply_error(message, MALFORMED, r#"a relay has a timeout in ms: {"timeout": 500}"#);
             return;
         };
-        if let Some((to, request)) = relaying::parse_request(message, context) {
+        if let Some(relaying::RelayOrder { to, request }) = relaying::parse_request(message, context) {
             self.calls.send_with_timeout(timeout_ms, to, request, ReplyTo::new(message), context);
         }
     }

@@ -52,17 +52,23 @@ enum BoxRequest<'a> {
     Read,
 }
 
+#[derive(Clone, Copy)]
+struct BoxError {
+    code: i64,
+    text: &'static str,
+}
+
 impl<'a> BoxRequest<'a> {
     /// Parses a request, or returns the error code and text for its response.
-    fn parse(body: &'a Value) -> Result<Self, (i64, &'static str)> {
-        let malformed = (MALFORMED, "a field is missing, or of another type");
+    fn parse(body: &'a Value) -> Result<Self, BoxError> {
+        let malformed = BoxError { code: MALFORMED, text: "a field is missing, or of another type" };
         let text = |field| body.get(field).and_then(Value::as_text).ok_or(malformed);
         let int = |field| body.get(field).and_then(Value::as_int).ok_or(malformed);
         match text("type")? {
             "add" => Ok(Self::Add { to: text("box")?, delta: int("delta")? }),
             "move" => Ok(Self::Move { from: text("from")?, to: text("to")?, n: int("n")? }),
             "read" => Ok(Self::Read),
-            _ => Err((NOT_SUPPORTED, "an unknown type")),
+            _ => Err(BoxError { code: NOT_SUPPORTED, text: "an unknown type" }),
         }
     }
 }
@@ -94,7 +100,7 @@ impl RequestEnvelope {
 
 impl StrictBoxes {
     /// Applies a request atomically: it computes all new amounts before it changes a box.
-    fn apply(&mut self, request: &BoxRequest<'_>) -> Result<Fields, (i64, &'static str)> {
+    fn apply(&mut self, request: &BoxRequest<'_>) -> Result<Fields, BoxError> {
         let (kind, changes) = match *request {
             BoxRequest::Add { to, delta } => ("add_ok", vec![(to, i128::from(delta))]),
             BoxRequest::Move { from, to, n } => {
@@ -114,7 +120,7 @@ impl StrictBoxes {
         let narrow =
             |(name, amount): (&str, i128)| i64::try_from(amount).map(|amount| (name.to_owned(), amount));
         let sums: Result<Vec<_>, _> = sums.into_iter().map(narrow).collect();
-        self.boxes.extend(sums.map_err(|_| (MALFORMED, "no box can hold so much"))?);
+        self.boxes.extend(sums.map_err(|_| BoxError { code: MALFORMED, text: "no box can hold so much" })?);
         Ok(vec![("type", Value::text(kind))])
     }
 }
@@ -134,9 +140,9 @@ impl Protocol for StrictBoxes {
         let result = if is_for_me {
             BoxRequest::parse(&envelope.body).and_then(|request| self.apply(&request))
         } else {
-            Err((MALFORMED, "this is for somebody else"))
+            Err(BoxError { code: MALFORMED, text: "this is for somebody else" })
         };
-        let fields = result.unwrap_or_else(|(code, text)| {
+        let fields = result.unwrap_or_else(|BoxError { code, text }| {
             vec![("type", Value::text("error")), ("code", Value::Int(code)), ("text", Value::text(text))]
         });
         // If the sender's name was corrupted, the response has no destination.

@@ -54,7 +54,7 @@ struct RelayedCall {
 
 impl SweepRelay {
     fn relay(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
-        if let Some((to, request)) = relaying::parse_request(message, context) {
+        if let Some(relaying::RelayOrder { to, request }) = relaying::parse_request(message, context) {
             let call = RelayedCall { sent_ms: context.now_ms(), client: ReplyTo::new(message) };
             self.calls.send(to, request, call, context);
         }

@@ -28,20 +28,29 @@ fn new_id(context: &mut NodeContext<'_, '_>) -> String {
     format!("{:016x}", context.rng().next_u64().max(1))
 }
 
-/// Returns the trace id, the parent id and the sampled flag of a valid header.
-fn parse(header: &str) -> Option<(&str, &str, bool)> {
+struct TraceHeader<'a> {
+    trace_id: &'a str,
+    parent_id: &'a str,
+    sampled: bool,
+}
+
+/// Returns `None` if the header is invalid.
+fn parse(header: &str) -> Option<TraceHeader<'_>> {
     let (trace_id, rest) = header.strip_prefix("00-")?.split_once('-')?;
     let (parent_id, flags) = rest.split_once('-')?;
     let sampled = u8::from_str_radix(flags, 16).ok()? & 1 == 1;
-    (is_id(trace_id, 32) && is_id(parent_id, 16) && is_hex(flags, 2))
-        .then_some((trace_id, parent_id, sampled))
+    (is_id(trace_id, 32) && is_id(parent_id, 16) && is_hex(flags, 2)).then_some(TraceHeader {
+        trace_id,
+        parent_id,
+        sampled,
+    })
 }
 
 impl SpanContext {
     pub fn start(header: Option<&str>, context: &mut NodeContext<'_, '_>) -> Self {
         let span_id = new_id(context);
         match header.and_then(parse) {
-            Some((trace_id, parent_id, sampled)) => Self {
+            Some(TraceHeader { trace_id, parent_id, sampled }) => Self {
                 trace_id: trace_id.to_owned(),
                 span_id,
                 parent_id: Some(parent_id.to_owned()),

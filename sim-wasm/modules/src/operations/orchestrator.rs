@@ -14,7 +14,7 @@ pub const MODULE: Module = Module {
            starts or stops the difference. If there is a process `config`, its `read {}` → `read_ok {wanted}` gives \
            the number of instances per service, up to 100. Otherwise three instances of `web` are wanted.",
     role: ModuleRole::Node,
-    settings: &[count("dead_after", 5, (1, 100), "A machine that misses this many rounds counts as dead.")],
+    settings: &[count("dead_after", 5, 1..=100, "A machine that misses this many rounds counts as dead.")],
     factory: |settings| Box::new(ProtocolProcess::new(Orchestrator::new(settings.count("dead_after")))),
 };
 

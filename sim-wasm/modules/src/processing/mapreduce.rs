@@ -83,6 +83,11 @@ fn on_store_failed(client: Option<ReplyTo>, context: &mut NodeContext<'_, '_>) {
     }
 }
 
+struct PairRequest {
+    request: Value,
+    workers: VecDeque<String>,
+}
+
 impl MapReduceNode {
     fn task_number(&self) -> u8 {
         self.task.split_once('-').and_then(|(_, number)| number.parse().ok()).unwrap_or(0)
@@ -122,7 +127,7 @@ impl MapReduceNode {
     fn collect(
         &mut self,
         goal: CollectionGoal,
-        requests: Vec<(Value, VecDeque<String>)>,
+        requests: Vec<PairRequest>,
         context: &mut NodeContext<'_, '_>,
     ) {
         if requests.is_empty() {
@@ -131,7 +136,7 @@ impl MapReduceNode {
         self.last_id += 1;
         let collection = PairCollection { goal, missing_count: requests.len(), pairs: Vec::new() };
         self.collections.insert(self.last_id, collection);
-        for (request, workers) in requests {
+        for PairRequest { request, workers } in requests {
             self.request_pairs(self.last_id, &request, workers, context);
         }
     }
@@ -157,7 +162,10 @@ impl MapReduceNode {
         let map = |(index, text): (usize, &Value)| {
             let workers = peers.iter().cycle().skip(index).take(MAP_TRIES);
             let fields = [("job", field(request.body, "job")), ("text", text.clone())];
-            (body("map", fields), workers.map(|worker| context.name(*worker).to_owned()).collect())
+            PairRequest {
+                request: body("map", fields),
+                workers: workers.map(|worker| context.name(*worker).to_owned()).collect(),
+            }
         };
         let requests = request.list("texts").iter().enumerate().map(map).collect();
         let is_median = request.text("job") == Some("median");
@@ -173,7 +181,7 @@ impl MapReduceNode {
     ) {
         let fetch = |(task, worker): &(String, Value)| {
             let request = body("fetch", [("task", Value::text(task)), ("partition", partition.clone())]);
-            (request, vec![to_text(worker); FETCH_TRIES].into())
+            PairRequest { request, workers: vec![to_text(worker); FETCH_TRIES].into() }
         };
         self.collect(goal, bodies::pairs(locations).iter().take(INPUTS_MAX).map(fetch).collect(), context);
     }

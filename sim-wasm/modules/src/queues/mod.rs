@@ -14,7 +14,7 @@ use crate::kit::{
 use crate::{Module, ModuleRole};
 use groups::ConsumerGroups;
 use logs::PartitionLogs;
-use queue::AckQueue;
+use queue::{AckQueue, VisibleMessage};
 use settings::count;
 use trace::Value;
 
@@ -26,7 +26,7 @@ pub const MODULES: &[Module] = &[Module {
            of `workload.kafka`, with an optional `group` for offsets. `heartbeat {group}` → `{partitions}` shares \
            the keys `p0` to `p5` among the members that sent one in the last second.",
     role: ModuleRole::Node,
-    settings: &[count("visibility_ms", 1000, (1, 60_000), "how long a delivered message stays hidden")],
+    settings: &[count("visibility_ms", 1000, 1..=60_000, "how long a delivered message stays hidden")],
     factory: |settings| {
         let visibility_ms = settings.count("visibility_ms");
         Box::new(DurableProcess::new(MessageBroker { visibility_ms, ..MessageBroker::default() }))
@@ -112,8 +112,12 @@ impl DurableProtocol for MessageBroker {
                 return Some(self.save(request, request.body.clone()));
             }
             "dequeue" => match self.queue.next_visible() {
-                Some((id, true)) => return Some(Save::ThenRepeat(queue_record("dead_letter", id))),
-                Some((id, false)) => return Some(self.start_delivery(request, id, context)),
+                Some(VisibleMessage { id, is_exhausted: true }) => {
+                    return Some(Save::ThenRepeat(queue_record("dead_letter", id)));
+                }
+                Some(VisibleMessage { id, is_exhausted: false }) => {
+                    return Some(self.start_delivery(request, id, context));
+                }
                 None => {
                     self.history.add(Span::point(
                         context.name(request.from),

@@ -39,6 +39,12 @@ pub struct AckQueue {
     deliveries: usize,
 }
 
+pub struct VisibleMessage {
+    pub id: usize,
+    /// Whether it has used up its deliveries.
+    pub is_exhausted: bool,
+}
+
 impl AckQueue {
     fn get(&self, id: usize) -> Option<&QueuedValue> {
         self.messages.iter().find(|message| message.id == id)
@@ -77,10 +83,10 @@ impl AckQueue {
         }
     }
 
-    /// Returns the ID of the oldest visible message, and whether it has used up its deliveries.
-    pub fn next_visible(&self) -> Option<(usize, bool)> {
+    /// Returns the oldest visible message.
+    pub fn next_visible(&self) -> Option<VisibleMessage> {
         let message = self.messages.iter().find(|message| message.state == QueuedState::Visible)?;
-        Some((message.id, message.deliveries >= DELIVERIES_MAX))
+        Some(VisibleMessage { id: message.id, is_exhausted: message.deliveries >= DELIVERIES_MAX })
     }
 
     /// Hides the message of a saved `dequeue`, and returns the fields of the response.

@@ -14,10 +14,17 @@ const REPLACEMENT_BYTES_MAX: usize = 32;
 /// Later words of a text are ignored.
 const WORDS_MAX: usize = 2000;
 
+#[derive(Clone, Debug)]
+struct SuffixRule {
+    suffix: String,
+    /// Replaces the suffix.
+    ending: String,
+}
+
 #[derive(Debug, Clone)]
 pub struct TextAnalyzer {
     stop_words: Vec<String>,
-    suffixes: Vec<(String, String)>,
+    suffixes: Vec<SuffixRule>,
 }
 
 impl Default for TextAnalyzer {
@@ -26,16 +33,21 @@ impl Default for TextAnalyzer {
             stop_words: STOP_WORDS.split(' ').map(str::to_owned).collect(),
             suffixes: SUFFIXES
                 .iter()
-                .map(|&(suffix, ending)| (suffix.to_owned(), ending.to_owned()))
+                .map(|&(suffix, ending)| SuffixRule { suffix: suffix.to_owned(), ending: ending.to_owned() })
                 .collect(),
         }
     }
 }
 
-fn suffix_rule(rule: &Value) -> Option<(String, String)> {
+fn suffix_rule(rule: &Value) -> Option<SuffixRule> {
     let Value::List(pair) = rule else { return None };
     let ending = pair.get(1)?.as_text().filter(|ending| ending.len() <= REPLACEMENT_BYTES_MAX)?;
-    Some((pair.first()?.as_text()?.to_owned(), ending.to_owned()))
+    Some(SuffixRule { suffix: pair.first()?.as_text()?.to_owned(), ending: ending.to_owned() })
+}
+
+pub struct TermPosition {
+    pub term: String,
+    pub position: usize,
 }
 
 impl TextAnalyzer {
@@ -51,7 +63,7 @@ impl TextAnalyzer {
     }
 
     fn stem(&self, word: &str) -> String {
-        let stemmed = self.suffixes.iter().find_map(|(suffix, ending)| {
+        let stemmed = self.suffixes.iter().find_map(|SuffixRule { suffix, ending }| {
             let rest = word.strip_suffix(suffix.as_str())?;
             (rest.len() >= STEM_LETTERS_MIN).then(|| format!("{rest}{ending}"))
         });
@@ -59,7 +71,7 @@ impl TextAnalyzer {
     }
 
     /// Returns each term with its position. Stop words count for the positions.
-    pub fn analyze(&self, text: &str) -> Vec<(String, usize)> {
+    pub fn analyze(&self, text: &str) -> Vec<TermPosition> {
         let text = text.to_ascii_lowercase();
         let words =
             text.split(|letter: char| !letter.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
@@ -67,6 +79,6 @@ impl TextAnalyzer {
             .take(WORDS_MAX)
             .enumerate()
             .filter(|(_, word)| !self.stop_words.iter().any(|stop| stop == word));
-        kept.map(|(position, word)| (self.stem(word), position)).collect()
+        kept.map(|(position, word)| TermPosition { term: self.stem(word), position }).collect()
     }
 }

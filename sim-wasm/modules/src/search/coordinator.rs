@@ -23,7 +23,7 @@ enum CoordinatorCall {
 struct OpenSearch {
     client: ReplyTo,
     /// The start and size of the page. A `count` has none.
-    page: Option<(usize, usize)>,
+    page: Option<PageBounds>,
     is_fetching: bool,
     shard_count: usize,
     waiting_count: usize,
@@ -44,9 +44,18 @@ pub struct SearchCoordinator {
     pub progress: Option<SearchProgress>,
 }
 
+#[derive(Clone, Copy, Debug, Default)]
+pub struct PageBounds {
+    pub start: usize,
+    pub size: usize,
+}
+
 /// Returns `from` and `size` of a query. Each is below 2^31.
-pub fn page_bounds(query: &Value) -> (usize, usize) {
-    (natural(query, "from"), query.get("size").map_or(DEFAULT_SIZE, |_| natural(query, "size")))
+pub fn page_bounds(query: &Value) -> PageBounds {
+    PageBounds {
+        start: natural(query, "from"),
+        size: query.get("size").map_or(DEFAULT_SIZE, |_| natural(query, "size")),
+    }
 }
 
 fn stable_hash(text: &str) -> usize {
@@ -72,7 +81,7 @@ impl OpenSearch {
 
     /// Keeps only the hits of the page, and returns their document numbers by shard.
     fn choose_page(&mut self) -> BTreeMap<usize, Vec<Value>> {
-        let (start, size) = self.page.unwrap_or_default();
+        let PageBounds { start, size } = self.page.unwrap_or_default();
         sort_hits(&mut self.hits);
         self.hits = self.hits.drain(..).skip(start).take(size).collect();
         let mut wanted = BTreeMap::<usize, Vec<Value>>::new();
@@ -153,7 +162,7 @@ impl SearchCoordinator {
     pub fn search(&mut self, request: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let shards = self.shards_for(&texts(request.body, "routing"));
         let page = (request.kind == "query").then(|| page_bounds(request.body));
-        let size = ("size", int(page.map_or(0, |(start, size)| start + size)));
+        let size = ("size", int(page.map_or(0, |page| page.start + page.size)));
         let copied =
             ["text", "phrase"].into_iter().filter_map(|name| Some((name, request.get(name)?.clone())));
         let body = Value::map([("type", Value::text("shard_query")), size].into_iter().chain(copied));

@@ -1,6 +1,6 @@
 //! The inverted index of one shard, ranked with the BM25 formula of Lucene's `BM25Similarity`.
 
-use super::analysis::TextAnalyzer;
+use super::analysis::{TermPosition, TextAnalyzer};
 use crate::kit::bodies::{field, int};
 use crate::kit::list;
 use std::collections::BTreeMap;
@@ -57,7 +57,7 @@ impl InvertedIndex {
 
     /// Replaces a document, or deletes it if there is no text.
     pub fn store(&mut self, id: &str, text: Option<&str>) {
-        for (term, _) in self.analyzer.analyze(self.text(id).unwrap_or_default()) {
+        for TermPosition { term, .. } in self.analyzer.analyze(self.text(id).unwrap_or_default()) {
             let postings = self.postings.entry(term.clone()).or_default();
             postings.remove(id);
             if postings.is_empty() {
@@ -74,7 +74,7 @@ impl InvertedIndex {
     fn add(&mut self, id: &str, number: usize) {
         let tokens = self.analyzer.analyze(&self.sources[number]);
         self.documents.insert(id.to_owned(), (number, tokens.len()));
-        for (term, position) in tokens {
+        for TermPosition { term, position } in tokens {
             self.postings.entry(term).or_default().entry(id.to_owned()).or_default().push(position);
         }
     }
@@ -90,15 +90,15 @@ impl InvertedIndex {
         self.postings.get(term).and_then(|postings| postings.get(id)).map_or(&[], Vec::as_slice)
     }
 
-    fn matches(&self, id: &str, tokens: &[(String, usize)], is_phrase: bool) -> bool {
-        let Some((first, offset)) = tokens.first() else { return false };
+    fn matches(&self, id: &str, tokens: &[TermPosition], is_phrase: bool) -> bool {
+        let Some(TermPosition { term: first, position: offset }) = tokens.first() else { return false };
         if !is_phrase {
-            return tokens.iter().all(|(term, _)| !self.positions(term, id).is_empty());
+            return tokens.iter().all(|token| !self.positions(&token.term, id).is_empty());
         }
         self.positions(first, id).iter().any(|start| {
-            tokens
-                .iter()
-                .all(|(term, at)| self.positions(term, id).binary_search(&(start + at - offset)).is_ok())
+            tokens.iter().all(|TermPosition { term, position: at }| {
+                self.positions(term, id).binary_search(&(start + at - offset)).is_ok()
+            })
         })
     }
 
@@ -120,10 +120,10 @@ impl InvertedIndex {
     /// Returns all hits of a query, the best first.
     pub fn search(&self, query: &Value) -> Vec<Value> {
         let tokens = self.analyzer.analyze(field(query, "text").as_text().unwrap_or_default());
-        let Some(candidates) = tokens.first().and_then(|(term, _)| self.postings.get(term)) else {
+        let Some(candidates) = tokens.first().and_then(|token| self.postings.get(&token.term)) else {
             return Vec::new();
         };
-        let terms = tokens.iter().map(|(term, _)| (term.as_str(), self.idf(term))).collect();
+        let terms = tokens.iter().map(|token| (token.term.as_str(), self.idf(&token.term))).collect();
         let total_length: usize = self.documents.values().map(|(_, length)| length).sum();
         let average_length = total_length as f64 / self.documents.len() as f64;
         let is_phrase = field(query, "phrase") == Value::Bool(true);
@@ -142,7 +142,9 @@ impl InvertedIndex {
     }
 
     pub fn tokens(&self, text: &str) -> Value {
-        let token = |(term, at)| Value::map([("token", Value::Text(term)), ("position", int(at))]);
+        let token = |TermPosition { term, position: at }| {
+            Value::map([("token", Value::Text(term)), ("position", int(at))])
+        };
         list(self.analyzer.analyze(text).into_iter().map(token))
     }
 }

@@ -29,7 +29,7 @@ pub const MODULES: &[Module] = &[
         settings: &[count(
             "shards",
             0,
-            (0, 100),
+            0..=100,
             "how many of the first nodes have a shard; with 0, each node has an index of its own",
         )],
         factory: |settings| Box::new(DurableProcess::new(SearchNode::new(settings.count("shards")))),

@@ -1,6 +1,6 @@
 //! `search-node`: serves its own shard, and passes clients' requests to its coordinator if the index is sharded.
 
-use super::coordinator::{SearchCoordinator, page_bounds};
+use super::coordinator::{PageBounds, SearchCoordinator, page_bounds};
 use super::index::InvertedIndex;
 use super::picture::draw_shard;
 use crate::kit::bodies::{field, int, reject_unknown, text_or_null};
@@ -26,7 +26,7 @@ pub struct SearchNode {
 
 /// Returns why a request of this kind is invalid.
 fn problem(kind: &str, request: &Message<'_>) -> Option<&'static str> {
-    let (start, size) = page_bounds(request.body);
+    let PageBounds { start, size } = page_bounds(request.body);
     match kind {
         "index" | "delete" | "get" if request.text("id").is_none() => Some("`id` must be a text"),
         "index" | "query" | "count" | "analyze" if request.text("text").is_none() => {
@@ -63,7 +63,7 @@ impl SearchNode {
             }
             "query" => {
                 let hits = self.index.search(request.body);
-                let (start, size) = page_bounds(request.body);
+                let PageBounds { start, size } = page_bounds(request.body);
                 vec![("total", int(hits.len())), ("hits", list(hits.into_iter().skip(start).take(size)))]
             }
             "count" => vec![("count", int(self.index.search(request.body).len()))],

@@ -19,11 +19,23 @@ fn channel_id(transcript: &str) -> String {
     crypto::hex(&crypto::sha256(transcript.as_bytes())[..8])
 }
 
-/// Returns the client's sending key and the server's. `message` has the other side's share.
-fn session_keys(secret: &[u8], message: &Value, transcript: &str) -> Option<(Vec<u8>, Vec<u8>)> {
+/// The key with which each side sends.
+struct SessionKeys {
+    client_key: Vec<u8>,
+    server_key: Vec<u8>,
+}
+
+///  `message` has the other side's share.
+fn session_keys(secret: &[u8], message: &Value, transcript: &str) -> Option<SessionKeys> {
     let shared = crypto::x25519_shared(secret, &bytes(message.get("share"))).ok()?;
     let derive = |role: &[u8]| crypto::hkdf(&shared, transcript.as_bytes(), role, SEAL_KEY_BYTES).ok();
-    derive(b"client").zip(derive(b"server"))
+    Some(SessionKeys { client_key: derive(b"client")?, server_key: derive(b"server")? })
+}
+
+struct AcceptedAnswer {
+    finish: Fields,
+    id: String,
+    channel: SecureChannel,
 }
 
 impl DocumentService {
@@ -66,7 +78,8 @@ impl DocumentService {
         let secret = random_bytes(X25519_KEY_BYTES, context);
         let share = share_of(&secret);
         let transcript = format!("{client} {} {} {share}", context.my_name(), text(hello, "share"));
-        let (client_key, server_key) = session_keys(&secret, hello, &transcript).ok_or(DECRYPT_ERROR)?;
+        let SessionKeys { client_key, server_key } =
+            session_keys(&secret, hello, &transcript).ok_or(DECRYPT_ERROR)?;
         let signature = self.sign("server", &transcript).ok_or(INVALID_REQUEST)?;
         if self.handshakes.len() >= ENTRIES_MAX {
             self.handshakes.pop_first();
@@ -77,23 +90,18 @@ impl DocumentService {
     }
 
     /// Returns the `finish` request and the channel that it opens, if the server's answer is genuine.
-    fn accept_answer(
-        &self,
-        names: [&str; 2],
-        secret: &[u8],
-        answer: &Value,
-    ) -> Option<(Fields, String, SecureChannel)> {
+    fn accept_answer(&self, names: [&str; 2], secret: &[u8], answer: &Value) -> Option<AcceptedAnswer> {
         let [client, server] = names;
         let transcript = format!("{client} {server} {} {}", share_of(secret), text(answer, "share"));
         if !self.is_signed(server, "server", &transcript, answer) {
             return None;
         }
-        let (client_key, server_key) = session_keys(secret, answer, &transcript)?;
+        let SessionKeys { client_key, server_key } = session_keys(secret, answer, &transcript)?;
         let id = channel_id(&transcript);
         let signature = self.sign("client", &transcript)?;
         let finish =
             vec![("type", Value::text("finish")), ("channel", Value::text(&id)), ("signature", signature)];
-        Some((finish, id, SecureChannel::new(server, client_key, server_key)))
+        Some(AcceptedAnswer { finish, id, channel: SecureChannel::new(server, client_key, server_key) })
     }
 
     pub(super) fn on_answer(
@@ -105,7 +113,7 @@ impl DocumentService {
     ) {
         let server = request.text("peer").to_owned();
         match self.accept_answer([context.my_name(), &server], secret, answer) {
-            Some((finish, id, channel)) => {
+            Some(AcceptedAnswer { finish, id, channel }) => {
                 self.call(&server, finish, AwaitedStep::Finish(request, id, channel), context)
             }
             None => self.respond(request, Err(DECRYPT_ERROR), context),

@@ -4,7 +4,7 @@ use crate::kit::bodies::pairs;
 use crate::kit::{Item, Picture, PictureData, Tone};
 use crate::services::key::StoreKey;
 use crate::services::rpc::{RpcService, ServiceError, ServiceRequest, ServiceResponse, quote};
-use crate::services::store::{KvCommand, KvRules};
+use crate::services::store::{AppliedCommand, KvCommand, KvRules};
 use engine::Context;
 use std::collections::BTreeMap;
 use trace::Value;
@@ -41,7 +41,7 @@ impl RpcService for LinKv {
         _context: &mut Context<'_>,
     ) -> Result<ServiceResponse, ServiceError> {
         let command = KvCommand::parse(request)?;
-        let (response, written) = RULES.apply(&command, self.values.get(&command.key))?;
+        let AppliedCommand { response, written } = RULES.apply(&command, self.values.get(&command.key))?;
         if let Some(value) = written {
             self.values.insert(command.key, value.clone());
         }

@@ -7,7 +7,7 @@
 
 use crate::services::key::StoreKey;
 use crate::services::rpc::{RpcService, ServiceError, ServiceRequest, ServiceResponse};
-use crate::services::store::{KvCommand, KvRules};
+use crate::services::store::{AppliedCommand, KvCommand, KvRules};
 use engine::Context;
 use std::collections::BTreeMap;
 use trace::Value;
@@ -65,7 +65,7 @@ impl LwwReplica {
 
     fn serve(&mut self, command: KvCommand<'_>) -> Result<ServiceResponse, ServiceError> {
         let current = self.values.get(&command.key).map(|entry| &entry.value);
-        let (response, written) = RULES.apply(&command, current)?;
+        let AppliedCommand { response, written } = RULES.apply(&command, current)?;
         if let Some(value) = written {
             self.values.insert(command.key, TimestampedValue { timestamp: self.clock, value: value.clone() });
             self.clock += 1;

@@ -11,7 +11,7 @@
 
 use crate::services::key::StoreKey;
 use crate::services::rpc::{RpcService, ServiceError, ServiceRequest, ServiceResponse};
-use crate::services::store::{KvCommand, KvRules};
+use crate::services::store::{AppliedCommand, KvCommand, KvRules};
 use engine::Context;
 use std::collections::{BTreeMap, VecDeque};
 use trace::{ProcessId, Value};
@@ -49,12 +49,13 @@ impl RpcService for SeqKv {
         let state = last_seen + context.choose(self.newest - last_seen + 1);
         let current = self.value_at(&command.key, state);
         let outcome = RULES.apply(&command, current);
-        let is_change = matches!(&outcome, Ok((_, Some(value))) if Some(*value) != current);
+        let is_change =
+            matches!(&outcome, Ok(AppliedCommand { written: Some(value), .. }) if Some(*value) != current);
         if is_change {
             return self.apply_to_newest(request.from, command);
         }
         self.last_seen.insert(request.from, state);
-        outcome.map(|(response, _)| response)
+        outcome.map(|applied| applied.response)
     }
 }
 
@@ -79,7 +80,7 @@ impl SeqKv {
         let outcome = RULES.apply(&command, self.value_at(&command.key, self.newest));
         self.newest += 1;
         self.last_seen.insert(client, self.newest);
-        let (response, written) = outcome?;
+        let AppliedCommand { response, written } = outcome?;
         if let Some(value) = written {
             self.write(command.key, value.clone());
         }

@@ -4,6 +4,7 @@ use super::lin_kv::RULES;
 use super::rpc::{ServiceRequest, response_body};
 use super::store::KvCommand;
 use crate::kit::bodies::to_text;
+use crate::services::store::AppliedCommand;
 use std::collections::BTreeMap;
 use trace::{ProcessId, Value};
 
@@ -13,7 +14,7 @@ pub fn execute_kv(store: &mut BTreeMap<String, Value>, node: ProcessId, body: &V
     let outcome = ServiceRequest::parse(node, body, false).and_then(|request| {
         let command = KvCommand::parse(&request)?;
         let key = to_text(command.raw_key);
-        let (response, written) = RULES.apply(&command, store.get(&key))?;
+        let AppliedCommand { response, written } = RULES.apply(&command, store.get(&key))?;
         if let Some(value) = written {
             store.insert(key, value.clone());
         }

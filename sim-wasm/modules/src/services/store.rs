@@ -48,22 +48,31 @@ impl<'a> KvCommand<'a> {
     }
 }
 
+pub struct AppliedCommand<'a> {
+    pub response: ServiceResponse,
+    /// The new value, if the command writes.
+    pub written: Option<&'a Value>,
+}
+
 impl KvRules {
-    /// Applies a command to the current value of its key. Returns the response, and the new value if the
-    /// command writes.
+    /// Applies a command to the current value of its key.
     pub fn apply<'a>(
         self,
         command: &KvCommand<'a>,
         current: Option<&Value>,
-    ) -> Result<(ServiceResponse, Option<&'a Value>), ServiceError> {
+    ) -> Result<AppliedCommand<'a>, ServiceError> {
         match (command.operation, current) {
-            (KvOperation::Read, Some(value)) => Ok((success("read_ok", Some(value)), None)),
-            (KvOperation::Write { value }, _) => Ok((success("write_ok", None), Some(value))),
+            (KvOperation::Read, Some(value)) => {
+                Ok(AppliedCommand { response: success("read_ok", Some(value)), written: None })
+            }
+            (KvOperation::Write { value }, _) => {
+                Ok(AppliedCommand { response: success("write_ok", None), written: Some(value) })
+            }
             (KvOperation::Cas { to, create_if_missing: true, .. }, None) if self.can_create => {
-                Ok((success("cas_ok", None), Some(to)))
+                Ok(AppliedCommand { response: success("cas_ok", None), written: Some(to) })
             }
             (KvOperation::Cas { from, to, .. }, Some(value)) if from == value => {
-                Ok((success("cas_ok", None), Some(to)))
+                Ok(AppliedCommand { response: success("cas_ok", None), written: Some(to) })
             }
             (KvOperation::Cas { from, .. }, Some(value)) => Err(self.mismatch_error(command, from, value)),
             (KvOperation::Read | KvOperation::Cas { .. }, None) => Err(self.missing_key_error(command)),

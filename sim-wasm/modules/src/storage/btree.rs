@@ -28,16 +28,21 @@ struct TreePage {
     children: Vec<Self>,
 }
 
+struct TreeSplit {
+    separator: usize,
+    right: TreePage,
+}
+
 impl TreePage {
     fn position(&self, key: usize) -> usize {
         self.keys.partition_point(|separator| *separator <= key)
     }
 
     /// Returns the separator and the new right page if this page splits.
-    fn insert(&mut self, key: usize) -> Option<(usize, Self)> {
+    fn insert(&mut self, key: usize) -> Option<TreeSplit> {
         let at = self.position(key);
         if let Some(child) = self.children.get_mut(at) {
-            let (separator, right) = child.insert(key)?;
+            let TreeSplit { separator, right } = child.insert(key)?;
             self.keys.insert(at, separator);
             self.children.insert(at + 1, right);
         } else {
@@ -46,13 +51,16 @@ impl TreePage {
         (self.keys.len() > MAX_KEYS).then(|| self.split())
     }
 
-    fn split(&mut self) -> (usize, Self) {
+    fn split(&mut self) -> TreeSplit {
         let middle = self.keys.len() / 2;
         let mut keys = self.keys.split_off(middle);
         if self.children.is_empty() {
-            return (keys[0], Self { keys, children: Vec::new() });
+            return TreeSplit { separator: keys[0], right: Self { keys, children: Vec::new() } };
         }
-        (keys.remove(0), Self { keys, children: self.children.split_off(middle + 1) })
+        TreeSplit {
+            separator: keys.remove(0),
+            right: Self { keys, children: self.children.split_off(middle + 1) },
+        }
     }
 
     /// Returns the pages from this one down to the leaf in which the key belongs.
@@ -101,7 +109,7 @@ impl DurableProtocol for RowIndex {
         self.searches.clear();
         for _ in 0..natural(record, "count") {
             self.last_key += 1;
-            if let Some((separator, right)) = self.root.insert(self.last_key) {
+            if let Some(TreeSplit { separator, right }) = self.root.insert(self.last_key) {
                 let left = std::mem::take(&mut self.root);
                 self.root = TreePage { keys: vec![separator], children: vec![left, right] };
             }

@@ -58,6 +58,12 @@ fn draw_replaced(table: &SortedTable, newer: &BTreeSet<&String>) -> Vec<(String,
     entries.collect()
 }
 
+struct TreeLookup {
+    value: Value,
+    /// The number of tables that were searched.
+    searched: usize,
+}
+
 impl LsmTree {
     fn write(&mut self, key: &str, value: Value) {
         self.memtable.insert(key.to_owned(), value);
@@ -66,11 +72,12 @@ impl LsmTree {
         }
     }
 
-    /// Returns the newest value, and the number of tables that were searched.
-    fn get(&self, key: &str) -> (Value, usize) {
+    /// Returns the newest value.
+    fn get(&self, key: &str) -> TreeLookup {
         let mut sources = [&self.memtable].into_iter().chain(&self.tables).enumerate();
-        let found = sources.find_map(|(searched, table)| Some((table.get(key)?.clone(), searched)));
-        found.unwrap_or((Value::Null, self.tables.len()))
+        let found = sources
+            .find_map(|(searched, table)| Some(TreeLookup { value: table.get(key)?.clone(), searched }));
+        found.unwrap_or(TreeLookup { value: Value::Null, searched: self.tables.len() })
     }
 
     fn entry_count(&self) -> usize {
@@ -112,7 +119,7 @@ impl LsmTree {
             format!("A compaction kept {} of {before} entries.", self.entry_count())
         });
         let get = self.last_get.as_ref().map(|key| {
-            let (value, searched) = self.get(key);
+            let TreeLookup { value, searched } = self.get(key);
             let value = if value == Value::Null { "no value".to_owned() } else { value.to_json() };
             format!(
                 "Reading key {key} searched {searched} of {} tables and found {value}.",
@@ -149,7 +156,7 @@ impl DurableProtocol for LsmTree {
             }
             ("get", Some(key)) => {
                 self.last_get = Some(key.to_owned());
-                let (value, searched) = self.get(key);
+                let TreeLookup { value, searched } = self.get(key);
                 context.reply(request, "get_ok", [("value", value), ("tables_read", int(searched))]);
             }
             ("put" | "delete" | "get", None) => {

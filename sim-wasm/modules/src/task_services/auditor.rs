@@ -19,11 +19,11 @@ pub const MODULE: Module = Module {
            After `approve_all {}` it approves everything.",
     role: ModuleRole::Service,
     settings: &[
-        count("after_ms", 40, (0, 60_000), "time until it responds, in ms"),
+        count("after_ms", 40, 0..=60_000, "time until it responds, in ms"),
         count(
             "refuses_one_in",
             4,
-            (0, 1_000),
+            0..=1_000,
             "it refuses one of this many purchases; 0 means that it refuses none",
         ),
     ],

@@ -18,7 +18,7 @@ pub const MODULE: Module = Module {
            `work {id?}` → `work_ok {id?, served}`. It also processes requests whose client has stopped waiting. \
            `ping {}` → `ping_ok {}` skips the queue.",
     role: ModuleRole::Service,
-    settings: &[count("work_ms", 10, (1, 60_000), "time to process one request, in ms")],
+    settings: &[count("work_ms", 10, 1..=60_000, "time to process one request, in ms")],
     factory: |settings| {
         Box::new(ProtocolProcess::new(QueueServer {
             work_ms: settings.count("work_ms"),

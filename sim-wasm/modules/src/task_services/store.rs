@@ -50,7 +50,15 @@ struct VersionedValue {
     version: i64,
 }
 
-type StoreError = (i64, String);
+struct StoreError {
+    code: i64,
+    text: String,
+}
+
+struct StoreResponse {
+    kind: &'static str,
+    fields: Fields,
+}
 
 impl VersionedStore {
     fn fill(&mut self, cells: &Value) {
@@ -65,7 +73,8 @@ impl VersionedStore {
     }
 
     fn get(&self, key: &str) -> Result<Fields, StoreError> {
-        let cell = self.cells.get(key).ok_or_else(|| (NOT_FOUND, format!("no {key}")))?;
+        let cell =
+            self.cells.get(key).ok_or_else(|| StoreError { code: NOT_FOUND, text: format!("no {key}") })?;
         Ok(vec![
             ("key", Value::text(key)),
             ("value", cell.value.clone()),
@@ -76,31 +85,34 @@ impl VersionedStore {
     fn put(&mut self, key: &str, value: &Value, expected: i64) -> Result<Fields, StoreError> {
         let current = self.cells.get(key).map_or(0, |cell| cell.version);
         if current == 0 && expected > 0 {
-            return Err((NOT_FOUND, format!("no {key}")));
+            return Err(StoreError { code: NOT_FOUND, text: format!("no {key}") });
         }
         if current != expected {
-            return Err((PRECONDITION_FAILED, format!("{key} has version {current}, not {expected}")));
+            return Err(StoreError {
+                code: PRECONDITION_FAILED,
+                text: format!("{key} has version {current}, not {expected}"),
+            });
         }
         let version = expected.saturating_add(1);
         self.cells.insert(key.to_owned(), VersionedValue { value: value.clone(), version });
         Ok(vec![("key", Value::text(key)), ("version", Value::Int(version))])
     }
 
-    fn serve(&mut self, message: &Message<'_>) -> Result<(&'static str, Fields), StoreError> {
+    fn serve(&mut self, message: &Message<'_>) -> Result<StoreResponse, StoreError> {
         if self.is_busy {
-            return Err((UNAVAILABLE, "busy: try again later".to_owned()));
+            return Err(StoreError { code: UNAVAILABLE, text: "busy: try again later".to_owned() });
         }
         let version = message.int("version").filter(|version| *version >= 0);
         match (message.kind, message.text("key"), message.get("value"), version) {
-            ("get", Some(key), ..) => self.get(key).map(|fields| ("get_ok", fields)),
+            ("get", Some(key), ..) => self.get(key).map(|fields| StoreResponse { kind: "get_ok", fields }),
             ("put", Some(key), Some(value), Some(expected)) => {
-                self.put(key, value, expected).map(|fields| ("put_ok", fields))
+                self.put(key, value, expected).map(|fields| StoreResponse { kind: "put_ok", fields })
             }
             ("get" | "put", ..) => {
                 let text = "a get has a key; a put has a key, a value and a version, which is a whole number";
-                Err((MALFORMED, text.to_owned()))
+                Err(StoreError { code: MALFORMED, text: text.to_owned() })
             }
-            (other, ..) => Err((NOT_SUPPORTED, format!("no such type: {other}"))),
+            (other, ..) => Err(StoreError { code: NOT_SUPPORTED, text: format!("no such type: {other}") }),
         }
     }
 }
@@ -122,8 +134,8 @@ impl Protocol for VersionedStore {
             }
             _ if message.in_reply_to().is_some() => {}
             _ => match self.serve(message) {
-                Ok((kind, fields)) => context.reply(message, kind, fields),
-                Err((code, text)) => context.reply_error(message, code, text),
+                Ok(StoreResponse { kind, fields }) => context.reply(message, kind, fields),
+                Err(StoreError { code, text }) => context.reply_error(message, code, text),
             },
         }
     }

@@ -27,7 +27,7 @@ pub const MODULES: &[Module] = &[Module {
     settings: &[count(
         "ping_ms",
         1000,
-        (10, 60_000),
+        10..=60_000,
         "silence before each of three pings, and before the reset",
     )],
     factory: |settings| Box::new(ProtocolProcess::new(RpcNode::new(settings.count("ping_ms")))),

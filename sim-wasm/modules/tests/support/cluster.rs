@@ -3,8 +3,8 @@
 
 use super::json;
 use engine::{
-    Director, DirectorInput, Engine, Latency, Limits, LinkScope, Links, Probability, Random, StopReason,
-    World,
+    Director, DirectorInput, Engine, FaultRate, Latency, Limits, LinkScope, Links, Probability, Random,
+    StopReason, World,
 };
 use modules::{ModuleRole, module};
 use std::sync::Arc;
@@ -216,8 +216,9 @@ struct ClusterDirector {
 impl ClusterDirector {
     fn action(&mut self, action: ClusterAction, world: &mut World) {
         let node = |index: usize| self.nodes[index];
-        let chance =
-            |(numerator, denominator)| Some((Probability { numerator, denominator }, LinkScope::Nodes));
+        let chance = |(numerator, denominator)| {
+            Some(FaultRate { probability: Probability { numerator, denominator }, scope: LinkScope::Nodes })
+        };
         match action {
             ClusterAction::Request(index, body) => {
                 world.send(self.client, node(index), Arc::new(Payload::Body(body)));

@@ -74,7 +74,7 @@ fn page_json(description: &str, objects: Objects, sections: impl Iterator<Item =
 }
 
 /// The introductions of the director's page, and its first title, speak of scenarios.
-fn schedule_section((index, section): (usize, &ApiSection)) -> Option<String> {
+fn schedule_section(index: usize, section: &ApiSection) -> Option<String> {
     let title = if index == 0 { "Time and latencies" } else { section.title };
     section_json(&ApiSection { title, description: "", ..*section }, is_in_schedule)
 }
@@ -88,7 +88,11 @@ fn is_in_schedule(entry: &ApiEntry) -> bool {
 fn the_editor_completions_match_the_reference() {
     let sections = NODE_PAGE.sections.iter().filter_map(|section| section_json(section, |_| true));
     let node = page_json(NODE_PAGE.description, NODE_OBJECTS, sections);
-    let sections = DIRECTOR_PAGE.sections.iter().enumerate().filter_map(schedule_section);
+    let sections = DIRECTOR_PAGE
+        .sections
+        .iter()
+        .enumerate()
+        .filter_map(|(index, section)| schedule_section(index, section));
     let schedule = page_json(SCHEDULE_DESCRIPTION, SCHEDULE_OBJECTS, sections);
     let invariants = page_json("", &[], section_json(&INVARIANTS_SECTION, |_| true).into_iter());
     expect_file![concat!(env!("CARGO_MANIFEST_DIR"), "/../../www/editor/api.json")].assert_eq(&format!(

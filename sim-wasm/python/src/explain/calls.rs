@@ -27,7 +27,7 @@ impl<'a> Callee<'a> {
             error.files.iter().flat_map(|file| file.functions.iter().map(move |function| (file, *function)));
         let mut named: Vec<Self> = functions
             .filter(|(_, function)| function.name.as_str() == name)
-            .map(|found| Self::defined(found, error))
+            .map(|(file, function)| Self::defined(file, function, error))
             .collect();
         let is_marked = |callee: &Self| {
             let is_call = |span: CodeSpan<'_>| span.expressions().any(|expr| callee.rejects(expr, error));
@@ -39,10 +39,7 @@ impl<'a> Callee<'a> {
         })
     }
 
-    fn defined(
-        (file, function): (&'a SyntaxIndex<'a>, &'a StmtFunctionDef),
-        error: &RaisedError<'_>,
-    ) -> Self {
+    fn defined(file: &'a SyntaxIndex<'a>, function: &'a StmtFunctionDef, error: &RaisedError<'_>) -> Self {
         let class = file.span(function.name.range).statements().nth(1).and_then(Stmt::as_class_def_stmt);
         let name = class.filter(|_| &function.name == "__init__").map_or(&function.name, |class| &class.name);
         let is_in_module = is_module(error, file);

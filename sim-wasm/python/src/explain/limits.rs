@@ -9,10 +9,15 @@ use monty_types::ExcType;
 use ruff_text_size::Ranged;
 use trace::{Diagnostic, DiagnosticTopic, Origin, Severity};
 
+pub struct LimitExplanation {
+    pub message: String,
+    pub advice: String,
+}
+
 /// Returns the message and advice if a limit stopped the interpreter, or `None` if the program itself raised
 /// the exception.
 /// `subject` names the code that was running, such as "a handler".
-pub fn limit_explanation(exception: &PythonError, subject: &str) -> Option<(String, String)> {
+pub fn limit_explanation(exception: &PythonError, subject: &str) -> Option<LimitExplanation> {
     let message = exception.message().unwrap_or_default();
     let (summary, advice) = match exception.exc_type() {
         ExcType::TimeoutError if message == TOO_MANY_INSTRUCTIONS => (
@@ -36,7 +41,7 @@ pub fn limit_explanation(exception: &PythonError, subject: &str) -> Option<(Stri
         }
         _ => return None,
     };
-    Some((summary, advice.to_owned()))
+    Some(LimitExplanation { message: summary, advice: advice.to_owned() })
 }
 
 /// The clock and the memory differ between machines, so they prove nothing. The other limits define an endless loop.

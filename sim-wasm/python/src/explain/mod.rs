@@ -21,7 +21,7 @@ mod refusals;
 mod traceback;
 
 pub use keys::{MissedLookup, NO_SUCH_KEY};
-pub use limits::{limit_explanation, limit_topic, too_many_effects};
+pub use limits::{LimitExplanation, limit_explanation, limit_topic, too_many_effects};
 pub use message::{exception_topic, format_exception, is_about_coroutine};
 pub use missing::is_missing_feature;
 pub use refusals::is_refusal;
@@ -36,8 +36,12 @@ use trace::{Diagnostic, DiagnosticTopic, Origin, Severity};
 /// Longer tracebacks lose their middle, because both ends are enough to understand a deep recursion.
 const FRAMES_MAX: usize = 12;
 
-/// The active calls, innermost first, each as the index of a file and a line.
-pub type CallPath = Vec<(usize, u32)>;
+#[derive(Clone, Debug)]
+pub struct ProgramLine {
+    /// The index of the file.
+    pub file: usize,
+    pub line: u32,
+}
 
 /// An exception together with the program that raised it.
 struct RaisedError<'a> {
@@ -108,9 +112,10 @@ pub fn diagnostic(
 }
 
 /// Returns the note for a node's exception that CPython wouldn't have raised. `path` has the calls that led to it.
-pub fn refusal(exception: &PythonError, path: &CallPath, scripts: &[PythonScript]) -> Diagnostic {
+/// `path` has the active calls, innermost first.
+pub fn refusal(exception: &PythonError, path: &[ProgramLine], scripts: &[PythonScript]) -> Diagnostic {
     with_syntax(scripts.iter().collect(), |files| {
-        let lines = path.iter().rev().map(|(file, line)| files[*file].line(*line));
+        let lines = path.iter().rev().map(|call| files[call.file].line(call.line));
         let spans = lines.filter(|span| !span.range.is_empty()).collect();
         let refusal = RaisedError::in_node(exception, files, spans).into_diagnostic();
         Diagnostic { severity: Severity::Note, ..refusal.with_topic(DiagnosticTopic::Refusal) }

@@ -86,7 +86,7 @@ impl NodeCondition {
 
 fn message_of(exception: PythonError) -> String {
     match crate::explain::limit_explanation(&exception, "the condition") {
-        Some((message, _)) => message,
+        Some(explanation) => explanation.message,
         None => exception.message().map_or_else(|| exception.summary(), str::to_owned),
     }
 }
@@ -118,14 +118,15 @@ impl<'a> Visitor<'a> for NameReader {
     fn visit_expr(&mut self, expr: &'a Expr) {
         match expr {
             Expr::Name(name) if !self.bound.contains(name.id.as_str()) => {
-                self.edits.push((name.range, format!("_sim_name('{}')", name.id)));
+                self.edits
+                    .push(TextEdit { range: name.range, replacement: format!("_sim_name('{}')", name.id) });
             }
             Expr::Attribute(attribute) => {
                 insert(&mut self.edits, attribute.start(), "_sim_field((".to_owned());
                 self.visit_expr(&attribute.value);
                 // The dot is the last one before the name. Brackets may stand between the owner and the dot.
                 let name = TextRange::new(attribute.attr.start() - TextSize::of('.'), attribute.end());
-                self.edits.push((name, format!("),'{}')", attribute.attr)));
+                self.edits.push(TextEdit { range: name, replacement: format!("),'{}')", attribute.attr) });
             }
             Expr::Call(call) => {
                 match &*call.func {

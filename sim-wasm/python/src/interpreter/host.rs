@@ -29,13 +29,30 @@ const PRINTED_BYTES_MAX: usize = 64 * 1024;
 
 const BLOCKS: &str = "time.sleep would block the whole node: use `await sleep(ms)` in an `async def`";
 
-/// The type and message of an exception that the host raises at the calling line.
-pub type PyError = (ExcType, String);
+/// An exception that the host raises at the calling line.
+#[derive(Debug)]
+pub struct PyError {
+    pub kind: ExcType,
+    pub message: String,
+}
 
 /// Flags an error that CPython wouldn't raise, such as that of a limit. The caller must raise it at once.
 pub fn refusal(error: PyError) -> PyError {
     monty::flag_refusal();
     error
+}
+
+impl From<PyError> for HostResponse {
+    fn from(error: PyError) -> Self {
+        Self::Raise(error.kind, error.message)
+    }
+}
+
+/// A waiting call, and the response with which it resumes.
+#[derive(Clone, Debug)]
+pub struct ReadyCall {
+    pub call: u32,
+    pub response: HostResponse,
 }
 
 pub type HostResult = Result<HostResponse, PyError>;

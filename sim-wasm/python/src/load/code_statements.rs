@@ -41,7 +41,7 @@ struct StatementLister<'a> {
 
 impl StatementLister<'_> {
     fn line(&self, offset: TextSize) -> u32 {
-        self.source.position(offset.to_usize()).0
+        self.source.position(offset.to_usize()).line
     }
 
     fn add(&mut self, range: TextRange, target: Option<&Expr>, block: Option<&Stmt>) {

@@ -2,7 +2,7 @@
 //! Programs of the first release are whole, because tasks had no given code then.
 
 use crate::syntax::outline::Outline;
-use crate::syntax::text::SourceText;
+use crate::syntax::text::{NO_COLUMNS, SourceText};
 use std::collections::BTreeSet;
 use trace::{Diagnostic, Severity};
 
@@ -61,6 +61,6 @@ pub fn omission_note(source: SourceText<'_>, outlines: &[Outline<'_>]) -> Option
     let advice = "A program that imports `node` and has its own handlers counts as complete. To keep the given code, \
         remove the import of `node`.";
     let line = source.text.lines().position(|line| line.contains("import") && line.contains("node"));
-    let note = source.diagnostic(line.unwrap_or(0) as u32 + 1, (1, 1), message, Some(advice.to_owned()));
+    let note = source.diagnostic(line.unwrap_or(0) as u32 + 1, NO_COLUMNS, message, Some(advice.to_owned()));
     (!missing.is_empty()).then_some(Diagnostic { severity: Severity::Note, ..note })
 }

@@ -13,6 +13,12 @@ use trace::{Diagnostic, Origin};
 /// Rewritten imports use this prefix: `_lib_probe.ask` means `ask` in `lib/probe.py`.
 pub const LIBRARY_PREFIX: &str = "_lib_";
 
+#[derive(Clone, Debug)]
+pub struct ImportedName {
+    pub canonical: String,
+    pub local: String,
+}
+
 /// The imports of a source, and the edits that resolve them.
 #[derive(Debug)]
 pub struct Imports<'a> {
@@ -22,7 +28,7 @@ pub struct Imports<'a> {
     /// The names imported from `sim`, with their line numbers.
     pub names: Vec<(String, u32)>,
     /// Pairs of a name in `sim` and the local name that the source binds it to.
-    pub local_names: Vec<(String, String)>,
+    pub local_names: Vec<ImportedName>,
     /// The imported modules of `lib`.
     pub library: BTreeSet<String>,
     error: Option<Diagnostic>,
@@ -82,8 +88,9 @@ impl<'a> Imports<'a> {
             };
             let local_name = alias.asname.as_ref().map_or(imported, |name| name.id.as_str());
             assignments.push(format!("{local_name}={internal}"));
-            self.local_names.push((canonical.to_owned(), local_name.to_owned()));
-            self.names.push((imported.to_owned(), self.source.position(alias.range.start().to_usize()).0));
+            self.local_names
+                .push(ImportedName { canonical: canonical.to_owned(), local: local_name.to_owned() });
+            self.names.push((imported.to_owned(), self.source.position(alias.range.start().to_usize()).line));
         }
         self.replace(import.range, assignments);
     }
@@ -126,9 +133,9 @@ impl<'a> Imports<'a> {
     fn report(&mut self, range: TextRange, message: String, advice: Option<String>) {
         let start = self.source.position(range.start().to_usize());
         let end = self.source.position(range.end().to_usize());
-        let end_column = if end.0 == start.0 { end.1 } else { start.1 + 1 };
+        let end_column = if end.line == start.line { end.column } else { start.column + 1 };
         if self.error.is_none() {
-            self.error = Some(self.source.diagnostic(start.0, (start.1, end_column), message, advice));
+            self.error = Some(self.source.diagnostic(start.line, start.column..end_column, message, advice));
         }
     }
 

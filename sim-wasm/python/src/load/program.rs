@@ -12,14 +12,15 @@ use crate::load::differences::ProgramKinds;
 use crate::load::differences::notes_on_differences;
 use crate::load::given_code::{is_self_contained, omission_note};
 use crate::load::hidden_state::may_hide_state;
-use crate::load::imports::Imports;
+use crate::load::imports::{ImportedName, Imports};
 use crate::load::missing_awaits::{LostCall, MissingAwaits, awaitable_names, find_lost_calls, index_without};
 use crate::load::own_files::OwnFiles;
 use crate::load::polyfill::{ProgramFacts, ProgramFeatures, is_for_maelstrom};
 use crate::load::script::{PythonScript, ScriptEdits};
+use crate::load::withheld::{WithheldUse, find_use};
 use crate::syntax::edits::late_bind_timers;
 use crate::syntax::outline::Outline;
-use crate::syntax::text::SourceText;
+use crate::syntax::text::{NO_COLUMNS, SourceText};
 use ruff_python_ast::ModModule;
 use ruff_text_size::TextRange;
 use std::collections::{BTreeMap, BTreeSet};
@@ -97,10 +98,10 @@ impl ProgramCode {
     /// Reports the first use of a name in `withheld`.
     pub(crate) fn find_withheld_use(&self, withheld: &[String]) -> Option<Diagnostic> {
         self.files.iter().find_map(|file| {
-            let (name, line) = crate::load::withheld::find_use(file, withheld)?;
+            let WithheldUse { name, line } = find_use(file, withheld)?;
             let message = format!("`{name}` isn't available in this task");
             let advice = "In this task you build it yourself. Use what the given code imports.".to_owned();
-            Some(file.source().diagnostic(line, (1, 1), message, Some(advice)))
+            Some(file.source().diagnostic(line, NO_COLUMNS, message, Some(advice)))
         })
     }
 
@@ -185,7 +186,7 @@ impl ParsedFiles<'_> {
         with_edits.collect()
     }
 
-    fn lost_calls(&self, replaced: &[String], local_names: &[(String, String)]) -> Vec<Vec<LostCall>> {
+    fn lost_calls(&self, replaced: &[String], local_names: &[ImportedName]) -> Vec<Vec<LostCall>> {
         let module_count = self.own.module_count();
         let indexed = |index: usize| {
             let omitted =

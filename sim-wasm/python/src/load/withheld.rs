@@ -7,14 +7,19 @@ use ruff_python_ast::token::TokenKind;
 use ruff_python_parser::Mode;
 use ruff_python_parser::lexer::lex;
 
+pub struct WithheldUse<'a> {
+    pub name: &'a str,
+    pub line: u32,
+}
+
 /// Returns a withheld name that the file uses, and the line of that use.
-pub fn find_use<'a>(file: &'a PythonScript, withheld: &'a [String]) -> Option<(&'a str, u32)> {
+pub fn find_use<'a>(file: &'a PythonScript, withheld: &'a [String]) -> Option<WithheldUse<'a>> {
     if let Some((name, line)) = file.imports.iter().find(|(name, _)| contains_name(withheld, name)) {
-        return Some((name, *line));
+        return Some(WithheldUse { name, line: *line });
     }
     withheld.iter().find_map(|name| {
         let offset = find_identifier(&file.original, internal_name(NODE, canonical_name(name))?)?;
-        Some((name.as_str(), file.source().position(offset).0))
+        Some(WithheldUse { name: name.as_str(), line: file.source().position(offset).line })
     })
 }
 

@@ -120,5 +120,5 @@ impl CryptoCall {
 }
 
 pub fn crypto_error(arguments: &Arguments<'_>, error: &CryptoError) -> PyError {
-    (ExcType::ValueError, format!("{}: {error}", arguments.function_name()))
+    PyError { kind: ExcType::ValueError, message: format!("{}: {error}", arguments.function_name()) }
 }

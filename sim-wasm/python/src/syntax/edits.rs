@@ -6,15 +6,18 @@ use crate::syntax::text::SourceText;
 use ruff_python_ast::{Expr, Stmt};
 use ruff_text_size::{Ranged, TextRange, TextSize};
 
-/// A range of the text and its replacement.
-pub type TextEdit = (TextRange, String);
+#[derive(Clone, Debug)]
+pub struct TextEdit {
+    pub range: TextRange,
+    pub replacement: String,
+}
 
 /// Applies the edits, which must not overlap.
 pub fn apply(source: &str, mut edits: Vec<TextEdit>) -> String {
-    edits.sort_by_key(|(range, _)| (range.start(), range.end()));
+    edits.sort_by_key(|edit| (edit.range.start(), edit.range.end()));
     let mut text = String::with_capacity(source.len());
     let mut copied = 0;
-    for (range, replacement) in &edits {
+    for TextEdit { range, replacement } in &edits {
         push_source(&mut text, &source[copied..range.start().to_usize()]);
         text.push_str(replacement);
         copied = range.end().to_usize();
@@ -34,13 +37,15 @@ fn push_source(text: &mut String, piece: &str) {
 
 /// Adds edits that replace `ranges` with empty lines, and drops the edits inside those ranges.
 pub fn blank_out(text: &str, ranges: &[TextRange], mut edits: Vec<TextEdit>) -> Vec<TextEdit> {
-    edits.retain(|(edited, _)| !ranges.iter().any(|range| range.contains_range(*edited)));
-    edits.extend(ranges.iter().map(|range| (*range, line_breaks(&text[*range]))));
+    edits.retain(|edit| !ranges.iter().any(|range| range.contains_range(edit.range)));
+    edits.extend(
+        ranges.iter().map(|range| TextEdit { range: *range, replacement: line_breaks(&text[*range]) }),
+    );
     edits
 }
 
 pub fn insert(edits: &mut Vec<TextEdit>, at: TextSize, text: String) {
-    edits.push((TextRange::empty(at), text));
+    edits.push(TextEdit { range: TextRange::empty(at), replacement: text });
 }
 
 pub const fn may_follow_semicolon(stmt: &Stmt) -> bool {
@@ -62,7 +67,7 @@ pub const fn may_follow_semicolon(stmt: &Stmt) -> bool {
 
 /// Formats a location as arguments of a host call: the line, counted from 1, and the name of a given file.
 pub fn location_arguments(source: SourceText<'_>, at: TextSize) -> String {
-    let line = source.position(at.to_usize()).0;
+    let line = source.position(at.to_usize()).line;
     source.file.map_or_else(|| line.to_string(), |file| format!("{line}, {file:?}"))
 }
 
@@ -96,8 +101,8 @@ pub fn replace_import(source: &str, range: TextRange, mut assignments: Vec<Strin
         let last = format!("{name}=({value}{lines})");
         assignments.pop();
         assignments.push(last);
-        return (range, assignments.join(";"));
+        return TextEdit { range, replacement: assignments.join(";") };
     }
     let text = if assignments.is_empty() { "pass".to_owned() } else { assignments.join(";") };
-    (range, text + &lines)
+    TextEdit { range, replacement: text + &lines }
 }

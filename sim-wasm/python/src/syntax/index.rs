@@ -87,7 +87,7 @@ impl<'a> CodeSpan<'a> {
     }
 
     pub fn line(self) -> u32 {
-        self.file.source.position(self.range.start().to_usize()).0
+        self.file.source.position(self.range.start().to_usize()).line
     }
 
     /// Returns the statements around the span's start, innermost first.

@@ -3,6 +3,7 @@
 use ruff_python_ast::{ModModule, Stmt};
 use ruff_python_parser::{Parsed, parse_module};
 use ruff_text_size::TextRange;
+use std::ops::Range;
 use trace::{Diagnostic, DiagnosticTopic, Origin, Severity, TracebackFrame};
 
 /// A source before any rewriting.
@@ -12,6 +13,14 @@ pub struct SourceText<'a> {
     pub file: Option<&'a str>,
     pub text: &'a str,
     pub origin: Origin,
+}
+
+/// The columns of a diagnostic that marks no part of its line.
+pub const NO_COLUMNS: Range<u32> = 1..1;
+
+pub struct LineColumn {
+    pub line: u32,
+    pub column: u32,
 }
 
 impl<'a> SourceText<'a> {
@@ -24,7 +33,7 @@ impl<'a> SourceText<'a> {
         let lines = self.text.split_inclusive('\n').filter(|line| !line.trim_ascii().is_empty());
         if lines.map(str::len).sum::<usize>() > worker_api::PROGRAM_BYTES_MAX {
             let message = format!("this program is longer than {} kB", worker_api::PROGRAM_BYTES_MAX / 1024);
-            return Err(self.diagnostic(1, (1, 1), message, None).with_topic(DiagnosticTopic::Limit));
+            return Err(self.diagnostic(1, NO_COLUMNS, message, None).with_topic(DiagnosticTopic::Limit));
         }
         Ok(())
     }
@@ -42,13 +51,13 @@ impl<'a> SourceText<'a> {
         if !monty::source_within_nesting_bound(source, 0) {
             let message = "brackets or blocks are nested too deeply".to_owned();
             let advice = Some("Split the expression.".to_owned());
-            return Err(self.diagnostic(self.first_line_nested_too_deeply(), (1, 1), message, advice));
+            return Err(self.diagnostic(self.first_line_nested_too_deeply(), NO_COLUMNS, message, advice));
         }
         if let Some(offset) = crate::syntax::depth::find_too_deep(source) {
-            let (line, column) = self.position(offset);
+            let LineColumn { line, column } = self.position(offset);
             let message = "this expression is too long".to_owned();
             let advice = Some("Split it into several, or write a loop.".to_owned());
-            return Err(self.diagnostic(line, (column, column + 1), message, advice));
+            return Err(self.diagnostic(line, column..column + 1, message, advice));
         }
         Ok(())
     }
@@ -64,37 +73,41 @@ impl<'a> SourceText<'a> {
     /// Returns a frame that marks the first line of a range, and at least one column.
     pub fn frame(self, range: TextRange) -> TracebackFrame {
         // An error at the end of the file belongs to the last line of code.
-        let (line, column) = self.position(range.start().to_usize().min(self.text.trim_ascii_end().len()));
+        let LineColumn { line, column } =
+            self.position(range.start().to_usize().min(self.text.trim_ascii_end().len()));
         let marked =
             self.text.get(range.to_std_range()).and_then(|text| text.lines().next()).unwrap_or_default();
         let width = u32::try_from(marked.chars().count()).unwrap_or_default().max(1);
-        self.frame_at_columns(line, (column, column + width))
+        self.frame_at_columns(line, column..column + width)
     }
 
-    fn frame_at_columns(self, line: u32, (column, column_end): (u32, u32)) -> TracebackFrame {
+    fn frame_at_columns(self, line: u32, columns: Range<u32>) -> TracebackFrame {
         let code = self.text.lines().nth(line.saturating_sub(1) as usize).unwrap_or_default();
         let file = self.file.map(str::to_owned);
         let code = crate::syntax::scan::shorten_line(code);
-        TracebackFrame { file, line, column, column_end, function: None, code }
+        TracebackFrame { file, line, column: columns.start, column_end: columns.end, function: None, code }
     }
 
     pub fn diagnostic_at(self, range: TextRange, message: String, advice: String) -> Diagnostic {
         let frame = self.frame(range);
-        self.diagnostic(frame.line, (frame.column, frame.column_end), message, Some(advice))
+        self.diagnostic(frame.line, frame.column..frame.column_end, message, Some(advice))
     }
 
     /// Returns the line and column of a byte offset, both counted from 1.
-    pub fn position(self, offset: usize) -> (u32, u32) {
+    pub fn position(self, offset: usize) -> LineColumn {
         let before = &self.text[..self.text.floor_char_boundary(offset)];
         let line = before.matches('\n').count() + 1;
         let column = before.rsplit('\n').next().map_or(0, |text| text.chars().count()) + 1;
-        (u32::try_from(line).unwrap_or(u32::MAX), u32::try_from(column).unwrap_or(u32::MAX))
+        LineColumn {
+            line: u32::try_from(line).unwrap_or(u32::MAX),
+            column: u32::try_from(column).unwrap_or(u32::MAX),
+        }
     }
 
     pub fn diagnostic(
         self,
         line: u32,
-        columns: (u32, u32),
+        columns: Range<u32>,
         message: String,
         advice: Option<String>,
     ) -> Diagnostic {

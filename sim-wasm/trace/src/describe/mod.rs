@@ -36,6 +36,12 @@ struct EventText<'a> {
     event: EventId,
 }
 
+struct FoundSend<'a> {
+    from: ProcessId,
+    to: ProcessId,
+    payload: &'a Payload,
+}
+
 impl EventText<'_> {
     fn sentence(&self, event: &Event) -> String {
         let name = |process: &ProcessId| self.name(*process);
@@ -86,12 +92,12 @@ impl EventText<'_> {
 
     /// Finds the sender, receiver and payload of a message. The send is usually the event's cause, so that is
     /// tried first.
-    fn find_send(&self, message: MessageId, event: &Event) -> Option<(ProcessId, ProcessId, &Payload)> {
+    fn find_send(&self, message: MessageId, event: &Event) -> Option<FoundSend<'_>> {
         let cause = event.cause.and_then(|cause| self.trace.events.get(cause.index()));
         let earlier = self.trace.events[..self.event.index()].iter().rev();
         cause.into_iter().chain(earlier).find_map(|event| match &event.kind {
             EventKind::Send { message: sent, from, to, payload } if *sent == message => {
-                Some((*from, *to, &**payload))
+                Some(FoundSend { from: *from, to: *to, payload })
             }
             _ => None,
         })
@@ -100,7 +106,7 @@ impl EventText<'_> {
     fn message(&self, message: MessageId, event: &Event) -> String {
         self.find_send(message, event).map_or_else(
             || format!("message {}", message.0),
-            |(from, to, payload)| self.route(from, to, payload),
+            |send| self.route(send.from, send.to, send.payload),
         )
     }
 
@@ -111,7 +117,7 @@ impl EventText<'_> {
     fn delivery(&self, message: MessageId, altered: Option<&Payload>, event: &Event) -> String {
         let Some(altered) = altered else { return format!("delivered: {}", self.message(message, event)) };
         let content = match self.find_send(message, event) {
-            Some((from, to, _)) => self.route(from, to, altered),
+            Some(FoundSend { from, to, .. }) => self.route(from, to, altered),
             None => payload_text(altered),
         };
         format!("delivered, but corrupted: {content}")
@@ -122,7 +128,7 @@ impl EventText<'_> {
             DropReason::Loss => "lost".to_owned(),
             DropReason::Cut => "blocked by a network partition".to_owned(),
             DropReason::ReceiverDown => {
-                let to = self.find_send(message, event).map_or("its receiver", |(_, to, _)| self.name(to));
+                let to = self.find_send(message, event).map_or("its receiver", |send| self.name(send.to));
                 format!("not delivered because {to} is not running")
             }
             DropReason::Corrupted => "corrupted on the way and discarded".to_owned(),

@@ -9,6 +9,11 @@ use std::fmt::Write as _;
 const CHARS_SHOWN: usize = 120;
 const BYTES_SHOWN: usize = 16;
 
+struct ConnectionParties {
+    initiator: ProcessId,
+    responder: ProcessId,
+}
+
 impl EventText<'_> {
     pub(super) fn stream(&self, connection: ConnectionId, detail: &StreamEvent) -> String {
         let number = connection.0;
@@ -40,21 +45,21 @@ impl EventText<'_> {
     fn connect_result(&self, connection: ConnectionId, active_verb: &str, passive_verb: &str) -> String {
         let number = connection.0;
         match self.endpoints(connection) {
-            Some((from, to)) => {
+            Some(ConnectionParties { initiator: from, responder: to }) => {
                 format!("{} {active_verb} connection {number} from {}", self.name(to), self.name(from))
             }
             None => format!("connection {number} is {passive_verb}"),
         }
     }
 
-    /// Returns the initiator and the responder. The search goes backwards, because the response to an attempt
+    /// The search goes backwards, because the response to an attempt
     /// follows soon after it.
-    fn endpoints(&self, connection: ConnectionId) -> Option<(ProcessId, ProcessId)> {
+    fn endpoints(&self, connection: ConnectionId) -> Option<ConnectionParties> {
         self.trace.events[..self.event.index()].iter().rev().find_map(|event| match &event.kind {
             EventKind::Stream { connection: id, detail: StreamEvent::Connect { from, to } }
                 if *id == connection =>
             {
-                Some((*from, *to))
+                Some(ConnectionParties { initiator: *from, responder: *to })
             }
             _ => None,
         })

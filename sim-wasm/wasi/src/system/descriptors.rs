@@ -62,6 +62,11 @@ pub fn at_start() -> BTreeMap<u32, Descriptor> {
     (0..).zip(kinds.map(|kind| Descriptor { kind, flags: 0, position: 0, rights: ALL_RIGHTS })).collect()
 }
 
+struct GuestBuffer {
+    address: u32,
+    length: usize,
+}
+
 impl CallInProgress<'_, '_> {
     /// The first argument names it.
     pub(super) fn descriptor(&mut self) -> Result<&mut Descriptor, Errno> {
@@ -83,14 +88,14 @@ impl CallInProgress<'_, '_> {
         if self.descriptor()?.rights & right == 0 { Err(refusal) } else { Ok(name) }
     }
 
-    /// Returns the address and length of each buffer of a read or write. A long transfer is cut short, which programs must expect.
-    fn buffers(&mut self) -> Result<Vec<(u32, usize)>, Errno> {
+    /// Returns the buffers of a read or write. A long transfer is cut short, which programs must expect.
+    fn buffers(&mut self) -> Result<Vec<GuestBuffer>, Errno> {
         let list = self.guest.read_bytes(self.number(1), 8 * BUFFERS_MAX.min(self.number(2) as usize))?;
         let mut room = TRANSFER_BYTES_MAX;
         let buffer = |entry: &[u8]| {
             let length = room.min(field(entry, 4, 4) as usize);
             room -= length;
-            (field(entry, 0, 4) as u32, length)
+            GuestBuffer { address: field(entry, 0, 4) as u32, length }
         };
         Ok(list.chunks(8).map(buffer).collect())
     }
@@ -112,7 +117,7 @@ impl CallInProgress<'_, '_> {
 
     pub(super) fn read(&mut self, offset: Option<u64>) -> CallResult {
         let buffers = self.buffers()?;
-        let wanted: usize = buffers.iter().map(|(_, length)| length).sum();
+        let wanted: usize = buffers.iter().map(|buffer| buffer.length).sum();
         let bytes = if self.descriptor()?.kind == DescriptorKind::Stdin {
             self.read_stdin(wanted)?
         } else {
@@ -121,7 +126,7 @@ impl CallInProgress<'_, '_> {
             self.context.disk.read_at(&name, offset, wanted, self.context.effects)?
         };
         let mut rest = &bytes[..];
-        for (at, length) in buffers {
+        for GuestBuffer { address: at, length } in buffers {
             let (part, later) = rest.split_at(length.min(rest.len()));
             self.guest.write(at, part)?;
             rest = later;
@@ -143,7 +148,7 @@ impl CallInProgress<'_, '_> {
 
     pub(super) fn write(&mut self, offset: Option<u64>) -> CallResult {
         let mut bytes = Vec::new();
-        for (at, length) in self.buffers()? {
+        for GuestBuffer { address: at, length } in self.buffers()? {
             bytes.extend(self.guest.read_bytes(at, length)?);
         }
         match self.descriptor()?.kind {

@@ -12,7 +12,7 @@ pub use plan::{ChosenMessage, Move, RunPlan, RunSize};
 pub use recheck::Recheck;
 pub use search::{BreakingMove, MoveOption, NextMoves, PropertyReport, SearchEnd, SearchReport};
 pub use story::{AlignedSteps, ExcerptLine, ReplayVerdict, RunComparison, Story, StoryGap, StoryStep};
-pub use variation::{SAME_AS_SOLUTION, Variation, VariationRules};
+pub use variation::{SAME_AS_SOLUTION, Variation, VariationRules, VariedScenario};
 
 use crate::TaskSpec;
 use serde::{Deserialize, Serialize};

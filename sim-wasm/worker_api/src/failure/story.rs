@@ -42,8 +42,12 @@ pub struct StoryGap {
 /// A longer function is shown only where it ran.
 const WHOLE_FUNCTION_LINES_MAX: usize = 20;
 
-/// The number of a line, its text, and whether it ran.
-pub type ExcerptLine<'a> = (u32, &'a str, bool);
+#[derive(Clone, Copy, Debug)]
+pub struct ExcerptLine<'a> {
+    pub number: u32,
+    pub text: &'a str,
+    pub has_run: bool,
+}
 
 impl Story {
     #[must_use]
@@ -53,7 +57,13 @@ impl Story {
 
     #[must_use]
     pub fn first_lines<'a>(&self, source: &'a str) -> Vec<ExcerptLine<'a>> {
-        let line = |number: &u32| Some((*number, source.lines().nth(*number as usize - 1)?.trim(), true));
+        let line = |number: &u32| {
+            Some(ExcerptLine {
+                number: *number,
+                text: source.lines().nth(*number as usize - 1)?.trim(),
+                has_run: true,
+            })
+        };
         self.suspect_lines.iter().filter_map(line).collect()
     }
 }
@@ -64,23 +74,22 @@ impl StoryStep {
     pub fn excerpt<'a>(&self, source: &'a str) -> Vec<ExcerptLine<'a>> {
         let is_code = |text: &str| !text.trim().is_empty() && marked_path(text).is_none();
         let lines = (1..).zip(source.lines()).filter(|(_, text)| is_code(text));
-        let lines: Vec<_> =
-            lines.map(|(number, text)| (number, text, self.lines.contains(&number))).collect();
-        let definitions = lines.chunk_by(|_, (_, text, _)| text.starts_with([' ', '\t', ')', '#']));
+        let lines: Vec<_> = lines
+            .map(|(number, text)| ExcerptLine { number, text, has_run: self.lines.contains(&number) })
+            .collect();
+        let definitions = lines.chunk_by(|_, line| line.text.starts_with([' ', '\t', ')', '#']));
         let functions = definitions.flat_map(|lines| {
-            let is_class = lines[0].1.starts_with("class ");
+            let is_class = lines[0].text.starts_with("class ");
             let starts_method = |text: &str| {
                 ["def ", "async def ", "@"].iter().any(|word| text.trim_start().starts_with(word))
             };
-            lines.chunk_by(move |_, (_, text, _)| !(is_class && starts_method(text)))
+            lines.chunk_by(move |_, line| !(is_class && starts_method(line.text)))
         });
         let mut shown = Vec::new();
-        for function in functions.filter(|function| function.iter().any(|(.., has_run)| *has_run)) {
-            let header = function[0].0;
+        for function in functions.filter(|function| function.iter().any(|line| line.has_run)) {
+            let header = function[0].number;
             let is_short = function.len() <= WHOLE_FUNCTION_LINES_MAX;
-            shown.extend(
-                function.iter().filter(|(number, _, has_run)| is_short || *has_run || *number == header),
-            );
+            shown.extend(function.iter().filter(|line| is_short || line.has_run || line.number == header));
         }
         shown
     }
@@ -134,8 +143,10 @@ mod tests {
             note: None,
             gap_before: StoryGap::default(),
         };
+        let excerpt =
+            Vec::from_iter(step.excerpt(source).iter().map(|line| (line.number, line.text, line.has_run)));
         assert_eq!(
-            step.excerpt(source),
+            excerpt,
             [(5, "def b(x):", false), (6, "    if x:", true), (7, "        return 1", false)]
         );
     }

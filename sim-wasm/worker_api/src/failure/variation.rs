@@ -55,6 +55,11 @@ pub enum Variation {
     Nudged,
 }
 
+pub struct VariedScenario<'a> {
+    pub scenario: &'a str,
+    pub variation: Variation,
+}
+
 impl Variation {
     #[must_use]
     pub const fn name(self) -> &'static str {
@@ -74,9 +79,9 @@ impl Variation {
 
     /// Splits the name of a hunt into its scenario and its variation.
     #[must_use]
-    pub fn parse(hunt: &str) -> Option<(&str, Self)> {
+    pub fn parse(hunt: &str) -> Option<VariedScenario<'_>> {
         let (scenario, name) = hunt.split_once('.')?;
         let mut all = [Self::Seeds, Self::Times, Self::Requests, Self::Nudged].into_iter();
-        Some((scenario, all.find(|variation| variation.name() == name)?))
+        Some(VariedScenario { scenario, variation: all.find(|variation| variation.name() == name)? })
     }
 }

@@ -23,8 +23,8 @@ pub use live_trace::LiveTrace;
 pub use puzzle::{
     MessageName, MoveKind, PUZZLE_DELAY_MS, PUZZLE_MESSAGES_MAX, PUZZLE_MOVES_MAX, PuzzleMoves, PuzzleRequest,
 };
-pub use record::{SessionRecord, StepStart};
-pub use requests::scenario_requests;
+pub use record::{RecordDifference, SessionRecord, StepStart};
+pub use requests::{TimedRequest, scenario_requests};
 pub use run::{LiveRun, RecordHistory, RunChange, TooManyActions, ViewTransition};
 pub use setup::{LiveSetup, LoadSetup, ProcessSetup};
 pub use slice::{ActionResult, Catalog, CatalogEntry, CatalogOption, LiveSlice, ScenarioSlice, SliceRequest};

@@ -19,6 +19,13 @@ pub struct StepStart {
     pub actions: std::ops::Range<usize>,
 }
 
+#[derive(Default)]
+pub struct RecordDifference {
+    /// The number of actions at the start that both records have.
+    pub shared_actions: usize,
+    pub place: Place,
+}
+
 impl SessionRecord {
     #[must_use]
     pub fn new(start: impl Into<RunStart>) -> Self {
@@ -47,10 +54,10 @@ impl SessionRecord {
     /// Returns the number of leading actions that two records share, and the place of the first other action.
     /// Returns `None` if their actions are equal.
     #[must_use]
-    pub fn first_difference(&self, other: &Self) -> Option<(usize, Place)> {
+    pub fn first_difference(&self, other: &Self) -> Option<RecordDifference> {
         let shared = self.actions.iter().zip(&other.actions).take_while(|(one, other)| one == other).count();
         let differing = self.actions.get(shared).into_iter().chain(other.actions.get(shared));
-        Some((shared, differing.map(|action| action.place).min()?))
+        Some(RecordDifference { shared_actions: shared, place: differing.map(|action| action.place).min()? })
     }
 
     /// # Errors

@@ -4,9 +4,15 @@ use super::{LiveAction, SentContent};
 use std::collections::BTreeMap;
 use trace::{EventKind, Payload, ProcessId, ProcessKind, StreamEvent, Time, Trace, Value};
 
+#[derive(Clone, PartialEq)]
+pub struct TimedRequest {
+    pub at: Time,
+    pub action: LiveAction,
+}
+
 /// Returns the requests in order. All bytes that a client has sent over one connection count as one.
 #[must_use]
-pub fn scenario_requests(trace: &Trace) -> Vec<(Time, LiveAction)> {
+pub fn scenario_requests(trace: &Trace) -> Vec<TimedRequest> {
     let has_program = started(trace);
     let is_request = |from: &ProcessId, to: &ProcessId| !has_program[from.index()] && has_program[to.index()];
     let mut requests = Vec::new();
@@ -15,21 +21,27 @@ pub fn scenario_requests(trace: &Trace) -> Vec<(Time, LiveAction)> {
     for event in &trace.events {
         match &event.kind {
             EventKind::Send { from, to, payload, .. } if is_request(from, to) => {
-                requests.extend(resend(*from, *to, payload, is_call).map(|action| (event.at, action)));
+                requests.extend(
+                    resend(*from, *to, payload, is_call).map(|action| TimedRequest { at: event.at, action }),
+                );
             }
             EventKind::Stream { connection, detail: StreamEvent::Connect { from, to } }
                 if is_request(from, to) =>
             {
                 connections.insert(connection, requests.len());
-                requests.push((
-                    event.at,
-                    LiveAction::Send { from: *from, to: *to, content: SentContent::Bytes(Vec::new()) },
-                ));
+                requests.push(TimedRequest {
+                    at: event.at,
+                    action: LiveAction::Send {
+                        from: *from,
+                        to: *to,
+                        content: SentContent::Bytes(Vec::new()),
+                    },
+                });
             }
             EventKind::Stream { connection, detail: StreamEvent::Arrive { to, data } }
                 if has_program[to.index()] =>
             {
-                let request = connections.get(connection).map(|index| &mut requests[*index].1);
+                let request = connections.get(connection).map(|index| &mut requests[*index].action);
                 if let Some(LiveAction::Send { content: SentContent::Bytes(bytes), .. }) = request {
                     bytes.extend_from_slice(data);
                 }

@@ -1,6 +1,7 @@
 //! The page's side of a live session: the record with its undo history, and the part of the run that a worker
 //! has sent so far. It does no I/O, so tests and `verify` use it exactly as the page does.
 
+use super::record::RecordDifference;
 use super::{
     ACTIONS_MAX, ActionResult, LiveAction, LiveSlice, LiveTrace, Place, PlacedAction, RunStart,
     SessionRecord, SliceRequest,
@@ -249,9 +250,12 @@ impl LiveRun {
 
     fn replace_record(&mut self, record: SessionRecord) -> SessionRecord {
         let has_same_start = record.start == self.record.start;
-        let difference =
-            if has_same_start { self.record.first_difference(&record) } else { Some((0, Place::default())) };
-        if let Some((shared, place)) = difference {
+        let difference = if has_same_start {
+            self.record.first_difference(&record)
+        } else {
+            Some(RecordDifference::default())
+        };
+        if let Some(RecordDifference { shared_actions: shared, place }) = difference {
             self.revision += 1;
             self.is_current = false;
             self.is_adopted = false;

@@ -186,11 +186,11 @@ impl Load {
         let body = {
             let rng = &mut decision_rng(number, world, DrawPurpose::Request, index);
             if workload
-                .should_replace_client(&client_info((clients, *client_count), node_names, client, now), rng)
+                .should_replace_client(&client_info(clients, *client_count, node_names, client, now), rng)
             {
                 clients[client].session += 1;
             }
-            workload.next_request(&client_info((clients, *client_count), node_names, client, now), rng)
+            workload.next_request(&client_info(clients, *client_count, node_names, client, now), rng)
         };
         if world.includes(RunPart::Operation { load: number, nth: index as u32 + 1 }) {
             self.invoke(client, OperationPurpose::Load, body, arrived_at, world);
@@ -269,7 +269,7 @@ impl Load {
         let index = nth as usize * *client_count + client;
         let next = {
             let rng = &mut decision_rng(number, world, DrawPurpose::Final, index);
-            workload.final_request(&client_info((clients, *client_count), node_names, client, now), nth, rng)
+            workload.final_request(&client_info(clients, *client_count, node_names, client, now), nth, rng)
         };
         let is_in_time =
             |request: &PlannedRequest| now + request.delay < self.finals_deadline && nth < FINALS_MAX;

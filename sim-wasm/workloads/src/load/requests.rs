@@ -16,6 +16,11 @@ use trace::{OpOutcome, Payload, ProcessId, Time, Value};
 /// The `msg_id` between attempts. No request has it, so no response matches.
 const NO_MESSAGE: i64 = -1;
 
+struct SlotRequest {
+    slot: usize,
+    request: InFlightRequest,
+}
+
 impl Load {
     /// Handles a message to a client. Returns `false` if the client does not belong to this load.
     pub fn on_message(&mut self, client: ProcessId, payload: &Arc<Payload>, world: &mut World) -> bool {
@@ -27,7 +32,7 @@ impl Load {
             Payload::Text(_) => &Value::Null,
         };
         match self.find_request(client, response) {
-            Some((client, request)) => {
+            Some(SlotRequest { slot: client, request }) => {
                 self.timers.remove(request.timer);
                 self.on_response(client, request, response, payload, world);
             }
@@ -42,10 +47,12 @@ impl Load {
     }
 
     /// Finds the slot and the request that a response belongs to.
-    fn find_request(&self, process: ProcessId, response: &Value) -> Option<(usize, InFlightRequest)> {
+    fn find_request(&self, process: ProcessId, response: &Value) -> Option<SlotRequest> {
         let mut slots = self.clients.iter().enumerate().filter(|(_, client)| client.process == process);
         slots.find_map(|(slot, client)| match client.state {
-            SlotState::Waiting(request) if is_response_to(request.msg_id, response) => Some((slot, request)),
+            SlotState::Waiting(request) if is_response_to(request.msg_id, response) => {
+                Some(SlotRequest { slot, request })
+            }
             _ => None,
         })
     }
@@ -112,7 +119,7 @@ impl Load {
         let is_first = operation.attempts == 1;
         let payload = Arc::new(Payload::Body(with_envelope(&operation.request, request.msg_id, remaining)));
         if is_first && request.purpose != OperationPurpose::Setup {
-            let (op, event) = world.invoke(process, node, Arc::clone(&payload));
+            let engine::StartedOperation { op, event } = world.invoke(process, node, Arc::clone(&payload));
             operation.op = Some(op);
             operation.invoke_event = Some(event);
         }
@@ -251,7 +258,7 @@ impl Load {
         let follow_up = {
             let rng = &mut decision_rng(*number, world, DrawPurpose::FollowUp, request.index);
             workload.on_outcome(
-                &client_info((clients, *client_count), node_names, client, now),
+                &client_info(clients, *client_count, node_names, client, now),
                 request_body,
                 &outcome,
                 rng,

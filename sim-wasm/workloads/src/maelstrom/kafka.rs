@@ -24,23 +24,18 @@ pub const INFO: WorkloadInfo = WorkloadInfo {
         count(
             "key_count",
             10,
-            (1, KeyPool::COUNT_MAX),
+            1..=KeyPool::COUNT_MAX,
             "number of keys in use at the same time; each is used twice as often as the one before",
         ),
         count(
             "max_writes_per_key",
             16,
-            (1, 1_000_000),
+            1..=1_000_000,
             "number of sends after which a new key replaces a key",
         ),
         DISTINCT_VALUES,
-        count("assign_every", 64, (1, 1_000_000), "one of this many operations assigns keys"),
-        count(
-            "crash_every_ms",
-            30_000,
-            (0, 3_600_000),
-            "mean time until a client is replaced; 0 means never",
-        ),
+        count("assign_every", 64, 1..=1_000_000, "one of this many operations assigns keys"),
+        count("crash_every_ms", 30_000, 0..=3_600_000, "mean time until a client is replaced; 0 means never"),
     ],
     rpcs: RPCS,
     build: |settings| {

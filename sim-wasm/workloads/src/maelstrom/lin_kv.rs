@@ -16,17 +16,17 @@ pub const INFO: WorkloadInfo = WorkloadInfo {
            operations. Clients that are not in a full group read half of the time. A group changes to a new \
            key after many clients have used the old one, including clients that replaced others.",
     settings: &[
-        count("values", 5, (1, 1_000), "number of different values, counted from 0"),
+        count("values", 5, 1..=1_000, "number of different values, counted from 0"),
         count(
             "clients_per_key",
             20,
-            (1, 10_000),
+            1..=10_000,
             "number of clients that may use a key, including clients that replaced others",
         ),
         count(
             "latency_ms",
             0,
-            (0, 100_000),
+            0..=100_000,
             "mean latency of the network; a client waits ten times as long, but at least 1 s",
         ),
     ],
@@ -93,8 +93,13 @@ enum GroupRole {
     Both,
 }
 
+struct GroupMember {
+    group: usize,
+    role: GroupRole,
+}
+
 impl LinKvWorkload {
-    fn group_and_role(client: &ClientInfo<'_>) -> (usize, GroupRole) {
+    fn group_and_role(client: &ClientInfo<'_>) -> GroupMember {
         let nodes = client.nodes.len();
         let group = client.index / (2 * nodes);
         let position = client.index % (2 * nodes);
@@ -103,7 +108,7 @@ impl LinKvWorkload {
             position if position < nodes => GroupRole::Reader,
             _ => GroupRole::Writer,
         };
-        (group, role)
+        GroupMember { group, role }
     }
 
     fn key_for(&mut self, group: usize, client: &ClientInfo<'_>) -> u64 {
@@ -133,7 +138,7 @@ impl LinKvWorkload {
 
 impl Workload for LinKvWorkload {
     fn next_request(&mut self, client: &ClientInfo<'_>, rng: &mut dyn RngCore) -> Value {
-        let (group, role) = Self::group_and_role(client);
+        let GroupMember { group, role } = Self::group_and_role(client);
         let key = int(self.key_for(group, client));
         let is_read = match role {
             GroupRole::Reader => true,

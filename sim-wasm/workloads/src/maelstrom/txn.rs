@@ -45,12 +45,12 @@ const SETTINGS: &[Setting] = &[
     count(
         "key_count",
         10,
-        (1, KeyPool::COUNT_MAX),
+        1..=KeyPool::COUNT_MAX,
         "number of keys in use at the same time; each is used twice as often as the one before",
     ),
-    count("min_txn_length", 1, (1, 100), "smallest number of operations in a transaction"),
-    count("max_txn_length", 4, (1, 100), "largest number of operations in a transaction"),
-    count("max_writes_per_key", 16, (1, 1_000_000), "number of writes after which a new key replaces a key"),
+    count("min_txn_length", 1, 1..=100, "smallest number of operations in a transaction"),
+    count("max_txn_length", 4, 1..=100, "largest number of operations in a transaction"),
+    count("max_writes_per_key", 16, 1..=1_000_000, "number of writes after which a new key replaces a key"),
     DISTINCT_VALUES,
 ];
 

@@ -15,22 +15,22 @@ pub const INFO: WorkloadInfo = WorkloadInfo {
            others (Zipf's law). The popular keys can change over time, and a scan can get many keys that are \
            used only once.",
     settings: &[
-        count("keys", 500, (1, KeyDistribution::COUNT_MAX), "number of keys"),
+        count("keys", 500, 1..=KeyDistribution::COUNT_MAX, "number of keys"),
         count(
             "zipf_percent",
             90,
-            (0, 300),
+            0..=300,
             "the exponent of Zipf's law times 100; 0 makes all keys equally popular",
         ),
-        count("put_one_in", 20, (0, 1_000_000), "one of this many operations is a put; 0 means none"),
+        count("put_one_in", 20, 0..=1_000_000, "one of this many operations is a put; 0 means none"),
         count(
             "shift_every",
             0,
-            (0, 1_000_000_000),
+            0..=1_000_000_000,
             "number of operations after which the popular keys change; 0 means never",
         ),
-        count("shift_by", 100, (0, KeyDistribution::COUNT_MAX), "by how many keys the popular ones shift"),
-        count("scan_keys", 0, (0, 1_000), "number of scanned keys per other key; 0 means no scan"),
+        count("shift_by", 100, 0..=KeyDistribution::COUNT_MAX, "by how many keys the popular ones shift"),
+        count("scan_keys", 0, 0..=1_000, "number of scanned keys per other key; 0 means no scan"),
     ],
     rpcs: RPCS,
     build: |settings| {

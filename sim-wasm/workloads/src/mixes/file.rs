@@ -14,15 +14,10 @@ pub const INFO: WorkloadInfo = WorkloadInfo {
            its own number, so that lost, duplicated and torn records can be detected. At the end the clients \
            together read every file.",
     settings: &[
-        count("folders", 3, (1, 1_000), "number of folders"),
-        count("create_percent", 10, (0, 100), "percentage of operations that create a file"),
-        count(
-            "append_percent",
-            60,
-            (0, 100),
-            "percentage of the other operations that append; the rest read",
-        ),
-        count("record_bytes", 32, (16, 4_096), "length of a record"),
+        count("folders", 3, 1..=1_000, "number of folders"),
+        count("create_percent", 10, 0..=100, "percentage of operations that create a file"),
+        count("append_percent", 60, 0..=100, "percentage of the other operations that append; the rest read"),
+        count("record_bytes", 32, 16..=4_096, "length of a record"),
     ],
     rpcs: RPCS,
     build: |settings| {

@@ -15,17 +15,17 @@ pub const INFO: WorkloadInfo = WorkloadInfo {
     description: "Clients submit jobs of random length, and ask for the state of each job until it is done or \
            failed, or until they stop waiting. Most jobs are short, and a few are long.",
     settings: &[
-        count("work_ms", 50, (0, 600_000), "mean length of a job; the lengths are distributed exponentially"),
-        count("long_one_in", 20, (0, 1_000_000), "one of this many jobs is long; 0 means none"),
-        count("long_ms", 600, (0, 3_600_000), "length of a long job"),
-        count("poll_ms", 100, (1, 60_000), "time between two requests for the state of a job"),
+        count("work_ms", 50, 0..=600_000, "mean length of a job; the lengths are distributed exponentially"),
+        count("long_one_in", 20, 0..=1_000_000, "one of this many jobs is long; 0 means none"),
+        count("long_ms", 600, 0..=3_600_000, "length of a long job"),
+        count("poll_ms", 100, 1..=60_000, "time between two requests for the state of a job"),
         count(
             "polls_max",
             50,
-            (0, 10_000),
+            0..=10_000,
             "number of such requests after which a client stops waiting for the job",
         ),
-        count("tenants", 1, (1, 10_000), "number of tenants that submit jobs"),
+        count("tenants", 1, 1..=10_000, "number of tenants that submit jobs"),
     ],
     rpcs: RPCS,
     build: |settings| {

@@ -13,18 +13,13 @@ pub const INFO: WorkloadInfo = WorkloadInfo {
     description: "Clients acquire a lock, hold it for a while and release it. Some clients sleep longer than their \
            lease and release the lock too late.",
     settings: &[
-        count("locks", 1, (1, 100_000), "number of locks"),
-        count("lease_ms", 2_000, (1, 600_000), "length of a lease"),
-        count(
-            "hold_ms",
-            50,
-            (0, 600_000),
-            "mean time for which a client holds a lock; at most twice as long",
-        ),
+        count("locks", 1, 1..=100_000, "number of locks"),
+        count("lease_ms", 2_000, 1..=600_000, "length of a lease"),
+        count("hold_ms", 50, 0..=600_000, "mean time for which a client holds a lock; at most twice as long"),
         count(
             "oversleeps_one_in",
             0,
-            (0, 1_000_000),
+            0..=1_000_000,
             "one of this many clients sleeps for two leases while it holds a lock; 0 means none",
         ),
     ],

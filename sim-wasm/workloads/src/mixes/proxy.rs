@@ -16,16 +16,16 @@ pub const INFO: WorkloadInfo = WorkloadInfo {
            request has its own ID. Every post has an idempotency key, and some posts repeat an earlier key, \
            as a retry does.",
     settings: &[
-        count("paths", 50, (1, KeyDistribution::COUNT_MAX), "number of pages"),
+        count("paths", 50, 1..=KeyDistribution::COUNT_MAX, "number of pages"),
         count(
             "zipf_percent",
             100,
-            (0, 300),
+            0..=300,
             "the exponent of Zipf's law times 100; 0 makes all pages equally popular",
         ),
-        count("users", 10, (1, 100_000), "number of users"),
-        count("post_percent", 20, (0, 100), "percentage of requests that are posts"),
-        count("repeat_percent", 0, (0, 100), "percentage of posts that repeat an earlier one"),
+        count("users", 10, 1..=100_000, "number of users"),
+        count("post_percent", 20, 0..=100, "percentage of requests that are posts"),
+        count("repeat_percent", 0, 0..=100, "percentage of posts that repeat an earlier one"),
     ],
     rpcs: RPCS,
     build: |settings| {

@@ -15,16 +15,16 @@ pub const INFO: WorkloadInfo = WorkloadInfo {
            receipt, the client works on it and then acknowledges it. Some values take longer. At the end \
            every client takes values until the queue is empty.",
     settings: &[
-        count("enqueue_percent", 50, (0, 100), "percentage of operations that put a value into the queue"),
+        count("enqueue_percent", 50, 0..=100, "percentage of operations that put a value into the queue"),
         count(
             "wait_ms",
             100,
-            (0, 60_000),
+            0..=60_000,
             "how long a node may wait for a value before it responds to a client",
         ),
-        count("work_ms", 20, (0, 60_000), "mean time until a value is acknowledged; at most twice as long"),
-        count("slow_one_in", 0, (0, 1_000_000), "one of this many values takes long; 0 means none"),
-        count("slow_ms", 3_000, (0, 600_000), "time until such a value is acknowledged"),
+        count("work_ms", 20, 0..=60_000, "mean time until a value is acknowledged; at most twice as long"),
+        count("slow_one_in", 0, 0..=1_000_000, "one of this many values takes long; 0 means none"),
+        count("slow_ms", 3_000, 0..=600_000, "time until such a value is acknowledged"),
     ],
     rpcs: RPCS,
     build: |settings| {

@@ -14,13 +14,13 @@ pub const INFO: WorkloadInfo = WorkloadInfo {
     description: "Clients add, replace and delete documents, and search for documents that contain certain words. A \
            few words, such as w0, occur in nearly all documents, and most words are rare (Zipf's law).",
     settings: &[
-        count("documents", 200, (1, 100_000), "number of document IDs"),
-        count("words", 1_000, (1, KeyDistribution::COUNT_MAX), "number of different words"),
-        count("zipf_percent", 100, (0, 300), "the exponent of Zipf's law times 100"),
-        count("text_words", 12, (1, 500), "mean number of words in a document; at most twice as many"),
-        count("query_percent", 50, (0, 100), "percentage of operations that are searches"),
-        count("delete_percent", 10, (0, 100), "percentage of changes that are deletions"),
-        count("size", 10, (1, 10_000), "largest number of hits per search"),
+        count("documents", 200, 1..=100_000, "number of document IDs"),
+        count("words", 1_000, 1..=KeyDistribution::COUNT_MAX, "number of different words"),
+        count("zipf_percent", 100, 0..=300, "the exponent of Zipf's law times 100"),
+        count("text_words", 12, 1..=500, "mean number of words in a document; at most twice as many"),
+        count("query_percent", 50, 0..=100, "percentage of operations that are searches"),
+        count("delete_percent", 10, 0..=100, "percentage of changes that are deletions"),
+        count("size", 10, 1..=10_000, "largest number of hits per search"),
     ],
     rpcs: RPCS,
     build: |settings| {

@@ -18,22 +18,22 @@ pub const INFO: WorkloadInfo = WorkloadInfo {
            happened, and read the stream from where they stopped last. Some keys are much more popular than \
            others, and some events arrive late. At the end every client reads the stream to its end.",
     settings: &[
-        count("keys", 20, (1, KeyDistribution::COUNT_MAX), "number of keys"),
+        count("keys", 20, 1..=KeyDistribution::COUNT_MAX, "number of keys"),
         count(
             "zipf_percent",
             100,
-            (0, 300),
+            0..=300,
             "the exponent of Zipf's law times 100; 0 makes all keys equally popular",
         ),
-        count("publish_percent", 70, (0, 100), "percentage of operations that publish an event"),
-        count("late_one_in", 10, (0, 1_000_000), "one of this many events is late; 0 means none"),
+        count("publish_percent", 70, 0..=100, "percentage of operations that publish an event"),
+        count("late_one_in", 10, 0..=1_000_000, "one of this many events is late; 0 means none"),
         count(
             "late_ms",
             500,
-            (0, 3_600_000),
+            0..=3_600_000,
             "mean delay of a late event; the delays are distributed exponentially",
         ),
-        count("most", 100, (1, 10_000), "largest number of events per request"),
+        count("most", 100, 1..=10_000, "largest number of events per request"),
     ],
     rpcs: RPCS,
     build: |settings| {

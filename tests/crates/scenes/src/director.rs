@@ -3,7 +3,9 @@
 use crate::connections::CheckedConnections;
 use crate::plan::{NetworkSetting, PlannedFault, ScenarioPlan, TimedFault};
 use crate::random_process::RandomProcess;
-use engine::{Director, DirectorInput, LinkRules, Notice, Socket, StreamRules, TriggerAction, World};
+use engine::{
+    Director, DirectorInput, FaultRate, LinkRules, Notice, Socket, StreamRules, TriggerAction, World,
+};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use trace::{FaultId, OpId, OpOutcome, Payload, Phase, ProcessId, ProcessKind, Time, Value};
@@ -143,7 +145,7 @@ impl PlanDirector {
             PlannedFault::Down(process, crash_mode) => world.kill_with(process, crash_mode),
             PlannedFault::Paused(process) => world.pause(process),
             PlannedFault::CrashAtDisk(process, op, nth, after, crash_mode) => {
-                world.kill_at_disk(process, (op, None), nth, after, crash_mode);
+                world.kill_at_disk(process, op, None, nth, after, crash_mode);
             }
             PlannedFault::CrashAtTrigger(process, ref trigger, nth, options) => {
                 let action = TriggerAction::Kill(process, options.crash_mode);
@@ -205,7 +207,7 @@ impl PlanDirector {
             return;
         }
         let body = Arc::new(Payload::Body(Value::map([("type", Value::text("request"))])));
-        let (op, _) = world.invoke(client, node, Arc::clone(&body));
+        let op = world.invoke(client, node, Arc::clone(&body)).op;
         world.send(client, node, body);
         self.pending_operations.entry(client).or_default().push(op);
         if index.is_multiple_of(CONNECTION_INTERVAL) {
@@ -324,16 +326,18 @@ fn required_processes(fault: &PlannedFault) -> Vec<ProcessId> {
 
 fn inject_network_fault(fault: &PlannedFault, world: &mut World) {
     match *fault {
-        PlannedFault::Loss(probability, scope) => world.set_loss(Some((probability, scope))),
+        PlannedFault::Loss(probability, scope) => world.set_loss(Some(FaultRate { probability, scope })),
         PlannedFault::Duplication(probability, scope) => {
-            world.set_duplication(Some((probability, scope)));
+            world.set_duplication(Some(FaultRate { probability, scope }));
         }
-        PlannedFault::Corruption(probability, scope) => world.set_corruption(Some((probability, scope))),
+        PlannedFault::Corruption(probability, scope) => {
+            world.set_corruption(Some(FaultRate { probability, scope }))
+        }
         PlannedFault::Falsification(probability, scope) => {
-            world.set_falsification(Some((probability, scope)));
+            world.set_falsification(Some(FaultRate { probability, scope }));
         }
         PlannedFault::Reordering(probability, scope, delay_max) => {
-            world.set_reordering(Some((probability, scope)), delay_max);
+            world.set_reordering(Some(FaultRate { probability, scope }), delay_max);
         }
         PlannedFault::Tap(from, to, by) => {
             world.tap(from, to, by);

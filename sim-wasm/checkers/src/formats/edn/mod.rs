@@ -15,10 +15,15 @@ use literals::parse_atom;
 use std::collections::BTreeSet;
 use trace::Value;
 
+pub(super) struct FirstValue<'a> {
+    pub value: Value,
+    pub rest: &'a str,
+}
+
 /// Parses the value at the start of a text, and returns it with the rest of the text.
-pub(super) fn parse_first(text: &str) -> Result<(Value, &str), FormatError> {
+pub(super) fn parse_first(text: &str) -> Result<FirstValue<'_>, FormatError> {
     let mut parser = EdnParser::new(text);
-    Ok((parser.parse_form(0)?, parser.rest))
+    Ok(FirstValue { value: parser.parse_form(0)?, rest: parser.rest })
 }
 
 #[derive(Clone, Copy)]

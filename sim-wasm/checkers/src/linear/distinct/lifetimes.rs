@@ -38,6 +38,13 @@ pub(super) struct SetLookup {
     pub(super) gaps: Range<usize>,
 }
 
+#[derive(Clone, Copy)]
+pub(super) struct OpenRemoval {
+    pub operation: usize,
+    /// The rank of the call among the endpoints.
+    pub called: usize,
+}
+
 /// The history of a container, grouped by value.
 pub(super) struct ValueLifetimes {
     pub(super) entries: Vec<ValueLifetime>,
@@ -45,22 +52,30 @@ pub(super) struct ValueLifetimes {
     pub(super) empty_removals: Vec<(usize, Range<usize>)>,
     pub(super) lookups: Vec<SetLookup>,
     /// The index and the call position of each removal whose value is unknown.
-    pub(super) unknown_removals: Vec<(usize, usize)>,
+    pub(super) unknown_removals: Vec<OpenRemoval>,
     /// The number of calls and returns. This is also the removal gap of values that are never removed.
     pub(super) endpoint_count: usize,
 }
 
 /// A value that was removed twice, and the removals.
-type DuplicateRemoval = (u32, [usize; 2]);
+struct DuplicateRemoval {
+    value: u32,
+    operations: [usize; 2],
+}
 
 /// The indices of each value's insertion and removal.
 type OperationsByValue = IndexMap<u32, (Option<usize>, Option<usize>), FxBuildHasher>;
+
+struct GroupedOperations {
+    values: OperationsByValue,
+    duplicate: Option<DuplicateRemoval>,
+}
 
 impl ValueLifetimes {
     /// Drops open insertions whose value is never observed. Any valid order with such a value stays valid
     /// without it.
     pub(super) fn new(history: &[ContainerOperation], has_contains: bool) -> Result<Self, DecisionError> {
-        let (spans, endpoint_count) = spans(history);
+        let RankedSpans { spans, endpoint_count } = spans(history);
         let mut lifetimes = Self {
             entries: Vec::new(),
             empty_removals: Vec::new(),
@@ -68,8 +83,9 @@ impl ValueLifetimes {
             unknown_removals: Vec::new(),
             endpoint_count,
         };
-        let (values, duplicate) = lifetimes.group_by_value(history, &spans, has_contains)?;
-        if let Some((value, operations)) = duplicate {
+        let GroupedOperations { values, duplicate } =
+            lifetimes.group_by_value(history, &spans, has_contains)?;
+        if let Some(DuplicateRemoval { value, operations }) = duplicate {
             return Err(DecisionError::contradiction(
                 ContradictionReason::RemovedTwice { value },
                 operations,
@@ -84,7 +100,7 @@ impl ValueLifetimes {
         history: &[ContainerOperation],
         spans: &[Range<usize>],
         has_contains: bool,
-    ) -> Result<(OperationsByValue, Option<DuplicateRemoval>), DecisionError> {
+    ) -> Result<GroupedOperations, DecisionError> {
         let mut values = OperationsByValue::default();
         let mut duplicate = None;
         for (operation, (current, span)) in history.iter().zip(spans).enumerate() {
@@ -99,10 +115,11 @@ impl ValueLifetimes {
                 ContainerAction::Remove(value) => {
                     let (_, remove) = values.entry(value).or_default();
                     let conflict = record_removal(history, remove, operation);
-                    duplicate = duplicate.or(conflict.map(|other| (value, [other, operation])));
+                    duplicate = duplicate
+                        .or(conflict.map(|other| DuplicateRemoval { value, operations: [other, operation] }));
                 }
                 ContainerAction::RemoveUnknown if is_open => {
-                    self.unknown_removals.push((operation, span.start))
+                    self.unknown_removals.push(OpenRemoval { operation, called: span.start })
                 }
                 ContainerAction::Contains(value, is_found) if has_contains => {
                     if !is_open {
@@ -116,7 +133,7 @@ impl ValueLifetimes {
                 ContainerAction::RemoveEmpty => self.empty_removals.push((operation, span.clone())),
             }
         }
-        Ok((values, duplicate))
+        Ok(GroupedOperations { values, duplicate })
     }
 
     fn add_lifetimes(
@@ -214,9 +231,14 @@ fn record_removal(
     None
 }
 
+struct RankedSpans {
+    spans: Vec<Range<usize>>,
+    endpoint_count: usize,
+}
+
 /// Returns the gaps of each operation and the number of endpoints. Endpoints are renumbered consecutively
 /// from 0, and open operations end after all of them.
-fn spans(history: &[ContainerOperation]) -> (Vec<Range<usize>>, usize) {
+fn spans(history: &[ContainerOperation]) -> RankedSpans {
     let mut endpoints: Vec<(u32, usize, bool)> = Vec::with_capacity(history.len() * 2);
     for (operation, current) in history.iter().enumerate() {
         endpoints.push((current.called, operation, false));
@@ -231,5 +253,5 @@ fn spans(history: &[ContainerOperation]) -> (Vec<Range<usize>>, usize) {
         let span = &mut spans[operation];
         *(if is_return { &mut span.end } else { &mut span.start }) = rank;
     }
-    (spans, count)
+    RankedSpans { spans, endpoint_count: count }
 }

@@ -36,14 +36,14 @@ fn eliminate_bottom_values(lifetimes: &ValueLifetimes) -> Vec<usize> {
         lifetimes.entries.iter().map(|lifetime| !lifetime.present_gaps().is_empty()).collect();
     for (index, lifetime) in lifetimes.entries.iter().enumerate().filter(|(index, _)| remaining[*index]) {
         depths.add(&lifetime.present_gaps(), 1);
-        waiters.add(&lifetime.inserted, (index, false));
-        waiters.add(&lifetime.removed, (index, true));
+        waiters.add(&lifetime.inserted, GapWaiter { index, is_removal: false });
+        waiters.add(&lifetime.removed, GapWaiter { index, is_removal: true });
     }
     let mut holes = Vec::new();
     depths.take_holes(&mut holes);
     let mut found = vec![[false; 2]; lifetimes.entries.len()];
     while let Some(hole) = holes.pop() {
-        for (index, is_removal) in waiters.take(hole) {
+        for GapWaiter { index, is_removal } in waiters.take(hole) {
             found[index][usize::from(is_removal)] = true;
             if remaining[index] && found[index] == [true; 2] {
                 remaining[index] = false;
@@ -177,7 +177,14 @@ impl DepthTree {
 /// interval is its removal.
 struct WaiterTree {
     size: usize,
-    nodes: Vec<Vec<(usize, bool)>>,
+    nodes: Vec<Vec<GapWaiter>>,
+}
+
+#[derive(Clone, Copy)]
+struct GapWaiter {
+    /// The index of the value's lifetime.
+    index: usize,
+    is_removal: bool,
 }
 
 impl WaiterTree {
@@ -186,7 +193,7 @@ impl WaiterTree {
         Self { size, nodes: vec![Vec::new(); 2 * size] }
     }
 
-    fn add(&mut self, range: &Range<usize>, waiter: (usize, bool)) {
+    fn add(&mut self, range: &Range<usize>, waiter: GapWaiter) {
         let mut begin = range.start + self.size;
         let mut end = range.end + self.size;
         while begin < end {
@@ -204,7 +211,7 @@ impl WaiterTree {
     }
 
     /// Removes and returns the waiters that are registered for this gap.
-    fn take(&mut self, gap: usize) -> Vec<(usize, bool)> {
+    fn take(&mut self, gap: usize) -> Vec<GapWaiter> {
         let mut taken = Vec::new();
         let mut node = gap + self.size;
         while node > 0 {

@@ -7,7 +7,7 @@
 //! never found empty, because they have no other constraints.
 
 use super::ContainerRules;
-use super::lifetimes::{ValueLifetime, ValueLifetimes};
+use super::lifetimes::{OpenRemoval, ValueLifetime, ValueLifetimes};
 use super::reason::{ContradictionReason, DecisionError, NotCovered};
 
 pub(super) fn decide(mut lifetimes: ValueLifetimes, rules: &ContainerRules) -> Result<(), DecisionError> {
@@ -15,12 +15,12 @@ pub(super) fn decide(mut lifetimes: ValueLifetimes, rules: &ContainerRules) -> R
         return Ok(());
     }
     let mut open_removals = std::mem::take(&mut lifetimes.unknown_removals);
-    open_removals.sort_unstable_by_key(|(_, called)| *called);
+    open_removals.sort_unstable_by_key(|removal| removal.called);
     let original = lifetimes.entries.clone();
     for lifetime in
         lifetimes.entries.iter_mut().filter(|lifetime| lifetime.removed.end > lifetimes.endpoint_count)
     {
-        if open_removals[0].1 < lifetime.removed.start {
+        if open_removals[0].called < lifetime.removed.start {
             assign_removal(lifetime, open_removals[0]);
         }
     }
@@ -44,7 +44,7 @@ struct RemovalDeadline {
 fn assign_removals(
     lifetimes: &mut ValueLifetimes,
     rules: &ContainerRules,
-    open_removals: &[(usize, usize)],
+    open_removals: &[OpenRemoval],
 ) -> Result<(), DecisionError> {
     let may_stay = |lifetime: &ValueLifetime| lifetime.removed.end > lifetimes.endpoint_count;
     let candidates = (0..lifetimes.entries.len()).filter(|index| may_stay(&lifetimes.entries[*index]));
@@ -59,7 +59,7 @@ fn assign_removals(
     });
     for (count, RemovalDeadline { index, deadline, .. }) in urgent.iter().enumerate() {
         match open_removals.get(count) {
-            Some(removal) if removal.1 < *deadline => {
+            Some(removal) if removal.called < *deadline => {
                 assign_removal(&mut lifetimes.entries[*index], *removal)
             }
             _ if *deadline > lifetimes.endpoint_count => break,
@@ -72,11 +72,11 @@ fn assign_removals(
 fn too_few_removals(
     lifetimes: &ValueLifetimes,
     urgent: &[RemovalDeadline],
-    open_removals: &[(usize, usize)],
+    open_removals: &[OpenRemoval],
 ) -> DecisionError {
     let values: Vec<usize> = urgent.iter().map(|candidate| candidate.index).collect();
     let causes = urgent.iter().flat_map(|candidate| candidate.causes.iter().copied());
-    let removals = open_removals.iter().map(|(operation, _)| *operation);
+    let removals = open_removals.iter().map(|removal| removal.operation);
     let operations: Vec<usize> = lifetimes.operations(&values).chain(causes).chain(removals).collect();
     DecisionError::contradiction(
         ContradictionReason::TooFewRemovals { values: lifetimes.values(&values) },
@@ -97,7 +97,7 @@ fn removal_deadline(lifetimes: &ValueLifetimes, index: usize, rules: &ContainerR
     RemovalDeadline { index, deadline, causes: causes.into_iter().flatten().collect() }
 }
 
-const fn assign_removal(lifetime: &mut ValueLifetime, (operation, called): (usize, usize)) {
-    lifetime.remove = Some(operation);
-    lifetime.removed.start = called;
+const fn assign_removal(lifetime: &mut ValueLifetime, removal: OpenRemoval) {
+    lifetime.remove = Some(removal.operation);
+    lifetime.removed.start = removal.called;
 }

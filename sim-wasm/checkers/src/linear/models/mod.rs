@@ -57,11 +57,11 @@ pub(super) const SETTINGS: &[Setting] = &[
         description: "What `append` of the model `kv` does with a text: \"text\" adds it to the end of a text, \"list\" adds it to a \
                list as a new item. Other values are always added as an item.",
     },
-    count("permits", 1, (1, 1_000_000), "How many permits a semaphore has."),
+    count("permits", 1, 1..=1_000_000, "How many permits a semaphore has."),
     count(
         "budget",
         2_000_000,
-        (1, 1_000_000_000),
+        1..=1_000_000_000,
         "The most steps that the search may take. One step tries one operation.",
     ),
 ];

@@ -1,7 +1,7 @@
 //! Collects the anomalies of a Kafka history: a count and a few examples of each kind.
 
 use crate::values::int_value;
-use crate::verdict::{Anomaly, Failure, Finding, FindingSubject, Location, Verdict};
+use crate::verdict::{Anomaly, Failure, Finding, FindingSubject, Verdict, WitnessedReason};
 use trace::Value;
 
 /// At most this many examples are kept for each kind.
@@ -51,17 +51,21 @@ const KINDS: [(KafkaAnomaly, &str); 16] = [
     (KafkaAnomaly::InternalSendSkip, "int-send-skip"),
 ];
 
-/// The description of one occurrence, and its witness.
-pub(super) type AnomalyExample = (String, Vec<Location>);
-
 #[derive(Debug, Default)]
 pub(super) struct KafkaAnomalies {
     /// The count and the first examples of each kind.
-    by_kind: [(usize, Vec<AnomalyExample>); KINDS.len()],
+    by_kind: [(usize, Vec<WitnessedReason>); KINDS.len()],
     /// The subject of the first example of each kind.
     subjects: [FindingSubject; KINDS.len()],
     /// Whether a lost commit fails the check.
     durable_commits: bool,
+}
+
+struct FoundKind<'a> {
+    kind: KafkaAnomaly,
+    name: &'static str,
+    count: usize,
+    examples: &'a [WitnessedReason],
 }
 
 impl KafkaAnomalies {
@@ -74,7 +78,7 @@ impl KafkaAnomalies {
         &mut self,
         kind: KafkaAnomaly,
         subject: FindingSubject,
-        example: impl FnOnce() -> AnomalyExample,
+        example: impl FnOnce() -> WitnessedReason,
     ) {
         let (count, examples) = &mut self.by_kind[kind as usize];
         if *count == 0 {
@@ -86,31 +90,35 @@ impl KafkaAnomalies {
         }
     }
 
-    /// Returns the kinds that occurred, each with its name, count and examples.
-    fn kinds(&self) -> impl Iterator<Item = (KafkaAnomaly, &'static str, usize, &[AnomalyExample])> {
+    /// Returns the kinds that occurred.
+    fn kinds(&self) -> impl Iterator<Item = FoundKind<'_>> {
         let kinds = KINDS.iter().zip(&self.by_kind).filter(|(_, (count, _))| *count > 0);
-        kinds.map(|((kind, name), (count, examples))| (*kind, *name, *count, examples.as_slice()))
+        kinds.map(|((kind, name), (count, examples))| FoundKind {
+            kind: *kind,
+            name,
+            count: *count,
+            examples: examples.as_slice(),
+        })
     }
 
-    fn failing(&self) -> impl Iterator<Item = (&'static str, usize, &[AnomalyExample])> {
-        let kinds = self.kinds().filter(|(kind, ..)| match kind {
+    fn failing(&self) -> impl Iterator<Item = FoundKind<'_>> {
+        self.kinds().filter(|found| match found.kind {
             KafkaAnomaly::InternalSendSkip => false,
             KafkaAnomaly::CommittedOffsetLost => self.durable_commits,
             _ => true,
-        });
-        kinds.map(|(_, name, count, examples)| (name, count, examples))
+        })
     }
 
     pub(super) fn has_lost_commits(&self) -> bool {
-        self.kinds().any(|(kind, ..)| matches!(kind, KafkaAnomaly::CommittedOffsetLost))
+        self.kinds().any(|found| matches!(found.kind, KafkaAnomaly::CommittedOffsetLost))
     }
 
     /// Returns a failure if a forbidden anomaly occurred.
     pub(super) fn failure(&self) -> Option<Finding> {
         let anomalies: Vec<Anomaly> = self
             .failing()
-            .filter_map(|(name, count, examples)| {
-                let (reason, locations) = examples.first()?;
+            .filter_map(|FoundKind { name, count, examples, .. }| {
+                let WitnessedReason { reason, witness: locations } = examples.first()?;
                 let mut witness = locations.clone();
                 witness.sort_unstable();
                 witness.dedup();
@@ -138,11 +146,11 @@ impl KafkaAnomalies {
     }
 
     pub(super) fn add_results(&self, mut finding: Finding) -> Finding {
-        let all = self.kinds().map(|(_, name, ..)| Value::text(name)).collect();
-        let bad = self.failing().map(|(name, ..)| Value::text(name)).collect();
+        let all = self.kinds().map(|found| Value::text(found.name)).collect();
+        let bad = self.failing().map(|found| Value::text(found.name)).collect();
         finding = finding.with("error_types", Value::List(all)).with("bad_error_types", Value::List(bad));
-        for (_, name, count, examples) in self.kinds() {
-            let errors = examples.iter().map(|(reason, _)| Value::text(reason.as_str())).collect();
+        for FoundKind { name, count, examples, .. } in self.kinds() {
+            let errors = examples.iter().map(|example| Value::text(example.reason.as_str())).collect();
             let summary = Value::map([("count", int_value(count)), ("errors", Value::List(errors))]);
             finding = finding.with(name, summary);
         }

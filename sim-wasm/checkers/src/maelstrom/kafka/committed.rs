@@ -2,10 +2,10 @@
 //! commit of a lower offset may replace a higher one, but doesn't have to.
 
 use super::super::values::response_location;
-use super::anomalies::{AnomalyExample, KafkaAnomalies, KafkaAnomaly};
+use super::anomalies::{KafkaAnomalies, KafkaAnomaly};
 use super::operations::{ConsumerAction, KafkaOp, KafkaOps, KeyIndex};
 use crate::fast_map::FastMap;
-use crate::verdict::Location;
+use crate::verdict::{Location, WitnessedReason};
 
 /// All commits and listings of one key.
 #[derive(Default)]
@@ -58,6 +58,11 @@ pub(super) fn judge(ops: &KafkaOps<'_>, anomalies: &mut KafkaAnomalies) {
     }
 }
 
+struct AcknowledgedCommit {
+    rank: usize,
+    returned: Location,
+}
+
 impl CommitHistory {
     fn judge(&self, ops: &KafkaOps<'_>, key: KeyIndex, anomalies: &mut KafkaAnomalies) {
         let highest = self.prefix_maxima();
@@ -68,7 +73,9 @@ impl CommitHistory {
             let list = &ops.all[index];
             let called = list.operation.called;
             let returned = response_location(list.operation);
-            while let Some((rank, _)) = acknowledged.next_if(|(_, at)| *at < called) {
+            while let Some(AcknowledgedCommit { rank, .. }) =
+                acknowledged.next_if(|commit| commit.returned < called)
+            {
                 maxima.insert(rank, self.commits[rank].offset);
             }
             // Only commits that were called after all commits of the listed offset had returned can be lost.
@@ -77,12 +84,12 @@ impl CommitHistory {
                 Some(offset) => self.first_newer_commit(&last_returns, offset, returned),
             };
             let lost =
-                newer.and_then(|from| maxima.max_from(from)).filter(|(offset, _)| listed < Some(*offset));
-            if let Some((offset, rank)) = lost {
+                newer.and_then(|from| maxima.max_from(from)).filter(|highest| listed < Some(highest.offset));
+            if let Some(RankedOffset { offset, rank }) = lost {
                 let commit = &ops.all[self.commits[rank].op];
                 let subject = ops.broken_promise(key, None, commit, list);
                 anomalies.record(KafkaAnomaly::CommittedOffsetLost, subject, || {
-                    ops.describe_lost_commit(key, (list, listed), (commit, offset))
+                    ops.describe_lost_commit(key, list, listed, commit, offset)
                 });
             }
             let called_count = self.commits.partition_point(|commit| commit.called < returned);
@@ -91,7 +98,7 @@ impl CommitHistory {
                 let max_offset = called_count.checked_sub(1).map(|last| highest[last]);
                 let subject = ops.subject(key, list);
                 anomalies.record(KafkaAnomaly::CommittedOffsetAhead, subject, || {
-                    ops.describe_offset_ahead(key, (list, listed), max_offset)
+                    ops.describe_offset_ahead(key, list, listed, max_offset)
                 });
             }
         }
@@ -109,14 +116,14 @@ impl CommitHistory {
     }
 
     /// Returns the rank and the response of each acknowledged commit, in the order of the responses.
-    fn acknowledgements(&self) -> Vec<(usize, Location)> {
-        let mut acknowledged: Vec<(usize, Location)> = self
+    fn acknowledgements(&self) -> Vec<AcknowledgedCommit> {
+        let mut acknowledged: Vec<_> = self
             .commits
             .iter()
             .enumerate()
-            .filter_map(|(rank, commit)| Some((rank, commit.returned?)))
+            .filter_map(|(rank, commit)| Some(AcknowledgedCommit { rank, returned: commit.returned? }))
             .collect();
-        acknowledged.sort_by_key(|(_, returned)| *returned);
+        acknowledged.sort_by_key(|commit| commit.returned);
         acknowledged
     }
 
@@ -163,9 +170,15 @@ impl LastReturns {
     }
 }
 
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct RankedOffset {
+    offset: i64,
+    rank: usize,
+}
+
 /// A Fenwick tree over reversed ranks. It finds the highest acknowledged offset among the commits from a
 /// given rank on.
-struct SuffixMaxima(Vec<Option<(i64, usize)>>);
+struct SuffixMaxima(Vec<Option<RankedOffset>>);
 
 impl SuffixMaxima {
     fn new(ranks: usize) -> Self {
@@ -175,12 +188,12 @@ impl SuffixMaxima {
     fn insert(&mut self, rank: usize, offset: i64) {
         let mut index = self.0.len() - 1 - rank;
         while index < self.0.len() {
-            self.0[index] = self.0[index].max(Some((offset, rank)));
+            self.0[index] = self.0[index].max(Some(RankedOffset { offset, rank }));
             index += index & index.wrapping_neg();
         }
     }
 
-    fn max_from(&self, rank: usize) -> Option<(i64, usize)> {
+    fn max_from(&self, rank: usize) -> Option<RankedOffset> {
         let mut index = (self.0.len() - 1).saturating_sub(rank);
         let mut highest = None;
         while index > 0 {
@@ -195,9 +208,11 @@ impl KafkaOps<'_> {
     fn describe_lost_commit(
         &self,
         key: KeyIndex,
-        (list, listed): (&KafkaOp<'_>, Option<i64>),
-        (commit, offset): (&KafkaOp<'_>, i64),
-    ) -> AnomalyExample {
+        list: &KafkaOp<'_>,
+        listed: Option<i64>,
+        commit: &KafkaOp<'_>,
+        offset: i64,
+    ) -> WitnessedReason {
         let response = listed.map_or_else(|| "no offset".to_owned(), |listed| format!("offset {listed}"));
         let reason = format!(
             "{} contains {response} for key {}, but {} had already committed offset {offset}. The commit is lost, or \
@@ -206,15 +221,19 @@ impl KafkaOps<'_> {
             self.quoted_key(key),
             self.describe(commit)
         );
-        (reason, commit.operation.locations().chain(list.operation.locations()).collect())
+        WitnessedReason {
+            reason,
+            witness: commit.operation.locations().chain(list.operation.locations()).collect(),
+        }
     }
 
     fn describe_offset_ahead(
         &self,
         key: KeyIndex,
-        (list, listed): (&KafkaOp<'_>, i64),
+        list: &KafkaOp<'_>,
+        listed: i64,
         max_offset: Option<i64>,
-    ) -> AnomalyExample {
+    ) -> WitnessedReason {
         let explanation = max_offset.map_or_else(
             || "no client had committed any offset".to_owned(),
             |max_offset| format!("clients had only committed up to offset {max_offset}"),
@@ -225,6 +244,6 @@ impl KafkaOps<'_> {
             self.describe(list),
             self.quoted_key(key)
         );
-        (reason, list.operation.locations().collect())
+        WitnessedReason { reason, witness: list.operation.locations().collect() }
     }
 }

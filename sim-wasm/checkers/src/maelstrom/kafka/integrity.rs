@@ -2,10 +2,10 @@
 //! without a send.
 
 use super::super::values::response_location;
-use super::anomalies::{AnomalyExample, KafkaAnomalies, KafkaAnomaly};
+use super::anomalies::{KafkaAnomalies, KafkaAnomaly};
 use super::logs::{KafkaEntry, KafkaLogs};
 use super::operations::{KafkaOp, KafkaOps, KafkaSend, KeyIndex, MessageIndex};
-use crate::verdict::{FindingSubject, Location};
+use crate::verdict::{FindingSubject, Location, WitnessedReason};
 use std::collections::BTreeSet;
 
 pub(super) fn judge(ops: &KafkaOps<'_>, logs: &KafkaLogs, anomalies: &mut KafkaAnomalies) {
@@ -44,7 +44,9 @@ fn check_polls(ops: &KafkaOps<'_>, logs: &KafkaLogs, anomalies: &mut KafkaAnomal
                 if reported.contains(&(*key, message)) {
                     continue;
                 }
-                if let Some((kind, example)) = ops.check_polled_message(logs, op, (*key, offset, message)) {
+                if let Some(PollAnomaly { kind, example }) =
+                    ops.check_polled_message(logs, op, *key, offset, message)
+                {
                     reported.insert((*key, message));
                     let subject = match logs.senders(*key, message).failed {
                         Some(failed) => ops.broken_promise(*key, Some(message), &ops.all[failed], op),
@@ -77,9 +79,14 @@ fn check_precommitted_reads(ops: &KafkaOps<'_>, op: &KafkaOp<'_>, anomalies: &mu
                 "{txn} polled message {message} of key {key}, which the same transaction sends. A poll must only return \
                  messages of committed transactions."
             );
-            (reason, op.operation.locations().collect())
+            WitnessedReason { reason, witness: op.operation.locations().collect() }
         });
     }
+}
+
+struct PollAnomaly {
+    kind: KafkaAnomaly,
+    example: WitnessedReason,
 }
 
 impl KafkaOps<'_> {
@@ -109,7 +116,7 @@ impl KafkaOps<'_> {
         key: KeyIndex,
         first: &KafkaEntry,
         second: &KafkaEntry,
-    ) -> AnomalyExample {
+    ) -> WitnessedReason {
         let reason = format!(
             "Offset {} of key {} holds two messages. {} message {} there, and {} message {}.",
             first.offset,
@@ -119,10 +126,10 @@ impl KafkaOps<'_> {
             self.describe_source(key, second),
             self.message(second.message)
         );
-        (reason, self.locations([first, second]))
+        WitnessedReason { reason, witness: self.locations([first, second]) }
     }
 
-    fn describe_duplicate(&self, key: KeyIndex, first: &KafkaEntry, second: &KafkaEntry) -> AnomalyExample {
+    fn describe_duplicate(&self, key: KeyIndex, first: &KafkaEntry, second: &KafkaEntry) -> WitnessedReason {
         let reason = format!(
             "Message {} of key {} was sent once, but it is in the log twice. {} it at offset {}, and {} it at offset {}.",
             self.message(first.message),
@@ -132,7 +139,7 @@ impl KafkaOps<'_> {
             self.describe_source(key, second),
             second.offset
         );
-        (reason, self.locations([first, second]))
+        WitnessedReason { reason, witness: self.locations([first, second]) }
     }
 
     /// Returns an anomaly if the poll should not have returned this message.
@@ -140,8 +147,10 @@ impl KafkaOps<'_> {
         &self,
         logs: &KafkaLogs,
         op: &KafkaOp<'_>,
-        (key, offset, message): (KeyIndex, i64, MessageIndex),
-    ) -> Option<(KafkaAnomaly, AnomalyExample)> {
+        key: KeyIndex,
+        offset: i64,
+        message: MessageIndex,
+    ) -> Option<PollAnomaly> {
         let senders = logs.senders(key, message);
         let polled = || {
             let poll = self.describe(op);
@@ -151,21 +160,31 @@ impl KafkaOps<'_> {
         };
         let at = response_location(op.operation);
         match (senders.sent.map(|sent| &self.all[sent]), senders.failed.map(|failed| &self.all[failed])) {
-            (None, None) => {
-                Some((KafkaAnomaly::UnsentRead, (format!("{} no client ever sent it.", polled()), vec![at])))
-            }
+            (None, None) => Some(PollAnomaly {
+                kind: KafkaAnomaly::UnsentRead,
+                example: WitnessedReason {
+                    reason: format!("{} no client ever sent it.", polled()),
+                    witness: vec![at],
+                },
+            }),
             (None, Some(failed)) => {
                 let reason = format!("{} {} had failed.", polled(), self.describe(failed));
-                Some((
-                    KafkaAnomaly::AbortedRead,
-                    (reason, failed.operation.locations().chain([at]).collect()),
-                ))
+                Some(PollAnomaly {
+                    kind: KafkaAnomaly::AbortedRead,
+                    example: WitnessedReason {
+                        reason,
+                        witness: failed.operation.locations().chain([at]).collect(),
+                    },
+                })
             }
             (Some(sent), _) if self.history.is_timed && at < sent.operation.called => {
                 let client = self.client(sent);
                 let later = self.history.only_later(sent.operation.called_at);
                 let reason = format!("{} {client} sent it {later}.", polled());
-                Some((KafkaAnomaly::UnsentRead, (reason, vec![at, sent.operation.called])))
+                Some(PollAnomaly {
+                    kind: KafkaAnomaly::UnsentRead,
+                    example: WitnessedReason { reason, witness: vec![at, sent.operation.called] },
+                })
             }
             _ => None,
         }

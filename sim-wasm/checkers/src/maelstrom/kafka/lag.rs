@@ -6,7 +6,12 @@ use crate::values::int_value;
 use trace::{Time, Value};
 
 /// The times at which the highest known offset of a key increased. Both times and offsets ascend.
-type HighWatermarks = Vec<(Time, i64)>;
+type HighWatermarks = Vec<HighWatermark>;
+
+struct HighWatermark {
+    since: Time,
+    offset: i64,
+}
 
 /// Returns the poll with the largest lag. The lag is how long before its call an offset was known that the
 /// poll neither returned nor had already consumed.
@@ -23,8 +28,8 @@ pub(super) fn worst(ops: &KafkaOps<'_>) -> Value {
         }
         for (key, offset) in reached {
             let Some(watermarks) = watermarks.get(&key) else { continue };
-            let beyond = watermarks.partition_point(|(_, highest)| *highest <= offset);
-            let Some((since, _)) = watermarks.get(beyond) else { continue };
+            let beyond = watermarks.partition_point(|watermark| watermark.offset <= offset);
+            let Some(HighWatermark { since, .. }) = watermarks.get(beyond) else { continue };
             let lag = op.operation.called_at - *since;
             if worst.is_none_or(|(worst, ..)| worst < lag) {
                 worst = Some((lag, index, key));
@@ -53,8 +58,8 @@ fn high_watermarks(ops: &KafkaOps<'_>) -> FastMap<KeyIndex, HighWatermarks> {
     let mut watermarks: FastMap<KeyIndex, HighWatermarks> = FastMap::default();
     for (at, key, offset) in observations {
         let watermarks = watermarks.entry(key).or_default();
-        if watermarks.last().is_none_or(|(_, highest)| *highest < offset) {
-            watermarks.push((at, offset));
+        if watermarks.last().is_none_or(|watermark| watermark.offset < offset) {
+            watermarks.push(HighWatermark { since: at, offset });
         }
     }
     watermarks

@@ -202,9 +202,7 @@ impl<'a> KafkaOps<'a> {
                 let key = self.parse_key(key, location)?;
                 let message = self.messages.intern(message);
                 let offset = match response {
-                    Some(response) => {
-                        Some(self.parse_send_response(op.operation, response, (key, message))?)
-                    }
+                    Some(response) => Some(self.parse_send_response(op.operation, response, key, message)?),
                     None => None,
                 };
                 op.sends.push(KafkaSend { key, message, offset });
@@ -230,14 +228,16 @@ impl<'a> KafkaOps<'a> {
         &mut self,
         operation: &Operation,
         response: &Value,
-        sent: (KeyIndex, MessageIndex),
+        sent_key: KeyIndex,
+        sent_message: MessageIndex,
     ) -> ParseResult<i64> {
         let expected = "[\"send\", key, [offset, message]] with the key and the message of the request";
         if let Value::List(step) = response
             && let [Value::Text(f), key, Value::List(entry)] = step.as_slice()
             && f == "send"
             && let [offset, message] = entry.as_slice()
-            && (self.parse_key(key, response_location(operation))?, self.messages.intern(message)) == sent
+            && (self.parse_key(key, response_location(operation))?, self.messages.intern(message))
+                == (sent_key, sent_message)
         {
             return require_int(offset, response_location(operation), "an offset");
         }

@@ -2,11 +2,11 @@
 //! operations of a process.
 
 use super::super::values::response_location;
-use super::anomalies::{AnomalyExample, KafkaAnomalies, KafkaAnomaly};
+use super::anomalies::{KafkaAnomalies, KafkaAnomaly};
 use super::logs::{KafkaEntry, KafkaLogs};
 use super::operations::{ConsumerAction, KafkaOp, KafkaOps, KafkaSend, KeyIndex, MessageIndex};
 use crate::fast_map::FastMap;
-use crate::verdict::Location;
+use crate::verdict::{Location, WitnessedReason};
 
 /// For each key, the last operation that polled or sent, and the offset that it reached.
 type LastOffsets = FastMap<KeyIndex, (usize, i64)>;
@@ -36,8 +36,8 @@ pub(super) fn judge(ops: &KafkaOps<'_>, logs: &KafkaLogs, anomalies: &mut KafkaA
             }
             _ => {}
         }
-        check_between_polls(ops, logs, (index, op), position, anomalies);
-        check_between_sends(ops, &offsets, (index, op), position, anomalies);
+        check_between_polls(ops, logs, index, op, position, anomalies);
+        check_between_sends(ops, &offsets, index, op, position, anomalies);
     }
 }
 
@@ -73,10 +73,12 @@ fn check_within_poll(ops: &KafkaOps<'_>, logs: &KafkaLogs, op: &KafkaOp<'_>, ano
                     } else {
                         format!("contains offset {before} of key {key} before offset {after}")
                     };
-                    (
-                        format!("{poll} {problem}. A poll must return messages in the order of the log."),
-                        locations(),
-                    )
+                    WitnessedReason {
+                        reason: format!(
+                            "{poll} {problem}. A poll must return messages in the order of the log."
+                        ),
+                        witness: locations(),
+                    }
                 });
             } else if let Some(entry) = skipped_entry(logs, *key, before, after) {
                 let subject = ops.broken_promise(*key, Some(entry.message), &ops.all[entry.op], op);
@@ -87,7 +89,7 @@ fn check_within_poll(ops: &KafkaOps<'_>, logs: &KafkaLogs, op: &KafkaOp<'_>, ano
                         "{poll} contains offsets {before} and {after} of key {name}, but skips {}.",
                         ops.describe_entry(entry)
                     );
-                    (reason, ops.with_entry_location(entry, locations()))
+                    WitnessedReason { reason, witness: ops.with_entry_location(entry, locations()) }
                 });
             }
         }
@@ -131,7 +133,7 @@ fn check_within_sends(
                 "{txn} stored message {first} at offset {before} of key {key}, and then message {second} at offset \
                  {after}. {explanation}."
             );
-            (reason, op.operation.locations().collect())
+            WitnessedReason { reason, witness: op.operation.locations().collect() }
         });
     }
 }
@@ -139,7 +141,8 @@ fn check_within_sends(
 fn check_between_polls(
     ops: &KafkaOps<'_>,
     logs: &KafkaLogs,
-    (index, op): (usize, &KafkaOp<'_>),
+    index: usize,
+    op: &KafkaOp<'_>,
     position: &mut ClientPosition,
     anomalies: &mut KafkaAnomalies,
 ) {
@@ -147,7 +150,7 @@ fn check_between_polls(
         let Some((first, _)) = entries.first() else { continue };
         let Some((last, _)) = entries.last() else { continue };
         if let Some(start) = ExpectedStart::for_poll(op, *key, &position.polled) {
-            start.judge(ops, logs, (op, *key, *first), anomalies);
+            start.judge(ops, logs, op, *key, *first, anomalies);
         }
         position.polled.insert(*key, (index, *last));
     }
@@ -174,7 +177,9 @@ impl ExpectedStart {
         &self,
         ops: &KafkaOps<'_>,
         logs: &KafkaLogs,
-        (op, key, first): (&KafkaOp<'_>, KeyIndex, i64),
+        op: &KafkaOp<'_>,
+        key: KeyIndex,
+        first: i64,
         anomalies: &mut KafkaAnomalies,
     ) {
         let (is_nonmonotonic, skipped) = match *self {
@@ -188,16 +193,16 @@ impl ExpectedStart {
             anomalies.record(KafkaAnomaly::NonmonotonicPoll, subject, || {
                 let reason =
                     format!("{}. A poll must not go back in the log.", self.describe(ops, op, key, first));
-                (reason, self.locations(ops, op))
+                WitnessedReason { reason, witness: self.locations(ops, op) }
             });
         } else if let Some(entry) = skipped {
             let subject = ops.broken_promise(key, Some(entry.message), &ops.all[entry.op], op);
             anomalies.record(KafkaAnomaly::PollSkip, subject, || {
                 let description = self.describe(ops, op, key, first);
-                (
-                    format!("{description}. It skips {}.", ops.describe_entry(entry)),
-                    ops.with_entry_location(entry, self.locations(ops, op)),
-                )
+                WitnessedReason {
+                    reason: format!("{description}. It skips {}.", ops.describe_entry(entry)),
+                    witness: ops.with_entry_location(entry, self.locations(ops, op)),
+                }
             });
         }
     }
@@ -232,7 +237,8 @@ impl ExpectedStart {
 fn check_between_sends(
     ops: &KafkaOps<'_>,
     polled: &FastMap<(KeyIndex, MessageIndex), i64>,
-    (index, op): (usize, &KafkaOp<'_>),
+    index: usize,
+    op: &KafkaOp<'_>,
     position: &mut ClientPosition,
     anomalies: &mut KafkaAnomalies,
 ) {
@@ -245,7 +251,7 @@ fn check_between_sends(
         if let Some((first, before)) = before.filter(|(_, before)| is_first && offset <= *before) {
             let subject = ops.broken_promise(sent.key, None, &ops.all[first], op);
             anomalies.record(KafkaAnomaly::NonmonotonicSend, subject, || {
-                ops.describe_nonmonotonic_send(sent, (&ops.all[first], before), (op, offset))
+                ops.describe_nonmonotonic_send(sent, &ops.all[first], before, op, offset)
             });
         }
     }
@@ -266,9 +272,11 @@ impl KafkaOps<'_> {
     fn describe_nonmonotonic_send(
         &self,
         sent: &KafkaSend,
-        (first, before): (&KafkaOp<'_>, i64),
-        (second, after): (&KafkaOp<'_>, i64),
-    ) -> AnomalyExample {
+        first: &KafkaOp<'_>,
+        before: i64,
+        second: &KafkaOp<'_>,
+        after: i64,
+    ) -> WitnessedReason {
         let key = self.quoted_key(sent.key);
         let message = self.message(sent.message);
         let source = if sent.offset.is_some() { "" } else { ", as a poll shows" };
@@ -281,6 +289,9 @@ impl KafkaOps<'_> {
             self.message(earlier),
             self.describe(second)
         );
-        (reason, first.operation.locations().chain(second.operation.locations()).collect())
+        WitnessedReason {
+            reason,
+            witness: first.operation.locations().chain(second.operation.locations()).collect(),
+        }
     }
 }

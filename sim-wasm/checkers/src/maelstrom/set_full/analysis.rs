@@ -52,7 +52,7 @@ impl<'a> SetAnalysis<'a> {
         by_return.sort_by_key(|position| std::cmp::Reverse(response_location(set.reads[*position as usize])));
         let mut analysis = Self { statuses: Vec::new(), unexpected: Vec::new() };
         for (id, element) in (0_u32..).zip(&set.elements) {
-            if let Some((read, cause)) = element.unexpected(set) {
+            if let Some(UnexpectedRead { read, cause }) = element.unexpected(set) {
                 analysis.unexpected.push((id, read, cause));
             }
             if element.added.is_some() || element.failed.is_some() {
@@ -63,20 +63,29 @@ impl<'a> SetAnalysis<'a> {
     }
 }
 
+struct UnexpectedRead<'a> {
+    read: &'a Operation,
+    cause: UnexpectedCause<'a>,
+}
+
 impl<'a> SetElement<'a> {
     fn reads<'s>(&'s self, set: &'s SetHistory<'a>) -> impl DoubleEndedIterator<Item = &'a Operation> + 's {
         self.present.iter().map(|position| set.reads[*position as usize])
     }
 
-    fn unexpected(&self, set: &SetHistory<'a>) -> Option<(&'a Operation, UnexpectedCause<'a>)> {
+    fn unexpected(&self, set: &SetHistory<'a>) -> Option<UnexpectedRead<'a>> {
         let first = self.reads(set).next()?;
         match (self.added, self.failed) {
-            (None, None) => Some((first, UnexpectedCause::NeverAdded)),
-            (None, Some(failed)) => Some((first, UnexpectedCause::Failed(failed))),
+            (None, None) => Some(UnexpectedRead { read: first, cause: UnexpectedCause::NeverAdded }),
+            (None, Some(failed)) => {
+                Some(UnexpectedRead { read: first, cause: UnexpectedCause::Failed(failed) })
+            }
             (Some(added), _) => {
                 let is_too_early =
                     |read: &&Operation| set.history.is_timed && response_location(read) < added.called;
-                self.reads(set).find(is_too_early).map(|read| (read, UnexpectedCause::TooEarly(added)))
+                self.reads(set)
+                    .find(is_too_early)
+                    .map(|read| UnexpectedRead { read, cause: UnexpectedCause::TooEarly(added) })
             }
         }
     }

@@ -6,7 +6,7 @@ use super::analysis::{ElementOutcome, ElementStatus, SetAnalysis, UnexpectedCaus
 use crate::history::Operation;
 use crate::phrases::{format_times, node_suffix};
 use crate::values::int_value;
-use crate::verdict::{Finding, FindingSubject, Location};
+use crate::verdict::{Finding, FindingSubject, Location, WitnessedReason};
 use trace::{Value, capitalize};
 
 /// `worst_stale` describes at most this many elements.
@@ -62,16 +62,17 @@ fn verdict(
     lost: &ElementStatuses<'_>,
 ) -> Finding {
     let is_timed = set.history.is_timed;
-    let loss = lost.first().filter(|_| is_timed).map(|first| set.describe_lost(first, lost));
-    let duplicate = set.duplicates.first().map(|first| set.describe_duplicate(first));
-    let unexpected =
-        analysis.unexpected.first().map(|first| set.describe_unexpected(first, analysis.unexpected.len()));
-    let failures: Vec<(String, Vec<Location>)> =
-        [loss, duplicate, unexpected].into_iter().flatten().collect();
+    let loss = lost.first().filter(|_| is_timed).map(|(id, status)| set.describe_lost(*id, status, lost));
+    let duplicate = set.duplicates.first().map(|&(id, read, count)| set.describe_duplicate(id, read, count));
+    let unexpected = analysis
+        .unexpected
+        .first()
+        .map(|(id, read, cause)| set.describe_unexpected(*id, read, cause, analysis.unexpected.len()));
+    let failures: Vec<WitnessedReason> = [loss, duplicate, unexpected].into_iter().flatten().collect();
     if !failures.is_empty() {
-        let reason: Vec<&str> = failures.iter().map(|(reason, _)| reason.as_str()).collect();
+        let reason: Vec<&str> = failures.iter().map(|failure| failure.reason.as_str()).collect();
         let mut locations: Vec<Location> =
-            failures.iter().flat_map(|(_, locations)| locations.iter().copied()).collect();
+            failures.iter().flat_map(|failure| failure.witness.iter().copied()).collect();
         locations.sort_unstable();
         locations.dedup();
         return Finding::fail(reason.join("\n"), locations).about(subject(set, analysis, lost));
@@ -153,12 +154,13 @@ impl SetHistory<'_> {
     /// lost elements.
     fn describe_lost(
         &self,
-        (id, status): &(u32, ElementStatus<'_>),
+        id: u32,
+        status: &ElementStatus<'_>,
         lost: &ElementStatuses<'_>,
-    ) -> (String, Vec<Location>) {
+    ) -> WitnessedReason {
         let history = self.history;
         let noun = self.names.element;
-        let element = self.values.value(*id);
+        let element = self.values.value(id);
         let known = status.known.map_or_else(String::new, |known| self.describe_known(known));
         let absent = status.absent.map_or_else(String::new, |read| history.describe(read));
         let last = match status.present {
@@ -177,7 +179,7 @@ impl SetHistory<'_> {
         let noun = capitalize(noun);
         let reason =
             format!("{noun} {element} is lost: {known}, but {absent} doesn't contain it.{last}{total}");
-        (reason, locations.collect())
+        WitnessedReason { reason, witness: locations.collect() }
     }
 
     /// Describes the operation that proved that an element exists.
@@ -194,22 +196,24 @@ impl SetHistory<'_> {
         )
     }
 
-    fn describe_duplicate(&self, (id, read, count): &(u32, &Operation, usize)) -> (String, Vec<Location>) {
+    fn describe_duplicate(&self, id: u32, read: &Operation, count: usize) -> WitnessedReason {
         let noun = self.names.element;
-        let element = self.values.value(*id);
+        let element = self.values.value(id);
         let reason = format!(
             "{} contains duplicates: {noun} {element} is in it {} (expected once).",
             self.history.describe(read),
-            format_times(*count)
+            format_times(count)
         );
-        (reason, vec![response_location(read)])
+        WitnessedReason { reason, witness: vec![response_location(read)] }
     }
 
     fn describe_unexpected(
         &self,
-        (id, read, cause): &(u32, &Operation, UnexpectedCause<'_>),
+        id: u32,
+        read: &Operation,
+        cause: &UnexpectedCause<'_>,
         count: usize,
-    ) -> (String, Vec<Location>) {
+    ) -> WitnessedReason {
         let history = self.history;
         let noun = self.names.element;
         let (explanation, other) = match cause {
@@ -225,9 +229,9 @@ impl SetHistory<'_> {
             _ => format!(" In total, reads contain {count} unexpected {noun}s."),
         };
         let locations = other.into_iter().flat_map(Operation::locations).chain([response_location(read)]);
-        let element = self.values.value(*id);
+        let element = self.values.value(id);
         let reason =
             format!("{} contains {noun} {element}, but {explanation}.{others}", history.describe(read));
-        (reason, locations.collect())
+        WitnessedReason { reason, witness: locations.collect() }
     }
 }

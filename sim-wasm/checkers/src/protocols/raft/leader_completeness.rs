@@ -38,7 +38,7 @@ type CommitTerms<'v, 'a> = BTreeMap<LogId, (i64, &'v RaftView<'a>)>;
 fn judge(views: &RaftViews<'_>) -> Finding {
     let committed = commit_terms(views);
     let leaders = leader_logs(views);
-    for (log, term, leader) in &leaders {
+    for LeaderLog { log, term, leader } in &leaders {
         let mut prefixes: Vec<LogId> = views.logs.ancestors(*log).map(|(log, _)| log).collect();
         prefixes.reverse();
         let lacks = |log: LogId, prefix: &LogPrefix<'_>| prefixes.get(prefix.length - 1) != Some(&log);
@@ -47,11 +47,11 @@ fn judge(views: &RaftViews<'_>) -> Finding {
             views.logs.get(*entry).filter(|prefix| lacks(*entry, prefix)).map(|prefix| (prefix, *committer))
         });
         if let Some((prefix, committer)) = missing.min_by_key(|(prefix, _)| prefix.length) {
-            let reason = describe_missing_entry(views, (leader, *term, *log), committer, prefix);
+            let reason = describe_missing_entry(views, leader, *term, *log, committer, prefix);
             return Finding::fail(reason, locations([committer.record, leader.record]));
         }
     }
-    let last_term = leaders.iter().map(|(_, term, _)| *term).max();
+    let last_term = leaders.iter().map(|found| found.term).max();
     let judged = committed.values().filter(|(commit_term, _)| Some(*commit_term) < last_term).count();
     match (leaders.is_empty(), judged) {
         (true, _) => Finding::unknown(NO_LEADER),
@@ -78,16 +78,27 @@ fn commit_terms<'v, 'a>(views: &'v RaftViews<'a>) -> CommitTerms<'v, 'a> {
     committed
 }
 
+struct LeaderLog<'v, 'a> {
+    log: LogId,
+    term: i64,
+    leader: &'v RaftView<'a>,
+}
+
 /// Returns each distinct pair of a leader's log and term, in order of first appearance.
-fn leader_logs<'v, 'a>(views: &'v RaftViews<'a>) -> Vec<(LogId, i64, &'v RaftView<'a>)> {
+fn leader_logs<'v, 'a>(views: &'v RaftViews<'a>) -> Vec<LeaderLog<'v, 'a>> {
     let mut seen = BTreeSet::new();
-    let logs = views.all.iter().filter_map(|view| Some((view.log?, view.leader_term()?, view)));
-    logs.filter(|(log, term, _)| seen.insert((*log, *term))).collect()
+    let logs = views
+        .all
+        .iter()
+        .filter_map(|view| Some(LeaderLog { log: view.log?, term: view.leader_term()?, leader: view }));
+    logs.filter(|found| seen.insert((found.log, found.term))).collect()
 }
 
 fn describe_missing_entry(
     views: &RaftViews<'_>,
-    (leader, term, log): (&RaftView<'_>, i64, LogId),
+    leader: &RaftView<'_>,
+    term: i64,
+    log: LogId,
     committer: &RaftView<'_>,
     prefix: &LogPrefix<'_>,
 ) -> String {

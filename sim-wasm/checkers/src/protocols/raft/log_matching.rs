@@ -36,7 +36,7 @@ fn judge(views: &RaftViews<'_>) -> Finding {
         let first = *by_index_and_term.entry((prefix.length, prefix.term)).or_insert(log);
         if let Some(other) = views.logs.get(first).filter(|_| first != log) {
             let witness = locations([other.first_record, prefix.first_record]);
-            return Finding::fail(describe_mismatch(views, (first, other), (log, prefix)), witness);
+            return Finding::fail(describe_mismatch(views, first, other, log, prefix), witness);
         }
     }
     if by_index_and_term.is_empty() {
@@ -47,8 +47,10 @@ fn judge(views: &RaftViews<'_>) -> Finding {
 
 fn describe_mismatch(
     views: &RaftViews<'_>,
-    (first, first_prefix): (LogId, &LogPrefix<'_>),
-    (log, other): (LogId, &LogPrefix<'_>),
+    first: LogId,
+    first_prefix: &LogPrefix<'_>,
+    log: LogId,
+    other: &LogPrefix<'_>,
 ) -> String {
     let index = views.index(first_prefix.length);
     let term = first_prefix.term;

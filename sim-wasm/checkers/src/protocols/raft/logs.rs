@@ -41,7 +41,8 @@ impl<'a> LogTrie<'a> {
     pub(super) fn append(
         &mut self,
         parent: LogId,
-        (term, entry): (i64, &'a Value),
+        term: i64,
+        entry: &'a Value,
         first_record: &'a Record,
     ) -> LogId {
         let entry_id = self.entries.intern(entry);

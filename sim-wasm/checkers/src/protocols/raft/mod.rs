@@ -52,7 +52,7 @@ const SETTINGS: &[Setting] = &[
         "The field with the commit index: the last entry that a node knows to be committed.",
     ),
     word("applied", "applied", "The field with the index of the last entry that a node has applied."),
-    count("first", 1, (0, 1), "The index of the first log entry: 1 as in the paper, or 0."),
+    count("first", 1, 0..=1, "The index of the first log entry: 1 as in the paper, or 0."),
     flag(
         "compacted",
         false,

@@ -45,7 +45,7 @@ fn judge(views: &RaftViews<'_>) -> Finding {
         }
         if let Some(((first, first_view), prefix)) = conflict {
             return Finding::fail(
-                describe_conflict(views, (first, first_view), (prefix, view)),
+                describe_conflict(views, first, first_view, prefix, view),
                 locations([first_view.record, view.record]),
             );
         }
@@ -59,8 +59,10 @@ fn judge(views: &RaftViews<'_>) -> Finding {
 
 fn describe_conflict(
     views: &RaftViews<'_>,
-    (first, first_view): (LogId, &RaftView<'_>),
-    (prefix, view): (&LogPrefix<'_>, &RaftView<'_>),
+    first: LogId,
+    first_view: &RaftView<'_>,
+    prefix: &LogPrefix<'_>,
+    view: &RaftView<'_>,
 ) -> String {
     let entry = views.logs.get(first).map_or(prefix.entry, |prefix| prefix.entry);
     let verb = |view: &RaftView<'_>| {

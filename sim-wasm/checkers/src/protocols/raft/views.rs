@@ -5,7 +5,7 @@ use super::super::fields::{
     type_error,
 };
 use super::logs::{LogId, LogTrie, describe_missing_term, term_of};
-use crate::evidence::{Evidence, Record, as_list_delta};
+use crate::evidence::{Evidence, ListDelta, Record, as_list_delta};
 use crate::values::unquoted;
 use crate::verdict::MalformedEvidence;
 use settings::Settings;
@@ -225,14 +225,14 @@ impl<'a> RaftViewParser<'a, '_> {
         let Some(name) = self.field_name(RaftField::Log) else { return Ok(None) };
         let delta = record.get(name).and_then(as_list_delta);
         let entries = match delta {
-            Some((_, new)) => Some(new),
+            Some(delta) => Some(delta.suffix),
             None => read_list(record, name)?,
         };
         let Some(entries) = entries else { return Ok(None) };
         let mut shown = self.last_logs.remove(record.node.as_str()).unwrap_or_default();
-        let (unchanged, new) = delta.unwrap_or_else(|| {
+        let ListDelta { prefix_length: unchanged, suffix: new } = delta.unwrap_or_else(|| {
             let unchanged = shown.entries.iter().zip(entries).take_while(|(old, new)| *old == new).count();
-            (unchanged, &entries[unchanged..])
+            ListDelta { prefix_length: unchanged, suffix: &entries[unchanged..] }
         });
         let snapshot = self.parse_snapshot(record, shown.whole())?;
         shown.prefixes.truncate(if snapshot == shown.snapshot { unchanged } else { 0 });
@@ -246,7 +246,7 @@ impl<'a> RaftViewParser<'a, '_> {
                 let message = describe_missing_term(entry, self.settings.word("entry_term"), index);
                 MalformedEvidence::at(record.location, format!("the log of {} {message}", record.node))
             })?;
-            shown.prefixes.push(self.views.logs.append(parent, (term, entry), record));
+            shown.prefixes.push(self.views.logs.append(parent, term, entry, record));
         }
         let log = shown.whole();
         self.last_logs.insert(&record.node, shown);

@@ -13,13 +13,18 @@ impl Dependencies for ListAnalysis<'_> {
         [Relation::WriteWrite, Relation::WriteRead, Relation::ReadWrite]
     }
 
-    fn explain(&self, from: u32, to: u32, relation: Relation, key: u32, names: (&str, &str)) -> String {
+    fn explain(&self, from: u32, to: u32, relation: Relation, key: u32, a: &str, b: &str) -> String {
         match relation {
-            Relation::WriteRead => self.explain_write_read(from, to, key, names),
-            Relation::ReadWrite => self.explain_read_write(from, to, key, names),
-            _ => self.explain_write_write(from, to, key, names),
+            Relation::WriteRead => self.explain_write_read(from, to, key, a, b),
+            Relation::ReadWrite => self.explain_read_write(from, to, key, a, b),
+            _ => self.explain_write_write(from, to, key, a, b),
         }
     }
+}
+
+struct WritePair {
+    earlier: u32,
+    later: u32,
 }
 
 impl<'a> ListAnalysis<'a> {
@@ -61,7 +66,7 @@ impl<'a> ListAnalysis<'a> {
         }
     }
 
-    fn explain_write_read(&self, from: u32, to: u32, key: u32, (a, b): (&str, &str)) -> String {
+    fn explain_write_read(&self, from: u32, to: u32, key: u32, a: &str, b: &str) -> String {
         let order = &self.orders.keys[key as usize];
         let name = self.txns.key(key);
         let reads = || order.reads.iter().filter(|read| read.txn == to);
@@ -73,7 +78,7 @@ impl<'a> ListAnalysis<'a> {
         format!("{b} read {} from {name}, which includes the append of {a}", format_list(list))
     }
 
-    fn explain_read_write(&self, from: u32, to: u32, key: u32, (a, b): (&str, &str)) -> String {
+    fn explain_read_write(&self, from: u32, to: u32, key: u32, a: &str, b: &str) -> String {
         let order = &self.orders.keys[key as usize];
         let name = self.txns.key(key);
         let writes: Vec<Value> =
@@ -87,10 +92,10 @@ impl<'a> ListAnalysis<'a> {
         format!("{a} read {} from {name}, which misses the {element} of {b}", format_list(list))
     }
 
-    fn explain_write_write(&self, from: u32, to: u32, key: u32, (a, b): (&str, &str)) -> String {
+    fn explain_write_write(&self, from: u32, to: u32, key: u32, a: &str, b: &str) -> String {
         let order = &self.orders.keys[key as usize];
         let name = self.txns.key(key);
-        let (one, other) = self.closest_writes(from, to, key);
+        let WritePair { earlier: one, later: other } = self.closest_writes(from, to, key);
         let evidence = match self.orders.positions.get(other as usize) {
             Some(&UNREAD) if order.incompatible.is_some() => {
                 format!("which comes after everything that the reads of {name} agree on")
@@ -113,7 +118,7 @@ impl<'a> ListAnalysis<'a> {
     }
 
     /// Returns a write of `from` and a later write of `to`.
-    fn closest_writes(&self, from: u32, to: u32, key: u32) -> (u32, u32) {
+    fn closest_writes(&self, from: u32, to: u32, key: u32) -> WritePair {
         let position = |write: u32| self.orders.positions[write as usize];
         let from_writes = self.writes(from, key);
         let to_writes = self.writes(to, key);
@@ -123,6 +128,6 @@ impl<'a> ListAnalysis<'a> {
         later
             .min_by_key(|(one, other)| position(*other) - position(*one))
             .or_else(|| pairs().next())
-            .unwrap_or((0, 0))
+            .map_or(WritePair { earlier: 0, later: 0 }, |(earlier, later)| WritePair { earlier, later })
     }
 }

@@ -4,7 +4,10 @@
 mod recovery;
 
 use super::log::StreamLogEntry;
-use engine::{Notice, ReadResult, ReceiverState, Segment, SegmentKind, Side, Socket, StreamRules, Streams};
+use engine::{
+    AddressedNotice, Notice, ReadResult, ReceiverState, Segment, SegmentKind, Side, Socket, StreamRules,
+    Streams,
+};
 use rand::rngs::SmallRng;
 use rand::{Rng, SeedableRng};
 use trace::{ConnectionId, ProcessId};
@@ -236,7 +239,7 @@ impl StreamFuzzer {
             return;
         }
         let index = self.rng.gen_range(0..self.in_flight.len());
-        let (_, to) = self.streams.route(&self.in_flight[index].segment);
+        let to = self.streams.receiver(&self.in_flight[index].segment);
         let powered_off = self.hosts[to.index()] == HostState::PoweredOff;
         match self.rng.gen_range(0..8) {
             _ if powered_off => self.lose(index),
@@ -252,7 +255,7 @@ impl StreamFuzzer {
     /// A lost segment stays in flight as its retransmission, unless a copy has arrived or the sender times
     /// out.
     fn lose(&mut self, index: usize) {
-        let (_, to) = self.streams.route(&self.in_flight[index].segment);
+        let to = self.streams.receiver(&self.in_flight[index].segment);
         let powered_off = self.hosts[to.index()] == HostState::PoweredOff;
         let fuzzed = &mut self.in_flight[index];
         fuzzed.losses += 1;
@@ -281,7 +284,7 @@ impl StreamFuzzer {
     }
 
     fn deliver(&mut self, index: usize) {
-        let (_, to) = self.streams.route(&self.in_flight[index].segment);
+        let to = self.streams.receiver(&self.in_flight[index].segment);
         let accepts = !(self.faults.refusals && self.rng.gen_ratio(1, 2));
         let receiver = match self.hosts[to.index()] {
             HostState::Running => ReceiverState::Up { accepts },
@@ -305,7 +308,7 @@ impl StreamFuzzer {
             self.log.push(StreamLogEntry::Send(segment.clone()));
             self.in_flight.push(FuzzedSegment { segment, losses: 0, arrived: false });
         }
-        while let Some((process, socket, notice)) = self.streams.next_notice() {
+        while let Some(AddressedNotice { process, socket, notice }) = self.streams.next_notice() {
             self.log.push(StreamLogEntry::Notify { process, socket, notice });
             self.on_notice(process, socket, notice);
         }

@@ -59,13 +59,18 @@ fn start_of_last_finished_sync(run: &SteppedRun, steps: &[usize], name: &str) ->
     finished
 }
 
+struct CrashStep {
+    step: usize,
+    process: ProcessId,
+}
+
 impl ClueFacts<'_> {
     /// No sync protects a disk that is erased, so such a run has no clue of this module.
-    fn crashes(&self) -> Vec<(usize, ProcessId)> {
+    fn crashes(&self) -> Vec<CrashStep> {
         let mut crashes = Vec::new();
         for step in 0..self.end() {
             match self.run.trigger(step) {
-                EventKind::Kill { process } => crashes.push((step, *process)),
+                EventKind::Kill { process } => crashes.push(CrashStep { step, process: *process }),
                 EventKind::FaultStart { kind: FaultKind::Disk { detail: DiskFault::Erased, .. }, .. } => {
                     return Vec::new();
                 }
@@ -78,7 +83,7 @@ impl ClueFacts<'_> {
     fn lost_writes(&self) -> Vec<LostWrite<'_>> {
         let run = self.run;
         let mut writes = Vec::new();
-        for (crash, process) in self.crashes() {
+        for CrashStep { step: crash, process } in self.crashes() {
             for file in &run.steps[crash].lost_files {
                 let mut steps = run.steps_of(process, 0..crash);
                 let last_clean =
@@ -152,7 +157,7 @@ pub fn response_before_sync(facts: &ClueFacts<'_>) -> Option<StoryCause> {
 /// The records behind a torn one are unreadable after the next restart.
 pub fn kept_torn_write(facts: &ClueFacts<'_>) -> Option<StoryCause> {
     let run = facts.run;
-    facts.crashes().into_iter().find_map(|(crash, process)| {
+    facts.crashes().into_iter().find_map(|CrashStep { step: crash, process }| {
         let file = run.steps[crash].torn_files.first()?;
         let later = run.steps_of(process, crash..facts.end());
         let length = later.iter().skip(1).position(|step| run.is_restart(*step))? + 1;

@@ -30,14 +30,20 @@ fn is_cut_off(run: &SteppedRun, node: ProcessId, other: ProcessId, step: usize) 
     cut_link_count(run, node, step) > cut_link_count(run, other, step)
 }
 
+struct ContradictingResults {
+    promise: OperationSteps,
+    symptom: OperationSteps,
+}
+
 impl ClueFacts<'_> {
     /// Returns the promise and the symptom, if they are results from two nodes in a run with a fault.
-    fn contradiction(&self) -> Option<(OperationSteps, OperationSteps)> {
+    fn contradiction(&self) -> Option<ContradictingResults> {
         let promise = self.failure.promise?;
         let symptom = self.failure.symptom?;
         let are_results = !is_refusal(promise) && !is_refusal(symptom);
         let has_fault = self.has_before(symptom.decision, SteppedRun::is_fault);
-        (promise.node != symptom.node && are_results && has_fault).then_some((promise, symptom))
+        (promise.node != symptom.node && are_results && has_fault)
+            .then_some(ContradictingResults { promise, symptom })
     }
 }
 
@@ -50,7 +56,7 @@ pub fn refusal_after_wait(facts: &ClueFacts<'_>) -> Option<StoryCause> {
 
 pub fn stale_response(facts: &ClueFacts<'_>) -> Option<StoryCause> {
     let run = facts.run;
-    let (promise, symptom) = facts.contradiction()?;
+    let ContradictingResults { promise, symptom } = facts.contradiction()?;
     let had_to_ask =
         promise.waits_for_peer(run) || is_cut_off(run, symptom.node, promise.node, symptom.decision);
     // After a restart, a node can also be out of date because it has lost its data.

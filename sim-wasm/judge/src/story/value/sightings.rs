@@ -65,10 +65,15 @@ fn is_in_word(character: char) -> bool {
 }
 
 pub fn first_word(text: &str) -> Option<&str> {
-    words_in_context(text, WordContext::default()).first().map(|(word, _)| *word)
+    words_in_context(text, WordContext::default()).first().map(|placed| placed.word)
 }
 
-fn words_in_context<'a>(text: &'a str, start: WordContext<'a>) -> Vec<(&'a str, WordContext<'a>)> {
+struct PlacedWord<'a> {
+    word: &'a str,
+    context: WordContext<'a>,
+}
+
+fn words_in_context<'a>(text: &'a str, start: WordContext<'a>) -> Vec<PlacedWord<'a>> {
     let mut words = Vec::new();
     let mut context = start;
     // A file can hold anything, so its brackets needn't match.
@@ -82,7 +87,7 @@ fn words_in_context<'a>(text: &'a str, start: WordContext<'a>) -> Vec<(&'a str, 
             ']' | '}' | ')' => context = outer_contexts.pop().unwrap_or(start),
             ',' | '\n' => context = outer_contexts.last().copied().unwrap_or(start),
             _ if word_length > 0 => {
-                words.push((token.trim_end_matches('.'), context));
+                words.push(PlacedWord { word: token.trim_end_matches('.'), context });
                 if after.trim_start_matches(['"', '\'', '\\']).starts_with([':', '=']) {
                     context.enter(token);
                 }
@@ -127,9 +132,9 @@ impl FollowedValue {
         }
     }
 
-    fn find_in<'a>(&self, text: &'a str, start: WordContext<'a>) -> Vec<(&'a str, WordContext<'a>)> {
+    fn find_in<'a>(&self, text: &'a str, start: WordContext<'a>) -> Vec<PlacedWord<'a>> {
         let mut words = words_in_context(text, start);
-        words.retain(|(word, context)| {
+        words.retain(|PlacedWord { word, context }| {
             self.is_same_or_neighbour(word) && !IGNORED_FIELDS.contains(&context.field)
         });
         words
@@ -141,7 +146,7 @@ impl FollowedValue {
             Payload::Body(body) => &body.to_json(),
             Payload::Text(text) => text,
         };
-        self.find_in(text, WordContext::default()).into_iter().map(|(word, _)| word.to_owned()).collect()
+        self.find_in(text, WordContext::default()).into_iter().map(|placed| placed.word.to_owned()).collect()
     }
 
     pub fn is_in(&self, payload: &Payload) -> bool {
@@ -164,7 +169,7 @@ impl FollowedValue {
         let mut found = Vec::new();
         for (name, value) in variables.map(|variables| attributes(variables.root())).unwrap_or_default() {
             visit_texts(value, WordContext::default(), &mut |text, start| {
-                for (word, context) in self.find_in(text, start) {
+                for PlacedWord { word, context } in self.find_in(text, start) {
                     let part = context.peer.map_or(String::new(), |peer| format!("[{peer:?}]"));
                     found.push(Sighting {
                         place: ValuePlace::Variable(format!("{name}{part}")),
@@ -176,7 +181,7 @@ impl FollowedValue {
         let Some(disk) = disk else { return Some(found) };
         for file in disk.list() {
             let text = String::from_utf8_lossy(disk.content(file).expect("the disk has listed this file"));
-            for (word, _) in self.find_in(&text, WordContext::default()) {
+            for PlacedWord { word, .. } in self.find_in(&text, WordContext::default()) {
                 found.push(Sighting { place: ValuePlace::File(file.to_owned()), word: word.to_owned() });
             }
         }

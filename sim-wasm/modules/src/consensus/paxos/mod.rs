@@ -31,7 +31,7 @@ pub const MODULE: Module = Module {
     settings: &[count(
         "retry_ms",
         100,
-        (1, 60_000),
+        1..=60_000,
         "A proposer tries a higher ballot after one to three times this long.",
     )],
     factory: |settings| {

@@ -8,11 +8,11 @@ use crate::{Module, ModuleRole};
 use settings::{Setting, SettingType, Settings, count};
 
 const HEARTBEAT: Setting =
-    count("heartbeat_ms", 50, (1, 60_000), "The time between two heartbeats of the leader.");
+    count("heartbeat_ms", 50, 1..=60_000, "The time between two heartbeats of the leader.");
 const ELECTION_TIMEOUT: Setting = count(
     "election_timeout_ms",
     150,
-    (1, 60_000),
+    1..=60_000,
     "The shortest election timeout. The longest is twice as long.",
 );
 

@@ -30,17 +30,17 @@ pub const MODULE: Module = Module {
         count(
             "accounts",
             60,
-            (1, 1_000),
+            1..=1_000,
             "The number of accounts per participant: a0, a1, ... Each starts with 100.",
         ),
-        count("retry_ms", 200, (1, 60_000), "A message without a response is repeated after this time."),
+        count("retry_ms", 200, 1..=60_000, "A message without a response is repeated after this time."),
         count(
             "vote_timeout_ms",
             1_000,
-            (1, 60_000),
+            1..=60_000,
             "The coordinator aborts if a vote is missing for this long.",
         ),
-        count("doubt_ms", 500, (1, 60_000), "A participant asks for the decision this long after its yes."),
+        count("doubt_ms", 500, 1..=60_000, "A participant asks for the decision this long after its yes."),
     ],
     factory: |settings| {
         let coordinator = CommitCoordinator::new(settings);

@@ -11,13 +11,19 @@ use trace::Value;
 
 const INITIAL_BALANCE: i64 = 100;
 
+#[derive(Clone, Debug)]
+struct AccountChange {
+    account: String,
+    delta: i64,
+}
+
 #[derive(Debug, Clone, Default)]
 struct ParticipantState {
     vote: Option<&'static str>,
     /// The change that the node voted on. Only the picture reads this.
     delta: Option<i64>,
     /// The locked account and its change, between a yes and the decision.
-    prepared: Option<(String, i64)>,
+    prepared: Option<AccountChange>,
 }
 
 #[derive(Debug, Clone, Default)]
@@ -30,8 +36,11 @@ pub struct CommitParticipant {
     payments: PaymentTable<ParticipantState>,
 }
 
-fn read_change(body: &Value) -> Option<(String, i64)> {
-    Some((body.get("account")?.as_text()?.to_owned(), body.get("delta")?.as_int()?))
+fn read_change(body: &Value) -> Option<AccountChange> {
+    Some(AccountChange {
+        account: body.get("account")?.as_text()?.to_owned(),
+        delta: body.get("delta")?.as_int()?,
+    })
 }
 
 impl CommitParticipant {
@@ -51,10 +60,10 @@ impl CommitParticipant {
         payment.decision = CommitDecision::read(record);
         if payment.decision.is_none() {
             let prepared = read_change(record).filter(|_| field(record, "vote").as_text() == Some("yes"));
-            self.locked.extend(prepared.iter().map(|(account, _)| account.clone()));
+            self.locked.extend(prepared.iter().map(|change| change.account.clone()));
             let vote = Some(if prepared.is_some() { "yes" } else { "no" });
             payment.state = ParticipantState { vote, delta: field(record, "delta").as_int(), prepared };
-        } else if let Some((account, delta)) = payment.state.prepared.take() {
+        } else if let Some(AccountChange { account, delta }) = payment.state.prepared.take() {
             self.locked.remove(&account);
             self.in_doubt.remove(&payment.number);
             if payment.decision == Some(CommitDecision::Commit) {
@@ -88,8 +97,8 @@ impl CommitParticipant {
 
     fn on_prepare(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) -> Option<Save> {
         let Some(payment) = self.payments.find(message.body) else {
-            let is_yes =
-                read_change(message.body).is_some_and(|(account, delta)| self.can_change(&account, delta));
+            let is_yes = read_change(message.body)
+                .is_some_and(|change| self.can_change(&change.account, change.delta));
             let change = ["txn", "account", "delta"].map(|name| (name, field(message.body, name)));
             let vote = ("vote", Value::text(if is_yes { "yes" } else { "no" }));
             return Some(Save::ThenRepeat(Value::map(change.into_iter().chain([vote]))));

@@ -25,7 +25,8 @@ impl FileMaster {
             return Ok(Vec::new());
         }
         let bytes = context.read_file(LOG)?;
-        let (records, length) = journal::decode(&bytes).ok_or_else(|| StorageFailure::damaged(LOG))?;
+        let journal::IntactRecords { records, length } =
+            journal::decode(&bytes).ok_or_else(|| StorageFailure::damaged(LOG))?;
         for record in &records {
             self.namespace.apply(record).map_err(|_| StorageFailure::damaged(LOG))?;
         }
@@ -69,7 +70,7 @@ impl FileMaster {
             "locate" => self.locate(message, context),
             "mkdir" | "create" | "delete" | "rename" | "allocate" => match self.change(message, context) {
                 Ok(actions) => return actions,
-                Err((code, text)) => context.reply_error(message, code, text),
+                Err(refusal) => context.reply_error(message, refusal.code, refusal.text),
             },
             _ => reject_unknown(
                 message,
@@ -86,7 +87,7 @@ impl FileMaster {
 
     fn locate(&self, request: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let Some(chunks) = self.chunks(request) else {
-            return context.reply_error(request, NO_SUCH_FILE.0, NO_SUCH_FILE.1);
+            return context.reply_error(request, NO_SUCH_FILE.code, NO_SUCH_FILE.text);
         };
         let locate =
             |chunk: &String| list([Value::text(chunk), names(&self.locations.holders(chunk), context)]);
@@ -101,7 +102,10 @@ impl FileMaster {
     ) -> Result<Vec<DiskAction>, Refusal> {
         let allocates = request.kind == "allocate";
         if allocates && self.locations.live_count() < COPIES {
-            return Err((UNAVAILABLE, "the master knows fewer than three live chunk servers"));
+            return Err(Refusal {
+                code: UNAVAILABLE,
+                text: "the master knows fewer than three live chunk servers",
+            });
         }
         let record = without_field(request.body, "msg_id");
         self.namespace.apply(&record)?;

@@ -5,10 +5,12 @@ use crate::kit::error_codes::{ALREADY_EXISTS, MALFORMED, NOT_FOUND, PRECONDITION
 use std::collections::BTreeMap;
 use trace::Value;
 
-/// An error code and its explanation.
-pub type Refusal = (i64, &'static str);
+pub struct Refusal {
+    pub code: i64,
+    pub text: &'static str,
+}
 
-pub const NO_SUCH_FILE: Refusal = (NOT_FOUND, "there is no such file");
+pub const NO_SUCH_FILE: Refusal = Refusal { code: NOT_FOUND, text: "there is no such file" };
 
 #[derive(Debug, Clone)]
 enum PathEntry {
@@ -32,7 +34,7 @@ impl Default for DirectoryTree {
 fn path<'a>(operation: &'a Value, name: &str) -> Result<&'a str, Refusal> {
     let is_valid = |path: &&str| path.starts_with('/') && !path[1..].split('/').any(str::is_empty);
     let path = operation.get(name).and_then(Value::as_text).filter(is_valid);
-    path.ok_or((MALFORMED, "a path must look like /logs/today"))
+    path.ok_or(Refusal { code: MALFORMED, text: "a path must look like /logs/today" })
 }
 
 fn is_below(path: &str, directory: &str) -> bool {
@@ -66,9 +68,13 @@ impl DirectoryTree {
     fn require_free(&self, path: &str) -> Result<(), Refusal> {
         let parent = path.rsplit_once('/').map(|(parent, _)| parent).filter(|parent| !parent.is_empty());
         if !matches!(self.entries.get(parent.unwrap_or("/")), Some(PathEntry::Directory)) {
-            return Err((NOT_FOUND, "the parent directory doesn't exist"));
+            return Err(Refusal { code: NOT_FOUND, text: "the parent directory doesn't exist" });
         }
-        if self.entries.contains_key(path) { Err((ALREADY_EXISTS, "this path exists")) } else { Ok(()) }
+        if self.entries.contains_key(path) {
+            Err(Refusal { code: ALREADY_EXISTS, text: "this path exists" })
+        } else {
+            Ok(())
+        }
     }
 
     fn add(&mut self, path: &str, entry: PathEntry) -> Result<(), Refusal> {
@@ -79,7 +85,7 @@ impl DirectoryTree {
 
     fn delete(&mut self, path: &str) -> Result<(), Refusal> {
         if self.entries.keys().any(|other| is_below(other, path)) {
-            return Err((PRECONDITION_FAILED, "this directory isn't empty"));
+            return Err(Refusal { code: PRECONDITION_FAILED, text: "this directory isn't empty" });
         }
         self.entries.remove(path).map(drop).ok_or(NO_SUCH_FILE)
     }
@@ -88,7 +94,7 @@ impl DirectoryTree {
         self.entries.get(from).ok_or(NO_SUCH_FILE)?;
         self.require_free(to)?;
         if is_below(to, from) {
-            return Err((PRECONDITION_FAILED, "a directory can't move into itself"));
+            return Err(Refusal { code: PRECONDITION_FAILED, text: "a directory can't move into itself" });
         }
         let moved = |path: String| match path == from || is_below(&path, from) {
             true => format!("{to}{}", &path[from.len()..]),
@@ -103,7 +109,10 @@ impl DirectoryTree {
     fn allocate(&mut self, path: &str, index: usize) -> Result<(), Refusal> {
         let Some(PathEntry::File(chunks)) = self.entries.get_mut(path) else { return Err(NO_SUCH_FILE) };
         if index != chunks.len() {
-            return Err((ALREADY_EXISTS, "a file is written only once: delete it and create it again"));
+            return Err(Refusal {
+                code: ALREADY_EXISTS,
+                text: "a file is written only once: delete it and create it again",
+            });
         }
         self.chunk_count += 1;
         chunks.push(format!("chunk-{}", self.chunk_count));

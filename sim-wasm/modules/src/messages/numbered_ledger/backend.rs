@@ -45,14 +45,14 @@ impl NumberedBackend {
     fn read_journal(&mut self, context: &mut NodeContext<'_, '_>) -> Result<(), DiskError> {
         context.truncate_torn_line(JOURNAL_FILE)?;
         for line in context.read_lines(JOURNAL_FILE)? {
-            let Some((id, outcome)) = parse_line(&line) else { continue };
+            let Some(DecisionLine { id, outcome }) = parse_line(&line) else { continue };
             self.last_receipt = self.last_receipt.max(outcome.unwrap_or_default());
             self.remember(id, outcome);
         }
         Ok(())
     }
 
-    fn remember(&mut self, (customer, seq): PurchaseId, outcome: ChargeOutcome) {
+    fn remember(&mut self, PurchaseId { customer, seq }: PurchaseId, outcome: ChargeOutcome) {
         let last = self.latest.entry(customer).or_insert((seq, outcome));
         if seq > last.0 {
             *last = (seq, outcome);
@@ -70,7 +70,7 @@ impl NumberedBackend {
         if !self.is_disk_healthy {
             return;
         }
-        let (customer, seq) = &purchase.id;
+        let PurchaseId { customer, seq } = &purchase.id;
         match self.latest.get(customer) {
             Some((last, outcome)) if seq == last => reply_outcome(ReplyTo::new(message), *outcome, context),
             // The customer has moved on to a later purchase, but a frontend may still be retrying this one.
@@ -129,7 +129,7 @@ impl NumberedBackend {
             context.reply_error(message, UNAVAILABLE, "the journal cannot be read now");
             return;
         };
-        let is_charge = |line: &&String| matches!(parse_line(line), Some((_, Some(_))));
+        let is_charge = |line: &&String| parse_line(line).is_some_and(|line| line.outcome.is_some());
         let charges = lines.iter().filter(is_charge).filter_map(|line| Value::from_json(line).ok());
         context.reply(message, "statement_ok", [("charges", Value::List(charges.collect()))]);
     }
@@ -141,11 +141,16 @@ impl NumberedBackend {
     }
 }
 
+struct DecisionLine {
+    id: PurchaseId,
+    outcome: ChargeOutcome,
+}
+
 /// Returns `None` for an invalid line, such as one that a crash corrupted.
-fn parse_line(line: &str) -> Option<(PurchaseId, ChargeOutcome)> {
+fn parse_line(line: &str) -> Option<DecisionLine> {
     let line = Value::from_json(line).ok()?;
     let id = Purchase::parse(&line)?.id;
-    Some((id, line.get("receipt")?.as_int()))
+    Some(DecisionLine { id, outcome: line.get("receipt")?.as_int() })
 }
 
 fn reply_outcome(reply_to: ReplyTo, outcome: ChargeOutcome, context: &mut NodeContext<'_, '_>) {

@@ -42,8 +42,11 @@ pub const MODULE: Module = Module {
     factory: |_| Box::new(ProtocolProcess::new(NumberedLedgerNode::default())),
 };
 
-/// The customer's name and sequence number.
-type PurchaseId = (String, i64);
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+struct PurchaseId {
+    customer: String,
+    seq: i64,
+}
 
 #[derive(Debug, Clone)]
 struct Purchase {
@@ -56,13 +59,13 @@ impl Purchase {
     fn parse(body: &Value) -> Option<Self> {
         let number = |field| body.get(field).and_then(Value::as_int);
         let customer = body.get("customer")?.as_text()?.to_owned();
-        Some(Self { id: (customer, number("seq")?), amount: number("amount")? })
+        Some(Self { id: PurchaseId { customer, seq: number("seq")? }, amount: number("amount")? })
     }
 
     fn fields(&self) -> Fields {
         vec![
-            ("customer", Value::text(&*self.id.0)),
-            ("seq", Value::Int(self.id.1)),
+            ("customer", Value::text(&*self.id.customer)),
+            ("seq", Value::Int(self.id.seq)),
             ("amount", Value::Int(self.amount)),
         ]
     }

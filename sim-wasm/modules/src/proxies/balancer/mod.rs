@@ -70,11 +70,18 @@ struct LoadBalancer {
     config: ProxyConfig,
     servers: PerServer<BalancedServer>,
     /// The server of each call, and its client with the request's number. A probe has no client.
-    calls: RpcTable<(ProcessId, Option<(ReplyTo, usize)>)>,
+    calls: RpcTable<ServerCall>,
     /// The server of each request since the last `configure`, and whether it succeeded.
     requests: Recent<(ProcessId, Option<bool>), 12>,
     turn: usize,
     timeouts: usize,
+}
+
+#[derive(Clone, Debug)]
+struct ServerCall {
+    server: ProcessId,
+    /// The client and the number of its request, or `None` for a probe.
+    client: Option<(ReplyTo, usize)>,
 }
 
 impl LoadBalancer {
@@ -121,7 +128,7 @@ impl LoadBalancer {
             TIMEOUT_MS,
             server,
             &work,
-            (server, Some((ReplyTo::new(request), number))),
+            ServerCall { server, client: Some((ReplyTo::new(request), number)) },
             context,
         );
     }
@@ -129,7 +136,7 @@ impl LoadBalancer {
     /// `response` is `None` after a timeout.
     fn finish(
         &mut self,
-        (server, client): (ProcessId, Option<(ReplyTo, usize)>),
+        ServerCall { server, client }: ServerCall,
         response: Option<&Message<'_>>,
         context: &mut NodeContext<'_, '_>,
     ) {
@@ -209,7 +216,7 @@ impl Protocol for LoadBalancer {
                     health::PROBE_TIMEOUT_MS,
                     server,
                     &ping,
-                    (server, None),
+                    ServerCall { server, client: None },
                     context,
                 );
             }

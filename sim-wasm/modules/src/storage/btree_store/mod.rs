@@ -9,7 +9,7 @@ use crate::kit::error_codes::MALFORMED;
 use crate::kit::{DiskAction, DiskPlan, DiskProcess, DiskProtocol, Fields, Message, NodeContext};
 use crate::kit::{StorageFailure, list};
 use crate::{Module, ModuleRole};
-use page::{KEYS_MAX, KEYS_MIN, StoredPage};
+use page::{KEYS_MAX, KEYS_MIN, PageSplit, StoredPage};
 use page_file::{PAGES, PageFile};
 use std::collections::BTreeSet;
 use trace::Value;
@@ -35,6 +35,11 @@ type PageList = Vec<(usize, StoredPage)>;
 #[derive(Debug, Clone, Default)]
 struct BtreeStore {
     file: PageFile,
+}
+
+struct JoinedPage {
+    position: usize,
+    page: StoredPage,
 }
 
 impl BtreeStore {
@@ -94,25 +99,26 @@ impl BtreeStore {
     /// Stores a changed child of `parent`, in two pages if it has too many keys.
     fn store_child(&mut self, parent: &mut StoredPage, at: usize, mut child: StoredPage) {
         if child.keys.len() > KEYS_MAX {
-            let (separator, right) = child.split();
+            let PageSplit { separator, right } = child.split();
             parent.keys.insert(at, separator);
             parent.children.insert(at + 1, self.file.add(&right));
         }
         parent.children[at] = self.file.add(&child);
     }
 
-    /// Joins a child that has too few keys with a neighbour. Returns the position and content of the joined page.
+    /// Joins a child that has too few keys with a neighbour.
     fn join_with_neighbour(
         &mut self,
         parent: &mut StoredPage,
-        (at, child): (usize, StoredPage),
+        at: usize,
+        child: StoredPage,
         context: &mut NodeContext<'_, '_>,
-    ) -> Result<(usize, StoredPage), StorageFailure> {
+    ) -> Result<JoinedPage, StorageFailure> {
         let left_at = at.saturating_sub(1);
         let neighbour = self.file.take(parent.children[if at == 0 { 1 } else { left_at }], context)?;
         let (left, right) = if at == 0 { (child, neighbour) } else { (neighbour, child) };
         parent.children.remove(left_at + 1);
-        Ok((left_at, left.join(parent.keys.remove(left_at), right)))
+        Ok(JoinedPage { position: left_at, page: left.join(parent.keys.remove(left_at), right) })
     }
 
     /// Puts a value, or deletes the key if the value is `None`.
@@ -130,7 +136,8 @@ impl BtreeStore {
         while let Some(mut parent) = ancestors.pop() {
             let mut at = parent.child_index(key);
             if page.keys.len() < KEYS_MIN {
-                (at, page) = self.join_with_neighbour(&mut parent, (at, page), context)?;
+                JoinedPage { position: at, page } =
+                    self.join_with_neighbour(&mut parent, at, page, context)?;
             }
             self.store_child(&mut parent, at, page);
             page = parent;

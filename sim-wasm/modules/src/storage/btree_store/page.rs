@@ -16,6 +16,11 @@ pub struct StoredPage {
     pub children: Vec<usize>,
 }
 
+pub struct PageSplit {
+    pub separator: String,
+    pub right: StoredPage,
+}
+
 impl StoredPage {
     pub const fn is_leaf(&self) -> bool {
         self.children.is_empty()
@@ -39,16 +44,19 @@ impl StoredPage {
     }
 
     /// Keeps the left half, and returns the separator and the right half.
-    pub fn split(&mut self) -> (String, Self) {
+    pub fn split(&mut self) -> PageSplit {
         let middle = self.keys.len() / 2;
         let mut keys = self.keys.split_off(middle);
         if self.is_leaf() {
-            return (
-                keys[0].clone(),
-                Self { keys, values: self.values.split_off(middle), ..Self::default() },
-            );
+            return PageSplit {
+                separator: keys[0].clone(),
+                right: Self { keys, values: self.values.split_off(middle), ..Self::default() },
+            };
         }
-        (keys.remove(0), Self { keys, children: self.children.split_off(middle + 1), ..Self::default() })
+        PageSplit {
+            separator: keys.remove(0),
+            right: Self { keys, children: self.children.split_off(middle + 1), ..Self::default() },
+        }
     }
 
     /// Undoes a split.

@@ -12,7 +12,7 @@ use crate::kit::{DiskAction, DiskPlan, DiskProcess, DiskProtocol, Fields, Messag
 use crate::kit::{StorageFailure, journal, list};
 use crate::{Module, ModuleRole};
 use std::mem::take;
-use table::{SortedEntries, SsTable, read_entry, write_entry};
+use table::{BuiltTable, SortedEntries, SsTable, read_entry, write_entry};
 use trace::Value;
 
 pub const MODULE: Module = Module {
@@ -93,7 +93,7 @@ impl LsmStore {
     /// The rename is atomic, so a crash leaves the old list of tables or the new one.
     fn add_table(&mut self, entries: &SortedEntries) -> Vec<DiskAction> {
         let file = self.new_file("table");
-        let (table, text) = SsTable::build(file.clone(), entries);
+        let BuiltTable { table, content: text } = SsTable::build(file.clone(), entries);
         self.tables.insert(0, table);
         let manifest = Value::map([("tables", list(self.tables.iter().map(SsTable::to_record)))]);
         vec![
@@ -158,7 +158,7 @@ impl DiskProtocol for LsmStore {
             self.last_file_number = self.last_file_number.max(number.parse().unwrap_or(0));
             if kind == "log" {
                 let records = journal::decode(&context.read_file(file)?);
-                let (records, _) = records.ok_or_else(|| StorageFailure::damaged(file))?;
+                let records = records.ok_or_else(|| StorageFailure::damaged(file))?.records;
                 self.memtable.extend(records.iter().filter_map(read_entry));
                 self.logs.push(file.clone());
             } else if self.tables.iter().all(|table| table.file != *file) {

@@ -36,9 +36,14 @@ pub struct SsTable {
     blocks: Vec<TableBlock>,
 }
 
+pub struct BuiltTable {
+    pub table: SsTable,
+    /// The content of its file.
+    pub content: String,
+}
+
 impl SsTable {
-    /// Returns the table and the content of its file.
-    pub fn build(file: String, entries: &SortedEntries) -> (Self, String) {
+    pub fn build(file: String, entries: &SortedEntries) -> BuiltTable {
         let mut content = String::new();
         let mut blocks = Vec::<TableBlock>::new();
         for entry in entries {
@@ -53,7 +58,7 @@ impl SsTable {
             }
             content += &line;
         }
-        (Self { file, filter: BloomFilter::new(entries.keys()), blocks }, content)
+        BuiltTable { table: Self { file, filter: BloomFilter::new(entries.keys()), blocks }, content }
     }
 
     pub fn index(&self) -> Value {

@@ -19,8 +19,12 @@ const RAISED_ADVICE: &str = "Such a step isn't checked. If a name is missing: wr
 const RETURNED_ADVICE: &str =
     "Such a step isn't checked. Write `assert` instead of `return`, or return `True` or `False`.";
 
-/// The name of an invariant, and the text of its exception.
-pub type InvariantMessage = (String, String);
+#[derive(Clone, Debug)]
+pub struct InvariantMessage {
+    pub name: String,
+    /// The text of the invariant's exception.
+    pub message: String,
+}
 
 #[derive(Debug, Clone, Default)]
 pub struct StepVerdict {
@@ -134,7 +138,9 @@ impl MirrorReader for CheckerHost {
                 self.parameters.extend(names.items().into_iter().flatten().map(text))
             }
             ("_sim_broken", Some(name), Some(message)) => {
-                self.verdict.broken.get_or_insert((text(name), text(message)));
+                self.verdict
+                    .broken
+                    .get_or_insert(InvariantMessage { name: text(name), message: text(message) });
             }
             (REPORTS_FAILURE, Some(name), Some(message)) => {
                 self.skip(text(name), format!("raised {}", text(message)), RAISED_ADVICE)

@@ -3,6 +3,7 @@
 use super::checker::{InvariantChecker, InvariantMessage, SkippedStep, StepVerdict};
 use super::{InvariantFile, add_note, table};
 use crate::inspect::mirror::NodeMirror;
+use crate::syntax::text::NO_COLUMNS;
 use engine::{StepObserver, World};
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;
@@ -157,7 +158,7 @@ impl InvariantObserver {
 
     fn describe(
         &self,
-        (name, message): InvariantMessage,
+        InvariantMessage { name, message }: InvariantMessage,
         world: &World,
         id: ProcessId,
         event: EventId,
@@ -192,7 +193,11 @@ impl InvariantObserver {
             _ if !raised_at.is_empty() => raised_at,
             (Some(frame), _) => vec![frame.clone()],
             (None, line) => {
-                self.file.script.source().diagnostic(line.unwrap_or(1), (1, 1), String::new(), None).frames
+                self.file
+                    .script
+                    .source()
+                    .diagnostic(line.unwrap_or(1), NO_COLUMNS, String::new(), None)
+                    .frames
             }
         };
         Diagnostic { frames, ..note }

@@ -24,7 +24,7 @@ pub fn copy_edits(body: &[Stmt], text: &str) -> Vec<TextEdit> {
             if let Expr::Name(name) = &*call.func
                 && matches!(name.id.as_str(), "hasattr" | "getattr") =>
         {
-            edits.push((name.range, format!("_sim_{}_of_copy", name.id)));
+            edits.push(TextEdit { range: name.range, replacement: format!("_sim_{}_of_copy", name.id) });
         }
         Expr::Compare(comparison) => redirect_identity(comparison, text, &mut edits),
         _ => {}
@@ -48,6 +48,6 @@ fn redirect_identity(comparison: &ExprCompare, text: &str, edits: &mut Vec<TextE
     let comma = Vec::from_iter(code).join("\n").replace("not", "").replace("is", ",");
     let negation = if *operator == CmpOp::IsNot { "not " } else { "" };
     insert(edits, comparison.start(), format!("({negation}_sim_is("));
-    edits.push((gap, comma));
+    edits.push(TextEdit { range: gap, replacement: comma });
     insert(edits, comparison.end(), "))".to_owned());
 }

@@ -16,6 +16,11 @@ const INPUT_CHARS: usize = 600;
 /// A comprehension can have any number of readings, and the first ones show what it works on.
 const READINGS_MAX: usize = 200;
 
+pub(super) struct UpdatedEntry {
+    pub owner: ValueId,
+    pub key: EntryKey,
+}
+
 impl RunFlow {
     pub(super) fn hop(&self, stop: TrailStop, asked_at: EventId) -> WhyHop {
         let TrailStop { role, reading, detail } = stop;
@@ -146,7 +151,7 @@ impl RunFlow {
     fn input(&self, reading: ReadingId) -> Option<LineInput> {
         let mut at = self.task_result(reading).unwrap_or(reading);
         let mut value = self.value(at);
-        if let Some((owner, key)) = self.updated_entry(reading) {
+        if let Some(UpdatedEntry { owner, key }) = self.updated_entry(reading) {
             at = ReadingId(reading.0 - 1);
             value = self.heap.part(owner, &[key], at)?;
         } else if !self.has_history(reading) {
@@ -178,13 +183,13 @@ impl RunFlow {
     }
 
     /// Returns the entry whose old value an operator such as `+=` has read.
-    pub(super) fn updated_entry(&self, reading: ReadingId) -> Option<(ValueId, EntryKey)> {
+    pub(super) fn updated_entry(&self, reading: ReadingId) -> Option<UpdatedEntry> {
         match self.kind(reading) {
             FlowProbeKind::Bind(variable, AssignedValue::Update(_)) => {
-                Some((self.scope(reading, variable)?, name_key(&variable.name)))
+                Some(UpdatedEntry { owner: self.scope(reading, variable)?, key: name_key(&variable.name) })
             }
             FlowProbeKind::Store { owner, key: Some(key), value: AssignedValue::Update(_) } => {
-                Some((self.value(reading), self.entry(reading, *owner, key)?.1))
+                Some(UpdatedEntry { owner: self.value(reading), key: self.entry(reading, *owner, key)?.key })
             }
             _ => None,
         }

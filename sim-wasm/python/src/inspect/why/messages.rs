@@ -15,6 +15,11 @@ const COMPARED_CHARS: usize = 20_000;
 /// The runtime adds these fields to a body.
 pub const ADDED_FIELDS: [&str; 2] = ["msg_id", "in_reply_to"];
 
+struct MessagePart {
+    message: EventId,
+    path: Vec<EntryKey>,
+}
+
 impl RunFlow {
     pub(super) fn event(&self, id: EventId) -> Option<&Event> {
         self.events.get(id.index())
@@ -97,7 +102,9 @@ impl RunFlow {
     }
 
     fn cross(&self, delivery: EventId, received: &ValueCursor, path: &[EntryKey]) -> ValueSource<'_> {
-        let (message, path) = self.stored_by(delivery, path).unwrap_or_else(|| (delivery, path.to_vec()));
+        let MessagePart { message, path } = self
+            .stored_by(delivery, path)
+            .unwrap_or_else(|| MessagePart { message: delivery, path: path.to_vec() });
         let Some((sender, payload)) = self.sender(message).zip(self.payload(message)) else {
             return ValueSource::End(TrailEnd::Outside(delivery));
         };
@@ -107,7 +114,7 @@ impl RunFlow {
     }
 
     /// For a value that was read from a key-value service, returns the last accepted request that stored it there.
-    fn stored_by(&self, response: EventId, path: &[EntryKey]) -> Option<(EventId, Vec<EntryKey>)> {
+    fn stored_by(&self, response: EventId, path: &[EntryKey]) -> Option<MessagePart> {
         let rest = path.strip_prefix(&[name_key("value")]).filter(|_| self.sender(response).is_none())?;
         let send = self.send_event(response)?;
         let Event { cause, kind: EventKind::Send { from: service, .. }, .. } = self.event(send)? else {
@@ -126,7 +133,7 @@ impl RunFlow {
             };
             let request = self.body((*cause)?)?;
             let is_match = from == service && request.get("key")? == key && request.get(field)? == value;
-            is_match.then_some(((*cause)?, [&[name_key(field)], rest].concat()))
+            is_match.then_some(MessagePart { message: (*cause)?, path: [&[name_key(field)], rest].concat() })
         })
     }
 

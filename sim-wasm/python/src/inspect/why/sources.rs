@@ -3,7 +3,7 @@
 use super::{TrailStop, ValueCursor};
 use crate::run::record::flow::code::{AssignedValue, FlowProbeKind, ProbeId, ProbedKey};
 use crate::run::record::flow::heap::{EntryKey, EntryWrite, FlowShape, ValueId, name_key};
-use crate::run::record::flow::run::{ReadingId, RunFlow};
+use crate::run::record::flow::run::{ReadingId, RunFlow, UsedEntry};
 use crate::run::record::sites::MODULE_BODY;
 use worker_api::why::{HopRole, TrailEnd};
 
@@ -129,7 +129,7 @@ impl RunFlow {
     fn accessed_entry(&self, cursor: &ValueCursor) -> Option<ValueCursor> {
         let reading = cursor.reading;
         let access = self.kind(reading).access()?;
-        let (owner, key) = self.entry(reading, access.owner, &access.key)?;
+        let UsedEntry { owner, key } = self.entry(reading, access.owner, &access.key)?;
         let entry = self.heap.part(self.value(owner), std::slice::from_ref(&key), owner);
         let has_keys = matches!(self.heap.shape(self.value(owner)), FlowShape::Dict { .. } | FlowShape::Set);
         let result = self.heap.scalar(self.value(reading));

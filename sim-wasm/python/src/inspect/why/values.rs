@@ -1,5 +1,6 @@
 //! Follows a value back through its copies, until a line computed it or it came from outside the program.
 
+use super::hops::UpdatedEntry;
 use super::sources::ValueSource;
 use super::{BODY, DETAIL_CHARS, HOPS_MAX, TrailStop, ValueCursor, WhyTrail};
 use crate::run::record::flow::code::{AssignedValue, FlowProbeKind, FlowSiteKind, ProbedKey};
@@ -40,7 +41,7 @@ struct ValueWalk<'a> {
 impl RunFlow {
     pub(super) fn input_trail(&self, reading: ReadingId, path: &[EntryKey]) -> Option<WhyTrail> {
         let label = self.label(reading).unwrap_or_else(|| BODY.to_owned());
-        if let Some((owner, key)) = self.updated_entry(reading) {
+        if let Some(UpdatedEntry { owner, key }) = self.updated_entry(reading) {
             return self.entry_trail(&label, owner, key, path, ReadingId(reading.0 - 1));
         }
         let result = self.task_result(reading).unwrap_or(reading);

@@ -15,15 +15,24 @@ pub enum ObjectForm {
     Text,
 }
 
-/// Returns a dict of these variables, and the number of values in it.
+pub struct PlainData {
+    pub object: MontyObject,
+    /// The number of values in the object.
+    pub count: usize,
+}
+
+/// Returns a dict of these variables.
 pub fn to_plain_data<'a>(
     variables: impl Iterator<Item = (&'a str, SnapshotValue<'a>)>,
     form: ObjectForm,
-) -> (MontyObject, usize) {
+) -> PlainData {
     let mut writer = DataWriter { graph: MontyGraph::new(), form, count: 0 };
     let root = writer.fields(variables);
     let root = writer.graph.push(root);
-    (object_from_graph(writer.graph, root).expect("the graph has its root"), writer.count)
+    PlainData {
+        object: object_from_graph(writer.graph, root).expect("the graph has its root"),
+        count: writer.count,
+    }
 }
 
 /// Returns `None` for a collection or an object.

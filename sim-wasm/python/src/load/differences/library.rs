@@ -6,46 +6,53 @@ use crate::syntax::scan::has_word;
 use regex_syntax::hir::Look;
 use ruff_python_ast::{Expr, ExprAttribute, ExprCall, Stmt};
 
-const EMPTY_MATCH: Difference = (
-    "CPython also finds an empty match directly after another match, but this playground doesn't",
-    "Write a pattern that needs at least one character, with `+` instead of `*`.",
-);
+const EMPTY_MATCH: Difference = Difference {
+    message: "CPython also finds an empty match directly after another match, but this playground doesn't",
+    advice: "Write a pattern that needs at least one character, with `+` instead of `*`.",
+};
 
-const INTERPRETER: Difference = (
-    "this describes the playground's interpreter, so its value is different in CPython",
-    "To test for a version of Python, use `sys.version_info`.",
-);
+const INTERPRETER: Difference = Difference {
+    message: "this describes the playground's interpreter, so its value is different in CPython",
+    advice: "To test for a version of Python, use `sys.version_info`.",
+};
 
-const CHARACTER_NAMES: Difference =
-    ("this playground's Python knows no names of characters", "Write the character itself, or its number.");
+const CHARACTER_NAMES: Difference = Difference {
+    message: "this playground's Python knows no names of characters",
+    advice: "Write the character itself, or its number.",
+};
 
-const NO_FILES: Difference = (
-    "a node has no real files, so this finds none",
-    "Keep data in the node's own files: `from sim import disk`.",
-);
+const NO_FILES: Difference = Difference {
+    message: "a node has no real files, so this finds none",
+    advice: "Keep data in the node's own files: `from sim import disk`.",
+};
 
-const BACKSLASH: Difference = (
-    "a backslash separates the parts of a path here, but not in CPython on Linux",
-    "Separate the parts with `/`.",
-);
+const BACKSLASH: Difference = Difference {
+    message: "a backslash separates the parts of a path here, but not in CPython on Linux",
+    advice: "Separate the parts with `/`.",
+};
 
-const TIME_FIELDS: Difference = (
-    "a `struct_time` has 11 items here, and 9 in CPython",
-    "Read its fields by name, such as `tm_year`, or take the slice `[:9]`.",
-);
+const TIME_FIELDS: Difference = Difference {
+    message: "a `struct_time` has 11 items here, and 9 in CPython",
+    advice: "Read its fields by name, such as `tm_year`, or take the slice `[:9]`.",
+};
 
-const PARTIAL_DATE: Difference = (
-    "reading a date without a day is missing from this playground's Python",
-    "Add `%d` to the format, and a day to the text.",
-);
+const PARTIAL_DATE: Difference = Difference {
+    message: "reading a date without a day is missing from this playground's Python",
+    advice: "Add `%d` to the format, and a day to the text.",
+};
 
-const ANNOTATIONS: Difference = (
-    "an annotation is text here, such as `\"int\"`, but in CPython it is the type itself",
-    "Write `from __future__ import annotations`, which makes it text in CPython too.",
-);
+const ANNOTATIONS: Difference = Difference {
+    message: "an annotation is text here, such as `\"int\"`, but in CPython it is the type itself",
+    advice: "Write `from __future__ import annotations`, which makes it text in CPython too.",
+};
 
 const INTERPRETER_FACTS: &str = "base_prefix builtin_module_names copyright dont_write_bytecode exec_prefix executable \
     flags platform prefix version";
+
+struct PatternCall<'a> {
+    pattern: &'a Expr,
+    arguments: &'a [Expr],
+}
 
 impl<'a> ExpressionSite<'a> {
     pub(super) fn library(&self) -> Option<Difference> {
@@ -94,7 +101,7 @@ impl<'a> ExpressionSite<'a> {
     }
 
     fn misses_empty_match(&self, call: &'a ExprCall) -> bool {
-        let Some((pattern, arguments)) = self.repeated_pattern(call) else { return false };
+        let Some(PatternCall { pattern, arguments }) = self.repeated_pattern(call) else { return false };
         let literal = self.names.only_value(pattern).unwrap_or(pattern).as_string_literal_expr();
         let replacement = arguments.first().and_then(Expr::as_string_literal_expr);
         let only_deletes =
@@ -103,17 +110,21 @@ impl<'a> ExpressionSite<'a> {
     }
 
     /// Returns the pattern and the other arguments of a call that finds all matches.
-    fn repeated_pattern(&self, call: &'a ExprCall) -> Option<(&'a Expr, &'a [Expr])> {
+    fn repeated_pattern(&self, call: &'a ExprCall) -> Option<PatternCall<'a>> {
         if !matches!(called_name(call), "findall" | "finditer" | "split" | "sub") {
             return None;
         }
         if self.names.path(self.expr).is_some_and(|path| path.starts_with("re.")) {
-            return call.arguments.args.split_first();
+            let (pattern, arguments) = call.arguments.args.split_first()?;
+            return Some(PatternCall { pattern, arguments });
         }
         let receiver = &*call.func.as_attribute_expr()?.value;
         let compiled = Some(self.names.only_value(receiver).unwrap_or(receiver))
             .filter(|value| self.is_call_of(value, "re.compile"))?;
-        Some((compiled.as_call_expr()?.arguments.args.first()?, &call.arguments.args))
+        Some(PatternCall {
+            pattern: compiled.as_call_expr()?.arguments.args.first()?,
+            arguments: &call.arguments.args,
+        })
     }
 
     fn is_struct_time(&self, value: &Expr) -> bool {

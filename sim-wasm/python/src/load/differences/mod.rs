@@ -30,8 +30,16 @@ const FINDINGS_MAX: usize = 10 * NOTES_MAX;
 
 const LOGGING_FUNCTIONS: [&str; 7] = ["debug", "error", "exception", "info", "log", "print", "warning"];
 
-/// A message and its advice.
-type Difference = (&'static str, &'static str);
+#[derive(Clone, Copy)]
+struct Difference {
+    message: &'static str,
+    advice: &'static str,
+}
+
+struct FoundDifference {
+    range: TextRange,
+    difference: Difference,
+}
 
 /// Returns at most one note per line. A scenario gets only those about its classes.
 pub fn notes_on_differences(
@@ -45,25 +53,25 @@ pub fn notes_on_differences(
     if source.origin == Origin::Program {
         found.extend(in_expressions(&file, &FileKinds::of(module, kinds.clone())));
     }
-    found.sort_by_key(|(range, _)| range.start());
+    found.sort_by_key(|found| found.range.start());
     found.dedup_by(|later, earlier| {
-        !source.text[TextRange::new(earlier.0.start(), later.0.start())].contains('\n')
+        !source.text[TextRange::new(earlier.range.start(), later.range.start())].contains('\n')
     });
-    let note = |(range, (message, advice)): (TextRange, Difference)| Diagnostic {
+    let note = |FoundDifference { range, difference }: FoundDifference| Diagnostic {
         severity: Severity::Note,
-        ..source.diagnostic_at(range, message.to_owned(), advice.to_owned())
+        ..source.diagnostic_at(range, difference.message.to_owned(), difference.advice.to_owned())
     };
     found.into_iter().take(NOTES_MAX).map(note).collect()
 }
 
-fn in_expressions(file: &SyntaxIndex<'_>, kinds: &FileKinds) -> Vec<(TextRange, Difference)> {
+fn in_expressions(file: &SyntaxIndex<'_>, kinds: &FileKinds) -> Vec<FoundDifference> {
     let names = FileNames::of(file, kinds);
     let mut found = Vec::new();
     let mut ancestors: Vec<&Expr> = Vec::new();
     for expr in &file.expressions {
         while ancestors.pop_if(|outer| !outer.range().contains_range(expr.range())).is_some() {}
         let site = ExpressionSite { file, kinds, names: &names, expr, ancestors: &ancestors };
-        found.extend(site.difference().map(|difference| (expr.range(), difference)));
+        found.extend(site.difference().map(|difference| FoundDifference { range: expr.range(), difference }));
         ancestors.push(expr);
         if found.len() >= FINDINGS_MAX {
             break;

@@ -1,6 +1,6 @@
 //! Says what the names of a file stand for: the values that it assigns, its classes, and what it imports.
 
-use super::kinds::{FileKinds, ValueKind, assignments};
+use super::kinds::{FileKinds, TargetValue, ValueKind, assignments};
 use super::{SyntaxIndex, called_name};
 use ruff_python_ast::{Expr, ExprCall, Stmt, StmtClassDef};
 use ruff_text_size::{Ranged, TextRange};
@@ -56,7 +56,7 @@ impl<'a> FileNames<'a> {
 
     fn add_bindings(&mut self, stmt: &'a Stmt) {
         let kinds = self.kinds;
-        for (target, value) in assignments(stmt) {
+        for TargetValue { target, value } in assignments(stmt) {
             if let Some(place) = kinds.place(target)
                 && !value.is_none_literal_expr()
             {

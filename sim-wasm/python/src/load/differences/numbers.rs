@@ -5,20 +5,20 @@ use super::{Difference, ExpressionSite, called_name};
 use ruff_python_ast::{CmpOp, Expr, ExprCall, ExprSubscript, Number, Operator};
 use ruff_text_size::Ranged;
 
-const REPLACED_KEY: Difference = (
-    "this replaces an equal whole number as the key here, but CPython keeps the old key",
-    "Use one type for all keys, for example with `int(key)`.",
-);
+const REPLACED_KEY: Difference = Difference {
+    message: "this replaces an equal whole number as the key here, but CPython keeps the old key",
+    advice: "Use one type for all keys, for example with `int(key)`.",
+};
 
-const NAN: Difference = (
-    "a container finds any `nan` here, but in CPython only the same object",
-    "Use `math.isnan`, or use `None` for a missing number.",
-);
+const NAN: Difference = Difference {
+    message: "a container finds any `nan` here, but in CPython only the same object",
+    advice: "Use `math.isnan`, or use `None` for a missing number.",
+};
 
-const HASH: Difference = (
-    "this hash is a different number in CPython",
-    "If nodes must agree on a hash, use `hashlib` or `crypto.sha256`.",
-);
+const HASH: Difference = Difference {
+    message: "this hash is a different number in CPython",
+    advice: "If nodes must agree on a hash, use `hashlib` or `crypto.sha256`.",
+};
 
 impl<'a> ExpressionSite<'a> {
     pub(super) fn number(&self) -> Option<Difference> {

@@ -6,35 +6,40 @@ use crate::syntax::scan::{last_name, words_of};
 use ruff_python_ast::{CmpOp, ExceptHandler, Expr, ExprAttribute, ExprName, Stmt, StmtClassDef};
 use ruff_text_size::{Ranged, TextRange};
 
-const IDENTITY: Difference =
-    ("`is` compares identity, and equal values have the same identity only by chance", "Use `==` or `!=`.");
+const IDENTITY: Difference = Difference {
+    message: "`is` compares identity, and equal values have the same identity only by chance",
+    advice: "Use `==` or `!=`.",
+};
 
-const TRACEBACK: Difference = (
-    "the traceback that `__exit__` receives is always `None` here",
-    "Test the first argument, which is the type of the exception.",
-);
+const TRACEBACK: Difference = Difference {
+    message: "the traceback that `__exit__` receives is always `None` here",
+    advice: "Test the first argument, which is the type of the exception.",
+};
 
-const DOCSTRING: Difference = ("a file's `__doc__` is always `None` here", "Keep the text in a variable.");
+const DOCSTRING: Difference = Difference {
+    message: "a file's `__doc__` is always `None` here",
+    advice: "Keep the text in a variable.",
+};
 
-const SLOTS: Difference = (
-    "this class has no slot for the field, so CPython raises `AttributeError` here",
-    "Declare the field in the class, or in its `__slots__`.",
-);
+const SLOTS: Difference = Difference {
+    message: "this class has no slot for the field, so CPython raises `AttributeError` here",
+    advice: "Declare the field in the class, or in its `__slots__`.",
+};
 
-const DELETED: Difference = (
-    "this variable was deleted, so CPython raises `NameError`, but here it holds `<deleted>`",
-    "Assign `None` instead of using `del`, and test for that.",
-);
+const DELETED: Difference = Difference {
+    message: "this variable was deleted, so CPython raises `NameError`, but here it holds `<deleted>`",
+    advice: "Assign `None` instead of using `del`, and test for that.",
+};
 
-const REPLACED_OBJECT: Difference = (
-    "if this key equals one in the dict, it replaces that key here, but CPython keeps the first one",
-    "One of your classes compares only some of its fields. Use those fields as the key, and the object as the value.",
-);
+const REPLACED_OBJECT: Difference = Difference {
+    message: "if this key equals one in the dict, it replaces that key here, but CPython keeps the first one",
+    advice: "One of your classes compares only some of its fields. Use those fields as the key, and the object as the value.",
+};
 
-const EVALUATED: Difference = (
-    "this text runs without Netsplit's additions to the interpreter, such as base classes and `del`",
-    "Compute the value in an ordinary statement. To read data from text, use `json.loads`.",
-);
+const EVALUATED: Difference = Difference {
+    message: "this text runs without Netsplit's additions to the interpreter, such as base classes and `del`",
+    advice: "Compute the value in an ordinary statement. To read data from text, use `json.loads`.",
+};
 
 impl<'a> ExpressionSite<'a> {
     pub(super) fn object_model(&self) -> Option<Difference> {

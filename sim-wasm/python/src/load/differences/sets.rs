@@ -6,10 +6,10 @@ use ruff_python_ast::helpers::any_over_expr;
 use ruff_python_ast::{CmpOp, Expr, Operator, Stmt};
 use ruff_text_size::Ranged;
 
-const SET_ORDER: Difference = (
-    "this line depends on the order of a set, which is different in CPython",
-    "In CPython, the order can even differ between two nodes. If it matters, use `min` or `sorted`.",
-);
+const SET_ORDER: Difference = Difference {
+    message: "this line depends on the order of a set, which is different in CPython",
+    advice: "In CPython, the order can even differ between two nodes. If it matters, use `min` or `sorted`.",
+};
 
 impl<'a> ExpressionSite<'a> {
     pub(super) fn order_of_set(&self) -> Option<Difference> {

@@ -6,23 +6,25 @@ use crate::syntax::scan::{last_name, methods_of};
 use ruff_python_ast::{ExceptHandler, Expr, Number, Operator, Stmt, StmtClassDef};
 use ruff_text_size::Ranged;
 
-const OBJECT: Difference = (
-    "the text of a class, a function or an object without `__repr__` is different in CPython",
-    "Use `__name__`, or give the class a `__repr__`.",
-);
+const OBJECT: Difference = Difference {
+    message: "the text of a class, a function or an object without `__repr__` is different in CPython",
+    advice: "Use `__name__`, or give the class a `__repr__`.",
+};
 
-const VIEW: Difference = (
-    "in CPython, the text of this view of an `OrderedDict` starts with `odict_`, but here with `dict_`",
-    "Pass it to `list` first.",
-);
+const VIEW: Difference = Difference {
+    message: "in CPython, the text of this view of an `OrderedDict` starts with `odict_`, but here with `dict_`",
+    advice: "Pass it to `list` first.",
+};
 
-const MODULE_ERROR: Difference =
-    ("the `repr` and the `args` of this module's exceptions are different in CPython", "Use `str(error)`.");
+const MODULE_ERROR: Difference = Difference {
+    message: "the `repr` and the `args` of this module's exceptions are different in CPython",
+    advice: "Use `str(error)`.",
+};
 
-const LAST_DIGIT: Difference = (
-    "CPython rounds the last digit of this number's text down, but here it is rounded up",
-    "Give the number of digits, as in `f\"{x:.6f}\"`.",
-);
+const LAST_DIGIT: Difference = Difference {
+    message: "CPython rounds the last digit of this number's text down, but here it is rounded up",
+    advice: "Give the number of digits, as in `f\"{x:.6f}\"`.",
+};
 
 impl<'a> ExpressionSite<'a> {
     pub(super) fn text_of_value(&self) -> Option<Difference> {

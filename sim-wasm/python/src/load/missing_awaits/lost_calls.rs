@@ -75,5 +75,5 @@ fn statement_lines(call: CodeSpan<'_>) -> Option<RangeInclusive<u32>> {
     let stmt = call.statements().next()?;
     let head = enclosing(call).last().map_or(call.range, Ranged::range);
     let range = if may_follow_semicolon(stmt) { stmt.range() } else { head };
-    Some(call.file.span(range).line()..=call.file.source.position(range.end().to_usize()).0)
+    Some(call.file.span(range).line()..=call.file.source.position(range.end().to_usize()).line)
 }

@@ -8,6 +8,7 @@ mod callees;
 mod fate;
 mod lost_calls;
 
+use crate::load::imports::ImportedName;
 pub use lost_calls::{LostCall, plain_def_advice};
 
 use crate::api::{ApiEntry, NODE_PAGE};
@@ -88,22 +89,22 @@ pub fn index_without<'a>(source: SourceText<'a>, body: &'a [Stmt], omitted: &[Te
 pub fn find_lost_calls<'a>(
     files: &'a [SyntaxIndex<'a>],
     module_count: usize,
-    local_names: &'a [(String, String)],
+    local_names: &'a [ImportedName],
 ) -> Vec<Vec<LostCall>> {
     let program = ProgramIndex { files, module_count, sim_awaitables: sim_awaitables(local_names).collect() };
     files.iter().map(|file| lost_calls::lost_calls(&program, file)).collect()
 }
 
-fn sim_awaitables(local_names: &[(String, String)]) -> impl Iterator<Item = &str> {
+fn sim_awaitables(local_names: &[ImportedName]) -> impl Iterator<Item = &str> {
     let is_awaited = |name: &str| NODE_PAGE.entry(name).is_some_and(ApiEntry::is_awaitable);
-    local_names.iter().filter(move |(name, _)| is_awaited(name)).map(|(_, local_name)| local_name.as_str())
+    local_names.iter().filter(move |name| is_awaited(&name.canonical)).map(|name| name.local.as_str())
 }
 
 /// Returns the functions whose result must be awaited: the program's own `async def`s, and those of `sim`
 /// under their local names.
 pub fn awaitable_names<'a>(
     files: impl IntoIterator<Item = &'a [Stmt]>,
-    local_names: &[(String, String)],
+    local_names: &[ImportedName],
 ) -> BTreeSet<String> {
     let mut functions = FunctionNames::default();
     files.into_iter().for_each(|body| functions.visit_body(body));

@@ -3,7 +3,7 @@
 use super::{OwnFile, OwnFiles, is_identifier, top_name};
 use crate::load::polyfill::module_names;
 use crate::syntax::scan::without_comments;
-use crate::syntax::text::SourceText;
+use crate::syntax::text::{NO_COLUMNS, SourceText};
 use ruff_python_ast::helpers::any_over_expr;
 use ruff_python_ast::statement_visitor::{StatementVisitor, walk_stmt};
 use ruff_python_ast::{Expr, ModModule, Stmt};
@@ -104,9 +104,9 @@ impl<'a> ModuleFinder<'a> {
         if self.modules.len() + 1 < FILES_MAX {
             return source.parse();
         }
-        let line = source.position(text.len() - text.trim_start().len()).0;
+        let line = source.position(text.len() - text.trim_start().len()).line;
         let message = format!("this program has more than {FILES_MAX} files");
-        let error = source.diagnostic(line, (1, 1), message, Some("Merge some of them.".to_owned()));
+        let error = source.diagnostic(line, NO_COLUMNS, message, Some("Merge some of them.".to_owned()));
         Err(error.with_topic(DiagnosticTopic::Limit))
     }
 

@@ -21,7 +21,7 @@ pub use namespace::without_namespaces;
 use crate::load::script::PythonScript;
 use crate::syntax::outline::assigned_names;
 use crate::syntax::scan::for_each_expression;
-use crate::syntax::text::SourceText;
+use crate::syntax::text::{NO_COLUMNS, SourceText};
 use discovery::ModuleFinder;
 use monty::{PeekedSession, PeekedValue};
 use ruff_python_ast::{Expr, ModModule};
@@ -159,8 +159,8 @@ impl OwnFiles {
         let mut names = BTreeSet::new();
         for file in &self.0 {
             for_each_expression(&file.syntax.body, |expr| {
-                let assigned = assigned_attribute(expr).filter(|(owner, _)| imported.contains(owner));
-                names.extend(assigned.map(|(_, name)| name.to_owned()));
+                let assigned = assigned_attribute(expr).filter(|assigned| imported.contains(&assigned.owner));
+                names.extend(assigned.map(|assigned| assigned.name.to_owned()));
             });
         }
         names
@@ -203,8 +203,13 @@ pub fn full_names(variables: &BTreeSet<&str>) -> BTreeMap<String, String> {
     owners.into_iter().map(|(name, full_names)| (name.to_owned(), full_names[0].to_owned())).collect()
 }
 
+struct AssignedAttribute<'a> {
+    owner: &'a str,
+    name: &'a str,
+}
+
 /// Returns `a` and `c` for `a.b.c = ...` and for `setattr(a.b, "c", ...)`.
-fn assigned_attribute(expr: &Expr) -> Option<(&str, &str)> {
+fn assigned_attribute(expr: &Expr) -> Option<AssignedAttribute<'_>> {
     let (mut owner, name) = match expr {
         Expr::Attribute(attribute) if attribute.ctx.is_store() => {
             (&*attribute.value, attribute.attr.as_str())
@@ -218,7 +223,7 @@ fn assigned_attribute(expr: &Expr) -> Option<(&str, &str)> {
     while let Expr::Attribute(outer) = owner {
         owner = &outer.value;
     }
-    Some((owner.as_name_expr()?.id.as_str(), name))
+    Some(AssignedAttribute { owner: owner.as_name_expr()?.id.as_str(), name })
 }
 
 fn is_identifier(text: &str) -> bool {
@@ -234,5 +239,5 @@ fn repeated_file(program: &str, file: &ProgramFile<'_>) -> Diagnostic {
     let line = u32::try_from(file.line_offset).unwrap_or(u32::MAX);
     let message = format!("this program has two files called {}", file.path);
     let advice = "Remove one of the two `# file:` lines, or give one file another name.".to_owned();
-    SourceText::new(program, Origin::Program).diagnostic(line, (1, 1), message, Some(advice))
+    SourceText::new(program, Origin::Program).diagnostic(line, NO_COLUMNS, message, Some(advice))
 }

@@ -75,7 +75,10 @@ fn indent(text: &str) -> String {
         match lexer.next_token() {
             TokenKind::EndOfFile => return apply(text, edits),
             TokenKind::Newline | TokenKind::NonLogicalNewline => {
-                edits.push((TextRange::empty(lexer.current_range().end()), "\t".to_owned()));
+                edits.push(TextEdit {
+                    range: TextRange::empty(lexer.current_range().end()),
+                    replacement: "\t".to_owned(),
+                });
             }
             _ => {}
         }
@@ -96,7 +99,7 @@ struct NamespaceEditor<'a> {
 
 impl<'a> NamespaceEditor<'a> {
     fn insert(&mut self, at: TextSize, text: String) {
-        self.edits.push((TextRange::empty(at), text));
+        self.edits.push(TextEdit { range: TextRange::empty(at), replacement: text });
     }
 
     fn is_own(&self, name: &str) -> bool {
@@ -301,6 +304,9 @@ impl<'a> Visitor<'a> for NamespaceEditor<'a> {
         self.insert(field.start(), format!("{{'{label}'}}"));
         visitor::walk_interpolated_string_element(self, element);
         let is_plain = field.conversion == ConversionFlag::None && field.format_spec.is_none();
-        self.edits.push((TextRange::new(sign, end), if is_plain { "!r" } else { "" }.to_owned()));
+        self.edits.push(TextEdit {
+            range: TextRange::new(sign, end),
+            replacement: if is_plain { "!r" } else { "" }.to_owned(),
+        });
     }
 }

@@ -41,7 +41,7 @@ impl Polyfiller<'_> {
                 if self.has_tasks() && self.facts.file.is_none() && self.source.file.is_none() =>
             {
                 if let Expr::Call(call) = &*statement.value {
-                    let line = self.source.position(stmt.start().to_usize()).0;
+                    let line = self.source.position(stmt.start().to_usize()).line;
                     let name = waiting_method(&call.func).unwrap_or_default();
                     self.edits.wrap_with(call, &format!("{TASKS}._discard"), &format!("'{name}',{line}"));
                 }

@@ -20,7 +20,8 @@ impl<'a> NestedEdits<'a> {
     pub fn replace(&mut self, range: TextRange, text: &str) {
         // A keyword may touch the expression, as in `not[]`.
         let follows_word = self.text[..range.start().to_usize()].ends_with(char::is_alphanumeric);
-        self.edits.push((range, format!("{}{text}", if follows_word { " " } else { "" })));
+        self.edits
+            .push(TextEdit { range, replacement: format!("{}{text}", if follows_word { " " } else { "" }) });
     }
 
     pub fn prepend(&mut self, at: TextSize, text: &str) {
@@ -28,7 +29,7 @@ impl<'a> NestedEdits<'a> {
     }
 
     pub fn append(&mut self, at: TextSize, text: &str) {
-        self.suffixes.push((TextRange::empty(at), text.to_owned()));
+        self.suffixes.push(TextEdit { range: TextRange::empty(at), replacement: text.to_owned() });
     }
 
     /// Returns the text of the line up to this place.

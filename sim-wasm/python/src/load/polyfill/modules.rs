@@ -3,7 +3,7 @@
 use super::Polyfiller;
 use super::files::PolyfillFile;
 use super::library::PREFIX;
-use crate::syntax::edits::replace_import;
+use crate::syntax::edits::{TextEdit, replace_import};
 use ruff_python_ast::{Alias, Expr, ExprAttribute, StmtImport, StmtImportFrom};
 use ruff_text_size::TextRange;
 use std::borrow::Cow;
@@ -75,7 +75,7 @@ impl<'a> Polyfiller<'a> {
         };
         let mut statements: Vec<String> = kept.map(import).collect();
         statements.extend(replacements.into_iter().flatten());
-        let (range, text) = replace_import(self.source.text, range, statements);
+        let TextEdit { range, replacement: text } = replace_import(self.source.text, range, statements);
         self.edits.replace(range, &text);
     }
 

@@ -85,15 +85,18 @@ impl<'a> Arguments<'a> {
 
 /// Reads an integer by position, for internal calls that have no signature.
 pub fn integer_at(raw_args: &CallArgs, at: usize, function: &str) -> Result<i64, PyError> {
-    raw_args
-        .arg(at)
-        .and_then(|number| number.as_int())
-        .ok_or_else(|| (ExcType::TypeError, format!("{function} takes a whole number here")))
+    raw_args.arg(at).and_then(|number| number.as_int()).ok_or_else(|| PyError {
+        kind: ExcType::TypeError,
+        message: format!("{function} takes a whole number here"),
+    })
 }
 
 pub fn duration_of(value: ObjectRef<'_>, name: &str) -> Result<Time, PyError> {
     parse_duration(value).ok_or_else(|| {
         let actual = describe_value(value);
-        (ExcType::ValueError, format!("{name} is a number of milliseconds, 0 to a day, not {actual}"))
+        PyError {
+            kind: ExcType::ValueError,
+            message: format!("{name} is a number of milliseconds, 0 to a day, not {actual}"),
+        }
     })
 }

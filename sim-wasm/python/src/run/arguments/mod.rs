@@ -104,16 +104,25 @@ impl<'a> Arguments<'a> {
     }
 
     pub fn value_error(&self, message: impl Display) -> PyError {
-        (ExcType::ValueError, format!("{}: {message}{}", self.function_name(), self.usage_hint()))
+        PyError {
+            kind: ExcType::ValueError,
+            message: format!("{}: {message}{}", self.function_name(), self.usage_hint()),
+        }
     }
 
     fn type_error(&self, message: impl Display) -> PyError {
-        (ExcType::TypeError, format!("{}: {message}{}", self.function_name(), self.usage_hint()))
+        PyError {
+            kind: ExcType::TypeError,
+            message: format!("{}: {message}{}", self.function_name(), self.usage_hint()),
+        }
     }
 
     /// Builds a sentence whose subject is the function, such as "send takes 3 arguments".
     fn call_error(&self, predicate: impl Display) -> PyError {
-        (ExcType::TypeError, format!("{} {predicate}{}", self.function_name(), self.usage_hint()))
+        PyError {
+            kind: ExcType::TypeError,
+            message: format!("{} {predicate}{}", self.function_name(), self.usage_hint()),
+        }
     }
 
     /// Node functions have no example, and [`crate::explain`] shows their usage as advice instead.
@@ -152,7 +161,7 @@ mod tests {
     fn an_error_quotes_the_signature_and_the_example() {
         let signature = PySignature::parse(&ENTRY, false);
         let raw_args = CallArgs::new();
-        let (_, message) = Arguments::bind(&signature, &raw_args).unwrap().check_required().unwrap_err();
+        let message = Arguments::bind(&signature, &raw_args).unwrap().check_required().unwrap_err().message;
         assert_eq!(
             message,
             "net.flap: `on` is missing. Usage: net.flap(*groups, on, off=(1, 2)), for example net.flap(1)"

@@ -181,7 +181,7 @@ impl DirectorHost<'_> {
             Err(diagnostic) => {
                 self.world.diagnose(diagnostic);
                 self.state.has_failed = true;
-                Err((ExcType::RuntimeError, "the program cannot be run".to_owned()))
+                Err(PyError { kind: ExcType::RuntimeError, message: "the program cannot be run".to_owned() })
             }
         }
     }
@@ -268,8 +268,7 @@ impl DirectorHost<'_> {
         node: ObjectRef<'_>,
         others: ObjectRef<'_>,
     ) -> Result<(), PyError> {
-        let find =
-            |name| self.resolve_name(Some(name)).map_err(|(_, message)| arguments.value_error(message));
+        let find = |name| self.resolve_name(Some(name)).map_err(|error| arguments.value_error(error.message));
         let node = find(node)?;
         let others = others.items().filter(|_| others.as_str().is_none()).ok_or_else(|| {
             arguments.expected_error("neighbours", "a dict of lists of names, such as {\"n1\": [\"n2\"]}")

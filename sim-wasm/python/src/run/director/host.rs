@@ -43,7 +43,7 @@ impl Host for DirectorHost<'_> {
         {
             self.state.add_pending(id, name == "_sim_sleep");
         }
-        response.unwrap_or_else(|(kind, message)| HostResponse::Raise(kind, message))
+        response.unwrap_or_else(HostResponse::from)
     }
 
     fn monotonic_clock(&self) -> u64 {
@@ -119,7 +119,9 @@ impl DirectorHost<'_> {
                 self.state.finish_task(first_integer(raw_args));
                 Ok(HostResponse::none())
             }
-            _ => Err((ExcType::RuntimeError, format!("the playground has no {name}"))),
+            _ => {
+                Err(PyError { kind: ExcType::RuntimeError, message: format!("the playground has no {name}") })
+            }
         }
     }
 
@@ -151,7 +153,7 @@ impl DirectorHost<'_> {
             DirectorInput::Time { token } => self.on_timer(token),
             DirectorInput::Message { client, from, to, payload, event, .. } => {
                 if !self.deliver_to_load(client, payload) {
-                    self.on_message(client, (from, to), payload, event);
+                    self.on_message(client, from, to, payload, event);
                 }
             }
             DirectorInput::Stream { socket, notice, .. } => self.on_socket_event(socket, notice),
@@ -222,7 +224,10 @@ impl DirectorHost<'_> {
         let directory = self.world.directory();
         directory.id(&name).ok_or_else(|| {
             if directory.names().contains(&name) {
-                return (ExcType::ValueError, format!("{name:?} has left the cluster"));
+                return PyError {
+                    kind: ExcType::ValueError,
+                    message: format!("{name:?} has left the cluster"),
+                };
             }
             let known: Vec<&str> = directory
                 .names()
@@ -235,7 +240,10 @@ impl DirectorHost<'_> {
             } else {
                 abbreviate_names(&known)
             };
-            (ExcType::ValueError, format!("there is no process {name:?}. Available: {available}"))
+            PyError {
+                kind: ExcType::ValueError,
+                message: format!("there is no process {name:?}. Available: {available}"),
+            }
         })
     }
 
@@ -245,7 +253,7 @@ impl DirectorHost<'_> {
         argument: &str,
     ) -> Result<ProcessId, PyError> {
         arguments.text(argument)?;
-        self.resolve_name(arguments.get(argument)).map_err(|(_, message)| arguments.value_error(message))
+        self.resolve_name(arguments.get(argument)).map_err(|error| arguments.value_error(error.message))
     }
 
     /// Works like [`Self::process_argument`], but also accepts a process that has left.
@@ -302,7 +310,7 @@ impl DirectorHost<'_> {
             None => Ok(self.world.directory().nodes.clone()),
             Some(names) => {
                 let found = names.into_iter().map(|name| {
-                    self.resolve_name(Some(name)).map_err(|(_, message)| arguments.value_error(message))
+                    self.resolve_name(Some(name)).map_err(|error| arguments.value_error(error.message))
                 });
                 found.collect()
             }
@@ -346,6 +354,6 @@ pub(super) fn event_to_python(event: EventId) -> MontyObject {
 pub(super) fn required_text(object: Option<ObjectRef<'_>>, label: &str) -> Result<String, PyError> {
     object.and_then(|object| object.as_str().map(str::to_owned)).ok_or_else(|| {
         let actual = object.map_or("nothing".to_owned(), crate::interpreter::values::describe_value);
-        (ExcType::TypeError, format!("{label} is a str, not {actual}"))
+        PyError { kind: ExcType::TypeError, message: format!("{label} is a str, not {actual}") }
     })
 }

@@ -11,7 +11,7 @@ use super::state::{PendingWait, ScenarioState};
 use crate::api::Export;
 use crate::explain;
 use crate::interpreter::error::PythonError;
-use crate::interpreter::host::{HostResponse, TOO_MANY_CALLS};
+use crate::interpreter::host::{HostResponse, ReadyCall, TOO_MANY_CALLS};
 use crate::interpreter::resource_limits::{SCENARIO_LIMIT, TOO_MANY_INSTRUCTIONS, TOO_SLOW};
 use crate::interpreter::session::Interpreter;
 use crate::interpreter::values::to_python;
@@ -21,7 +21,7 @@ use monty_types::{ExcType, MontyObject};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use trace::{Diagnostic, Figure, Origin, Outcome, Severity, TracebackFrame, Value};
-use worker_api::failure::Variation;
+use worker_api::failure::{Variation, VariedScenario};
 
 /// A running scenario.
 pub struct ScriptDirector {
@@ -42,7 +42,8 @@ impl ScriptDirector {
     #[must_use]
     pub fn new(scenarios: Scenarios, name: &str, provider: Box<dyn ProgramProvider>) -> Self {
         metering::start_counting_memory();
-        let (name, variation) = Variation::parse(name).unwrap_or((name, Variation::Seeds));
+        let VariedScenario { scenario: name, variation } =
+            Variation::parse(name).unwrap_or(VariedScenario { scenario: name, variation: Variation::Seeds });
         let rules = scenarios.variation.clone().filter(|_| variation != Variation::Seeds);
         let mut state = ScenarioState::default();
         state.varied = rules.map(|rules| VariedRun { variation, rules, oracle: None });
@@ -178,8 +179,8 @@ impl ScriptDirector {
             if self.state.is_done || self.state.has_failed {
                 return Ok(());
             }
-            let Some((call, response)) = self.state.next_response() else { return Ok(()) };
-            let (caller, call) = untag_call(call);
+            let Some(ReadyCall { call, response }) = self.state.next_response() else { return Ok(()) };
+            let schedule::UntaggedCall { caller, call } = untag_call(call);
             let mut host = DirectorHost::new(&mut self.state, world, &mut *self.provider, caller);
             match caller {
                 HostCaller::Scenario => self.interpreter.resolve(call, response, &mut host)?,
@@ -198,7 +199,7 @@ impl ScriptDirector {
         };
         match schedule::start(script, seed, &mut host) {
             Ok(started) => self.fault_schedule = Some(started),
-            Err((exception, file)) => self.fail_fault_schedule(&exception, &file, world),
+            Err(failed) => self.fail_fault_schedule(&failed.exception, &failed.file, world),
         }
     }
 
@@ -339,7 +340,8 @@ pub(super) fn explain_exception(
     let mut diagnostic = explain::diagnostic(exception, sources, exports);
     let message = exception.message().unwrap_or_default();
     if let Some(missing) = explain_missing_method(message) {
-        (diagnostic.message, diagnostic.advice) = missing;
+        diagnostic.message = missing.message;
+        diagnostic.advice = Some(missing.advice);
         return diagnostic;
     }
     let known =
@@ -367,8 +369,13 @@ pub(super) fn explain_exception(
     diagnostic
 }
 
+struct MissingMethod {
+    message: String,
+    advice: String,
+}
+
 /// Returns a message and advice if the error is about an unknown method of an API object.
-fn explain_missing_method(message: &str) -> Option<(String, Option<String>)> {
+fn explain_missing_method(message: &str) -> Option<MissingMethod> {
     let (class, rest) = message.strip_prefix('\'')?.split_once("' object has no attribute '")?;
     let object = object_of(class)?;
     let missing = rest.trim_end_matches('\'');
@@ -377,7 +384,7 @@ fn explain_missing_method(message: &str) -> Option<(String, Option<String>)> {
         "Available: {}.",
         known.iter().map(|method| format!("{object}.{method}")).collect::<Vec<_>>().join(", ")
     );
-    Some((format!("{object} has no `{missing}`"), Some(advice)))
+    Some(MissingMethod { message: format!("{object} has no `{missing}`"), advice })
 }
 
 const LIVELOCK_MESSAGE: &str = "the scenario sends requests without end, and no simulated time passes";

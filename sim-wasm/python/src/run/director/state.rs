@@ -11,7 +11,7 @@ use super::exploring::variation::VariedRun;
 use super::faults::omissions::PartCounts;
 use super::faults::schedule::FaultScheduleState;
 use super::live::LiveDirection;
-use crate::interpreter::host::{HostResponse, HostResult};
+use crate::interpreter::host::{HostResponse, HostResult, ReadyCall};
 use monty_types::MontyObject;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use trace::{FaultId, Figure, Outcome, Time};
@@ -40,7 +40,7 @@ pub struct ScenarioState {
     pub is_done: bool,
     pub has_failed: bool,
     idle_workers: VecDeque<u32>,
-    ready: VecDeque<(u32, HostResponse)>,
+    ready: VecDeque<ReadyCall>,
     backlog: VecDeque<MontyObject>,
     /// The call that awaits each background task, by task number.
     task_waiters: BTreeMap<i64, u32>,
@@ -76,9 +76,9 @@ impl ScenarioState {
     }
 
     /// Returns the next call to resolve: a ready response, or else a queued job for an idle worker.
-    pub fn next_response(&mut self) -> Option<(u32, HostResponse)> {
+    pub fn next_response(&mut self) -> Option<ReadyCall> {
         if let Some(ready) = self.ready.pop_front() {
-            self.pending.remove(&ready.0);
+            self.pending.remove(&ready.call);
             return Some(ready);
         }
         if self.idle_workers.is_empty() {
@@ -87,7 +87,7 @@ impl ScenarioState {
         let job = self.backlog.pop_front()?;
         let worker = self.idle_workers.pop_front()?;
         let is_last = MontyObject::bool(self.idle_workers.is_empty());
-        Some((worker, HostResponse::Value(MontyObject::tuple([job, is_last]))))
+        Some(ReadyCall { call: worker, response: HostResponse::Value(MontyObject::tuple([job, is_last])) })
     }
 
     pub(super) fn add_idle_worker(&mut self, worker: u32) {
@@ -123,7 +123,7 @@ impl ScenarioState {
 
     /// Queues the response to a pending call.
     pub(super) fn respond(&mut self, call: u32, response: HostResponse) {
-        self.ready.push_back((call, response));
+        self.ready.push_back(ReadyCall { call, response });
     }
 
     /// Responds to an awaited call whose result is already known. The call must still suspend, because

@@ -2,7 +2,7 @@
 
 use super::state::HandlerFailure;
 use super::watcher::{StepWatcher, place};
-use crate::explain::is_about_coroutine;
+use crate::explain::{ProgramLine, is_about_coroutine};
 use crate::run::node_program::NodeProgram;
 use engine::Effect;
 use std::collections::BTreeSet;
@@ -35,7 +35,7 @@ impl LostCallReporter {
             let calls = &program.code.files[file].lost_calls;
             if !calls.is_empty()
                 && self.seen.insert((file, offset))
-                && let Some((_, line)) = place(program, script_names, source, offset)
+                && let Some(ProgramLine { line, .. }) = place(program, script_names, source, offset)
             {
                 let reached = calls.iter().filter(|call| call.is_proved && call.lines.contains(&line));
                 notes.extend(reached.map(|call| Effect::Note(Box::new(call.note.clone()))));

@@ -157,7 +157,9 @@ impl ScriptProcess {
     /// Returns a crash if the program raised the exception, or aborts the run if a limit caused it.
     fn termination_effect(&self, exception: &PythonError, script_names: &[String]) -> Effect {
         let error = self.explainer.uncaught(exception, &self.program, script_names);
-        let Some((message, advice)) = explain::limit_explanation(exception, "a handler") else {
+        let Some(explain::LimitExplanation { message, advice }) =
+            explain::limit_explanation(exception, "a handler")
+        else {
             return Effect::Crash(Box::new(error));
         };
         let topic = explain::limit_topic(exception);

@@ -4,7 +4,7 @@
 
 use super::state::IncarnationState;
 use super::watcher::{StepWatcher, place};
-use crate::explain::{self, CallPath};
+use crate::explain::{self, ProgramLine};
 use crate::interpreter::error::PythonError;
 use crate::load::polyfill::LibraryPlace;
 use crate::run::node_program::NodeProgram;
@@ -16,7 +16,7 @@ use trace::{Diagnostic, EventId, ProcessId};
 #[derive(Debug, Clone)]
 pub struct NodeRefusal {
     exception: PythonError,
-    path: CallPath,
+    path: Vec<ProgramLine>,
     process: ProcessId,
     event: Option<EventId>,
 }
@@ -37,7 +37,7 @@ impl NodeRefusal {
             let filename = definition.filename.as_deref();
             filename.is_some_and(is_library).then(|| LibraryPlace::at(&program.code.files, definition.offset))
         };
-        let refusal = |exception: &PythonError, path: CallPath| Self {
+        let refusal = |exception: &PythonError, path: Vec<ProgramLine>| Self {
             exception: exception.clone(),
             path,
             process: context.me,
@@ -51,7 +51,9 @@ impl NodeRefusal {
         }
         // The compiler refuses some features before any code runs.
         let exception = fatal.filter(|_| watcher.is_refusing)?;
-        let place = |frame: &StackFrame| Some((file_of(&frame.filename)?, frame.start.line));
+        let place = |frame: &StackFrame| {
+            Some(ProgramLine { file: file_of(&frame.filename)?, line: frame.start.line })
+        };
         Some(refusal(exception, exception.traceback().iter().rev().filter_map(place).collect()))
     }
 

@@ -8,7 +8,7 @@ use super::NodeRules;
 use super::host::{NodeHost, connect_timeout, connection_refused, socket_handle};
 use super::state::{HandlerJob, IncarnationState, SocketInterest, TimerPurpose};
 use crate::interpreter::error::PythonError;
-use crate::interpreter::host::{HostResponse, PyError};
+use crate::interpreter::host::{HostResponse, PyError, ReadyCall};
 use crate::interpreter::resource_limits::LEARNER_LIMIT;
 use crate::interpreter::resource_limits::TOO_MANY_WAKEUPS;
 use crate::interpreter::session::Interpreter;
@@ -76,7 +76,10 @@ impl NodeRuntime {
             in_reply_to.and_then(Value::as_int).and_then(|id| self.state.pending_rpcs.remove(&id))
         {
             host(&mut self.state, context).cancel_timer(timer);
-            return self.state.ready.push_back((call, HostResponse::Value(to_python(body))));
+            return self
+                .state
+                .ready
+                .push_back(ReadyCall { call, response: HostResponse::Value(to_python(body)) });
         }
         let kind = if in_reply_to.is_some() { "reply" } else { "message" };
         let argument = envelope(delivery.from, context.me, body, context);
@@ -101,13 +104,16 @@ impl NodeRuntime {
         match self.state.timers.remove(&token) {
             Some(TimerPurpose::Wake { call }) => {
                 let result = self.state.work_results.remove(&call).unwrap_or_else(HostResponse::none);
-                self.state.ready.push_back((call, result));
+                self.state.ready.push_back(ReadyCall { call, response: result });
             }
             Some(TimerPurpose::RpcTimeout { msg_id, after_ms }) => {
                 if let Some((call, _)) = self.state.pending_rpcs.remove(&msg_id) {
                     self.state.timed_out_rpc = Some(msg_id);
                     let message = format!("no answer within {after_ms} ms");
-                    self.state.ready.push_back((call, HostResponse::Raise(ExcType::TimeoutError, message)));
+                    self.state.ready.push_back(ReadyCall {
+                        call,
+                        response: HostResponse::Raise(ExcType::TimeoutError, message),
+                    });
                 }
             }
             Some(TimerPurpose::MailboxTimeout { mailbox, call }) => self.time_out_take(mailbox, call),
@@ -136,7 +142,7 @@ impl NodeRuntime {
             let message = format!("disk.sync({file:?}) failed, and the unsynced data is lost");
             HostResponse::Raise(ExcType::OSError, message)
         };
-        self.state.ready.push_back((call, response));
+        self.state.ready.push_back(ReadyCall { call, response });
     }
 
     fn on_socket_event(&mut self, socket: Socket, notice: Notice, context: &mut Context<'_>) {
@@ -151,7 +157,7 @@ impl NodeRuntime {
         let mut remaining = Vec::new();
         for (call, interest) in waiters {
             match socket_response(notice, interest, handle) {
-                Some(response) => self.state.ready.push_back((call, response)),
+                Some(response) => self.state.ready.push_back(ReadyCall { call, response }),
                 None => remaining.push((call, interest)),
             }
         }
@@ -165,7 +171,9 @@ impl NodeRuntime {
             waiters.retain(|(waiter, _)| *waiter != call);
         }
         let message = "nothing was put into the mailbox in time".to_owned();
-        self.state.ready.push_back((call, HostResponse::Raise(ExcType::TimeoutError, message)));
+        self.state
+            .ready
+            .push_back(ReadyCall { call, response: HostResponse::Raise(ExcType::TimeoutError, message) });
     }
 
     fn enqueue(&mut self, job: HandlerJob, context: &mut Context<'_>) {
@@ -183,12 +191,15 @@ impl NodeRuntime {
     /// Resolves ready calls and assigns queued jobs until every worker waits.
     fn run_until_blocked(&mut self, context: &mut Context<'_>) -> Result<(), PythonError> {
         loop {
-            let (call, response) = if let Some(ready) = self.state.ready.pop_front() {
+            let ReadyCall { call, response } = if let Some(ready) = self.state.ready.pop_front() {
                 ready
             } else if !self.state.idle_workers.is_empty()
                 && let Some(job) = self.state.backlog.pop_front()
             {
-                (self.state.idle_workers.pop_front().unwrap_or_default(), self.assign_job(job))
+                ReadyCall {
+                    call: self.state.idle_workers.pop_front().unwrap_or_default(),
+                    response: self.assign_job(job),
+                }
             } else if let Some(request) = self.request_workers() {
                 request
             } else {
@@ -202,12 +213,12 @@ impl NodeRuntime {
     }
 
     /// Doubles the workers if a job waits for one. Most nodes need only a few, and each takes time to start.
-    fn request_workers(&mut self) -> Option<(u32, HostResponse)> {
+    fn request_workers(&mut self) -> Option<ReadyCall> {
         let state = &mut self.state;
         let count = state.worker_count.max(1).min(self.workers - state.worker_count);
         let call = state.worker_starter.take_if(|_| count > 0 && !state.backlog.is_empty())?;
         state.worker_count += count;
-        Some((call, HostResponse::Value(MontyObject::int(count as i64))))
+        Some(ReadyCall { call, response: HostResponse::Value(MontyObject::int(count as i64)) })
     }
 
     fn assign_job(&mut self, job: HandlerJob) -> HostResponse {
@@ -313,7 +324,7 @@ fn envelope(from: ProcessId, to: ProcessId, body: &Value, context: &Context<'_>)
 
 /// Returns the response for a call that waits on a socket, or `None` if the notice doesn't concern it.
 fn socket_response(notice: Notice, interest: SocketInterest, handle: i64) -> Option<HostResponse> {
-    let raise = |(kind, message): PyError| Some(HostResponse::Raise(kind, message));
+    let raise = |error: PyError| Some(HostResponse::from(error));
     match (notice, interest) {
         (Notice::Opened, SocketInterest::Opened) => Some(HostResponse::Value(MontyObject::int(handle))),
         (Notice::Refused, SocketInterest::Opened) => raise(connection_refused()),

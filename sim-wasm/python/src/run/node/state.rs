@@ -4,7 +4,7 @@
 use super::NodeRules;
 use crate::api::aliases::contains_name;
 use crate::interpreter::error::PythonError;
-use crate::interpreter::host::HostResponse;
+use crate::interpreter::host::{HostResponse, ReadyCall};
 use crate::run::record::ReplayRecorder;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use trace::{Time, TracebackFrame, Value};
@@ -141,7 +141,7 @@ pub struct IncarnationState {
     /// The values to return when CPU work completes, by call.
     pub work_results: BTreeMap<u32, HostResponse>,
     /// The calls to resolve as soon as the interpreter is blocked.
-    pub ready: VecDeque<(u32, HostResponse)>,
+    pub ready: VecDeque<ReadyCall>,
     /// The jobs that wait for a free worker.
     pub backlog: VecDeque<HandlerJob>,
     /// Whether a `@node.raw` handler receives messages as undecoded text.
@@ -211,7 +211,9 @@ impl IncarnationState {
     }
 
     pub fn wake_event_loop(&mut self) {
-        self.ready.extend(self.idle_event_loop.take().map(|call| (call, HostResponse::none())));
+        self.ready.extend(
+            self.idle_event_loop.take().map(|call| ReadyCall { call, response: HostResponse::none() }),
+        );
     }
 
     pub fn is_withheld(&self, name: &str) -> bool {

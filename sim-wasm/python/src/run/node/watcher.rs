@@ -1,6 +1,6 @@
 //! Watches one step of a node from inside the interpreter. Watching changes nothing in the run.
 
-use crate::explain::MissedLookup;
+use crate::explain::{MissedLookup, ProgramLine};
 use crate::interpreter::error::PythonError;
 use crate::run::node_program::NodeProgram;
 use indexmap::IndexSet;
@@ -55,7 +55,7 @@ impl StepWatcher {
     pub fn lines(&self, program: &NodeProgram, script_names: &[String]) -> impl Iterator<Item = u32> {
         self.statements().filter_map(move |(source, offset)| {
             let reported = program.reported_lines.as_ref()?;
-            let (file, line) = place(program, script_names, source, offset)?;
+            let ProgramLine { file, line } = place(program, script_names, source, offset)?;
             reported.first_line(file, offset, line)
         })
     }
@@ -67,10 +67,10 @@ pub fn place(
     script_names: &[String],
     source: &str,
     offset: u32,
-) -> Option<(usize, u32)> {
+) -> Option<ProgramLine> {
     let file = script_names.iter().position(|name| name == source)?;
     let before = program.code.files[file].text.get(..offset as usize)?;
-    Some((file, before.split('\n').count() as u32))
+    Some(ProgramLine { file, line: before.split('\n').count() as u32 })
 }
 
 impl Watcher for StepWatcher {

@@ -16,7 +16,7 @@ pub mod sites;
 
 pub use flow::recorder::FlowRecorder;
 pub use flow::run::RunFlow;
-pub use recorder::{LineRecorder, RecorderScope};
+pub use recorder::{LineRecorder, RecordedHandlers, RecorderScope};
 
 #[derive(Debug, Clone)]
 pub enum ReplayRecorder {

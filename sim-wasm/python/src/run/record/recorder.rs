@@ -5,7 +5,7 @@
 
 use super::ReplayRecorder;
 use super::marks::Mark;
-use super::sites::{MarkKind, Site, SiteShape, instrument};
+use super::sites::{InstrumentedSites, MarkKind, Site, SiteShape, instrument};
 use crate::interpreter::snapshot::is_constant;
 use crate::run::node_program::NodeProgram;
 use engine::Effect;
@@ -76,10 +76,16 @@ fn sent_body(effect: &Effect) -> Option<ShownValue> {
     })
 }
 
+#[derive(Default)]
+pub struct RecordedHandlers {
+    pub handlers: Vec<HandlerSteps>,
+    pub skipped: Vec<EventId>,
+}
+
 impl LineRecorder {
     /// Instruments a program, so that its nodes report to the returned recorder.
     pub fn attach(program: &mut NodeProgram, scope: RecorderScope) -> Self {
-        let (sites, tracer) = instrument(program, &scope);
+        let InstrumentedSites { sites, tracer } = instrument(program, &scope);
         let finished = Vec::new();
         let skipped = Vec::new();
         let recording =
@@ -101,9 +107,12 @@ impl LineRecorder {
 
     /// Returns the recorded handlers, and the events of those that were left out.
     #[must_use]
-    pub fn take(&self) -> (Vec<HandlerSteps>, Vec<EventId>) {
+    pub fn take(&self) -> RecordedHandlers {
         let mut recording = self.lock();
-        (std::mem::take(&mut recording.finished), std::mem::take(&mut recording.skipped))
+        RecordedHandlers {
+            handlers: std::mem::take(&mut recording.finished),
+            skipped: std::mem::take(&mut recording.skipped),
+        }
     }
 
     pub(crate) fn wants(&self, event: EventId) -> bool {

@@ -50,8 +50,14 @@ pub enum SiteShape {
     Return,
 }
 
-/// Instruments the statements in a scope. Also returns the source that must load before the program.
-pub fn instrument(program: &mut NodeProgram, scope: &RecorderScope) -> (Vec<Site>, String) {
+pub struct InstrumentedSites {
+    pub sites: Vec<Site>,
+    /// The source that must load before the program.
+    pub tracer: String,
+}
+
+/// Instruments the statements in a scope.
+pub fn instrument(program: &mut NodeProgram, scope: &RecorderScope) -> InstrumentedSites {
     let only = if let RecorderScope::Line(line) = scope { Some(line) } else { None };
     let has_given_code = !matches!(scope, RecorderScope::OwnCode(_));
     let variables: BTreeSet<String> = program.code.variables().into_iter().map(str::to_owned).collect();
@@ -79,7 +85,7 @@ pub fn instrument(program: &mut NodeProgram, scope: &RecorderScope) -> (Vec<Site
         scopes.join(","),
         readers.join(",")
     );
-    (sites, tracer)
+    InstrumentedSites { sites, tracer }
 }
 
 struct SiteFinder<'a> {

@@ -12,7 +12,7 @@ pub fn unbalanced_bracket(
     error: TextSize,
 ) -> Option<SyntaxProblem> {
     let text = |range: TextRange| &source.text[range];
-    let line = |at: TextSize| source.position(at.to_usize()).0;
+    let line = |at: TextSize| source.position(at.to_usize()).line;
     let mut open: Vec<TextRange> = Vec::new();
     for &(kind, range) in tokens {
         match kind {

@@ -106,7 +106,7 @@ impl BrokenLine<'_> {
     }
 
     fn line_of(&self, range: TextRange) -> u32 {
-        self.source.position(range.start().to_usize()).0
+        self.source.position(range.start().to_usize()).line
     }
 
     fn indentation_at(&self, range: TextRange) -> &str {

@@ -160,12 +160,7 @@ impl MutationCollector<'_> {
     }
 
     /// Replaces the operator between the `left` and `right` operands.
-    fn replace_operator(
-        &mut self,
-        expr: &Expr,
-        (left, right): (TextRange, TextRange),
-        (old, new): (&str, &str),
-    ) {
+    fn replace_operator(&mut self, expr: &Expr, left: TextRange, right: TextRange, old: &str, new: &str) {
         let middle = TextRange::new(left.end(), right.start());
         let replacement = self.text(middle).replacen(old, new, 1);
         let description = format!("`{new}` for `{old}` in `{}`", self.text(expr.range()));
@@ -174,34 +169,34 @@ impl MutationCollector<'_> {
 
     fn swap_boolean_operator(&mut self, expr: &Expr, op: BoolOp) {
         let Expr::BoolOp(boolean) = expr else { return };
-        let operators = if op == BoolOp::And { ("and", "or") } else { ("or", "and") };
+        let (old, new) = if op == BoolOp::And { ("and", "or") } else { ("or", "and") };
         if let [left, right] = boolean.values.as_slice() {
-            self.replace_operator(expr, (left.range(), right.range()), operators);
+            self.replace_operator(expr, left.range(), right.range(), old, new);
         }
     }
 
     fn shift_boundary(&mut self, expr: &Expr, op: CmpOp) {
         let Expr::Compare(compare) = expr else { return };
         let [left, right] = &*compare.operands else { return };
-        let operators = match op {
+        let (old, new) = match op {
             CmpOp::Lt => ("<", "<="),
             CmpOp::LtE => ("<=", "<"),
             CmpOp::Gt => (">", ">="),
             CmpOp::GtE => (">=", ">"),
             _ => return,
         };
-        self.replace_operator(expr, (left.range(), right.range()), operators);
+        self.replace_operator(expr, left.range(), right.range(), old, new);
     }
 
     fn swap_arithmetic_operator(&mut self, expr: &Expr, op: Operator) {
         let Expr::BinOp(binary) = expr else { return };
-        let operators = match op {
+        let (old, new) = match op {
             Operator::Add => ("+", "-"),
             Operator::Sub => ("-", "+"),
             Operator::Mult => ("*", "+"),
             _ => return,
         };
-        self.replace_operator(expr, (binary.left.range(), binary.right.range()), operators);
+        self.replace_operator(expr, binary.left.range(), binary.right.range(), old, new);
     }
 
     fn off_by_one(&mut self, expr: &Expr, number: &Number) {

@@ -236,7 +236,7 @@ impl Visitor<'_> for FileKinds {
                 self.visit_expr(&assignment.value);
                 assignments(stmt)
                     .into_iter()
-                    .for_each(|(target, value)| self.visit_assignment(target, Some(value), None));
+                    .for_each(|pair| self.visit_assignment(pair.target, Some(pair.value), None));
             }
             Stmt::AnnAssign(field) => {
                 field.value.iter().for_each(|value| self.visit_expr(value));
@@ -276,19 +276,26 @@ impl Visitor<'_> for FileKinds {
     }
 }
 
+pub struct TargetValue<'a> {
+    pub target: &'a Expr,
+    pub value: &'a Expr,
+}
+
 /// Returns each target of an assignment with its value. `a, b = 1, 2` has two.
-pub fn assignments(stmt: &Stmt) -> Vec<(&Expr, &Expr)> {
+pub fn assignments(stmt: &Stmt) -> Vec<TargetValue<'_>> {
     let is_plain = |tuple: &ExprTuple| !tuple.iter().any(Expr::is_starred_expr);
     match stmt {
         Stmt::Assign(assignment) => match (&*assignment.targets, &*assignment.value) {
             ([Expr::Tuple(targets)], Expr::Tuple(values))
                 if targets.len() == values.len() && is_plain(targets) && is_plain(values) =>
             {
-                targets.iter().zip(values).collect()
+                targets.iter().zip(values).map(|(target, value)| TargetValue { target, value }).collect()
             }
-            (targets, value) => targets.iter().map(|target| (target, value)).collect(),
+            (targets, value) => targets.iter().map(|target| TargetValue { target, value }).collect(),
         },
-        Stmt::AnnAssign(field) => field.value.iter().map(|value| (&*field.target, &**value)).collect(),
+        Stmt::AnnAssign(field) => {
+            field.value.iter().map(|value| TargetValue { target: &field.target, value }).collect()
+        }
         _ => Vec::new(),
     }
 }

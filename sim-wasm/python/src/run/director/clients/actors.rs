@@ -1,6 +1,6 @@
 //! Adds actors, the services that a scenario plays, and sends their messages.
 
-use crate::interpreter::host::{HostResponse, HostResult};
+use crate::interpreter::host::{HostResponse, HostResult, PyError};
 use crate::interpreter::values::view_from_python;
 use crate::run::arguments::Arguments;
 use crate::run::director::host::{DirectorHost, required_text};
@@ -12,8 +12,10 @@ impl DirectorHost<'_> {
     pub(crate) fn join_actor(&mut self, raw_args: &CallArgs) -> HostResult {
         let name = required_text(raw_args.arg(0), "an actor's name")?;
         let joined = self.world.join(&name, ProcessKind::Service, None);
-        let actor =
-            joined.ok_or_else(|| (ExcType::ValueError, format!("actor: {}", self.join_error(&name))))?;
+        let actor = joined.ok_or_else(|| PyError {
+            kind: ExcType::ValueError,
+            message: format!("actor: {}", self.join_error(&name)),
+        })?;
         self.state.participants.add_actor(actor);
         Ok(HostResponse::Value(MontyObject::string(name)))
     }
@@ -40,7 +42,7 @@ impl DirectorHost<'_> {
             let address = name.as_str().and_then(|name| self.world.directory().address(name));
             address
                 .map_or_else(|| self.resolve_name(Some(name)), Ok)
-                .map_err(|(_, message)| arguments.value_error(message))
+                .map_err(|error| arguments.value_error(error.message))
         };
         let from = process("dest")?;
         let to = process("src")?;

@@ -56,6 +56,11 @@ const CLIENTS_MAX: u32 = 100;
 /// This is shorter than Maelstrom's 60 s, because a learner waits for the run.
 const DEFAULT_DURATION: Time = Time::from_ms(10_000);
 
+pub(crate) struct OperationSelection {
+    pub selected: BTreeSet<OpId>,
+    pub final_invocations: BTreeSet<EventId>,
+}
+
 impl DirectorHost<'_> {
     pub(crate) fn start_load(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let name = arguments.receiver().and_then(|name| name.as_str()).unwrap_or_default();
@@ -187,7 +192,7 @@ impl DirectorHost<'_> {
         &mut self,
         number: &ObjectRef<'_>,
         arguments: &Arguments<'_>,
-    ) -> Result<(BTreeSet<OpId>, BTreeSet<EventId>), PyError> {
+    ) -> Result<OperationSelection, PyError> {
         let number = number.as_int().and_then(|number| usize::try_from(number).ok());
         let started = number.and_then(|number| self.state.loads.started.get(number));
         let started = started.ok_or_else(|| {
@@ -196,10 +201,10 @@ impl DirectorHost<'_> {
         let operations = started.load.operations();
         let final_operations =
             operations.iter().filter(|operation| operation.purpose == OperationPurpose::Final);
-        Ok((
-            operations.iter().filter_map(|operation| operation.op).collect(),
-            final_operations.filter_map(|operation| operation.invoke_event).collect(),
-        ))
+        Ok(OperationSelection {
+            selected: operations.iter().filter_map(|operation| operation.op).collect(),
+            final_invocations: final_operations.filter_map(|operation| operation.invoke_event).collect(),
+        })
     }
 
     pub(crate) fn load_clients(&mut self, arguments: &Arguments<'_>) -> HostResult {

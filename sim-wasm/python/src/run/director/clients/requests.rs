@@ -95,7 +95,7 @@ impl DirectorHost<'_> {
         pairs.retain(|(key, _)| key != "msg_id");
         pairs.push(("msg_id".to_owned(), Value::Int(msg_id)));
         let payload = Arc::new(Payload::Body(Value::Map(pairs)));
-        let (op, event) = self.world.invoke(client, node, Arc::clone(&payload));
+        let engine::StartedOperation { op, event } = self.world.invoke(client, node, Arc::clone(&payload));
         self.world.send(client, node, payload);
         let requests = &mut self.state.requests;
         requests.next_number += 1;
@@ -118,7 +118,7 @@ impl DirectorHost<'_> {
     pub(crate) fn await_response(&mut self, call: u32, raw_args: &CallArgs) -> HostResult {
         let number = raw_args.arg(0).and_then(|number| number.as_int()).unwrap_or_default();
         let Some(request) = self.state.requests.pending.get_mut(&number) else {
-            return Err((ExcType::RuntimeError, "this call has ended".to_owned()));
+            return Err(PyError { kind: ExcType::RuntimeError, message: "this call has ended".to_owned() });
         };
         request.call = Some(call);
         let timeout = request.timeout;
@@ -146,7 +146,8 @@ impl DirectorHost<'_> {
     pub(crate) fn on_message(
         &mut self,
         receiver: ProcessId,
-        (from, to): (ProcessId, ProcessId),
+        from: ProcessId,
+        to: ProcessId,
         payload: &Arc<Payload>,
         event: EventId,
     ) {

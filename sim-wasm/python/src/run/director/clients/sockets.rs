@@ -88,8 +88,7 @@ impl DirectorHost<'_> {
         self.world.with_streams(|streams| streams.shutdown(socket)).map_err(connection_error)?;
         if let Some((call, _)) = self.find_waiter(socket, |condition| condition == SocketCondition::Writable)
         {
-            let (kind, message) = connection_error(StreamError::ShutDown);
-            self.resume_socket_waiter(call, HostResponse::Raise(kind, message));
+            self.resume_socket_waiter(call, connection_error(StreamError::ShutDown).into());
         }
         Ok(HostResponse::none())
     }
@@ -226,8 +225,7 @@ impl DirectorHost<'_> {
     /// Raises the error in every call that waits on this socket.
     fn fail_socket_waiters(&mut self, socket: Socket, error: StreamError) {
         while let Some((call, _)) = self.find_waiter(socket, |_| true) {
-            let (kind, message) = connection_error(error);
-            self.resume_socket_waiter(call, HostResponse::Raise(kind, message));
+            self.resume_socket_waiter(call, connection_error(error).into());
         }
     }
 
@@ -237,14 +235,11 @@ impl DirectorHost<'_> {
             Ok(ReadResult::Bytes(data)) => Some(HostResponse::Value(MontyObject::bytes(data))),
             Ok(ReadResult::End) => Some(HostResponse::Value(MontyObject::bytes(Vec::new()))),
             Ok(ReadResult::WouldBlock) => None,
-            Err(error) => {
-                let (kind, message) = connection_error(error);
-                Some(HostResponse::Raise(kind, message))
-            }
+            Err(error) => Some(connection_error(error).into()),
         }
     }
 }
 
 fn connection_error(error: StreamError) -> PyError {
-    (CONNECTION_ERROR, error.to_string())
+    PyError { kind: CONNECTION_ERROR, message: error.to_string() }
 }

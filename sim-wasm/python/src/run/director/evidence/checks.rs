@@ -4,6 +4,7 @@ use crate::api::keyword_for_setting;
 use crate::interpreter::host::{HostResponse, HostResult, PyError};
 use crate::interpreter::values::{to_display_value, to_python, view_from_python};
 use crate::run::arguments::Arguments;
+use crate::run::director::clients::loads::OperationSelection;
 use crate::run::director::host::{DirectorHost, required_text};
 use crate::syntax::scan::demangle;
 use checkers::{
@@ -24,6 +25,12 @@ enum CheckSubject<'a> {
 
 const FIGURES_MAX: usize = 16;
 
+struct GatheredEvidence {
+    evidence: Evidence,
+    /// The locations that only facts without an event use.
+    synthetic: BTreeSet<Location>,
+}
+
 impl DirectorHost<'_> {
     /// Implements `check.NAME(name, of, **options)`.
     pub(crate) fn run_check(&mut self, arguments: &Arguments<'_>) -> HostResult {
@@ -37,7 +44,7 @@ impl DirectorHost<'_> {
                 check.name
             )));
         }
-        let (evidence, synthetic) = self.evidence(check, &options, arguments)?;
+        let GatheredEvidence { evidence, synthetic } = self.evidence(check, &options, arguments)?;
         let finding = match check.judge(&evidence, &options) {
             Ok(finding) => finding,
             Err(CheckError::Settings(message)) => return Err(arguments.value_error(message)),
@@ -52,7 +59,7 @@ impl DirectorHost<'_> {
     pub(crate) fn measure(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let check = called_check(arguments);
         let options = read_options(check, arguments)?;
-        let (evidence, _) = self.evidence(check, &options, arguments)?;
+        let evidence = self.evidence(check, &options, arguments)?.evidence;
         match check.judge(&evidence, &options) {
             Ok(finding) => Ok(HostResponse::Value(to_python(&finding.as_value()))),
             Err(CheckError::Settings(message)) => Err(arguments.value_error(message)),
@@ -190,7 +197,7 @@ impl DirectorHost<'_> {
         check: &Check,
         options: &[(String, Value)],
         arguments: &Arguments<'_>,
-    ) -> Result<(Evidence, BTreeSet<Location>), PyError> {
+    ) -> Result<GatheredEvidence, PyError> {
         let subject = read_subject(arguments)?;
         let trace = self.trace_so_far();
         let evidence = match (check.needs, &subject) {
@@ -210,11 +217,10 @@ impl DirectorHost<'_> {
                     .expected_error("of", "a list of facts (dicts), or nothing for the views watched"));
             }
             (EvidenceKind::Records, CheckSubject::Items(items)) => {
-                let (records, synthetic) = read_facts(items, &trace, arguments)?;
-                return Ok((Evidence { records, trace, ..Evidence::default() }, synthetic));
+                return read_facts(items, trace, arguments);
             }
         };
-        Ok((evidence, BTreeSet::new()))
+        Ok(GatheredEvidence { evidence, synthetic: BTreeSet::new() })
     }
 
     pub(crate) fn trace_so_far(&self) -> Trace {
@@ -228,10 +234,13 @@ impl DirectorHost<'_> {
         trace: &Trace,
         arguments: &Arguments<'_>,
     ) -> Result<History, PyError> {
-        let (selected, final_invocations) = match subject {
+        let OperationSelection { selected, final_invocations } = match subject {
             CheckSubject::WholeRun => return Ok(History::from_trace(trace, |_| true)),
             CheckSubject::Load(number) => self.load_operations(number, arguments)?,
-            CheckSubject::Items(items) => (selected_operations(items, trace, arguments)?, BTreeSet::new()),
+            CheckSubject::Items(items) => OperationSelection {
+                selected: selected_operations(items, trace, arguments)?,
+                final_invocations: BTreeSet::new(),
+            },
         };
         let mut history = History::from_trace(trace, |op| selected.contains(&op));
         for operation in &mut history.operations {
@@ -289,31 +298,31 @@ fn read_subject<'a>(arguments: &Arguments<'a>) -> Result<CheckSubject<'a>, PyErr
     }
 }
 
-/// Returns the facts as records, and the locations that only facts without an event use.
 fn read_facts(
     items: &[ObjectRef<'_>],
-    trace: &Trace,
+    trace: Trace,
     arguments: &Arguments<'_>,
-) -> Result<(Vec<Record>, BTreeSet<Location>), PyError> {
-    let facts = items.iter().map(|item| read_fact(*item, trace, arguments));
+) -> Result<GatheredEvidence, PyError> {
+    let facts = items.iter().map(|item| read_fact(*item, &trace, arguments));
     let facts = facts.collect::<Result<Vec<_>, _>>()?;
     let locations = |with_event: bool| {
-        let locations = facts.iter().filter(move |(_, has_event)| *has_event == with_event);
-        locations.map(|(record, _)| record.location).collect::<BTreeSet<_>>()
+        let locations = facts.iter().filter(move |fact| fact.has_event == with_event);
+        locations.map(|fact| fact.record.location).collect::<BTreeSet<_>>()
     };
     let synthetic = &locations(false) - &locations(true);
-    let records = facts.into_iter().map(|(record, _)| record).collect();
-    Ok((records, synthetic))
+    let records = facts.into_iter().map(|fact| fact.record).collect();
+    Ok(GatheredEvidence { evidence: Evidence { records, trace, ..Evidence::default() }, synthetic })
+}
+
+struct ReadFact {
+    record: Record,
+    has_event: bool,
 }
 
 /// Reads a fact, and returns whether it names an event. A fact is a dict with `who` (or `node`, `client`,
 /// `process`), `at` in ms, `event` or `events`, and the check's fields. Without an event, it is located at
 /// the last event up to its time.
-fn read_fact(
-    item: ObjectRef<'_>,
-    trace: &Trace,
-    arguments: &Arguments<'_>,
-) -> Result<(Record, bool), PyError> {
+fn read_fact(item: ObjectRef<'_>, trace: &Trace, arguments: &Arguments<'_>) -> Result<ReadFact, PyError> {
     let value = view_from_python(item)
         .map_err(|reason| arguments.value_error(format!("a fact cannot be {reason}")))?;
     let Value::Map(_) = value else {
@@ -342,7 +351,10 @@ fn read_fact(
         event_count.saturating_sub(1)
     };
     let location = Location(u32::try_from(event.unwrap_or_else(latest_event)).unwrap_or(u32::MAX));
-    Ok((Record { location, at: at.unwrap_or_default(), node: process, value }, event.is_some()))
+    Ok(ReadFact {
+        record: Record { location, at: at.unwrap_or_default(), node: process, value },
+        has_event: event.is_some(),
+    })
 }
 
 /// Reads a list of event numbers. Python's `None` names no event.

@@ -24,11 +24,23 @@ impl MessageFilter {
     }
 }
 
+struct DeliveredCopy {
+    at: Time,
+    event: EventId,
+    altered: Option<Arc<Payload>>,
+}
+
+struct DroppedCopy {
+    at: Time,
+    event: EventId,
+    reason: DropReason,
+}
+
 #[derive(Default)]
 struct MessageCopies {
     created: u32,
-    delivered: Vec<(Time, EventId, Option<Arc<Payload>>)>,
-    dropped: Vec<(Time, EventId, DropReason)>,
+    delivered: Vec<DeliveredCopy>,
+    dropped: Vec<DroppedCopy>,
 }
 
 /// Converts a message that reached a client or an actor.
@@ -71,8 +83,8 @@ pub fn list(recorder: &Recorder, directory: &Directory, filter: &MessageFilter) 
         let outcomes = &copies[message];
         let sent = EventId(u32::try_from(index).unwrap_or(u32::MAX));
         let mut events = vec![event_to_python(sent)];
-        events.extend(outcomes.delivered.iter().map(|(_, event, _)| event_to_python(*event)));
-        events.extend(outcomes.dropped.iter().map(|(_, event, _)| event_to_python(*event)));
+        events.extend(outcomes.delivered.iter().map(|copy| event_to_python(copy.event)));
+        events.extend(outcomes.dropped.iter().map(|copy| event_to_python(copy.event)));
         let finished = outcomes.delivered.len() + outcomes.dropped.len();
         found.push(dict([
             ("id", MontyObject::int(i64::from(message.0))),
@@ -102,10 +114,18 @@ fn copies_by_message(recorder: &Recorder) -> BTreeMap<MessageId, MessageCopies> 
                 copies.entry(*message).or_default().created += 1;
             }
             EventKind::Deliver { message, altered, .. } => {
-                copies.entry(*message).or_default().delivered.push((event.at, id, altered.clone()));
+                copies.entry(*message).or_default().delivered.push(DeliveredCopy {
+                    at: event.at,
+                    event: id,
+                    altered: altered.clone(),
+                });
             }
             EventKind::Drop { message, reason, .. } => {
-                copies.entry(*message).or_default().dropped.push((event.at, id, *reason));
+                copies.entry(*message).or_default().dropped.push(DroppedCopy {
+                    at: event.at,
+                    event: id,
+                    reason: *reason,
+                });
             }
             _ => {}
         }
@@ -113,7 +133,7 @@ fn copies_by_message(recorder: &Recorder) -> BTreeMap<MessageId, MessageCopies> 
     copies
 }
 
-fn delivery_to_python((at, event, altered): &(Time, EventId, Option<Arc<Payload>>)) -> MontyObject {
+fn delivery_to_python(DeliveredCopy { at, event, altered }: &DeliveredCopy) -> MontyObject {
     let (text, body) = match altered.as_deref() {
         Some(Payload::Text(text)) => (MontyObject::string(text.as_str()), MontyObject::none()),
         Some(Payload::Body(body)) => (MontyObject::none(), to_python(body)),
@@ -122,7 +142,7 @@ fn delivery_to_python((at, event, altered): &(Time, EventId, Option<Arc<Payload>
     dict([("at", time_to_python(*at)), ("event", event_to_python(*event)), ("text", text), ("body", body)])
 }
 
-fn drop_to_python((at, event, reason): &(Time, EventId, DropReason)) -> MontyObject {
+fn drop_to_python(DroppedCopy { at, event, reason }: &DroppedCopy) -> MontyObject {
     let reason = match reason {
         DropReason::Loss => "loss",
         DropReason::Cut => "cut",

@@ -72,8 +72,8 @@ pub fn blame_message(exception: &PythonError, code: &NearbyCode<'_>, world: &Wor
     let text = &demangle(exception.message().unwrap_or_default());
     let bodies = sent_bodies(world);
     let is_lookup = exception.exc_type() == KeyError;
-    let (sent, problem) = if is_lookup && code.distance(text) == Some(0) {
-        (lacking(&bodies, text, code)?, format!("it has no field `{text}`"))
+    let SuspectBody { sent, problem } = if is_lookup && code.distance(text) == Some(0) {
+        SuspectBody { sent: lacking(&bodies, text, code)?, problem: format!("it has no field `{text}`") }
     } else {
         mistyped(&bodies, if is_lookup { "" } else { text.as_str() }, code)?
     };
@@ -120,12 +120,13 @@ fn lacking<'b>(bodies: &'b [SentBody], field: &str, code: &NearbyCode<'_>) -> Op
     })
 }
 
+struct SuspectBody<'a> {
+    sent: &'a SentBody,
+    problem: String,
+}
+
 /// Prefers the field that is read nearest to the exception, and then its rarest type.
-fn mistyped<'b>(
-    bodies: &'b [SentBody],
-    error: &str,
-    code: &NearbyCode<'_>,
-) -> Option<(&'b SentBody, String)> {
+fn mistyped<'b>(bodies: &'b [SentBody], error: &str, code: &NearbyCode<'_>) -> Option<SuspectBody<'b>> {
     let named: Vec<&str> =
         error.split(|next: char| !next.is_alphabetic()).filter(|word| TYPE_NAMES.contains(word)).collect();
     let mut found: BTreeMap<_, (usize, &SentBody, &Value)> = BTreeMap::new();
@@ -146,7 +147,7 @@ fn mistyped<'b>(
         Some(((distance, depth, is_for_node, count), sent, name, value))
     });
     let (_, sent, name, value) = ranked.min_by_key(|(rank, ..)| *rank)?;
-    Some((sent, format!("its field `{name}` is {}", describe(value))))
+    Some(SuspectBody { sent, problem: format!("its field `{name}` is {}", describe(value)) })
 }
 
 const TYPE_NAMES: [&str; 7] = ["NoneType", "bool", "int", "float", "str", "list", "dict"];

@@ -25,7 +25,7 @@ impl DirectorHost<'_> {
         let processes = arguments
             .rest()
             .into_iter()
-            .map(|name| self.resolve_name(Some(name)).map_err(|(_, message)| arguments.value_error(message)));
+            .map(|name| self.resolve_name(Some(name)).map_err(|error| arguments.value_error(error.message)));
         let processes = processes.collect::<Result<Vec<_>, _>>()?;
         let expected = "a list of the fields that checks read, such as [\"role\", \"term\"]";
         let fields = arguments.items("fields", expected)?.unwrap_or_default();

@@ -128,6 +128,11 @@ fn newest_first(world: &World) -> impl Iterator<Item = (EventId, &Event)> {
     ids.filter_map(|id| Some((id, log.get(id)?)))
 }
 
+struct CountedAction {
+    action: NodeAction,
+    count: i64,
+}
+
 impl DirectorHost<'_> {
     pub(crate) fn wait_for_unusual(&mut self, call: u32, arguments: &Arguments<'_>) -> HostResult {
         if self.state.actions.waiter.is_some() {
@@ -148,7 +153,7 @@ impl DirectorHost<'_> {
     pub(crate) fn on_action(&mut self, trigger: Trigger) {
         let token = self.state.register_wait(PendingWait::Action(trigger.clone()));
         self.world.add_trigger(trigger, 1, false, false, TriggerAction::Wakeup(token));
-        if let Some((action, count)) = self.rarest_new_action() {
+        if let Some(CountedAction { action, count }) = self.rarest_new_action() {
             self.end_wait_for_unusual(dict([
                 ("node", self.name_of(action.node)),
                 ("peer", action.peer.map_or_else(MontyObject::none, |peer| self.name_of(peer))),
@@ -168,7 +173,7 @@ impl DirectorHost<'_> {
         }
     }
 
-    fn rarest_new_action(&mut self) -> Option<(NodeAction, i64)> {
+    fn rarest_new_action(&mut self) -> Option<CountedAction> {
         let log = &self.world.recorder().log;
         let watch = &mut self.state.actions;
         watch.update_unsynced_files(self.world);
@@ -187,11 +192,11 @@ impl DirectorHost<'_> {
             if let Some(waiter) = watch.waiter
                 && last.is_none_or(|last| last + waiter.quiet <= event.at)
             {
-                unusual.push((action, history.count));
+                unusual.push(CountedAction { action, count: history.count });
             }
         }
         watch.position = log.len();
-        unusual.into_iter().min_by_key(|(_, count)| *count)
+        unusual.into_iter().min_by_key(|counted| counted.count)
     }
 
     pub(crate) fn latest_messages(&self, arguments: &Arguments<'_>) -> HostResult {

@@ -1,7 +1,7 @@
 //! The director's part in a search over all orders. The search's function builds the cluster and describes the search.
 //! Then the prelude waits for states, and evaluates the properties in each.
 
-use crate::interpreter::host::{HostResponse, HostResult};
+use crate::interpreter::host::{HostResponse, HostResult, PyError};
 use crate::interpreter::values::view_from_python;
 use crate::run::director::files::scenarios::{ScenarioDeclaration, ScenarioKind};
 use crate::run::director::host::{DirectorHost, required_text};
@@ -34,8 +34,10 @@ impl DirectorHost<'_> {
 
     pub(crate) fn exchange_with_search(&mut self, call: u32, raw_args: &CallArgs) -> HostResult {
         let output = raw_args.arg(0).map(view_from_python).transpose();
-        let output =
-            output.map_err(|reason| (ExcType::TypeError, format!("a search cannot hold {reason}")))?;
+        let output = output.map_err(|reason| PyError {
+            kind: ExcType::TypeError,
+            message: format!("a search cannot hold {reason}"),
+        })?;
         self.state.search = SearchExchange { output, waiter: Some(call) };
         Ok(HostResponse::Pending)
     }

@@ -3,6 +3,7 @@
 use crate::interpreter::host::HostResult;
 use crate::run::director::evidence::queries::{dict, list_response};
 use crate::run::director::host::{DirectorHost, event_to_python, time_to_python};
+use engine::Probability;
 use monty_types::MontyObject;
 use std::collections::BTreeMap;
 use trace::{Event, EventId, EventKind, FaultKind};
@@ -21,8 +22,11 @@ impl DirectorHost<'_> {
                 ("nodes", MontyObject::list(kind.processes().into_iter().map(|node| self.name_of(node)))),
                 (
                     "chance",
-                    probability_of(kind).map_or_else(MontyObject::none, |(chance, of)| {
-                        MontyObject::list([MontyObject::int(chance.into()), MontyObject::int(of.into())])
+                    probability_of(kind).map_or_else(MontyObject::none, |probability| {
+                        MontyObject::list([
+                            MontyObject::int(probability.numerator.into()),
+                            MontyObject::int(probability.denominator.into()),
+                        ])
                     }),
                 ),
                 ("at", time_to_python(event.at)),
@@ -54,14 +58,15 @@ const fn kind_name(kind: &FaultKind) -> &'static str {
     }
 }
 
-/// Returns the numerator and denominator of a probabilistic fault.
-const fn probability_of(kind: &FaultKind) -> Option<(u32, u32)> {
+const fn probability_of(kind: &FaultKind) -> Option<Probability> {
     match kind {
         FaultKind::Loss { numerator, denominator }
         | FaultKind::Duplication { numerator, denominator }
         | FaultKind::Corruption { numerator, denominator }
         | FaultKind::Falsification { numerator, denominator }
-        | FaultKind::Reordering { numerator, denominator, .. } => Some((*numerator, *denominator)),
+        | FaultKind::Reordering { numerator, denominator, .. } => {
+            Some(Probability { numerator: *numerator, denominator: *denominator })
+        }
         _ => None,
     }
 }

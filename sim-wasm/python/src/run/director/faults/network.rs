@@ -5,14 +5,20 @@ use crate::interpreter::host::{HostResponse, HostResult, PyError};
 use crate::run::arguments::Arguments;
 use crate::run::director::host::DirectorHost;
 use engine::{
-    Bandwidth, Latency, LinkRules, LinkScope, Links, PartitionShape, Probability, World, links_between,
-    links_except,
+    Bandwidth, FaultRate, Latency, LinkRules, LinkScope, Links, PartitionShape, Probability, World,
+    links_between, links_except,
 };
 use monty_types::{MontyObject, ObjectRef};
+use std::ops::RangeInclusive;
 use trace::{FaultId, OutageFilter, ProcessId, ProcessKind};
 
 /// A method of the world that starts or ends a probabilistic fault.
-type RandomFaultSetter = fn(&mut World, Option<(Probability, LinkScope)>);
+type RandomFaultSetter = fn(&mut World, Option<FaultRate>);
+
+struct ThirdParty {
+    links: Vec<(ProcessId, ProcessId)>,
+    cut: HostResponse,
+}
 
 impl DirectorHost<'_> {
     pub(crate) fn set_random_fault(
@@ -116,7 +122,7 @@ impl DirectorHost<'_> {
             let names = group.items().filter(|_| group.as_str().is_none());
             let names = names.ok_or_else(|| arguments.value_error("a group is a list of names"))?;
             let group = names.into_iter().map(|name| {
-                self.resolve_name(Some(name)).map_err(|(_, message)| arguments.value_error(message))
+                self.resolve_name(Some(name)).map_err(|error| arguments.value_error(error.message))
             });
             resolved.push(group.collect::<Result<Vec<_>, _>>()?);
         }
@@ -171,7 +177,7 @@ impl DirectorHost<'_> {
             let ends = pair.items().filter(|ends| ends.len() == 2 && pair.as_str().is_none());
             let ends = ends.ok_or_else(|| arguments.expected_error("links", expected))?;
             let find =
-                |name| self.resolve_name(Some(name)).map_err(|(_, message)| arguments.value_error(message));
+                |name| self.resolve_name(Some(name)).map_err(|error| arguments.value_error(error.message));
             remaining.insert((find(ends[0])?, find(ends[1])?));
         }
         let links = links_except(&self.world.directory().nodes, &remaining);
@@ -220,7 +226,7 @@ impl DirectorHost<'_> {
         &mut self,
         arguments: &Arguments<'_>,
         install: fn(&mut World, ProcessId, ProcessId, ProcessId) -> FaultId,
-    ) -> Result<(Vec<(ProcessId, ProcessId)>, HostResponse), PyError> {
+    ) -> Result<ThirdParty, PyError> {
         let a = self.process_argument(arguments, "a")?;
         let b = self.process_argument(arguments, "b")?;
         let observer = self.process_argument(arguments, "by")?;
@@ -230,15 +236,15 @@ impl DirectorHost<'_> {
         }
         let links = if arguments.flag("one_way", false)? { vec![(a, b)] } else { vec![(a, b), (b, a)] };
         let faults = links.iter().map(|(from, to)| install(self.world, *from, *to, observer)).collect();
-        Ok((links, self.register_cut(faults)))
+        Ok(ThirdParty { links, cut: self.register_cut(faults) })
     }
 
     pub(crate) fn tap(&mut self, arguments: &Arguments<'_>) -> HostResult {
-        self.add_third_party(arguments, World::tap).map(|(_, cut)| cut)
+        self.add_third_party(arguments, World::tap).map(|party| party.cut)
     }
 
     pub(crate) fn intercept(&mut self, arguments: &Arguments<'_>) -> HostResult {
-        let (links, cut) = self.add_third_party(arguments, World::intercept_link)?;
+        let ThirdParty { links, cut } = self.add_third_party(arguments, World::intercept_link)?;
         self.state.participants.intercepted_links.extend(links);
         Ok(cut)
     }
@@ -254,11 +260,9 @@ fn shape_names() -> String {
 }
 
 /// Reads `(chance, of, everywhere)`. A probability of 0 returns `None`, which ends the fault.
-fn read_probability_and_scope(
-    arguments: &Arguments<'_>,
-) -> Result<Option<(Probability, LinkScope)>, PyError> {
+fn read_probability_and_scope(arguments: &Arguments<'_>) -> Result<Option<FaultRate>, PyError> {
     let scope = if arguments.flag("everywhere", false)? { LinkScope::All } else { LinkScope::Nodes };
-    Ok(arguments.split_probability()?.map(|probability| (probability, scope)))
+    Ok(arguments.split_probability()?.map(|probability| FaultRate { probability, scope }))
 }
 
 /// A partial update of link rules. A field that is `None` keeps its value.
@@ -271,7 +275,7 @@ struct LinkRulesUpdate {
     reliable: Option<bool>,
     send_buffer: Option<u32>,
     receive_buffer: Option<u32>,
-    segment_sizes: Option<(u32, u32)>,
+    segment_sizes: Option<RangeInclusive<u32>>,
 }
 
 const BUFFER_BYTES_MAX: u32 = 16 * 1024 * 1024;
@@ -313,21 +317,22 @@ impl LinkRulesUpdate {
         let stream = rules.stream.get_or_insert_default();
         stream.send_buffer = self.send_buffer.map_or(stream.send_buffer, |bytes| bytes as usize);
         stream.receive_buffer = self.receive_buffer.map_or(stream.receive_buffer, |bytes| bytes as usize);
-        if let Some((min, max)) = self.segment_sizes {
+        if let Some(sizes) = &self.segment_sizes {
+            let (min, max) = sizes.clone().into_inner();
             stream.chunk_min = min as usize;
             stream.chunk_max = max as usize;
         }
     }
 }
 
-fn read_segment_sizes(arguments: &Arguments<'_>) -> Result<Option<(u32, u32)>, PyError> {
+fn read_segment_sizes(arguments: &Arguments<'_>) -> Result<Option<RangeInclusive<u32>>, PyError> {
     let error =
         || arguments.expected_error("chunk", "the minimum and maximum bytes of a segment, such as (1, 100)");
     let Some(pair) = arguments.get("chunk") else { return Ok(None) };
     let parts: Option<Vec<u32>> =
         pair.items().unwrap_or_default().iter().map(|part| u32::try_from(part.as_int()?).ok()).collect();
     match parts.as_deref() {
-        Some([min, max]) if (1..=*max).contains(min) && *max <= BUFFER_BYTES_MAX => Ok(Some((*min, *max))),
+        Some([min, max]) if (1..=*max).contains(min) && *max <= BUFFER_BYTES_MAX => Ok(Some(*min..=*max)),
         _ => Err(error()),
     }
 }

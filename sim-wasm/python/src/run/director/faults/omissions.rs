@@ -111,7 +111,10 @@ impl DirectorHost<'_> {
         }
         counts.omitted = (now, if counts.omitted.0 == now { counts.omitted.1 + 1 } else { 1 });
         if counts.omitted.1 > OMITTED_PER_INSTANT_MAX {
-            return Err((ExcType::RuntimeError, "the scenario needs a request that was left out".to_owned()));
+            return Err(PyError {
+                kind: ExcType::RuntimeError,
+                message: "the scenario needs a request that was left out".to_owned(),
+            });
         }
         Ok(false)
     }

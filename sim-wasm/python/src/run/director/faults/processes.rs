@@ -129,7 +129,7 @@ impl DirectorHost<'_> {
         }
         let trigger = match (point, action) {
             (FaultPoint::Disk(op), TriggerAction::Kill(_, crash_mode)) => {
-                self.world.kill_at_disk(process, (op, file), nth, after, crash_mode);
+                self.world.kill_at_disk(process, op, file, nth, after, crash_mode);
                 return Ok(HostResponse::none());
             }
             (FaultPoint::Disk(op), _) => Trigger::Disk { process: Some(process), op, file },
@@ -190,7 +190,7 @@ impl DirectorHost<'_> {
                 variables.map(|(name, value)| (name, value.to_json_or_text(STOLEN_CHARS_MAX))),
             ))
         } else {
-            to_plain_data(variables, ObjectForm::Text).0
+            to_plain_data(variables, ObjectForm::Text).object
         };
         Ok(HostResponse::Value(dict([("disk", disk), ("variables", variables)])))
     }

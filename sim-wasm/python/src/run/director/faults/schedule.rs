@@ -98,12 +98,17 @@ pub fn tag_call(call: u32, caller: HostCaller) -> u32 {
     }
 }
 
+pub struct UntaggedCall {
+    pub caller: HostCaller,
+    pub call: u32,
+}
+
 /// Reverses [`tag_call`].
-pub const fn untag_call(call: u32) -> (HostCaller, u32) {
+pub const fn untag_call(call: u32) -> UntaggedCall {
     if call & SCHEDULE_CALL_BIT == 0 {
-        (HostCaller::Scenario, call)
+        UntaggedCall { caller: HostCaller::Scenario, call }
     } else {
-        (HostCaller::FaultSchedule, call & !SCHEDULE_CALL_BIT)
+        UntaggedCall { caller: HostCaller::FaultSchedule, call: call & !SCHEDULE_CALL_BIT }
     }
 }
 
@@ -144,15 +149,15 @@ impl DirectorHost<'_> {
         let is_allowed =
             ALLOWED_OBJECTS.iter().any(|object| name.starts_with(object)) || TIME_FUNCTIONS.contains(&name);
         if !is_allowed || crate::api::FORBIDDEN_IN_SCHEDULE.contains(&name) {
-            return Err((
-                ExcType::RuntimeError,
-                format!("a fault schedule can't call {name}: it can only inject faults"),
-            ));
+            return Err(PyError {
+                kind: ExcType::RuntimeError,
+                message: format!("a fault schedule can't call {name}: it can only inject faults"),
+            });
         }
         let names_program = raw_args.kwargs().any(|(key, _)| key.as_str() == Some("program"));
         if name == "fault.restart" && (names_program || raw_args.args().count() > 1) {
             let message = "a fault schedule can't change a node's program: call fault.restart(name)";
-            return Err((ExcType::RuntimeError, message.to_owned()));
+            return Err(PyError { kind: ExcType::RuntimeError, message: message.to_owned() });
         }
         let injects_fault =
             !HARMLESS.contains(&name) && !TIME_FUNCTIONS.contains(&name) && !ends_fault(name, raw_args);
@@ -175,24 +180,30 @@ fn entry_point(script: &PythonScript) -> &'static str {
     if has_old_name && !is_helper { OLD_SCHEDULE_FUNCTION } else { SCHEDULE_FUNCTION }
 }
 
+pub struct FailedStart {
+    pub exception: PythonError,
+    /// The script's name in tracebacks.
+    pub file: String,
+}
+
 /// Starts a fault schedule in a new interpreter. Both results include the script's traceback name.
 pub fn start(
     script: &PythonScript,
     seed: u64,
     host: &mut DirectorHost<'_>,
-) -> Result<(Interpreter, String), (PythonError, String)> {
+) -> Result<(Interpreter, String), FailedStart> {
     let mut interpreter = Interpreter::new(seed, LEARNER_LIMIT);
     let mut file = String::new();
     script.notes.iter().for_each(|note| host.world.diagnose(note.clone()));
     crate::load::polyfill::load([script], &mut interpreter, host)
-        .map_err(|exception| (exception, file.clone()))?;
+        .map_err(|exception| FailedStart { exception, file: file.clone() })?;
     let sources = [PRELUDE, generated_prelude(), &script.text];
     for text in sources {
         file = interpreter.next_script_name();
-        interpreter.feed(text, host).map_err(|exception| (exception, file.clone()))?;
+        interpreter.feed(text, host).map_err(|exception| FailedStart { exception, file: file.clone() })?;
     }
     let driver = format!("await {}()\n_sim_schedule_done()", entry_point(script));
-    interpreter.feed(&driver, host).map_err(|exception| (exception, file.clone()))?;
+    interpreter.feed(&driver, host).map_err(|exception| FailedStart { exception, file: file.clone() })?;
     Ok((interpreter, file))
 }
 
@@ -201,9 +212,9 @@ pub fn explain_schedule_error(exception: &PythonError, script: &PythonScript, fi
     let message = exception.message().unwrap_or_default();
     let mut diagnostic = explain_exception(exception, &[(script, file)], crate::api::FAULT_SCHEDULE);
     // A schedule has the same limits as a handler, so it gets the same explanations.
-    if let Some((summary, advice)) = explain::limit_explanation(exception, "the fault schedule") {
-        diagnostic.message = summary;
-        diagnostic.advice = Some(advice);
+    if let Some(explanation) = explain::limit_explanation(exception, "the fault schedule") {
+        diagnostic.message = explanation.message;
+        diagnostic.advice = Some(explanation.advice);
     }
     if exception.exc_type() == ExcType::NameError && message.contains("'fault_schedule'") {
         diagnostic.message = "this program has no function `fault_schedule`".to_owned();

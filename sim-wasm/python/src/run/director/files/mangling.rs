@@ -107,7 +107,7 @@ impl<'a, 'n, F: Fn(&str) -> Option<&'n FileNamespace>> Mangler<'a, F> {
     fn mangle_identifier(&mut self, name: &str, range: TextRange) {
         if !self.parameters.contains(name) && self.names.is_mangled(name) {
             let suffix = NAME_MARKER.to_string().repeat(self.names.marker_count);
-            self.edits.push((TextRange::empty(range.end()), suffix));
+            self.edits.push(TextEdit { range: TextRange::empty(range.end()), replacement: suffix });
         }
     }
 
@@ -161,7 +161,9 @@ impl<'a, 'n, F: Fn(&str) -> Option<&'n FileNamespace>> Mangler<'a, F> {
     /// Replaces `_lib_probe.ask` with the mangled name of `ask` in `lib/probe.py`.
     fn resolve_library_name(&mut self, module: &str, name: &str, range: TextRange) {
         match (self.library)(module) {
-            Some(names) if names.contains(name) => self.edits.push((range, names.mangled_name(name))),
+            Some(names) if names.contains(name) => {
+                self.edits.push(TextEdit { range, replacement: names.mangled_name(name) })
+            }
             _ => {
                 let missing = MissingName {
                     module: module.to_owned(),
@@ -247,7 +249,7 @@ impl<'a, 'n, F: Fn(&str) -> Option<&'n FileNamespace>> Visitor<'a> for Mangler<'
         }
         if self.names.is_mangled(name) && self.members.is_none() && !self.parameters.contains(name.as_str()) {
             let renamed = format!(" as {}", self.names.mangled_name(name));
-            self.edits.push((TextRange::empty(alias.range.end()), renamed));
+            self.edits.push(TextEdit { range: TextRange::empty(alias.range.end()), replacement: renamed });
         }
     }
 }

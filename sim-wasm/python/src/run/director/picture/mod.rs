@@ -14,7 +14,7 @@ use crate::interpreter::snapshot::{ObjectForm, snapshot_of, to_plain_data};
 use crate::interpreter::values::unwrapped;
 use engine::{CrashedDisk, LostMemory, ProcessState, World};
 use monty_types::{CallArgs, MontyObject, ObjectRef};
-use records::{RunRecords, milliseconds};
+use records::{RowUpdate, RunRecords, milliseconds};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::{ProcessId, ProcessKind, Snapshot, Value};
 use worker_api::PictureSpec;
@@ -83,7 +83,7 @@ impl PictureFunction {
         let call = self.waiting.take().ok_or("it needs too much time or memory")?;
         let states: Vec<_> = changed.iter().filter_map(|process| self.state(world, *process)).collect();
         let updates = self.records.updates(world, |list| self.words.contains(list));
-        let updates = updates.into_iter().map(|(list, index, fields)| {
+        let updates = updates.into_iter().map(|RowUpdate { list, index, fields }| {
             let fields =
                 MontyObject::dict(fields.into_iter().map(|(name, value)| (MontyObject::string(name), value)));
             MontyObject::tuple([MontyObject::string(list), MontyObject::int(index as i64), fields])
@@ -122,8 +122,8 @@ impl PictureFunction {
                 state.root().fields().filter_map(|(name, value)| Some((name.rsplit('.').next()?, value)));
             to_plain_data(named.filter(|(name, _)| self.words.contains(*name)), ObjectForm::Dict)
         });
-        let (variables, count) = copy.unwrap_or((MontyObject::none(), 0));
-        self.copied += count;
+        self.copied += copy.as_ref().map_or(0, |copy| copy.count);
+        let variables = copy.map_or_else(MontyObject::none, |copy| copy.object);
         let name = MontyObject::string(world.directory().name(process));
         Some(MontyObject::tuple([name, MontyObject::string(place), variables]))
     }

@@ -10,8 +10,12 @@ use trace::{
 
 type RowFields = Vec<(&'static str, MontyObject)>;
 
-/// The name of a list, an index in it, and the fields that are new there.
-pub type RowUpdate = (&'static str, usize, RowFields);
+pub struct RowUpdate {
+    pub list: &'static str,
+    pub index: usize,
+    /// The fields that are new in this row.
+    pub fields: RowFields,
+}
 
 #[derive(Debug, Default)]
 pub struct RunRecords {
@@ -60,7 +64,7 @@ impl RunRecords {
             ("arrived", milliseconds(event.at)),
         ];
         self.segments += 1;
-        Some(("segments", self.segments - 1, fields))
+        Some(RowUpdate { list: "segments", index: self.segments - 1, fields })
     }
 }
 
@@ -82,7 +86,7 @@ fn message(world: &World, event: &Event) -> Option<RowUpdate> {
         }
         _ => return None,
     };
-    Some(("messages", message.index(), fields))
+    Some(RowUpdate { list: "messages", index: message.index(), fields })
 }
 
 fn operation(world: &World, event: &Event) -> Option<RowUpdate> {
@@ -106,7 +110,7 @@ fn operation(world: &World, event: &Event) -> Option<RowUpdate> {
         }
         _ => return None,
     };
-    Some(("operations", op.index(), fields))
+    Some(RowUpdate { list: "operations", index: op.index(), fields })
 }
 
 fn name(world: &World, process: ProcessId) -> MontyObject {

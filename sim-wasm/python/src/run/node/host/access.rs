@@ -40,10 +40,16 @@ impl NodeHost<'_> {
     /// Fails unless the program may now call the function with this public name.
     pub(super) fn check_access(&self, name: &str) -> Result<(), PyError> {
         if !SHARED_FUNCTIONS.contains(&name) && self.state.is_withheld(name) {
-            return Err((ExcType::AttributeError, format!("`{name}` isn't available in this task")));
+            return Err(PyError {
+                kind: ExcType::AttributeError,
+                message: format!("`{name}` isn't available in this task"),
+            });
         }
         if self.state.is_inspecting && (name.starts_with("node.") || MUTATING_FUNCTIONS.contains(&name)) {
-            return Err((ExcType::RuntimeError, format!("{name}: a view can only read state")));
+            return Err(PyError {
+                kind: ExcType::RuntimeError,
+                message: format!("{name}: a view can only read state"),
+            });
         }
         Ok(())
     }

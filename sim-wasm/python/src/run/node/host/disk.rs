@@ -136,5 +136,5 @@ fn disk_error(error: DiskError) -> PyError {
         DiskError::Missing(_) => ExcType::FileNotFoundError,
         DiskError::Full | DiskError::Unreadable(_) | DiskError::OutOfRange { .. } => ExcType::OSError,
     };
-    (kind, error.to_string())
+    PyError { kind, message: error.to_string() }
 }

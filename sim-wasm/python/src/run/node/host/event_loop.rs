@@ -1,7 +1,7 @@
 //! The host's part of `polyfill/library/scheduler.py`: it resumes tasks, interrupts their calls, and wakes the event loop.
 
 use super::NodeHost;
-use crate::interpreter::host::{HostResponse, HostResult};
+use crate::interpreter::host::{HostResponse, HostResult, PyError, ReadyCall};
 use crate::run::node::state::{SocketInterest, TimerPurpose};
 use monty_types::{CallArgs, ExcType, MontyObject};
 use trace::Time;
@@ -26,7 +26,10 @@ impl NodeHost<'_> {
             "_sim_switch" => return Ok(self.switch(id, number.and_then(|call| call.try_into().ok()))),
             "_sim_idle" => return Ok(self.idle(id, number.map(|at| Time(at.try_into().unwrap_or_default())))),
             "_sim_wake_loop" if self.state.is_inspecting => {
-                return Err((ExcType::RuntimeError, "asyncio: a view can only read state".to_owned()));
+                return Err(PyError {
+                    kind: ExcType::RuntimeError,
+                    message: "asyncio: a view can only read state".to_owned(),
+                });
             }
             "_sim_wake_loop" => self.state.wake_event_loop(),
             "_sim_set_running" => {
@@ -44,12 +47,12 @@ impl NodeHost<'_> {
 
     /// Resumes the coroutine that waits for `call`, and then the caller. Unless the call already has a result, it gets `...`.
     fn switch(&mut self, caller: u32, call: Option<u32>) -> HostResponse {
-        self.state.ready.push_front((caller, HostResponse::none()));
+        self.state.ready.push_front(ReadyCall { call: caller, response: HostResponse::none() });
         if let Some(call) = call {
-            let position = self.state.ready.iter().position(|(ready, _)| *ready == call);
+            let position = self.state.ready.iter().position(|ready| ready.call == call);
             let resolved = position.and_then(|position| self.state.ready.remove(position));
             self.abandon(call);
-            let interrupted = (call, HostResponse::Value(MontyObject::ellipsis()));
+            let interrupted = ReadyCall { call, response: HostResponse::Value(MontyObject::ellipsis()) };
             self.state.ready.push_front(resolved.unwrap_or(interrupted));
         }
         HostResponse::Pending

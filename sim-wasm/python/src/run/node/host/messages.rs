@@ -13,9 +13,14 @@ use trace::{Diagnostic, Origin, Payload, ProcessId, Time, Value};
 /// Converting one byte of a message takes as much real time as processing this many bytes of a file.
 const MESSAGE_COST_FACTOR: usize = 4;
 
+struct OutgoingBody {
+    to: ProcessId,
+    body: Value,
+}
+
 impl NodeHost<'_> {
     pub(super) fn send(&mut self, arguments: &Arguments<'_>) -> HostResult {
-        let (to, body) = self.read_envelope(arguments)?;
+        let OutgoingBody { to, body } = self.read_envelope(arguments)?;
         let from = self.sender(arguments)?;
         self.check_effect_limit(1)?;
         let payload = Arc::new(Payload::Body(body));
@@ -32,44 +37,51 @@ impl NodeHost<'_> {
             return Ok(self.me);
         }
         let name = arguments.labelled_text("src", "src, a sender's name,")?;
-        self.directory
-            .address(name)
-            .ok_or_else(|| (ExcType::ValueError, self.directory.unknown_process(name)))
+        self.directory.address(name).ok_or_else(|| PyError {
+            kind: ExcType::ValueError,
+            message: self.directory.unknown_process(name),
+        })
     }
 
-    fn read_envelope(&mut self, arguments: &Arguments<'_>) -> Result<(ProcessId, Value), PyError> {
+    fn read_envelope(&mut self, arguments: &Arguments<'_>) -> Result<OutgoingBody, PyError> {
         let function = arguments.function_name();
         let dest = arguments.get("dest");
         let Some(name) = dest.and_then(|dest| dest.as_str()) else {
             let actual = dest.map_or("nothing".to_owned(), describe_value);
-            return Err((
-                ExcType::TypeError,
-                format!("{function}(dest, body): dest is a name such as \"n2\", not {actual}"),
-            ));
+            return Err(PyError {
+                kind: ExcType::TypeError,
+                message: format!("{function}(dest, body): dest is a name such as \"n2\", not {actual}"),
+            });
         };
         let body = arguments.get("body");
         let Some(body) = body.filter(|body| body.type_name() == "dict") else {
             let actual = body.map_or("nothing".to_owned(), describe_value);
-            return Err((
-                ExcType::TypeError,
-                format!("{function}(dest, body): body is a dict, not {actual}"),
-            ));
+            return Err(PyError {
+                kind: ExcType::TypeError,
+                message: format!("{function}(dest, body): body is a dict, not {actual}"),
+            });
         };
         let body = from_python(body, self.limits).map_err(|reason| {
-            reason.raise(|reason| (ExcType::TypeError, format!("a message cannot hold {reason}")))
+            reason.raise(|reason| PyError {
+                kind: ExcType::TypeError,
+                message: format!("a message cannot hold {reason}"),
+            })
         })?;
         self.charge_bytes(MESSAGE_COST_FACTOR * body.footprint());
-        let to = self
-            .directory
-            .address(name)
-            .ok_or_else(|| (ExcType::ValueError, self.directory.unknown_process(name)))?;
-        Ok((to, body))
+        let to = self.directory.address(name).ok_or_else(|| PyError {
+            kind: ExcType::ValueError,
+            message: self.directory.unknown_process(name),
+        })?;
+        Ok(OutgoingBody { to, body })
     }
 
     /// Sends a line of JSON if it is a valid envelope from this node.
     pub(super) fn emit(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let Some(line) = arguments.get("text").and_then(|line| line.as_str()) else {
-            return Err((ExcType::TypeError, "emit takes one line of JSON, a str".to_owned()));
+            return Err(PyError {
+                kind: ExcType::TypeError,
+                message: "emit takes one line of JSON, a str".to_owned(),
+            });
         };
         self.check_effect_limit(1)?;
         match self.directory.parse_line(self.me, line, self.limits) {
@@ -85,7 +97,7 @@ impl NodeHost<'_> {
     }
 
     pub(super) fn rpc(&mut self, id: u32, arguments: &Arguments<'_>) -> HostResult {
-        let (to, body) = self.read_envelope(arguments)?;
+        let OutgoingBody { to, body } = self.read_envelope(arguments)?;
         let after = arguments.duration_or("timeout", Some(Time::from_ms(1_000)))?;
         self.check_wait_limit(2)?;
         let msg_id = self.state.next_msg_id;

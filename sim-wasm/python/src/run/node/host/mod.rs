@@ -78,7 +78,7 @@ impl Host for NodeHost<'_> {
             Some(signature) => self.call_public(signature, id, raw_args),
             None => self.call_internal(id, name, raw_args),
         };
-        result.unwrap_or_else(|(kind, message)| HostResponse::Raise(kind, message))
+        result.unwrap_or_else(HostResponse::from)
     }
 
     fn monotonic_clock(&self) -> u64 {
@@ -258,7 +258,10 @@ impl NodeHost<'_> {
         if self.effects.len() + count <= max {
             return Ok(());
         }
-        Err(refusal((ExcType::RuntimeError, format!("one handler did more than {max} things at once"))))
+        Err(refusal(PyError {
+            kind: ExcType::RuntimeError,
+            message: format!("one handler did more than {max} things at once"),
+        }))
     }
 
     /// Fails unless the program may start one more wait, which has this many effects.
@@ -268,10 +271,10 @@ impl NodeHost<'_> {
         if self.state.timers.len() + socket_waiters < WAITING_MAX {
             return Ok(());
         }
-        Err(refusal((
-            ExcType::RuntimeError,
-            format!("this node is waiting for more than {WAITING_MAX} things at once"),
-        )))
+        Err(refusal(PyError {
+            kind: ExcType::RuntimeError,
+            message: format!("this node is waiting for more than {WAITING_MAX} things at once"),
+        }))
     }
 
     /// Counts processed bytes against the limit on host calls, because they take real time.
@@ -282,5 +285,8 @@ impl NodeHost<'_> {
 }
 
 fn unknown_function(name: &str) -> PyError {
-    (ExcType::RuntimeError, format!("the playground has no {name}: please report this"))
+    PyError {
+        kind: ExcType::RuntimeError,
+        message: format!("the playground has no {name}: please report this"),
+    }
 }

@@ -1,7 +1,7 @@
 //! A node's output: log lines, metrics, views, variables and diagnostics.
 
 use super::NodeHost;
-use crate::interpreter::host::{HostResponse, HostResult};
+use crate::interpreter::host::{HostResponse, HostResult, PyError};
 use crate::interpreter::values::{self, describe_value, from_python, view_from_python};
 use crate::load::missing_awaits::plain_def_advice;
 use crate::run::arguments::Arguments;
@@ -45,7 +45,12 @@ impl NodeHost<'_> {
             Some(value @ (Value::Int(_) | Value::Float(_))) => {
                 self.effects.push(Effect::Metric { name, value })
             }
-            _ => return Err((ExcType::TypeError, "metric(name, value): value is a number".to_owned())),
+            _ => {
+                return Err(PyError {
+                    kind: ExcType::TypeError,
+                    message: "metric(name, value): value is a number".to_owned(),
+                });
+            }
         }
         Ok(HostResponse::none())
     }
@@ -128,7 +133,12 @@ impl NodeHost<'_> {
         let value = raw_args.arg(0).map(view_from_python);
         match value {
             Some(Ok(value)) => self.state.view = Some(value),
-            Some(Err(reason)) => return Err((ExcType::TypeError, format!("a view cannot hold {reason}"))),
+            Some(Err(reason)) => {
+                return Err(PyError {
+                    kind: ExcType::TypeError,
+                    message: format!("a view cannot hold {reason}"),
+                });
+            }
             None => {}
         }
         Ok(HostResponse::none())

@@ -47,7 +47,7 @@ impl NodeHost<'_> {
         };
         crypto::pack(number, width as usize).map(bytes).map_err(|_| {
             let message = format!("pack: {number} does not fit into {width} bytes");
-            (ExcType::ValueError, message)
+            PyError { kind: ExcType::ValueError, message }
         })
     }
 
@@ -56,7 +56,7 @@ impl NodeHost<'_> {
         let data = arguments.bytes("data", "what is unpacked")?;
         let number = crypto::unpack(data).map_err(|_| {
             let message = format!("unpack: a packed number has 1 to 8 bytes, not {}", data.len());
-            (ExcType::ValueError, message)
+            PyError { kind: ExcType::ValueError, message }
         })?;
         let half = |half: u64| MontyObject::int(i64::from(half as u32));
         Ok(HostResponse::Value(MontyObject::tuple([half(number >> 32), half(number)])))
@@ -100,7 +100,10 @@ fn canonical_body(arguments: &Arguments<'_>, limits: &Limits) -> Result<String, 
     let name = arguments.function_name();
     let Some(body) = arguments.get("body") else { return Ok(Value::Null.to_json()) };
     let body = from_python(body, limits).map_err(|reason| {
-        reason.raise(|reason| (ExcType::TypeError, format!("{name}: a message cannot hold {reason}")))
+        reason.raise(|reason| PyError {
+            kind: ExcType::TypeError,
+            message: format!("{name}: a message cannot hold {reason}"),
+        })
     })?;
     Ok(sort_keys(body).to_json())
 }

@@ -3,7 +3,7 @@
 
 use super::{NodeHost, unknown_function};
 use crate::interpreter::error::CONNECTION_ERROR;
-use crate::interpreter::host::{HostResponse, HostResult, PyError};
+use crate::interpreter::host::{HostResponse, HostResult, PyError, ReadyCall};
 use crate::run::arguments::{Arguments, integer_at};
 use crate::run::node::state::SocketInterest;
 use engine::{ReadResult, Side, Socket, StreamError, StreamRules, Streams};
@@ -17,21 +17,21 @@ const CONNECTS_PER_INCARNATION_MAX: u32 = 50_000;
 impl NodeHost<'_> {
     pub(super) fn connect(&mut self, id: u32, arguments: &Arguments<'_>) -> HostResult {
         let name = arguments.labelled_text("dest", "dest, a node's name,")?;
-        let to = self
-            .directory
-            .address(name)
-            .ok_or_else(|| (ExcType::ValueError, self.directory.unknown_process(name)))?;
+        let to = self.directory.address(name).ok_or_else(|| PyError {
+            kind: ExcType::ValueError,
+            message: self.directory.unknown_process(name),
+        })?;
         self.check_wait_limit(1)?;
         self.state.connect_count += 1;
         if self.state.connect_count > CONNECTS_PER_INCARNATION_MAX {
             let message =
                 format!("this node has asked for more than {CONNECTS_PER_INCARNATION_MAX} connections");
-            return Err((ExcType::RuntimeError, message));
+            return Err(PyError { kind: ExcType::RuntimeError, message });
         }
         if self.streams.open_count(self.me) >= OPEN_CONNECTIONS_MAX {
             let message =
                 format!("this node has {OPEN_CONNECTIONS_MAX} connections open: end or reset some of them");
-            return Err((ExcType::OSError, message));
+            return Err(PyError { kind: ExcType::OSError, message });
         }
         let socket = self.streams.connect(self.me, to, StreamRules::default());
         self.state
@@ -78,7 +78,9 @@ impl NodeHost<'_> {
         self.check_owner(socket)?;
         close(self.streams, socket).map_err(stream_error)?;
         let waiters = self.state.socket_waiters.remove(&socket_handle(socket)).unwrap_or_default();
-        self.state.ready.extend(waiters.into_iter().map(|(call, _)| (call, HostResponse::none())));
+        self.state
+            .ready
+            .extend(waiters.into_iter().map(|(call, _)| ReadyCall { call, response: HostResponse::none() }));
         Ok(HostResponse::none())
     }
 
@@ -151,7 +153,7 @@ fn socket_from_handle(handle: i64) -> Option<Socket> {
 }
 
 fn stream_error(error: StreamError) -> PyError {
-    (CONNECTION_ERROR, error.to_string())
+    PyError { kind: CONNECTION_ERROR, message: error.to_string() }
 }
 
 fn unknown_connection() -> PyError {
@@ -164,5 +166,5 @@ pub fn connection_refused() -> PyError {
 
 pub fn connect_timeout() -> PyError {
     let message = "no response for a long time: the node is unreachable or down";
-    (CONNECTION_ERROR, message.to_owned())
+    PyError { kind: CONNECTION_ERROR, message: message.to_owned() }
 }

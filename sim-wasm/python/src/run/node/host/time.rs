@@ -1,7 +1,7 @@
 //! Implements sleeping, CPU work, timers, clock intervals and mailboxes for a node's program.
 
 use super::NodeHost;
-use crate::interpreter::host::{HostResponse, HostResult};
+use crate::interpreter::host::{HostResponse, HostResult, PyError, ReadyCall};
 use crate::interpreter::resource_limits::TOO_MANY_WAKEUPS;
 use crate::run::arguments::{Arguments, duration_of, integer_at};
 use crate::run::node::state::TimerPurpose;
@@ -68,15 +68,18 @@ impl NodeHost<'_> {
 
     /// Sets the timer of an `every` or `after`.
     pub(super) fn set_callback_timer(&mut self, raw_args: &CallArgs) -> HostResult {
-        let value = raw_args
-            .arg(0)
-            .filter(|ms| ms.type_name() != "NoneType")
-            .ok_or_else(|| (ExcType::TypeError, "ms is missing: how many milliseconds?".to_owned()))?;
+        let value = raw_args.arg(0).filter(|ms| ms.type_name() != "NoneType").ok_or_else(|| PyError {
+            kind: ExcType::TypeError,
+            message: "ms is missing: how many milliseconds?".to_owned(),
+        })?;
         let after = duration_of(value, "ms")?;
         let repeats = raw_args.arg(1).and_then(|repeats| repeats.as_bool()).unwrap_or_default();
         self.check_access(if repeats { "every" } else { "after" })?;
         if repeats && after == Time::ZERO {
-            return Err((ExcType::ValueError, "every(ms, handler) needs at least 1 ms".to_owned()));
+            return Err(PyError {
+                kind: ExcType::ValueError,
+                message: "every(ms, handler) needs at least 1 ms".to_owned(),
+            });
         }
         self.check_wait_limit(1)?;
         let token = self.set_timer(after, TimerPurpose::Callback { period: repeats.then_some(after) });
@@ -122,7 +125,10 @@ impl NodeHost<'_> {
         let remaining = match raw_args.arg(1).filter(|remaining| remaining.type_name() != "NoneType") {
             None => None,
             Some(remaining) if remaining.as_float().is_some_and(|remaining| remaining <= 0.0) => {
-                return Err((ExcType::TimeoutError, "nothing was put into the mailbox in time".to_owned()));
+                return Err(PyError {
+                    kind: ExcType::TimeoutError,
+                    message: "nothing was put into the mailbox in time".to_owned(),
+                });
             }
             Some(remaining) => Some(duration_of(remaining, "timeout")?),
         };
@@ -140,7 +146,7 @@ impl NodeHost<'_> {
             if let Some(token) = token {
                 self.cancel_timer(token);
             }
-            self.state.ready.push_back((call, HostResponse::none()));
+            self.state.ready.push_back(ReadyCall { call, response: HostResponse::none() });
         }
         Ok(HostResponse::none())
     }

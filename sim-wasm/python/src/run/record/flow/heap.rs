@@ -216,13 +216,14 @@ impl FlowHeap {
     /// Returns a copy that is only good for showing, because its keys are texts.
     pub fn copy(&self, value: ValueId, at: ReadingId) -> Snapshot {
         let mut budget = CONTAINERS_MAX;
-        Snapshot::write(|writer| self.write_copy(writer, (value, at), 0, &mut budget))
+        Snapshot::write(|writer| self.write_copy(writer, value, at, 0, &mut budget))
     }
 
     fn write_copy(
         &self,
         writer: &mut SnapshotWriter,
-        (value, at): (ValueId, ReadingId),
+        value: ValueId,
+        at: ReadingId,
         depth: usize,
         budget: &mut usize,
     ) {
@@ -249,7 +250,7 @@ impl FlowHeap {
                 ValueShape::Object(_) => writer.text(key.trim_matches('"')),
                 _ => {}
             }
-            self.write_copy(writer, (item, at), depth + 1, budget);
+            self.write_copy(writer, item, at, depth + 1, budget);
         }
         writer.close(open);
     }

@@ -85,6 +85,11 @@ pub struct FileUse {
     pub file: String,
 }
 
+pub(crate) struct UsedEntry {
+    pub owner: ReadingId,
+    pub key: EntryKey,
+}
+
 impl RunFlow {
     #[must_use]
     pub fn events(&self) -> &[Event] {
@@ -179,21 +184,16 @@ impl RunFlow {
     }
 
     /// Returns the reading of the container and the key that a reading has used. A negative index becomes a positive one.
-    pub(crate) fn entry(
-        &self,
-        reading: ReadingId,
-        owner: ProbeId,
-        key: &ProbedKey,
-    ) -> Option<(ReadingId, EntryKey)> {
+    pub(crate) fn entry(&self, reading: ReadingId, owner: ProbeId, key: &ProbedKey) -> Option<UsedEntry> {
         let owner = self.operand(reading, owner)?;
         let key = self.key(reading, key)?;
         let is_sequence = matches!(self.heap.shape(self.value(owner)), FlowShape::List | FlowShape::Tuple);
         match key.parse::<isize>() {
             Ok(index) if is_sequence && index < 0 => {
                 let length = self.heap.entries(self.value(owner), owner).len();
-                Some((owner, index_key(length.checked_add_signed(index)?)))
+                Some(UsedEntry { owner, key: index_key(length.checked_add_signed(index)?) })
             }
-            _ => Some((owner, key)),
+            _ => Some(UsedEntry { owner, key }),
         }
     }
 }
