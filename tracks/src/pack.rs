@@ -14,7 +14,8 @@ pub const INDEX_NAME: &str = "course.pack";
 /// A newcomer then needn't download the whole track before the first run.
 pub const FIRST_TASK_NAME: &str = "first-task.pack";
 
-/// Increase this number whenever the layout of a packed type changes.
+/// Increase this number if the packs of the last release no longer decode. Avoid that for tracks, because a renewed player
+/// keeps its authors' earlier tasks only if it can read them.
 const FORMAT_VERSION: u8 = 11;
 
 #[must_use]

@@ -17,7 +17,7 @@ pub struct History {
     pub processes: Vec<String>,
     pub operations: Vec<Operation>,
     /// Whether the locations of different processes reflect real time. If not, as in a file that only lists
-    /// sessions, only the order within each process is known.
+    /// sessions, only the order within each process is known. A timed history can still lack timestamps.
     pub is_timed: bool,
 }
 

@@ -14,7 +14,7 @@
 //!
 //! Every seeded run gets its report here, however it was started. So a hunt and a Run can't judge it differently.
 //!
-//! Only [`run_paced`] can follow the real clock, for child processes. A seed decides every other run.
+//! Only [`run_paced`] can follow the real clock, for child processes. All other runs depend only on their seed.
 
 use crate::planned_run::PlannedRun;
 use crate::programs::prepared::PreparedTask;

@@ -52,8 +52,8 @@ use trace::{
 pub const SEEDS_PER_RUN: u32 = 3;
 pub const FIRST_SEED: u64 = 1;
 
-/// The clock stops a handler after this time, because one instruction can be slow, such as one that copies a long text.
-/// In the page, this guard must come before the supervisor gives up on a silent worker.
+/// A limit on instructions normally stops an endless handler. The wall clock also stops it after this time, because one
+/// instruction can be slow, such as one that copies a long text. In the page, this guard must come before the supervisor gives up on a silent worker.
 pub const WALL_TIME_MAX: Duration = Duration::from_secs(if cfg!(target_arch = "wasm32") { 25 } else { 120 });
 
 pub use trace::UNCAUGHT_ERROR;

@@ -3,8 +3,8 @@
 //! A run depends only on its program, scenario and seed, so it doesn't matter which worker makes it. A Run begins
 //! with the page's own worker, and gets extra workers only if it takes long.
 //!
-//! Each worker sends a `Response::Judged` for its own request only. This file combines them into one for the whole
-//! Run, which it sends when the queue is empty and no worker is busy.
+//! Each worker sends a `Response::Judged` for its own request only. This file passes these on like all other responses.
+//! When the queue is empty and no worker is busy, it sends one more for the whole Run.
 
 use crate::hooks::ExtraWorker;
 use crate::state::{TaskAction, with_whole_reports};

@@ -14,8 +14,8 @@
 //! waits, and no node runs while a scenario builds the cluster or evaluates a check.
 //!
 //! `functions` lists what a scenario may call. Unlike a process, the director changes the world directly: `cluster`
-//! adds nodes, `clients` sends requests, and `faults` injects faults. The outcomes of checks collect in the `state`,
-//! and the judge reads them after the run.
+//! adds nodes, `clients` sends requests, and `faults` injects faults. `evidence` evaluates the checks. Their outcomes
+//! collect in the `state`, and the judge reads them after the run.
 //!
 //! A scenario has one limit on instructions for its whole run. So a program that floods its network can't keep the
 //! checks busy for ever.

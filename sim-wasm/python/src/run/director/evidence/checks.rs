@@ -1,4 +1,13 @@
 //! Runs the checks that a scenario calls: collects their evidence and records their outcomes.
+//!
+//! A scenario can check in two ways:
+//!
+//! - With `check("responds", ok, reason)`, its own Python code has decided already. `record_check` only reads the result.
+//! - With `check.linearizable(...)`, it names a ready-made check from the crate `checkers`. `run_check` turns the trace so far
+//!   into the `Evidence` that this check needs, and turns the check's `Finding` into an `Outcome`.
+//!
+//! Both end in `record_outcome`. A scenario may evaluate one check many times, so that function keeps the worst outcome.
+//! A promise that was broken once stays broken, whatever happens afterwards.
 
 use crate::api::keyword_for_setting;
 use crate::interpreter::host::{HostResponse, HostResult, PyError};
@@ -90,6 +99,7 @@ impl DirectorHost<'_> {
         Ok(HostResponse::none())
     }
 
+    /// Implements `check(name, ok, reason, ...)`.
     pub(crate) fn record_check(&mut self, raw_args: &CallArgs) -> HostResult {
         let name = required_text(raw_args.arg(0), "a check's name")?;
         let passed = raw_args.arg(1).is_some_and(|ok| ok.is_truthy());
@@ -319,7 +329,7 @@ struct ReadFact {
     has_event: bool,
 }
 
-/// Reads a fact, and returns whether it names an event. A fact is a dict with `who` (or `node`, `client`,
+/// A fact is a dict with `who` (or `node`, `client`,
 /// `process`), `at` in ms, `event` or `events`, and the check's fields. Without an event, it is located at
 /// the last event up to its time.
 fn read_fact(item: ObjectRef<'_>, trace: &Trace, arguments: &Arguments<'_>) -> Result<ReadFact, PyError> {
