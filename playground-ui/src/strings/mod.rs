@@ -189,8 +189,8 @@ pub mod help {
          program can use. To change a given function, press \"Edit this function\": it is then copied into your program.",
         "Press Run. Each scenario simulates a cluster in which every node runs your program. It runs three times: with the \
          seed that you see under Options, and with two other seeds.",
-        "If a check failed, click the link after its reason. The cluster then shows that moment, and the timeline and the \
-         event table highlight the events that led to it.",
+        "If a check fails, the verdict says what went wrong, and the run stops at that moment. Press \"Explain\" to see the \
+         steps that led there, or \"Give me a nudge\" for a hint.",
         "The seed decides everything that is random, such as which messages are lost. The same program, scenario and seed \
          always give the same run, so you can look at a failure again or share it with others.",
     ];
