@@ -41,4 +41,4 @@ pub use storage::{
 };
 pub use theme::{Theme, ThemeChoice, use_theme_root};
 pub use view::use_view;
-pub use visibility::use_is_on_screen;
+pub use visibility::{use_is_on_screen, use_was_seen};

@@ -38,3 +38,12 @@ pub fn use_is_on_screen(node: &NodeRef) -> bool {
     });
     *is_on_screen
 }
+
+/// Returns whether the element has been on screen, for content that loads only when the reader gets there.
+#[hook]
+pub fn use_was_seen(node: &NodeRef) -> bool {
+    let is_on_screen = use_is_on_screen(node);
+    let was_seen = use_mut_ref(|| false);
+    *was_seen.borrow_mut() |= is_on_screen;
+    *was_seen.borrow()
+}

@@ -62,7 +62,7 @@ const FAILURES = [
   ["a demo without its recording", 'demo="raft-election"', /embeds\.html|\.pack/, cutOff],
   ["a demo with another seed", 'demo="raft-election" seed="7"', /worker_bg/, refuse],
   ["a poster", POSTER, /netsplit-worker\.js/, cutOff],
-  ["a task", 'task="01-messages/echo"', /01-messages\.pack/, refuse],
+  ["a task", 'task="01-messages/echo"', /first-task\.pack/, refuse],
 ];
 
 for (const [name, attributes, files, damage] of FAILURES) {

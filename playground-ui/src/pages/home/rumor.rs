@@ -2,7 +2,7 @@
 
 use crate::components::{CodeBlock, LoopingScene, load_failure, render_code_spans};
 use crate::content::{self, ContentError};
-use crate::hooks::{FetchState, Fetched, use_is_on_screen, use_load};
+use crate::hooks::{FetchState, Fetched, use_load, use_was_seen};
 use crate::recording::DemoRecording;
 use crate::route::{Link, Route};
 use crate::services::{AppServices, use_services};
@@ -18,16 +18,14 @@ const PROGRAM: &str = include_str!("../../../../tracks/demos/messaging/rumor.py"
 #[component]
 pub fn RumorSection() -> Html {
     let node = use_node_ref();
-    let was_seen = use_mut_ref(|| false);
-    let is_on_screen = use_is_on_screen(&node);
-    *was_seen.borrow_mut() |= is_on_screen;
+    let was_seen = use_was_seen(&node);
     html! {
         <section>
             <h2>{ texts::TITLE }</h2>
             <p class="lead">{ render_code_spans(texts::LEAD) }{ " " }<Link to={Route::demo(DEMO)}>{ texts::EDIT }</Link></p>
             <div class="rumor">
                 <CodeBlock text={handler()} python=true />
-                <div ref={node} class="rumor-cluster" data-test="rumor">if *was_seen.borrow() { <RumorCluster /> }</div>
+                <div ref={node} class="rumor-cluster" data-test="rumor">if was_seen { <RumorCluster /> }</div>
             </div>
         </section>
     }

@@ -1,5 +1,6 @@
 //! The ways to use Netsplit, and the ways to go on after the short path. `./dev pictures` takes their pictures.
 
+use crate::hooks::use_was_seen;
 use crate::route::{Link, Route};
 use crate::state::CourseProgress;
 use crate::strings::home::{CATALOGUE, HomeOffer, uses as texts};
@@ -33,12 +34,24 @@ pub fn ways_on(has_tour: bool) -> Html {
     html! { <ul class="offers is-plain">{ for ways.map(|(way, href)| offer(Html::default(), way, href)) }</ul> }
 }
 
-/// A browser loads only the image that the theme shows.
-fn picture(name: &str) -> Html {
+fn picture(name: &'static str) -> Html {
+    html! { if !is_single_file() { <OfferPicture {name} /> } }
+}
+
+#[derive(Properties, PartialEq)]
+struct OfferPictureProps {
+    name: &'static str,
+}
+
+/// A browser loads only the lazy image that the theme shows. But it loads that several screens ahead, in competition with the app.
+#[component]
+fn OfferPicture(OfferPictureProps { name }: &OfferPictureProps) -> Html {
+    let node = use_node_ref();
+    let was_seen = use_was_seen(&node);
     let image = |theme: &str| {
         html! { <img class={format!("for-{theme}")} loading="lazy" width="384" height="288" alt="" src={format!("pictures/{name}-{theme}.png")} /> }
     };
-    html! { if !is_single_file() { <div class="offer-picture">{ for ["light", "dark"].map(image) }</div> } }
+    html! { <div ref={node} class="offer-picture">if was_seen { { for ["light", "dark"].map(image) } }</div> }
 }
 
 fn offer(picture: Html, HomeOffer { title, text, link }: HomeOffer, href: &'static str) -> Html {
