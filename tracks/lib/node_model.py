@@ -9,8 +9,6 @@ from sim import activity, actor, check, client, constant, disks, fault, hunt, ne
 
 # The page describes this check, so no task lists it.
 FOLLOWS_LESSON = "follows-lesson"
-# `verify` knows these words, and warns if the solution gets them.
-NO_MOVE = "The reference model made no move"
 # Scenarios mostly test n1. This node has both a lower and a higher peer, so it wins some ties and loses others.
 NODE = "n2"
 # Messages take 1 ms and syncs take no time, so the node has done everything by then.
@@ -72,7 +70,7 @@ class NodeModel:
         await self.look(1)
         missing = " or ".join([f"`{name}`" for name in self.variables() if name not in self.found])
         # A right program may have other variables. In a hunt, too little activity is no failure, but leaves no verdict.
-        activity(not missing, f"{NO_MOVE}, because {NODE} has no variable {missing} at its start.")
+        activity(not missing, f"The reference model made no move, because {NODE} has no variable {missing} at its start.")
         if missing:
             return
         seed = random.randrange(2**40)

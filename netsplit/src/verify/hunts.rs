@@ -8,14 +8,14 @@ use crate::verify::probe::{ProbeResult, TaskContext};
 use crate::verify::problem::Problem;
 use crate::{files, hunt};
 use std::path::Path;
-use trace::{Outcome, RunVerdict, ScenarioReport, Severity};
+use trace::{CheckReport, Outcome, RunVerdict, ScenarioReport, Severity};
 use tracks::prose::Advice;
-use tracks::{Mistake, Task};
+use tracks::{ACTIVITY, Mistake, Task};
 use worker_api::failure::{HUNT_EVENTS, HuntPlan, TaskProgram, Variation, VariationRules};
 use worker_api::{FIRST_SEED, SEEDS_PER_RUN, ScenarioInfo};
 
-/// `tracks/lib/node_model.py` begins its reason with these words.
-const NO_MOVE: &str = "The reference model made no move";
+/// `tracks/lib/node_model.py` declares this hunt.
+const MODEL_HUNT: &str = "hunt_model";
 
 #[must_use]
 pub fn probe(context: &TaskContext<'_>) -> ProbeResult {
@@ -108,11 +108,10 @@ fn try_solution(context: &TaskContext<'_>, name: &str) -> Result<Option<Advice>,
 
 /// Release 1.1 accepted a task whose model makes no move, so that is no problem.
 fn why_model_is_idle(report: &ScenarioReport) -> Option<&str> {
-    let reason = report.checks.iter().find_map(|check| match &check.outcome {
-        Outcome::Unknown { reason } if reason.starts_with(NO_MOVE) => Some(reason.as_str()),
-        Outcome::Unknown { .. } | Outcome::Fail { .. } | Outcome::Pass => None,
-    });
-    reason.filter(|_| report.verdict() == RunVerdict::Undecided)
+    let open = Vec::from_iter(report.checks.iter().filter(|check| !check.outcome.is_pass()));
+    let [CheckReport { name, outcome: Outcome::Unknown { reason }, .. }] = open[..] else { return None };
+    let is_idle = report.scenario == MODEL_HUNT && name == ACTIVITY;
+    (is_idle && report.verdict() == RunVerdict::Undecided).then_some(reason)
 }
 
 fn program_of(task: &Task, mistake: &Mistake) -> TaskProgram {
