@@ -1,5 +1,5 @@
 //! The scenarios of the first release. Runs that it recorded are replayed with them, and `--scenario` finds its names,
-//! even if the tasks have changed since. Later recordings hold their scenarios themselves.
+//! even if the tasks have changed since. Later recorded runs hold their scenarios themselves.
 //!
 //! `scenarios.json.z` is zlib-compressed JSON: the modules of `tracks/lib` by name, and for each task the text of its
 //! `scenarios.py` with the modules that it imports, as they were at commit 516774d.

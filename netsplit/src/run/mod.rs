@@ -1,6 +1,6 @@
 //! `netsplit run`: runs a program in a task's scenarios, as the page does.
 //!
-//! [`scenarios`] is the ordinary run. [`recording`] records and replays one run, and [`failures`] finds and explains
+//! [`scenarios`] is the ordinary run. [`replay`] records and replays one run, and [`failures`] finds and explains
 //! failures. Each returns a [`RunResult`], which this module prints, as text or as JSON, and shows in the page.
 
 pub mod failures;

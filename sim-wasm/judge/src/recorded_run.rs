@@ -106,8 +106,8 @@ pub fn record(
     Ok(RunWithRecord { report, recorded })
 }
 
-/// Runs any program with recorded choices. Uses the scenarios of the recording, or those of `spec` if the
-/// recording has none. Fails like [`crate::run`].
+/// Runs any program with recorded choices. Uses the scenarios of the recorded run, or those of `spec` if that
+/// has none. Fails like [`crate::run`].
 pub fn replay(
     spec: &TaskSpec,
     program: &str,

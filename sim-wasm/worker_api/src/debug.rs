@@ -147,7 +147,7 @@ pub struct HandlerSteps {
     pub sent: Vec<ShownValue>,
     /// All top-level variables after the handler.
     pub variables: Vec<(String, ShownValue)>,
-    /// Whether a limit ended the recording before the handler ended.
+    /// Whether a limit ended the log before the handler ended.
     pub is_cut: bool,
 }
 

@@ -152,7 +152,7 @@ pub enum TrailEnd {
     Continues,
     /// The trail leads into code that isn't recorded.
     Unknown,
-    /// The recording ended before the moment of the question.
+    /// The log ended before the moment of the question.
     TooLong,
 }
 

@@ -40,7 +40,7 @@ impl<F: FnMut(u64) -> u64> RngCore for ChooserRng<F> {
 /// Converts a recorded choice to the smallest word that `rand` maps to the same result. Returns `None` unless
 /// `options` asks for a word and the choice is valid and has another range.
 ///
-/// The first release recorded bounded numbers where [`ChooserRng`] draws words, so its recordings need this.
+/// The first release recorded bounded numbers where [`ChooserRng`] draws words, so its recorded runs need this.
 /// `gen_range` returns the high half of `word * range`. It rejects only a large low half, and the smallest
 /// word makes the low half less than the range.
 pub(crate) fn equivalent_word(choice: &Choice, options: u64) -> Option<u64> {

@@ -28,7 +28,7 @@ impl WhySession {
         run: &RepeatedRun,
         question: &WhyQuestion,
     ) -> Result<WhyAnswer, Vec<Diagnostic>> {
-        // An outdated recording is dropped first, because the replay needs its memory.
+        // An outdated log is dropped first, because the replay needs its memory.
         let known =
             self.recorded.take().filter(|known| known.run == *run && question.event <= known.last_event);
         let recorded = match known {

@@ -1,11 +1,11 @@
-//! Answers "Why?" from the recording of `flow`. An answer is a trail of lines, back in time.
+//! Answers "Why?" from the log of `flow`. An answer is a trail of lines, back in time.
 //!
 //! - `values` follows a value, with one move at a time from `sources`, `containers`, `messages` and `files`.
 //! - `control` finds the conditions that let a line run, and `obstacles` those that kept it from running.
 //! - `failures` finds the lines behind a failed check, and `losses` those that had its value.
 //! - `hops` describes each line for the page.
 //!
-//! Architecture Invariant: a trail ends where the recording has no proof of the next move.
+//! Architecture Invariant: a trail ends where the log has no proof of the next move.
 
 mod containers;
 mod control;

@@ -36,7 +36,7 @@ pub enum RecorderScope {
 #[derive(Debug, Clone)]
 pub struct LineRecorder {
     pub(crate) tracer: Arc<str>,
-    recording: Arc<Mutex<LineLog>>,
+    log: Arc<Mutex<LineLog>>,
 }
 
 #[derive(Debug)]
@@ -88,15 +88,14 @@ impl LineRecorder {
         let InstrumentedSites { sites, tracer } = instrument(program, &scope);
         let finished = Vec::new();
         let skipped = Vec::new();
-        let recording =
-            LineLog { scope, sites, current: None, finished, skipped, copied_bytes: 0, step_count: 0 };
-        let recorder = Self { tracer: tracer.into(), recording: Arc::new(Mutex::new(recording)) };
+        let log = LineLog { scope, sites, current: None, finished, skipped, copied_bytes: 0, step_count: 0 };
+        let recorder = Self { tracer: tracer.into(), log: Arc::new(Mutex::new(log)) };
         program.recorder = Some(ReplayRecorder::Lines(recorder.clone()));
         recorder
     }
 
     fn lock(&self) -> MutexGuard<'_, LineLog> {
-        self.recording.lock().unwrap_or_else(PoisonError::into_inner)
+        self.log.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Returns the first line of the first statement that reports itself.
@@ -108,24 +107,24 @@ impl LineRecorder {
     /// Returns the recorded handlers, and the events of those that were left out.
     #[must_use]
     pub fn take(&self) -> RecordedHandlers {
-        let mut recording = self.lock();
+        let mut log = self.lock();
         RecordedHandlers {
-            handlers: std::mem::take(&mut recording.finished),
-            skipped: std::mem::take(&mut recording.skipped),
+            handlers: std::mem::take(&mut log.finished),
+            skipped: std::mem::take(&mut log.skipped),
         }
     }
 
     pub(crate) fn wants(&self, event: EventId) -> bool {
-        let mut recording = self.lock();
-        let (RecorderScope::Handlers(events) | RecorderScope::OwnCode(events)) = &recording.scope else {
-            return recording.step_count < LINE_VISITS_MAX;
+        let mut log = self.lock();
+        let (RecorderScope::Handlers(events) | RecorderScope::OwnCode(events)) = &log.scope else {
+            return log.step_count < LINE_VISITS_MAX;
         };
         let Some(rank) = events.iter().position(|wanted| *wanted == event) else { return false };
-        let average = recording.copied_bytes / recording.finished.len().max(1);
+        let average = log.copied_bytes / log.finished.len().max(1);
         let fits =
-            rank == 0 || (rank.saturating_mul(average) < BYTES_MAX && recording.copied_bytes < 2 * BYTES_MAX);
+            rank == 0 || (rank.saturating_mul(average) < BYTES_MAX && log.copied_bytes < 2 * BYTES_MAX);
         if !fits {
-            recording.skipped.push(event);
+            log.skipped.push(event);
         }
         fits
     }
@@ -170,20 +169,20 @@ impl LineRecorder {
     /// `has_failed` says that the handler raised an exception, which isn't among the effects yet. Returns whether
     /// the top-level variables are wanted.
     pub(crate) fn end(&self, effects: &[Effect], has_failed: bool) -> bool {
-        let mut recording = self.lock();
-        let Some(mut handler) = recording.current.take() else { return false };
+        let mut log = self.lock();
+        let Some(mut handler) = log.current.take() else { return false };
         handler.assign_effects(effects);
         if let Some(last) = handler.recorded.steps.last_mut().filter(|_| has_failed) {
             last.effects.push(StepEffect::Error);
         }
-        recording.copied_bytes += handler.copied_bytes;
-        recording.step_count += handler.recorded.steps.len();
-        let has_variables = matches!(recording.scope, RecorderScope::Handlers(_));
+        log.copied_bytes += handler.copied_bytes;
+        log.step_count += handler.recorded.steps.len();
+        let has_variables = matches!(log.scope, RecorderScope::Handlers(_));
         if has_variables {
             handler.recorded.sent = effects.iter().filter_map(sent_body).collect();
         }
         if has_variables || !handler.recorded.steps.is_empty() {
-            recording.finished.push(handler.recorded);
+            log.finished.push(handler.recorded);
         }
         has_variables
     }

@@ -15,7 +15,7 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use trace::{DiskOp, Event, EventId, EventKind, ProcessId};
 
-/// The recording counts against the memory of its run, so it ends well before that limit.
+/// The log counts against the memory of its run, so it ends well before that limit.
 const RECORDED_BYTES_MAX: usize = 120 * 1024 * 1024;
 /// This includes a reading's share of its statement and its frame.
 const READING_BYTES: usize = 48;
@@ -83,27 +83,21 @@ impl FlowRecorder {
     }
 
     pub(crate) fn begin(&self, event: EventId, process: ProcessId, incarnation: u32) {
-        let recording = &mut *self.lock();
-        if recording.flow.cut_at.is_some() {
+        let log = &mut *self.lock();
+        if log.flow.cut_at.is_some() {
             return;
         }
-        if recording.numbers.get(&process).is_none_or(|known| known.incarnation != incarnation) {
-            let top_level = recording.add_frame(process, FlowShape::Globals);
-            let values = vec![recording.flow.frames[top_level].variables];
-            recording.numbers.insert(process, TracerNumbers { incarnation, values, frames: vec![top_level] });
+        if log.numbers.get(&process).is_none_or(|known| known.incarnation != incarnation) {
+            let top_level = log.add_frame(process, FlowShape::Globals);
+            let values = vec![log.flow.frames[top_level].variables];
+            log.numbers.insert(process, TracerNumbers { incarnation, values, frames: vec![top_level] });
         }
-        let globals = recording.numbers[&process].values[0];
-        let now = recording.now().0;
-        recording.flow.handlers.push(FlowHandler {
-            event,
-            process,
-            globals,
-            readings: now..now,
-            sent: Vec::new(),
-        });
-        recording.is_in_handler = true;
-        recording.current = None;
-        recording.seen_effects = 0;
+        let globals = log.numbers[&process].values[0];
+        let now = log.now().0;
+        log.flow.handlers.push(FlowHandler { event, process, globals, readings: now..now, sent: Vec::new() });
+        log.is_in_handler = true;
+        log.current = None;
+        log.seen_effects = 0;
     }
 
     /// The next flush passes on the handler's last reports, and turns the tracer off.
@@ -113,19 +107,19 @@ impl FlowRecorder {
 
     /// Records reports, and returns whether more are wanted. `effects` are those of the handler so far.
     pub(crate) fn record(&self, reports: ObjectRef<'_>, effects: &[Effect]) -> bool {
-        let recording = &mut *self.lock();
-        if recording.flow.cut_at.is_some() || recording.flow.handlers.is_empty() {
+        let log = &mut *self.lock();
+        if log.flow.cut_at.is_some() || log.flow.handlers.is_empty() {
             return false;
         }
         for report in reports.items().unwrap_or_default() {
             // A program can call the tracer itself, so a report may make no sense.
-            recording.add(report);
+            log.add(report);
         }
-        recording.add_effects(effects);
-        if recording.flow.heap.bytes + READING_BYTES * recording.flow.readings.len() > RECORDED_BYTES_MAX {
-            recording.flow.cut_at = Some(recording.handler().event);
+        log.add_effects(effects);
+        if log.flow.heap.bytes + READING_BYTES * log.flow.readings.len() > RECORDED_BYTES_MAX {
+            log.flow.cut_at = Some(log.handler().event);
         }
-        recording.is_in_handler
+        log.is_in_handler
     }
 }
 

@@ -1,4 +1,4 @@
-//! The recording of a run: handlers, calls, statements and readings, and the ways from one to another.
+//! The log of a run: handlers, calls, statements and readings, and the ways from one to another.
 
 use super::code::{FlowCode, FlowProbeKind, FlowSite, ProbeId, ProbedKey, ScopedName, SiteId};
 use super::heap::{EntryKey, FlowHeap, FlowShape, ValueId, index_key, name_key};
@@ -27,7 +27,7 @@ pub struct RunFlow {
     pub(crate) events: Vec<Event>,
     /// The event that sent each message.
     pub(crate) sends: Vec<EventId>,
-    /// The handler in which the recording reached its limit.
+    /// The handler in which the log reached its limit.
     pub(crate) cut_at: Option<EventId>,
 }
 
