@@ -25,6 +25,8 @@ const nativeFetch = globalThis.fetch;
 
 // The files that the page has fetched and that are not saved yet: path -> { response, body }.
 const downloads = new Map();
+// The downloads for which the visitor is waiting.
+const awaited = new Set();
 let queue = Promise.resolve();
 let timer;
 
@@ -36,16 +38,26 @@ const lacks = async (url) => url.startsWith(root) && !(await isSaved(pathOf(url)
 
 function remember(url, response) {
   downloads.set(pathOf(url), withBody(response));
-  downloads.get(pathOf(url)).body.then(scheduleSave);
+  return downloads.get(pathOf(url)).body.then(scheduleSave);
+}
+
+// On a slow line, the copy would otherwise take half of the bandwidth. A low priority doesn't prevent that on most hosts.
+function giveWayTo(download) {
+  const ended = download.catch(() => {}).then(() => awaited.delete(ended));
+  awaited.add(ended);
+}
+
+async function rememberIfMissing(copy) {
+  // Cancelling fails if the download has broken off, and the caller sees that in its own response.
+  if (!(await lacks(copy.url))) return copy.body?.cancel();
+  await remember(copy.url, copy);
 }
 
 // The caller gets the original response, because browsers keep compiled WebAssembly only for those.
-async function fetchAndRemember(...request) {
-  const response = await nativeFetch(...request);
-  const copy = response.ok && response.clone();
-  // Cancelling fails if the download has broken off, and the caller sees that in its own response.
-  if (copy) lacks(copy.url).then((isMissing) => (isMissing ? remember(copy.url, copy) : copy.body?.cancel())).catch(() => {});
-  return response;
+function fetchAndRemember(...request) {
+  const download = nativeFetch(...request);
+  giveWayTo(download.then((response) => response.ok && rememberIfMissing(response.clone())));
+  return download;
 }
 
 // In a private window, WebKit can lose an entry on a reload but keep its key. It then ignores `put` for that key.
@@ -62,6 +74,7 @@ async function saveIfIntact(cache, path, hash, { response, body }) {
 
 // With the URL that the page has used, the file usually comes from the HTTP cache.
 async function fetchAndSave(cache, path, hash) {
+  while (awaited.size) await Promise.all(awaited);
   const used = performance.getEntriesByType("resource").find(({ name }) => pathOf(name) === path);
   for (const mode of ["force-cache", "reload"]) {
     const response = await nativeFetch(used?.name ?? fileUrl(path), { cache: mode, priority: "low" });
@@ -138,7 +151,7 @@ function isSupported() {
 // The reader of an article hasn't asked for the whole course.
 if (isWholeSite() && isSupported() && !isEmbed()) {
   globalThis.fetch = fetchAndRemember;
-  globalThis.netsplitOffline = { lacks, remember };
+  globalThis.netsplitOffline = { lacks, remember, giveWayTo };
   addEventListener("netsplit-started", scheduleSave);
   addEventListener("online", scheduleSave);
 }

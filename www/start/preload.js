@@ -54,7 +54,7 @@ export async function compileInWorker(url, binary, onBegun) {
   const job = { url, needsCopy, warmUpUrl: binary === "netsplit-worker" && fileUrl("generated/warm-up.bin") };
   const script = [...(binary ? [glue, BOOTSTRAP] : []), `(${loadModule})(${JSON.stringify(job)}, onmessage)`];
   const worker = new Worker(URL.createObjectURL(new Blob(script, { type: "text/javascript" })));
-  return new Promise((resolve, reject) => {
+  const compiled = new Promise((resolve, reject) => {
     const end = () => reject(worker.terminate());
     let first;
     worker.onerror = worker.onmessageerror = end;
@@ -70,6 +70,8 @@ export async function compileInWorker(url, binary, onBegun) {
       else end();
     };
   });
+  globalThis.netsplitOffline?.giveWayTo(compiled);
+  return compiled;
 }
 
 async function fetchBytes(url) {

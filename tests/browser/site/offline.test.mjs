@@ -6,6 +6,7 @@ import { appendFileSync, cpSync, readFileSync, rmSync, writeFileSync } from "nod
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { openTask, program, run, setProgram } from "../support/course.mjs";
+import { holdDownloads } from "../support/delays.mjs";
 import { temporaryFolder } from "../support/folders.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { SIMULATOR, WITH_COPY, buildOf, waitUntilSaved } from "../support/offline.mjs";
@@ -58,6 +59,21 @@ test("the home page doesn't download simulator or tasks, and other pages of the 
   assert.equal(downloadsOf(site, SIMULATOR), 0);
   assert.equal(downloadsOf(site, "03-gossip.pack") + downloadsOf(site, "search.pack"), 0);
   assert.equal((await page.goto(`${site.url}notes`)).fromServiceWorker(), false);
+}, WITH_COPY);
+
+test("a copy that the home page has begun waits while a task downloads the simulator", async ({ page, context, open, site }) => {
+  const early = "netsplit-live-worker_bg.wasm";
+  const releaseEarly = await holdDownloads(context, `**/${early}*`);
+  const releaseSimulator = await holdDownloads(context, `**/${SIMULATOR}*`);
+  await Promise.all([page.waitForRequest(new RegExp(early)), open()]);
+  await Promise.all([page.waitForRequest(new RegExp(SIMULATOR)), openTask(page, open, ECHO)]);
+  releaseEarly();
+  await expect.poll(() => page.evaluate(async (file) => Boolean(await caches.match(netsplitAddress.root + file)), early)).toBe(true);
+  // These round trips give a copy that doesn't wait the time for its next request.
+  for (let trip = 0; trip < 10; trip += 1) await page.evaluate(async () => (await fetch("files.json")).text());
+  assert.deepEqual(site.requests.filter((path) => path.startsWith("/parts/") && !path.includes("lesson_parts")), []);
+  releaseSimulator();
+  await waitUntilSaved(page, SIMULATOR);
 }, WITH_COPY);
 
 test("a reload starts a new release, and an open tab keeps its own", async ({ page, context, serveSite }) => {
