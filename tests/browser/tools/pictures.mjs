@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 import { deflateSync } from "node:zlib";
 import { runDay, swap } from "../support/challenge.mjs";
 import { launch } from "../support/chromium.mjs";
-import { mistakes, openTask, program, run } from "../support/course.mjs";
+import { mistakes, openTask, program, run, setProgram } from "../support/course.mjs";
 import { FRAME_MS, advance, takeOverFrames } from "../support/frames.mjs";
 import { dist, root } from "../support/paths.mjs";
 import { serve } from "../support/serve.mjs";
@@ -34,11 +34,17 @@ async function openWithStoppedClock(fixtures, route) {
   while (await fixtures.page.locator("#still").count()) await fixtures.page.evaluate(() => globalThis.nextFrame(0));
 }
 
-async function failedTask({ page, open }) {
-  await openTask(page, open, "03-gossip/flood");
+async function guidedTask({ page, open }) {
+  const task = "07-consensus/election-restriction";
+  await page.setViewportSize({ width: 1366, height: 720 });
+  await openTask(page, open, task);
+  await setProgram(page, program(task, "attempts/1"));
   await run(page);
-  await says(page, "caption", "moment of the failure");
-  await save(page, "task-failed");
+  await part(page, "next-part").click();
+  await page.locator(".part-choice:visible").first().click();
+  await says(page, "verdict", "still open");
+  await page.locator("[data-playing=false]").first().waitFor();
+  await save(page, "guided-task");
 }
 
 const LONELY_COUNTER = `from sim import node, reply
@@ -147,7 +153,7 @@ function encodeGif(frames, file) {
 
 mkdirSync(folder, { recursive: true });
 const [browser, site] = [await launch(), await serve(dist)];
-const pictures = [failedTask, taskMoments, momentSheets, raftPartition, tiers, challenge, puzzle, presenter, movingPicture, homePictures, overviews];
+const pictures = [guidedTask, taskMoments, momentSheets, raftPartition, tiers, challenge, puzzle, presenter, movingPicture, homePictures, overviews];
 for (const take of pictures.filter(({ name }) => name.includes(process.argv[2] ?? ""))) {
   const page = await browser.newPage(LAPTOP);
   await take({ page, open: (route) => page.goto(site.url + route) });
