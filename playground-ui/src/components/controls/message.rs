@@ -12,7 +12,7 @@ pub fn render_message(text: &str) -> Html {
 }
 
 pub fn protect_code(text: &str) -> Html {
-    let part = |MessagePart { text, is_code }| {
+    let part = |MessageSpan { text, is_code }| {
         if is_code {
             html! { <samp role="none" translate="no">{ text }</samp> }
         } else {
@@ -28,12 +28,12 @@ pub fn is_exception(message: &str) -> bool {
     class.chars().all(|letter| is_in_word(letter) || letter == '.')
 }
 
-struct MessagePart<'a> {
+struct MessageSpan<'a> {
     text: &'a str,
     is_code: bool,
 }
 
-fn split_code(text: &str) -> Vec<MessagePart<'_>> {
+fn split_code(text: &str) -> Vec<MessageSpan<'_>> {
     let mut parts = Vec::new();
     let mut prose_start = 0;
     let mut position = 0;
@@ -41,15 +41,15 @@ fn split_code(text: &str) -> Vec<MessagePart<'_>> {
         let rest = &text[position..];
         let is_apostrophe = first == '\'' && text[..position].ends_with(is_in_word);
         if let Some(length) = code_length(rest).filter(|_| !is_apostrophe) {
-            parts.push(MessagePart { text: &text[prose_start..position], is_code: false });
-            parts.push(MessagePart { text: &rest[..length], is_code: true });
+            parts.push(MessageSpan { text: &text[prose_start..position], is_code: false });
+            parts.push(MessageSpan { text: &rest[..length], is_code: true });
             position += length;
             prose_start = position;
         } else {
             position += first_word(rest).len().max(first.len_utf8());
         }
     }
-    parts.push(MessagePart { text: &text[prose_start..], is_code: false });
+    parts.push(MessageSpan { text: &text[prose_start..], is_code: false });
     parts.retain(|part| !part.text.is_empty());
     parts
 }
@@ -113,7 +113,7 @@ mod tests {
             r#"It returned «["long…»"#,
         ] {
             let text = expected.replace(['«', '»'], "");
-            let mark = |super::MessagePart { text: part, is_code }| {
+            let mark = |super::MessageSpan { text: part, is_code }| {
                 if is_code { format!("«{part}»") } else { part.to_owned() }
             };
             assert_eq!(split_code(&text).into_iter().map(mark).collect::<String>(), expected);
