@@ -98,7 +98,9 @@ function describe(element, index) {
 }
 
 const hasStarted = () => Boolean(document.querySelector("#app main h1, #app [data-test=session], #boot-stopped"));
-const isBusy = () => !hasStarted() || all(BUSY).some(isShown);
+// A part of the app that loads when it is first used shows only this note until then.
+const loadingNotes = () => all("[role=status]").filter((note) => note.textContent === "Loading…");
+const isBusy = () => !hasStarted() || [...all(BUSY), ...loadingNotes()].some(isShown);
 
 // A phone shares its height with the verdict, so only a larger screen has boxes that stand still.
 function frameSizes() {
