@@ -124,7 +124,8 @@ export async function chooseNodePrograms(page, option) {
   await page.locator("[data-test=node-programs]").selectOption(option);
 }
 
-export const toggleMenu = (page) => page.locator("[data-test=more-button]").click();
+// A page that is still loading has a header of its own, whose menu goes when the page arrives.
+export const toggleMenu = (page) => page.locator("body:not(:has(.status-page > .quiet)) [data-test=more-button]").click();
 
 export async function fromMenu(page, name) {
   await toggleMenu(page);
