@@ -47,7 +47,6 @@ pub(super) struct ModuleNote<'a> {
     pub at: Time,
     pub process: ProcessId,
     pub fact: &'a str,
-    pub number: usize,
 }
 
 /// The time from a request's arrival at a process to that process's next message about it.
@@ -81,9 +80,10 @@ pub(super) struct DayJournal<'a> {
     pub design: &'a Design,
     /// These are indexed by their IDs.
     pub messages: Vec<JournalMessage<'a>>,
-    pub notes: Vec<ModuleNote<'a>>,
     pub stays: Vec<ProcessStay>,
     pub outages: Vec<ProcessOutage>,
+    /// The notes by the number of their request. A day with many retries has thousands, so no story may search them all.
+    notes: BTreeMap<usize, Vec<ModuleNote<'a>>>,
     /// The position of each request by its sender and its `msg_id`.
     asked: BTreeMap<(ProcessId, i64), usize>,
     open_stays: Vec<usize>,
@@ -102,9 +102,9 @@ impl<'a> DayJournal<'a> {
             trace,
             design,
             messages: Vec::new(),
-            notes: Vec::new(),
             stays: Vec::new(),
             outages: outages_in(trace),
+            notes: BTreeMap::new(),
             asked: BTreeMap::new(),
             open_stays: Vec::new(),
         };
@@ -141,7 +141,8 @@ impl<'a> DayJournal<'a> {
             }
             EventKind::Kill { process } => self.end_stays(at, |stay, _| stay.process == *process),
             EventKind::Metric { process, name, value: Value::Int(number) } => {
-                self.notes.push(ModuleNote { at, process: *process, fact: name, number: *number as usize });
+                let note = ModuleNote { at, process: *process, fact: name };
+                self.notes.entry(*number as usize).or_default().push(note);
             }
             _ => {}
         }
@@ -212,8 +213,13 @@ impl<'a> DayJournal<'a> {
         self.messages.iter().filter(move |message| message.numbers.contains(&number))
     }
 
+    /// Returns the notes about a user's request, in the order of time.
+    pub fn all_notes_of(&self, number: usize) -> &[ModuleNote<'a>] {
+        self.notes.get(&number).map_or(&[], Vec::as_slice)
+    }
+
     pub fn notes_of(&self, number: usize, fact: &str) -> Vec<&ModuleNote<'a>> {
-        self.notes.iter().filter(|note| note.number == number && note.fact == fact).collect()
+        self.all_notes_of(number).iter().filter(|note| note.fact == fact).collect()
     }
 
     /// Returns an outage of the process that overlaps with this time.

@@ -64,7 +64,7 @@ impl StoryTeller<'_> {
     /// Returns the last time that a module has turned the request away.
     pub(super) fn refusal(&self, request: &DayRequest, until: Time) -> Option<LossStep> {
         let mut notes =
-            self.journal.notes.iter().rev().filter(|note| note.number == request.number && note.at <= until);
+            self.journal.all_notes_of(request.number).iter().rev().filter(|note| note.at <= until);
         notes.find_map(|note| {
             let deed = match note.fact {
                 "refused" => {

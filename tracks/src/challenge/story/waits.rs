@@ -86,8 +86,8 @@ impl StoryTeller<'_> {
     fn was_noted(&self, stay: &ProcessStay, fact: &str, until: Time) -> bool {
         let message = &self.journal.messages[stay.message];
         let since = if fact == "timeout" { message.sent } else { Time::default() };
-        let mut notes = self.journal.notes.iter().filter(|note| note.fact == fact);
-        notes.any(|note| message.numbers.contains(&note.number) && (since..=until).contains(&note.at))
+        let mut notes = message.numbers.iter().flat_map(|number| self.journal.all_notes_of(*number));
+        notes.any(|note| note.fact == fact && (since..=until).contains(&note.at))
     }
 
     /// Compares a queue with the others of its tier. Either all are overloaded, or one key may keep this one busy.
