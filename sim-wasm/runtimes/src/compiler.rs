@@ -68,8 +68,12 @@ fn open(mailbox: &Mutex<GuestMailbox>) -> MutexGuard<'_, GuestMailbox> {
     mailbox.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-/// The memory and the fuel exist once the module is instantiated.
-type GuestExports = Option<(Memory, Global)>;
+/// These exist once the module is instantiated.
+#[derive(Clone, Copy)]
+struct GuestExports {
+    memory: Memory,
+    fuel: Global,
+}
 
 /// Returns `None` if the module can't start.
 async fn run(module: Module, pages_max: u32, mailbox: Arc<Mutex<GuestMailbox>>) -> Option<GuestEnd> {
@@ -83,7 +87,7 @@ async fn run(module: Module, pages_max: u32, mailbox: Arc<Mutex<GuestMailbox>>) 
     let limit = instance.get_global(&mut store, PAGES_MAX)?;
     fuel.set(&mut store, FUEL_PER_INPUT.into()).ok()?;
     limit.set(&mut store, pages_max.cast_signed().into()).ok()?;
-    *store.data_mut() = Some((instance.get_memory(&mut store, MEMORY)?, fuel));
+    *store.data_mut() = Some(GuestExports { memory: instance.get_memory(&mut store, MEMORY)?, fuel });
     Some(match instance.get_func(&mut store, START)?.call_async(&mut store, &[], &mut []).await {
         Ok(()) => GuestEnd::Exit(0),
         Err(error) if error.downcast_ref() == Some(&Trap::StackOverflow) => GuestEnd::StackOverflow,
@@ -92,7 +96,7 @@ async fn run(module: Module, pages_max: u32, mailbox: Arc<Mutex<GuestMailbox>>) 
 }
 
 fn system_function(
-    store: &mut Store<GuestExports>,
+    store: &mut Store<Option<GuestExports>>,
     import: usize,
     signature: FuncType,
     mailbox: Arc<Mutex<GuestMailbox>>,
@@ -109,11 +113,12 @@ fn system_function(
 }
 
 fn obey(
-    caller: &mut Caller<'_, GuestExports>,
+    caller: &mut Caller<'_, Option<GuestExports>>,
     mailbox: &mut GuestMailbox,
     results: &mut [Val],
 ) -> Poll<wasmtime::Result<()>> {
-    let (memory, fuel) = caller.data().expect("a module runs nothing while it is instantiated");
+    let GuestExports { memory, fuel } =
+        caller.data().expect("a module runs nothing while it is instantiated");
     match mailbox.order.take() {
         None => mailbox.memory_bytes = memory.data_size(caller),
         Some(GuestOrder::Refuel) => fuel.set(caller, FUEL_PER_INPUT.into())?,

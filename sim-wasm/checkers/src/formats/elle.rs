@@ -9,7 +9,7 @@
 
 use super::fields::{is_call, is_nemesis, set_field, value_of};
 use super::functions::without_read_results;
-use super::normalize::{by_index, by_line};
+use super::normalize::{ValueAtLine, by_index, by_line};
 use super::{FormatError, FunctionRenames, HistoryCase, jepsen, json};
 use std::collections::BTreeMap;
 use trace::Value;
@@ -22,8 +22,8 @@ pub fn read(text: &str, functions: FunctionRenames<'_>) -> Result<Vec<HistoryCas
     let values = json::parse_values(text)?;
     match values.first() {
         None => Err(FormatError { line: 1, message: "the file contains no history".to_owned() }),
-        Some((_, first)) if first.get("history").is_some() => {
-            values.into_iter().map(|(line, value)| parse_case(line, value, functions)).collect()
+        Some(first) if first.value.get("history").is_some() => {
+            values.into_iter().map(|case| parse_case(case.line, case.value, functions)).collect()
         }
         Some(_) => Ok(vec![HistoryCase::unnamed(jepsen::read_entries(by_line(values), functions)?)]),
     }
@@ -44,7 +44,7 @@ fn parse_case(line: u32, json: Value, functions: FunctionRenames<'_>) -> Result<
     };
     // All operations of a case share one line, so their indices serve as locations.
     let operations = operations.into_iter().filter(|operation| !is_nemesis(operation));
-    let operations = split_overlapping_calls(operations.map(|operation| (line, operation)).collect());
+    let operations = split_overlapping_calls(operations.map(|value| ValueAtLine { line, value }).collect());
     let evidence = jepsen::read_entries(by_index(operations.map_err(error)?), functions)?;
     let name = json.get("test").and_then(Value::as_text).unwrap_or_default().replace(char::is_control, " ");
     Ok(HistoryCase { name, line, options, evidence, expected: field("expected") })
@@ -66,10 +66,10 @@ type CallsByProcess = BTreeMap<String, Vec<(String, Value)>>;
 
 /// Assigns overlapping calls of one process to separate clients, because handwritten cases may contain such
 /// calls. A completion belongs to the pending call with the same request.
-fn split_overlapping_calls(operations: Vec<(u32, Value)>) -> Result<Vec<(u32, Value)>, String> {
+fn split_overlapping_calls(operations: Vec<ValueAtLine>) -> Result<Vec<ValueAtLine>, String> {
     let mut open = CallsByProcess::new();
     let mut renamed = Vec::new();
-    for (index, (line, mut operation)) in operations.into_iter().enumerate() {
+    for (index, ValueAtLine { line, value: mut operation }) in operations.into_iter().enumerate() {
         let process = operation.get("process").map(Value::to_json).unwrap_or_default();
         let request = without_read_results(value_of(&operation));
         let calls = open.entry(process).or_default();
@@ -88,7 +88,7 @@ fn split_overlapping_calls(operations: Vec<(u32, Value)>) -> Result<Vec<(u32, Va
         if let Some(name) = name {
             set_field(&mut operation, "process", Value::Text(name));
         }
-        renamed.push((line, operation));
+        renamed.push(ValueAtLine { line, value: operation });
     }
     Ok(renamed)
 }

@@ -3,11 +3,12 @@
 
 use super::FormatError;
 use super::fields::keep_readable;
+use super::normalize::ValueAtLine;
 use super::pasted::is_ellipsis;
 use trace::Value;
 
 /// Returns the items of a top-level array, or else all top-level values.
-pub fn parse_values(text: &str) -> Result<Vec<(u32, Value)>, FormatError> {
+pub fn parse_values(text: &str) -> Result<Vec<ValueAtLine>, FormatError> {
     let error = |line: u32, message: &str| FormatError { line, message: message.to_owned() };
     let mut items = split(text, 1, b",\n");
     if let Some(JsonPart { line, json: array }) =
@@ -23,7 +24,7 @@ pub fn parse_values(text: &str) -> Result<Vec<(u32, Value)>, FormatError> {
         return Err(error(*line, "operations are left out here, but a check needs the whole history"));
     }
     let parse = |JsonPart { line, json }| match parse_object(json, parse_case_field) {
-        Ok(value) => Ok((line, value)),
+        Ok(value) => Ok(ValueAtLine { line, value }),
         Err(cause) => Err(error(line, &format!("this is not valid JSON: {cause}"))),
     };
     items.into_iter().map(parse).collect()

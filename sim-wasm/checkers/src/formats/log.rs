@@ -4,7 +4,7 @@
 
 use super::builder::{Dialect, HistoryEntry, build};
 use super::functions::JepsenDialect;
-use super::normalize::{by_line, normalize};
+use super::normalize::{ValueAtLine, by_line, normalize};
 use super::pasted::is_ellipsis;
 use super::{FormatError, FunctionRenames, content_lines, edn};
 use crate::evidence::Evidence;
@@ -31,7 +31,7 @@ pub fn read(text: &str, functions: FunctionRenames<'_>) -> Result<Evidence, Form
             return Err(error("lines are left out here, but a check needs the whole history".to_owned()));
         }
         if let Some(columns) = columns(text) {
-            operations.push((line, parse_columns(columns).map_err(error)?));
+            operations.push(ValueAtLine { line, value: parse_columns(columns).map_err(error)? });
         } else if !is_log && has_hidden_operation(text) {
             return Err(error(format!("there is text before this operation; {LINE_FORM}")));
         }

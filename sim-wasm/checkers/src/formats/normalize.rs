@@ -9,6 +9,13 @@ use crate::verdict::Location;
 use std::collections::BTreeSet;
 use trace::Value;
 
+/// A value of a file, with its first line.
+#[derive(Debug, Clone, PartialEq)]
+pub struct ValueAtLine {
+    pub line: u32,
+    pub value: Value,
+}
+
 /// An operation map and its place in the file.
 pub struct RawEntry {
     pub line: u32,
@@ -17,21 +24,23 @@ pub struct RawEntry {
 }
 
 /// Locates operations by their lines if no two share a line, and by their indices otherwise.
-pub fn by_line(operations: Vec<(u32, Value)>) -> Vec<RawEntry> {
-    if !operations.is_sorted_by(|a, b| a.0 < b.0) {
+pub fn by_line(operations: Vec<ValueAtLine>) -> Vec<RawEntry> {
+    if !operations.is_sorted_by(|a, b| a.line < b.line) {
         return by_index(operations);
     }
-    operations.into_iter().map(|(line, map)| RawEntry { line, location: Location(line), map }).collect()
+    let entry = |ValueAtLine { line, value }| RawEntry { line, location: Location(line), map: value };
+    operations.into_iter().map(entry).collect()
 }
 
 /// Locates operations by `index`. Locations define the order, so positions from 0 replace indices that are
 /// missing or don't increase.
-pub fn by_index(operations: Vec<(u32, Value)>) -> Vec<RawEntry> {
-    let index = |(_, map): &(u32, Value)| u32::try_from(map.get("index")?.as_int()?).ok();
+pub fn by_index(operations: Vec<ValueAtLine>) -> Vec<RawEntry> {
+    let index = |operation: &ValueAtLine| u32::try_from(operation.value.get("index")?.as_int()?).ok();
     let indices: Option<Vec<u32>> = operations.iter().map(index).collect();
     let indices = indices.filter(|indices| indices.is_sorted_by(|a, b| a < b));
     let indices = indices.unwrap_or_else(|| (0..line_number(operations.len())).collect());
-    let entry = |((line, map), index)| RawEntry { line, location: Location(index), map };
+    let entry =
+        |(ValueAtLine { line, value }, index)| RawEntry { line, location: Location(index), map: value };
     operations.into_iter().zip(indices).map(entry).collect()
 }
 

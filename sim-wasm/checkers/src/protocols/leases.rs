@@ -33,8 +33,13 @@ pub(super) const CHECK: Check = Check {
     run,
 };
 
+struct LeaseClaim<'a> {
+    until: Time,
+    record: &'a Record,
+}
+
 /// The last claim of each node on each lease.
-type LeaseClaims<'a> = BTreeMap<String, BTreeMap<&'a str, (Time, &'a Record)>>;
+type LeaseClaims<'a> = BTreeMap<String, BTreeMap<&'a str, LeaseClaim<'a>>>;
 
 fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
     live_records(evidence)?;
@@ -59,12 +64,10 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
         }
         let Some(until) = read_field(record, until, "a time in ms", parse_ms)? else { continue };
         count += 1;
-        claims.insert(process, (until, record));
-        let others = claims.values().filter(|(end, other)| *end > record.at && other.node != process);
-        if let Some((end, other)) =
-            others.min_by_key(|(_, other)| other.location).filter(|_| until > record.at)
-        {
-            return Ok(overlap_failure(other, *end, record, until, &name_suffix(record, lock)));
+        claims.insert(process, LeaseClaim { until, record });
+        let others = claims.values().filter(|other| other.until > record.at && other.record.node != process);
+        if let Some(other) = others.min_by_key(|other| other.record.location).filter(|_| until > record.at) {
+            return Ok(overlap_failure(other.record, other.until, record, until, &name_suffix(record, lock)));
         }
     }
     if count == 0 {

@@ -203,7 +203,7 @@ impl<'m, 'a> PrecedenceGraph<'m, 'a> {
                 let cost = distance + edge_cost(kind);
                 if cheapest.get(&next).is_none_or(|best| cost < *best) {
                     cheapest.insert(next, cost);
-                    predecessors.insert(next, (current, kind));
+                    predecessors.insert(next, IncomingEdge { from: current, kind });
                     pending.push(Reverse((cost, next)));
                 }
             }
@@ -212,16 +212,21 @@ impl<'m, 'a> PrecedenceGraph<'m, 'a> {
     }
 }
 
+struct IncomingEdge {
+    from: TxnId,
+    kind: PrecedenceKind,
+}
+
 fn reconstruct_path(
-    predecessors: &BTreeMap<TxnId, (TxnId, PrecedenceKind)>,
+    predecessors: &BTreeMap<TxnId, IncomingEdge>,
     from: TxnId,
     to: TxnId,
 ) -> Vec<PrecedenceEdge> {
     let mut path = Vec::new();
     let mut current = to;
-    while let Some((previous, kind)) = predecessors.get(&current) {
-        path.push(PrecedenceEdge { kind: *kind, to: current });
-        current = *previous;
+    while let Some(edge) = predecessors.get(&current) {
+        path.push(PrecedenceEdge { kind: edge.kind, to: current });
+        current = edge.from;
         if current == from {
             break;
         }

@@ -3,7 +3,7 @@
 use super::anomalies::{AnomalyCase, FoundAnomalies};
 use super::component::{Component, Hop};
 use super::cycles::{Cycle, CycleSearch};
-use super::graph::{DependencyGraph, Relation};
+use super::graph::{DependencyGraph, Relation, TxnMoment};
 use super::models::{self, NameSet, SUFFIXES};
 use super::parse::{TransactionStatus, Transactions};
 use super::requirements::IsolationRequirements;
@@ -67,11 +67,11 @@ fn link_time(txns: &Transactions<'_>, time: Option<Relation>, graph: &mut Depend
     let not_aborted = (0..graph.transactions).filter(|txn| txns.status(*txn) != TransactionStatus::Aborted);
     match time {
         Some(Relation::Realtime) => {
-            let mut calls: Vec<(u32, u32)> =
-                not_aborted.clone().map(|txn| (txns.operation(txn).called.0, txn)).collect();
-            let returned = |txn: u32| txns.operation(txn).returned.map(|location| (location.0, txn));
-            let mut returns: Vec<(u32, u32)> =
-                not_aborted.filter(is_committed).filter_map(returned).collect();
+            let called = |txn: u32| TxnMoment { location: txns.operation(txn).called.0, transaction: txn };
+            let returned =
+                |txn: u32| Some(TxnMoment { location: txns.operation(txn).returned?.0, transaction: txn });
+            let mut calls = Vec::from_iter(not_aborted.clone().map(called));
+            let mut returns = Vec::from_iter(not_aborted.filter(is_committed).filter_map(returned));
             calls.sort_unstable();
             returns.sort_unstable();
             graph.link_realtime(&calls, &returns);

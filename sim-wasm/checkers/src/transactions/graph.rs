@@ -1,6 +1,13 @@
 //! The dependency graph of transactions and its strongly connected components, which contain all cycles.
 //! Helper nodes keep the graph's size linear in the history.
 
+/// The call or the return of a transaction. Moments are sorted by their place in the history.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub struct TxnMoment {
+    pub location: u32,
+    pub transaction: u32,
+}
+
 /// The reason why the source of an edge must precede its target.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Relation {
@@ -121,14 +128,16 @@ impl DependencyGraph {
         }
     }
 
-    /// Links each transaction to those called after it returned. `calls` and `returns` are sorted (location,
-    /// transaction) pairs. Each point where calls follow returns gets one helper.
-    pub fn link_realtime(&mut self, calls: &[(u32, u32)], returns: &[(u32, u32)]) {
+    /// Links each transaction to those called after it returned. `calls` and `returns` are sorted.
+    /// Each point where calls follow returns gets one helper.
+    pub fn link_realtime(&mut self, calls: &[TxnMoment], returns: &[TxnMoment]) {
         let mut barrier: Option<u32> = None;
         let mut returned = returns.iter().peekable();
-        for &(called, transaction) in calls {
+        for &TxnMoment { location: called, transaction } in calls {
             let mut is_new = false;
-            while let Some(&&(_, before)) = returned.peek().filter(|(location, _)| *location < called) {
+            while let Some(&&TxnMoment { transaction: before, .. }) =
+                returned.peek().filter(|moment| moment.location < called)
+            {
                 if !is_new {
                     is_new = true;
                     let next = self.nodes;

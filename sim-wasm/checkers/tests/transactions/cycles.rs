@@ -4,7 +4,7 @@
 use checkers::Budget;
 use checkers::transactions::component::Component;
 use checkers::transactions::cycles::CycleSearch;
-use checkers::transactions::graph::{DependencyGraph, Relation};
+use checkers::transactions::graph::{DependencyGraph, Relation, TxnMoment};
 use rand::rngs::SmallRng;
 use rand::seq::SliceRandom;
 use rand::{Rng, SeedableRng};
@@ -57,8 +57,9 @@ impl GraphWithPairs {
         let spans: Vec<(u32, u32)> = (0..nodes).map(span).collect();
         let spans: Vec<(u32, u32)> =
             spans.into_iter().map(|(called, returned)| (called, returned.max(called))).collect();
-        let mut calls: Vec<(u32, u32)> = (0..nodes).map(|txn| (spans[txn as usize].0, txn)).collect();
-        let mut returns: Vec<(u32, u32)> = (0..nodes).map(|txn| (spans[txn as usize].1, txn)).collect();
+        let moment = |location, transaction| TxnMoment { location, transaction };
+        let mut calls = Vec::from_iter((0..nodes).map(|txn| moment(spans[txn as usize].0, txn)));
+        let mut returns = Vec::from_iter((0..nodes).map(|txn| moment(spans[txn as usize].1, txn)));
         calls.sort_unstable();
         returns.sort_unstable();
         self.graph.link_realtime(&calls, &returns);

@@ -57,7 +57,7 @@ fn log2(x: u64) -> u64 {
     let mut mantissa = x << (63 - integer_part);
     let mut fraction = 0;
     for _ in 0..32 {
-        let (high, low) = square(mantissa);
+        let WideProduct { high, low } = square(mantissa);
         // The mantissa is in [1, 2) and its square in [1, 4). A square of 2 or more is halved and sets a bit.
         let halved = high >> 63;
         let shift = 1 - halved;
@@ -67,11 +67,17 @@ fn log2(x: u64) -> u64 {
     (integer_part << 32) | fraction
 }
 
-/// `x * x` in two words, the high one first.
+/// The two words of a number with 128 bits.
+#[derive(Debug, PartialEq, Eq)]
+struct WideProduct {
+    high: u64,
+    low: u64,
+}
+
 #[cfg(not(target_arch = "wasm32"))]
-const fn square(x: u64) -> (u64, u64) {
+const fn square(x: u64) -> WideProduct {
     let square = x as u128 * x as u128;
-    ((square >> 64) as u64, square as u64)
+    WideProduct { high: (square >> 64) as u64, low: square as u64 }
 }
 
 #[cfg(target_arch = "wasm32")]
@@ -80,12 +86,12 @@ use square_by_halves as square;
 /// Computes the square from 32-bit halves. WebAssembly has no wide multiplication and would call a function
 /// for it.
 #[cfg(any(test, target_arch = "wasm32"))]
-const fn square_by_halves(x: u64) -> (u64, u64) {
+const fn square_by_halves(x: u64) -> WideProduct {
     let high = x >> 32;
     let low = x & 0xffff_ffff;
     let middle = high * low;
     let (word, carry) = (low * low).overflowing_add(middle << 33);
-    (high * high + (middle >> 31) + carry as u64, word)
+    WideProduct { high: high * high + (middle >> 31) + carry as u64, low: word }
 }
 
 #[cfg(test)]

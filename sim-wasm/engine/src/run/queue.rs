@@ -17,8 +17,14 @@ use trace::Time;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct EventHandle(u32);
 
-/// The due time, the insertion number and the slab index.
-type QueueEntry = (Time, u32, u32);
+/// Entries are ordered by their due time, and then by their insertion.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct QueueEntry {
+    due: Time,
+    sequence: u32,
+    /// The index in the slab.
+    slot: u32,
+}
 
 #[derive(Debug, Clone)]
 pub struct EventQueue<T> {
@@ -68,22 +74,22 @@ impl<T> EventQueue<T> {
             self.slab.push(Some(event));
             u32::try_from(self.slab.len() - 1).expect("the limits keep the queue far below 2^32")
         };
-        while let Some(last) = self.fifo.back().filter(|last| last.0 > at) {
+        while let Some(last) = self.fifo.back().filter(|last| last.due > at) {
             self.heap.push(Reverse(*last));
             self.fifo.pop_back();
         }
-        self.fifo.push_back((at, self.sequence, slot));
+        self.fifo.push_back(QueueEntry { due: at, sequence: self.sequence, slot });
         self.sequence = self.sequence.checked_add(1).expect("the limits end a run long before 2^32 events");
         self.len += 1;
         EventHandle(slot)
     }
 
     pub fn pop(&mut self) -> Option<DueEvent<T>> {
-        while let Some((at, _, slot)) = self.pop_entry() {
+        while let Some(QueueEntry { due, slot, .. }) = self.pop_entry() {
             self.free.push(slot);
             if let Some(event) = self.slab[slot as usize].take() {
                 self.len -= 1;
-                return Some(DueEvent { due: at, event });
+                return Some(DueEvent { due, event });
             }
         }
         assert!(self.len == 0, "every event has an entry");
@@ -103,9 +109,9 @@ impl<T> EventQueue<T> {
     pub fn next_due(&mut self, limit: Time) -> Option<Time> {
         loop {
             let heads = self.fifo.front().into_iter().chain(self.heap.peek().map(|Reverse(entry)| entry));
-            let &(at, _, slot) = heads.min().filter(|(at, ..)| *at <= limit)?;
+            let &QueueEntry { due, slot, .. } = heads.min().filter(|entry| entry.due <= limit)?;
             if self.slab[slot as usize].is_some() {
-                return Some(at);
+                return Some(due);
             }
             self.pop_entry();
             self.free.push(slot);
@@ -116,7 +122,7 @@ impl<T> EventQueue<T> {
     pub fn iter(&self) -> impl Iterator<Item = (Time, &T)> {
         let mut entries: Vec<_> = self.entries().collect();
         entries.sort_unstable();
-        entries.into_iter().filter_map(|(at, _, slot)| Some((*at, self.slab[*slot as usize].as_ref()?)))
+        entries.into_iter().filter_map(|entry| Some((entry.due, self.slab[entry.slot as usize].as_ref()?)))
     }
 
     fn entries(&self) -> impl Iterator<Item = &QueueEntry> {
@@ -125,12 +131,12 @@ impl<T> EventQueue<T> {
 
     /// Removes the earliest event that matches, and returns it with its due time. This takes linear time.
     pub fn remove_first(&mut self, matches: impl Fn(&T) -> bool) -> Option<DueEvent<T>> {
-        let &(at, _, slot) = self
+        let &QueueEntry { due, slot, .. } = self
             .entries()
-            .filter(|(.., slot)| self.slab[*slot as usize].as_ref().is_some_and(&matches))
+            .filter(|entry| self.slab[entry.slot as usize].as_ref().is_some_and(&matches))
             .min()?;
         self.len -= 1;
-        Some(DueEvent { due: at, event: self.slab[slot as usize].take()? })
+        Some(DueEvent { due, event: self.slab[slot as usize].take()? })
     }
 
     /// Cancels an event. The handle is valid only until the event is due, because its slot is then reused.
@@ -146,7 +152,8 @@ impl<T> EventQueue<T> {
 
     pub fn assert_invariants(&self) {
         assert!(self.fifo.iter().is_sorted(), "the FIFO is sorted");
-        let mut slots: Vec<u32> = self.entries().map(|(.., slot)| slot).chain(&self.free).copied().collect();
+        let mut slots: Vec<u32> =
+            self.entries().map(|entry| &entry.slot).chain(&self.free).copied().collect();
         slots.sort_unstable();
         assert!(slots.into_iter().eq(0..self.slab.len() as u32), "each slot has one entry or is free");
         assert!(self.slab.iter().flatten().count() == self.len, "the length counts the events");

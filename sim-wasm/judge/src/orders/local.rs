@@ -29,6 +29,13 @@ pub enum LocalInput {
     Crash,
 }
 
+/// A state, and the input that led away from it.
+#[derive(Debug, Clone, Copy)]
+struct LocalOrigin {
+    parent: LocalId,
+    input: LocalInput,
+}
+
 #[derive(Debug, Clone)]
 pub struct MessageContent {
     pub from: ProcessId,
@@ -46,7 +53,7 @@ pub struct LocalTransition {
 pub struct LocalState {
     process: ProcessId,
     /// The first way that led here. It is `None` for a process that has just started.
-    origin: Option<(LocalId, LocalInput)>,
+    origin: Option<LocalOrigin>,
     pub view: Value,
     /// The remembered messages that the process has sent, sorted.
     pub sent: Vec<ContentId>,
@@ -131,15 +138,15 @@ impl LocalStates {
         let process = self.state(id).process;
         let mut run = self.kept_runs.remove(&id).unwrap_or_else(|| self.replay(id));
         let crash_key = self.apply(&mut run, process, input);
-        let transition = self.record(run, process, Some((id, input)), crash_key);
+        let transition = self.record(run, process, Some(LocalOrigin { parent: id, input }), crash_key);
         self.states[id.0 as usize].transitions.push((input, transition.clone()));
         self.transition_count += 1;
         transition
     }
 
     fn replay(&self, id: LocalId) -> ManualRun {
-        let origins = std::iter::successors(self.state(id).origin, |(parent, _)| self.state(*parent).origin);
-        let inputs: Vec<LocalInput> = origins.map(|(_, input)| input).collect();
+        let origins = std::iter::successors(self.state(id).origin, |origin| self.state(origin.parent).origin);
+        let inputs: Vec<LocalInput> = origins.map(|origin| origin.input).collect();
         let mut run = self.new_run();
         let process = self.state(id).process;
         run.start(process);
@@ -176,7 +183,7 @@ impl LocalStates {
         &mut self,
         mut run: ManualRun,
         process: ProcessId,
-        origin: Option<(LocalId, LocalInput)>,
+        origin: Option<LocalOrigin>,
         crash_key: Option<String>,
     ) -> LocalTransition {
         if run.is_aborted() && self.errors.is_empty() {
@@ -187,7 +194,7 @@ impl LocalStates {
             self.exceptions.extend(diagnostics.filter(|found| found.severity != Severity::Note).cloned());
         }
         let sends = self.take_sends(&mut run);
-        let mut sent = origin.map(|(parent, _)| self.state(parent).sent.clone()).unwrap_or_default();
+        let mut sent = origin.map(|origin| self.state(origin.parent).sent.clone()).unwrap_or_default();
         sent.extend(sends.iter().filter(|id| self.is_remembered(**id)));
         sent.sort_unstable();
         sent.dedup();
@@ -207,7 +214,7 @@ impl LocalStates {
         &mut self,
         run: &mut ManualRun,
         process: ProcessId,
-        origin: Option<(LocalId, LocalInput)>,
+        origin: Option<LocalOrigin>,
         sent: Vec<ContentId>,
     ) {
         let view = run.world.view(process).unwrap_or(Value::Null);

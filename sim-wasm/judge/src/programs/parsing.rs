@@ -7,8 +7,18 @@ use std::sync::Mutex;
 use trace::Diagnostic;
 use worker_api::{GivenFile, PictureSpec, TaskSpec};
 
-type ScenarioTexts = (String, Vec<(String, String)>);
-type ProgramTexts = (Vec<GivenFile>, Vec<String>, String);
+#[derive(Clone, PartialEq)]
+struct ScenarioTexts {
+    scenarios: String,
+    library: Vec<(String, String)>,
+}
+
+#[derive(PartialEq)]
+struct ProgramTexts {
+    given: Vec<GivenFile>,
+    replaced: Vec<String>,
+    source: String,
+}
 
 /// A program with the notes that each of its runs reports.
 #[derive(Clone)]
@@ -27,7 +37,7 @@ thread_local! {
 static SHARED_SCENARIOS: Mutex<Option<(ScenarioTexts, Scenarios)>> = Mutex::new(None);
 
 pub fn parse_scenarios(spec: &TaskSpec) -> Result<Scenarios, Diagnostic> {
-    let sources = || (spec.scenarios.clone(), spec.library.clone());
+    let sources = || ScenarioTexts { scenarios: spec.scenarios.clone(), library: spec.library.clone() };
     let shared = || SHARED_SCENARIOS.lock().expect("nothing panics with the lock");
     let share_or_parse = || {
         let mut last = shared().clone();
@@ -40,7 +50,11 @@ pub fn parse_scenarios(spec: &TaskSpec) -> Result<Scenarios, Diagnostic> {
 }
 
 pub fn parse_program(spec: &TaskSpec, source: &str) -> Result<NotedProgram, Diagnostic> {
-    let sources = (spec.given.clone(), spec.replaced.clone(), source.to_owned());
+    let sources = ProgramTexts {
+        given: spec.given.clone(),
+        replaced: spec.replaced.clone(),
+        source: source.to_owned(),
+    };
     let parse = || {
         let program = NodeProgram::new(&spec.given, &spec.replaced, source)?;
         let notes = program.code().differences().chain(program.code().warnings()).collect();

@@ -188,7 +188,7 @@ fn align(before: &SteppedRun, after: &SteppedRun, source: &str) -> StepAlignment
         variables.extend(differing_variables(&old.step.changes, &new.step.changes));
     }
     let mut rows = Vec::new();
-    for (old, new) in pair_up(old, new) {
+    for PairedSteps { old, new } in pair_up(old, new) {
         let is_alike = old.zip(new).is_some_and(|(old, new)| old.is_like(new));
         rows.push(AlignedSteps {
             differs: skipped + rows.len() == equal || !is_alike,
@@ -199,11 +199,14 @@ fn align(before: &SteppedRun, after: &SteppedRun, source: &str) -> StepAlignment
     StepAlignment { rows, skipped }
 }
 
+/// One of the two is missing if only one run has such a step.
+struct PairedSteps<'a, 'b> {
+    old: Option<&'b KeyedStep<'a>>,
+    new: Option<&'b KeyedStep<'a>>,
+}
+
 /// Pairs the steps that have the same cause, along a longest common subsequence.
-fn pair_up<'a, 'b>(
-    old: &'b [KeyedStep<'a>],
-    new: &'b [KeyedStep<'a>],
-) -> Vec<(Option<&'b KeyedStep<'a>>, Option<&'b KeyedStep<'a>>)> {
+fn pair_up<'a, 'b>(old: &'b [KeyedStep<'a>], new: &'b [KeyedStep<'a>]) -> Vec<PairedSteps<'a, 'b>> {
     assert!(old.len().max(new.len()) <= CONTEXT_ROWS + ALIGNED_STEPS_MAX, "the table is quadratic");
     // `common[i][j]` is the length of that subsequence for `old[i..]` and `new[j..]`.
     let mut common = vec![vec![0_usize; new.len() + 1]; old.len() + 1];
@@ -219,13 +222,15 @@ fn pair_up<'a, 'b>(
     let mut j = 0;
     while i < old.len() || j < new.len() {
         let pair = match (old.get(i), new.get(j)) {
-            (Some(a), Some(b)) if a.opening == b.opening => (Some(a), Some(b)),
-            (Some(a), Some(_)) if common[i + 1][j] >= common[i][j + 1] => (Some(a), None),
-            (a, None) => (a, None),
-            (_, b) => (None, b),
+            (Some(a), Some(b)) if a.opening == b.opening => PairedSteps { old: Some(a), new: Some(b) },
+            (Some(a), Some(_)) if common[i + 1][j] >= common[i][j + 1] => {
+                PairedSteps { old: Some(a), new: None }
+            }
+            (old, None) => PairedSteps { old, new: None },
+            (_, new) => PairedSteps { old: None, new },
         };
-        i += usize::from(pair.0.is_some());
-        j += usize::from(pair.1.is_some());
+        i += usize::from(pair.old.is_some());
+        j += usize::from(pair.new.is_some());
         pairs.push(pair);
     }
     pairs

@@ -9,12 +9,18 @@ use trace::{ProcessId, Value};
 const LOOKBACK_MS: i64 = 5000;
 const SAMPLES_MAX: usize = 3600;
 
-/// Each target with its samples as pairs of time and value, the oldest first.
+#[derive(Debug, Clone)]
+struct CounterSample {
+    at: i64,
+    value: i64,
+}
+
+/// Each target with its samples, the oldest first.
 #[derive(Debug, Clone, Default)]
-pub struct ScrapedCounters(Vec<(ProcessId, VecDeque<(i64, i64)>)>);
+pub struct ScrapedCounters(Vec<(ProcessId, VecDeque<CounterSample>)>);
 
 impl ScrapedCounters {
-    fn samples(&mut self, target: ProcessId) -> Option<&mut VecDeque<(i64, i64)>> {
+    fn samples(&mut self, target: ProcessId) -> Option<&mut VecDeque<CounterSample>> {
         self.0.iter_mut().find(|(known, _)| *known == target).map(|(_, samples)| samples)
     }
 
@@ -33,8 +39,8 @@ impl ScrapedCounters {
     pub fn store(&mut self, sample: &Message<'_>) {
         let Some(samples) = self.samples(sample.from) else { return };
         let at = amount(sample.get("at"));
-        if samples.back().is_none_or(|(newest, _)| at > *newest) {
-            samples.push_back((at, amount(sample.get("value"))));
+        if samples.back().is_none_or(|newest| at > newest.at) {
+            samples.push_back(CounterSample { at, value: amount(sample.get("value")) });
         }
         if samples.len() > SAMPLES_MAX {
             samples.pop_front();
@@ -46,15 +52,16 @@ impl ScrapedCounters {
         let function = query.text("function")?;
         let end = amount(query.get("at"));
         let window_ms = if function == "latest" { LOOKBACK_MS } else { amount(query.get("window_ms")) };
-        let window: Vec<_> = samples.iter().filter(|(at, _)| end - window_ms < *at && *at <= end).collect();
+        let window: Vec<_> =
+            samples.iter().filter(|sample| end - window_ms < sample.at && sample.at <= end).collect();
         let step = |old: i64, new: i64| if new < old { new } else { new - old };
-        let increase = window.windows(2).map(|pair| step(pair[0].1, pair[1].1)).sum();
+        let increase = window.windows(2).map(|pair| step(pair[0].value, pair[1].value)).sum();
         match (function, window.as_slice()) {
             ("count_over_time", _) => Some(int(window.len())),
-            ("latest", [.., last]) => Some(Value::Int(last.1)),
+            ("latest", [.., last]) => Some(Value::Int(last.value)),
             ("increase", [_, _, ..]) => Some(Value::Int(increase)),
             ("rate", [first, .., last]) => {
-                Some(float_or_null(Some(float(increase) * 1000.0 / float(last.0 - first.0))))
+                Some(float_or_null(Some(float(increase) * 1000.0 / float(last.at - first.at))))
             }
             _ => None,
         }

@@ -3,7 +3,7 @@
 //! Architecture Invariant: no code runs. Code that could change the operations is an error, never skipped.
 
 use super::{EdnParser, EdnResult, local_name};
-use trace::Value;
+use crate::formats::normalize::ValueAtLine;
 
 /// These functions and macros name, index or print a history, and leave its operations as they are.
 const WRAPPERS: [&str; 15] = [
@@ -11,11 +11,8 @@ const WRAPPERS: [&str; 15] = [
     "print", "list", "vector",
 ];
 
-/// Operations, each with its first line.
-type LocatedForms = Vec<(u32, Value)>;
-
 /// Parses all operations of a file.
-pub fn parse_forms(text: &str) -> EdnResult<LocatedForms> {
+pub fn parse_forms(text: &str) -> EdnResult<Vec<ValueAtLine>> {
     let mut parser = EdnParser::new(text);
     let mut forms = Vec::new();
     let mut is_complete = false;
@@ -40,7 +37,7 @@ pub fn parse_forms(text: &str) -> EdnResult<LocatedForms> {
             parser.parse_history(0, &mut forms)?;
             is_complete = true;
         } else {
-            forms.push((start.line, parser.parse_operation(0)?));
+            forms.push(ValueAtLine { line: start.line, value: parser.parse_operation(0)? });
         }
     }
 }
@@ -65,7 +62,7 @@ impl EdnParser<'_> {
     }
 
     /// Parses a sequence of operations, or a wrapper around one.
-    fn parse_history(&mut self, depth: usize, forms: &mut LocatedForms) -> EdnResult<()> {
+    fn parse_history(&mut self, depth: usize, forms: &mut Vec<ValueAtLine>) -> EdnResult<()> {
         self.check_depth(depth)?;
         let start = *self;
         let function = self.called_function();
@@ -100,8 +97,10 @@ impl EdnParser<'_> {
         close: char,
         line: u32,
         depth: usize,
-        forms: &mut LocatedForms,
+        forms: &mut Vec<ValueAtLine>,
     ) -> EdnResult<()> {
-        self.parse_until(close, line, depth, Self::parse_operation, |line, value| forms.push((line, value)))
+        self.parse_until(close, line, depth, Self::parse_operation, |line, value| {
+            forms.push(ValueAtLine { line, value })
+        })
     }
 }

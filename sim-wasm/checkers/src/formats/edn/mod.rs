@@ -271,8 +271,7 @@ mod tests {
     use super::parse_forms;
 
     fn json(text: &str) -> String {
-        let found: Vec<String> =
-            parse_forms(text).unwrap().iter().map(|(_, value)| value.to_json()).collect();
+        let found: Vec<String> = parse_forms(text).unwrap().iter().map(|form| form.value.to_json()).collect();
         found.join(" ")
     }
 
@@ -303,7 +302,7 @@ lines""#,
     #[test]
     fn each_value_has_the_line_on_which_it_begins() {
         let lines =
-            |text: &str| parse_forms(text).unwrap().iter().map(|(line, _)| *line).collect::<Vec<u32>>();
+            |text: &str| parse_forms(text).unwrap().iter().map(|form| form.line).collect::<Vec<u32>>();
         assert_eq!(lines("[{:a\n 1}\n; no\n {:b 2}\n]"), [1, 4]);
         assert_eq!(lines("\n1\n\"a\nb\" 3"), [2, 3, 4]);
     }

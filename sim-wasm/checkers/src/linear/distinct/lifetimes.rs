@@ -63,8 +63,14 @@ struct DuplicateRemoval {
     operations: [usize; 2],
 }
 
-/// The indices of each value's insertion and removal.
-type OperationsByValue = IndexMap<u32, (Option<usize>, Option<usize>), FxBuildHasher>;
+/// The indices of one value's operations.
+#[derive(Default)]
+struct ValueOperations {
+    insert: Option<usize>,
+    remove: Option<usize>,
+}
+
+type OperationsByValue = IndexMap<u32, ValueOperations, FxBuildHasher>;
 
 struct GroupedOperations {
     values: OperationsByValue,
@@ -107,13 +113,13 @@ impl ValueLifetimes {
             let is_open = current.returned == OPEN;
             match current.action {
                 ContainerAction::Insert(value) => {
-                    let (insert, _) = values.entry(value).or_default();
+                    let insert = &mut values.entry(value).or_default().insert;
                     if insert.replace(operation).is_some() {
                         return Err(DecisionError::NotCovered(NotCovered::InsertedTwice { value }));
                     }
                 }
                 ContainerAction::Remove(value) => {
-                    let (_, remove) = values.entry(value).or_default();
+                    let remove = &mut values.entry(value).or_default().remove;
                     let conflict = record_removal(history, remove, operation);
                     duplicate = duplicate
                         .or(conflict.map(|other| DuplicateRemoval { value, operations: [other, operation] }));
@@ -145,7 +151,7 @@ impl ValueLifetimes {
         let is_open = |operation: usize| history[operation].returned == OPEN;
         let seen: IndexMap<u32, (), FxBuildHasher> =
             self.lookups.iter().filter(|lookup| lookup.is_found).map(|lookup| (lookup.value, ())).collect();
-        for (value, (insert, remove)) in values {
+        for (value, ValueOperations { insert, remove }) in values {
             let Some(insert) = insert else {
                 if let Some(remove) = remove.filter(|remove| !is_open(*remove)) {
                     return Err(DecisionError::contradiction(

@@ -8,8 +8,14 @@ use super::operations::{ConsumerAction, KafkaOp, KafkaOps, KafkaSend, KeyIndex, 
 use crate::fast_map::FastMap;
 use crate::verdict::{Location, WitnessedReason};
 
-/// For each key, the last operation that polled or sent, and the offset that it reached.
-type LastOffsets = FastMap<KeyIndex, (usize, i64)>;
+/// The offset that a poll or a send has reached, and the index of that operation.
+#[derive(Clone, Copy)]
+struct ReachedOffset {
+    op: usize,
+    offset: i64,
+}
+
+type LastOffsets = FastMap<KeyIndex, ReachedOffset>;
 
 #[derive(Default)]
 struct ClientPosition {
@@ -152,7 +158,7 @@ fn check_between_polls(
         if let Some(start) = ExpectedStart::for_poll(op, *key, &position.polled) {
             start.judge(ops, logs, op, *key, *first, anomalies);
         }
-        position.polled.insert(*key, (index, *last));
+        position.polled.insert(*key, ReachedOffset { op: index, offset: *last });
     }
 }
 
@@ -169,7 +175,7 @@ impl ExpectedStart {
         let requested = op.start_offsets.as_ref().and_then(|requested| requested.get(&key));
         match requested {
             Some(offset) => Some(Self::Requested(*offset)),
-            None => polled.get(&key).map(|(op, offset)| Self::After(*op, *offset)),
+            None => polled.get(&key).map(|last| Self::After(last.op, last.offset)),
         }
     }
 
@@ -247,11 +253,12 @@ fn check_between_sends(
         let known = sent.offset.or_else(|| polled.get(&(sent.key, sent.message)).copied());
         let Some(offset) = known.filter(|offset| *offset > i64::MIN) else { continue };
         let is_first = seen_keys.insert(sent.key, ()).is_none();
-        let before = position.sent.insert(sent.key, (index, offset));
-        if let Some((first, before)) = before.filter(|(_, before)| is_first && offset <= *before) {
-            let subject = ops.broken_promise(sent.key, None, &ops.all[first], op);
+        let before = position.sent.insert(sent.key, ReachedOffset { op: index, offset });
+        if let Some(before) = before.filter(|before| is_first && offset <= before.offset) {
+            let first = &ops.all[before.op];
+            let subject = ops.broken_promise(sent.key, None, first, op);
             anomalies.record(KafkaAnomaly::NonmonotonicSend, subject, || {
-                ops.describe_nonmonotonic_send(sent, &ops.all[first], before, op, offset)
+                ops.describe_nonmonotonic_send(sent, first, before.offset, op, offset)
             });
         }
     }

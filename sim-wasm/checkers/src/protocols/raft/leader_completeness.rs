@@ -32,8 +32,13 @@ pub(super) const CHECK: Check = Check {
     run: |evidence, settings| PROPERTY.run(evidence, settings),
 };
 
-/// The lowest term in which each prefix was known to be committed, and the view that shows it.
-type CommitTerms<'v, 'a> = BTreeMap<LogId, (i64, &'v RaftView<'a>)>;
+/// The lowest term in which a prefix was known to be committed, and the view that shows it.
+struct FirstCommit<'v, 'a> {
+    term: i64,
+    view: &'v RaftView<'a>,
+}
+
+type CommitTerms<'v, 'a> = BTreeMap<LogId, FirstCommit<'v, 'a>>;
 
 fn judge(views: &RaftViews<'_>) -> Finding {
     let committed = commit_terms(views);
@@ -42,9 +47,9 @@ fn judge(views: &RaftViews<'_>) -> Finding {
         let mut prefixes: Vec<LogId> = views.logs.ancestors(*log).map(|(log, _)| log).collect();
         prefixes.reverse();
         let lacks = |log: LogId, prefix: &LogPrefix<'_>| prefixes.get(prefix.length - 1) != Some(&log);
-        let earlier = committed.iter().filter(|(_, (commit_term, _))| commit_term < term);
-        let missing = earlier.filter_map(|(entry, (_, committer))| {
-            views.logs.get(*entry).filter(|prefix| lacks(*entry, prefix)).map(|prefix| (prefix, *committer))
+        let earlier = committed.iter().filter(|(_, commit)| commit.term < *term);
+        let missing = earlier.filter_map(|(entry, commit)| {
+            views.logs.get(*entry).filter(|prefix| lacks(*entry, prefix)).map(|prefix| (prefix, commit.view))
         });
         if let Some((prefix, committer)) = missing.min_by_key(|(prefix, _)| prefix.length) {
             let reason = describe_missing_entry(views, leader, *term, *log, committer, prefix);
@@ -52,7 +57,7 @@ fn judge(views: &RaftViews<'_>) -> Finding {
         }
     }
     let last_term = leaders.iter().map(|found| found.term).max();
-    let judged = committed.values().filter(|(commit_term, _)| Some(*commit_term) < last_term).count();
+    let judged = committed.values().filter(|commit| Some(commit.term) < last_term).count();
     match (leaders.is_empty(), judged) {
         (true, _) => Finding::unknown(NO_LEADER),
         (_, 0) => Finding::unknown(
@@ -70,8 +75,8 @@ fn commit_terms<'v, 'a>(views: &'v RaftViews<'a>) -> CommitTerms<'v, 'a> {
         let Some(term) = view.term else { continue };
         for (log, _) in views.logs.ancestors(view.committed) {
             match committed.get(&log) {
-                Some((commit_term, _)) if *commit_term <= term => break,
-                _ => committed.insert(log, (term, view)),
+                Some(commit) if commit.term <= term => break,
+                _ => committed.insert(log, FirstCommit { term, view }),
             };
         }
     }

@@ -4,7 +4,7 @@
 //!
 //! Its records are `{txn, decision, unacked}`. Once all participants have the decision, `unacked` is empty.
 
-use super::payments::{CommitDecision, Payment, PaymentTable};
+use super::payments::{AccountChange, CommitDecision, Payment, PaymentTable};
 use crate::kit::bodies::{field, names, reject_unknown, text_or_null};
 use crate::kit::error_codes::MALFORMED;
 use crate::kit::{Fields, Item, Message, NodeContext, Picture, ReplyTo, Save, Tone};
@@ -12,8 +12,8 @@ use settings::Settings;
 use std::collections::{BTreeMap, BTreeSet};
 use trace::{ProcessId, Value};
 
-/// The account and the delta for each participant.
-type AccountChanges = BTreeMap<ProcessId, (String, i64)>;
+/// The change for each participant.
+type AccountChanges = BTreeMap<ProcessId, AccountChange>;
 
 #[derive(Debug, Clone, Default)]
 struct CoordinatorState {
@@ -46,7 +46,7 @@ fn read_changes(request: &Message<'_>, context: &NodeContext<'_, '_>) -> Option<
         let participant = context.lookup(name).filter(|node| context.peers().contains(node))?;
         let Value::List(parts) = change else { return None };
         let [Value::Text(account), Value::Int(delta)] = parts.as_slice() else { return None };
-        Some((participant, (account.clone(), *delta)))
+        Some((participant, AccountChange { account: account.clone(), delta: *delta }))
     };
     changes.iter().map(read).collect()
 }
@@ -146,7 +146,7 @@ impl CommitCoordinator {
                 context.set_timer(number, self.retry_ms);
             }
         } else if context.now_ms() < payment.state.deadline_ms {
-            for (participant, (account, delta)) in &payment.state.unprepared {
+            for (participant, AccountChange { account, delta }) in &payment.state.unprepared {
                 let fields = [txn.clone(), ("account", Value::text(account)), ("delta", Value::Int(*delta))];
                 context.send(*participant, "prepare", fields);
             }

@@ -2,7 +2,7 @@
 //! however long that takes. Its records are `{txn, vote, account, delta}` and `{txn, decision}`.
 
 use super::coordinator_id;
-use super::payments::{CommitDecision, Payment, PaymentTable};
+use super::payments::{AccountChange, CommitDecision, Payment, PaymentTable};
 use crate::kit::bodies::{field, int, reject_unknown, text_or_null};
 use crate::kit::{Fields, Item, Message, NodeContext, Picture, Save, Tone};
 use settings::Settings;
@@ -10,12 +10,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use trace::Value;
 
 const INITIAL_BALANCE: i64 = 100;
-
-#[derive(Clone, Debug)]
-struct AccountChange {
-    account: String,
-    delta: i64,
-}
 
 #[derive(Debug, Clone, Default)]
 struct ParticipantState {

@@ -5,6 +5,13 @@ use crate::kit::{Item, Message, NodeContext, Tone};
 use std::collections::BTreeMap;
 use trace::Value;
 
+/// What a payment does at one participant.
+#[derive(Debug, Clone)]
+pub struct AccountChange {
+    pub account: String,
+    pub delta: i64,
+}
+
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum CommitDecision {
     Commit,

@@ -5,11 +5,11 @@ use crate::proxies::http::{header, set_header};
 use trace::Value;
 
 #[derive(Debug, Clone)]
-struct StoredHttpResponse {
-    request: Value,
+pub struct StoredHttpResponse {
+    pub request: Value,
     response: Value,
-    stored_at: u64,
-    expires_at: u64,
+    pub stored_at: u64,
+    pub expires_at: u64,
 }
 
 #[derive(Debug, Clone, Default)]
@@ -44,9 +44,8 @@ impl HttpCache {
         Some(response)
     }
 
-    /// Returns the request of each stored response, with the times between which the response is fresh.
-    pub fn lifetimes(&self) -> impl Iterator<Item = (&Value, u64, u64)> {
-        self.0.iter().map(|entry| (&entry.request, entry.stored_at, entry.expires_at))
+    pub fn entries(&self) -> &[StoredHttpResponse] {
+        &self.0
     }
 
     pub fn store(&mut self, request: Value, response: &Value, now: u64) {

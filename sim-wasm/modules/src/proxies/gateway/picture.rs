@@ -58,11 +58,11 @@ impl GatewayLog {
     }
 
     pub fn draw(&self, cache: &HttpCache) -> Value {
-        let stored: Vec<_> = cache.lifetimes().take(CACHED_PATHS_MAX).collect();
+        let stored: Vec<_> = cache.entries().iter().take(CACHED_PATHS_MAX).collect();
         if stored.is_empty() {
             return self.draw_requests().into_value();
         }
-        let is_stored = |path: &str| stored.iter().any(|(request, ..)| text(request, "path") == path);
+        let is_stored = |path: &str| stored.iter().any(|entry| text(&entry.request, "path") == path);
         let lookups =
             self.0.numbered().filter(|(_, request)| is_stored(&request.path)).map(|(number, request)| {
                 let point = if request.backend.is_some() {
@@ -72,8 +72,9 @@ impl GatewayLog {
                 };
                 point.with("id", number).with("from", request.at_ms)
             });
-        let copies = stored.iter().map(|(request, from, to)| {
-            Item::new(format!("{} is fresh", text(request, "path"))).between(*from, *to)
+        let copies = stored.iter().map(|entry| {
+            Item::new(format!("{} is fresh", text(&entry.request, "path")))
+                .between(entry.stored_at, entry.expires_at)
         });
         let lifetimes =
             Picture::new("intervals", "The gateway's cache").row("stored", copies).row("requests", lookups);

@@ -23,6 +23,7 @@
 mod clients;
 mod cluster;
 mod evidence;
+mod exceptions;
 mod exploring;
 mod faults;
 mod files;

@@ -3,19 +3,15 @@
 use super::cluster::ProgramProvider;
 use super::evidence::unreadable::blame_message;
 use super::exploring::variation::{TraceOracle, VariedRun};
-use super::faults::schedule::{self, HostCaller, explain_schedule_error, untag_call};
+use super::faults::schedule::{self, HostCaller, RunningSchedule, explain_schedule_error, untag_call};
 use super::files::scenarios::{ScenarioDeclaration, Scenarios};
-use super::functions::{methods, object_of};
 use super::host::DirectorHost;
 use super::state::{PendingWait, ScenarioState};
-use crate::api::Export;
-use crate::explain;
 use crate::interpreter::error::PythonError;
-use crate::interpreter::host::{HostResponse, ReadyCall, TOO_MANY_CALLS};
-use crate::interpreter::resource_limits::{SCENARIO_LIMIT, TOO_MANY_INSTRUCTIONS, TOO_SLOW};
+use crate::interpreter::host::{HostResponse, ReadyCall};
+use crate::interpreter::resource_limits::SCENARIO_LIMIT;
 use crate::interpreter::session::Interpreter;
 use crate::interpreter::values::to_python;
-use crate::load::script::PythonScript;
 use engine::{Director, DirectorInput, StopReason, World};
 use monty_types::{ExcType, MontyObject};
 use std::collections::BTreeMap;
@@ -32,8 +28,8 @@ pub struct ScriptDirector {
     provider: Box<dyn ProgramProvider>,
     /// The traceback names of the scenario's files.
     script_names: Vec<String>,
-    /// The interpreter of the learner's fault schedule once it has started, and its traceback name.
-    fault_schedule: Option<(Interpreter, String)>,
+    /// The learner's fault schedule, once it has started.
+    fault_schedule: Option<RunningSchedule>,
     blocked_at: Option<String>,
 }
 
@@ -207,7 +203,7 @@ impl ScriptDirector {
     fn resume_fault_schedule(&mut self, call: u32, response: HostResponse, world: &mut World) {
         let mut host =
             DirectorHost::new(&mut self.state, world, &mut *self.provider, HostCaller::FaultSchedule);
-        let Some((interpreter, file)) =
+        let Some(RunningSchedule { interpreter, file }) =
             self.fault_schedule.as_mut().filter(|_| host.is_fault_schedule_running())
         else {
             return;
@@ -314,77 +310,15 @@ impl Director for ScriptDirector {
             provider: self.provider.fork()?,
             script_names: self.script_names.clone(),
             fault_schedule: match &self.fault_schedule {
-                Some((interpreter, file)) => Some((interpreter.fork()?, file.clone())),
+                Some(running) => Some(RunningSchedule {
+                    interpreter: running.interpreter.fork()?,
+                    file: running.file.clone(),
+                }),
                 None => None,
             },
             blocked_at: self.blocked_at.clone(),
         })
     }
-}
-
-const TIME_LIMIT_ADVICE: &str = "First check how many messages the program sends: the checks read them all. If these are few, \
-                        the scenario has a loop that never ends.";
-
-const ASYNCIO_ADVICE: &str = "Import `gather` and `start` from `sim`: `start(...)` begins work in the background, and returns \
-    an awaitable for its result.";
-
-const FRACTION_ADVICE: &str = "`now()` and other times can have a fraction: write `int(now())`.";
-
-/// Explains the exception that ended a scenario. A timeout also addresses the learner, whose program may have
-/// caused it.
-pub(super) fn explain_exception(
-    exception: &PythonError,
-    sources: &[(&PythonScript, &str)],
-    exports: &'static [Export],
-) -> Diagnostic {
-    let mut diagnostic = explain::diagnostic(exception, sources, exports);
-    let message = exception.message().unwrap_or_default();
-    if let Some(missing) = explain_missing_method(message) {
-        diagnostic.message = missing.message;
-        diagnostic.advice = Some(missing.advice);
-        return diagnostic;
-    }
-    let known =
-        [("module 'asyncio'", ASYNCIO_ADVICE), ("'float' object cannot be interpreted", FRACTION_ADVICE)];
-    if let Some((_, advice)) = known.iter().find(|(pattern, _)| message.contains(pattern)) {
-        diagnostic.advice = Some((*advice).to_owned());
-    }
-    let summary = match exception.exc_type() {
-        ExcType::TimeoutError if message == TOO_MANY_INSTRUCTIONS || message == TOO_SLOW => {
-            let cause =
-                if message == TOO_SLOW { "took too long on this computer" } else { "computed for too long" };
-            diagnostic.message = format!("the scenario does not come to an end: it {cause}");
-            diagnostic.advice = Some(TIME_LIMIT_ADVICE.to_owned());
-            return diagnostic;
-        }
-        ExcType::TimeoutError if message == TOO_MANY_CALLS => {
-            "the scenario does not come to an end: it makes calls without waiting".to_owned()
-        }
-        ExcType::MemoryError => "the scenario ran out of memory".to_owned(),
-        _ => return diagnostic,
-    };
-    diagnostic.message = summary;
-    diagnostic.advice =
-        Some("Look for a loop that never ends, or for something that grows without end.".to_owned());
-    diagnostic
-}
-
-struct MissingMethod {
-    message: String,
-    advice: String,
-}
-
-/// Returns a message and advice if the error is about an unknown method of an API object.
-fn explain_missing_method(message: &str) -> Option<MissingMethod> {
-    let (class, rest) = message.strip_prefix('\'')?.split_once("' object has no attribute '")?;
-    let object = object_of(class)?;
-    let missing = rest.trim_end_matches('\'');
-    let known: Vec<String> = methods(object).into_iter().collect();
-    let advice = format!(
-        "Available: {}.",
-        known.iter().map(|method| format!("{object}.{method}")).collect::<Vec<_>>().join(", ")
-    );
-    Some(MissingMethod { message: format!("{object} has no `{missing}`"), advice })
 }
 
 const LIVELOCK_MESSAGE: &str = "the scenario sends requests without end, and no simulated time passes";

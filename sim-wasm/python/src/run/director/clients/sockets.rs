@@ -26,6 +26,11 @@ struct SocketWaiter {
     timeout_token: Option<u64>,
 }
 
+struct WaitingCall {
+    call: u32,
+    condition: SocketCondition,
+}
+
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum SocketCondition {
     Open,
@@ -86,7 +91,8 @@ impl DirectorHost<'_> {
     pub(crate) fn end_stream(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let socket = self.socket(arguments)?;
         self.world.with_streams(|streams| streams.shutdown(socket)).map_err(connection_error)?;
-        if let Some((call, _)) = self.find_waiter(socket, |condition| condition == SocketCondition::Writable)
+        if let Some(WaitingCall { call, .. }) =
+            self.find_waiter(socket, |condition| condition == SocketCondition::Writable)
         {
             self.resume_socket_waiter(call, connection_error(StreamError::ShutDown).into());
         }
@@ -180,7 +186,7 @@ impl DirectorHost<'_> {
         match notice {
             Notice::Accepted => {}
             Notice::Opened => {
-                if let Some((call, _)) =
+                if let Some(WaitingCall { call, .. }) =
                     self.find_waiter(socket, |condition| condition == SocketCondition::Open)
                 {
                     let sockets = &mut self.state.sockets;
@@ -193,7 +199,7 @@ impl DirectorHost<'_> {
             Notice::Refused => self.fail_socket_waiters(socket, StreamError::Refused),
             Notice::Reset => self.fail_socket_waiters(socket, StreamError::Reset),
             Notice::Readable => {
-                if let Some((call, SocketCondition::Readable { limit })) = self
+                if let Some(WaitingCall { call, condition: SocketCondition::Readable { limit } }) = self
                     .find_waiter(socket, |condition| matches!(condition, SocketCondition::Readable { .. }))
                     && let Some(response) = self.try_read(socket, limit)
                 {
@@ -202,7 +208,7 @@ impl DirectorHost<'_> {
             }
             Notice::Writable => {
                 // Another write may have filled the buffer since the notification was sent.
-                if let Some((call, _)) =
+                if let Some(WaitingCall { call, .. }) =
                     self.find_waiter(socket, |condition| condition == SocketCondition::Writable)
                     && self.poll_writable(socket).unwrap_or(true)
                 {
@@ -216,15 +222,15 @@ impl DirectorHost<'_> {
         &self,
         socket: Socket,
         predicate: impl Fn(SocketCondition) -> bool,
-    ) -> Option<(u32, SocketCondition)> {
+    ) -> Option<WaitingCall> {
         let mut waiters = self.state.sockets.waiters.iter();
         let found = waiters.find(|(_, waiter)| waiter.socket == socket && predicate(waiter.condition));
-        found.map(|(call, waiter)| (*call, waiter.condition))
+        found.map(|(call, waiter)| WaitingCall { call: *call, condition: waiter.condition })
     }
 
     /// Raises the error in every call that waits on this socket.
     fn fail_socket_waiters(&mut self, socket: Socket, error: StreamError) {
-        while let Some((call, _)) = self.find_waiter(socket, |_| true) {
+        while let Some(WaitingCall { call, .. }) = self.find_waiter(socket, |_| true) {
             self.resume_socket_waiter(call, connection_error(error).into());
         }
     }

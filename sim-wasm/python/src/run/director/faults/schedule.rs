@@ -13,10 +13,10 @@ use crate::interpreter::session::Interpreter;
 use crate::load::script::PythonScript;
 use crate::run::arguments::Arguments;
 use crate::run::director::evidence::queries::dict;
+use crate::run::director::exceptions::explain_exception;
 use crate::run::director::files::scenarios::PRELUDE;
 use crate::run::director::functions::generated_prelude;
 use crate::run::director::host::{DirectorHost, time_to_python};
-use crate::run::director::script::explain_exception;
 use crate::run::director::state::PendingWait;
 use crate::syntax::outline::Outline;
 use monty_types::{CallArgs, ExcType, MontyObject};
@@ -180,18 +180,24 @@ fn entry_point(script: &PythonScript) -> &'static str {
     if has_old_name && !is_helper { OLD_SCHEDULE_FUNCTION } else { SCHEDULE_FUNCTION }
 }
 
+pub struct RunningSchedule {
+    pub interpreter: Interpreter,
+    /// The script's name in tracebacks.
+    pub file: String,
+}
+
 pub struct FailedStart {
     pub exception: PythonError,
     /// The script's name in tracebacks.
     pub file: String,
 }
 
-/// Starts a fault schedule in a new interpreter. Both results include the script's traceback name.
+/// Starts a fault schedule in a new interpreter.
 pub fn start(
     script: &PythonScript,
     seed: u64,
     host: &mut DirectorHost<'_>,
-) -> Result<(Interpreter, String), FailedStart> {
+) -> Result<RunningSchedule, FailedStart> {
     let mut interpreter = Interpreter::new(seed, LEARNER_LIMIT);
     let mut file = String::new();
     script.notes.iter().for_each(|note| host.world.diagnose(note.clone()));
@@ -204,7 +210,7 @@ pub fn start(
     }
     let driver = format!("await {}()\n_sim_schedule_done()", entry_point(script));
     interpreter.feed(&driver, host).map_err(|exception| FailedStart { exception, file: file.clone() })?;
-    Ok((interpreter, file))
+    Ok(RunningSchedule { interpreter, file })
 }
 
 /// Explains the exception that ended a fault schedule to the learner.

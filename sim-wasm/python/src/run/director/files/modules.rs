@@ -7,7 +7,7 @@ use crate::interpreter::error::PythonError;
 use crate::load::polyfill::ProgramFeatures;
 use crate::load::script::PythonScript;
 use crate::run::director::evidence::unreadable::NearbyCode;
-use crate::run::director::script::explain_exception;
+use crate::run::director::exceptions::explain_exception;
 use crate::syntax::scan::shorten_line;
 use crate::syntax::text::SourceText;
 use std::collections::BTreeSet;
