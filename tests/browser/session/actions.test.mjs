@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { MOVING, painted } from "../support/frames.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { LAPTOP, PHONE, RAFT, SANDBOX, button, centre, clock, configure, digest, keys, node, wall } from "../support/session.mjs";
-import { openSession, part, says, settled, type } from "../support/session.mjs";
+import { confirmDialog, openSession, part, says, settled, type } from "../support/session.mjs";
 
 const menuItem = (page, name) => page.getByRole("menuitem", { name }).first();
 const between = (one, other) => ({ x: (one.x + other.x) / 2, y: (one.y + other.y) / 2 });
@@ -33,11 +33,11 @@ function byKeys(page) {
   return {
     choose: (_, key) => type(page, key),
     main: (_, key) => type(page, key),
-    submit: () => type(page, "Enter"),
+    submit: () => confirmDialog(page),
     node: (name) => type(page, name.slice(1)),
     message: () => type(page, "m", "1"),
     link: () => type(page, "1", "l", "2"),
-    split: () => type(page, "s", "Enter"),
+    split: () => type(page, "s").then(() => confirmDialog(page)),
     undo: () => type(page, "u"),
   };
 }

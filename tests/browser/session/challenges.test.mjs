@@ -7,7 +7,7 @@ import { toml } from "../support/course.mjs";
 import { holdDownloads } from "../support/delays.mjs";
 import { choose, download, unzip } from "../support/files.mjs";
 import { temporaryFolder } from "../support/folders.mjs";
-import { MOVING } from "../support/frames.mjs";
+import { MOVING, rendered } from "../support/frames.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { ARTICLE, element, frameOf } from "../support/host.mjs";
 import { root } from "../support/paths.mjs";
@@ -124,6 +124,8 @@ test("a link carries the design, but wins nothing for its reader", async ({ page
   await expect(page.locator(".demo-card:not(.is-done)")).toHaveCount(challenges.length);
   await page.goBack();
   await expect(slotButton(page, "cache")).toContainText("Cleared on write");
+  // The page writes its design into the address just after it has drawn it.
+  await rendered(page);
   await open(`${FIRST}?design=two.cleared`);
   await says(page, "note", "The design in this link doesn't fit");
   await expect(slotButton(page, "cache")).toContainText("None");

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { setProgram } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { CLIPBOARD, LAPTOP, RAFT, SANDBOX, button, configure, copyLink, digest, keys, node, openSession, hasFact } from "../support/session.mjs";
-import { part, phase, playStep, replayWith, says } from "../support/session.mjs";
+import { confirmDialog, part, phase, playStep, replayWith, says } from "../support/session.mjs";
 
 const withRole = (role) => `from sim import node\n@node.view\ndef view():\n    return {"role": "${role}"}\n`;
 const editorShows = (page, hasText) => page.locator(".cm-content", { hasText }).waitFor();
@@ -53,7 +53,8 @@ test("the sandbox's program survives a reload and the program of a link", async 
   await openSession({ page, open }, SANDBOX);
   await button(page, "Edit the code").click();
   await replayWith(page);
-  await keys(page, "r", "Enter");
+  await keys(page, "r");
+  await confirmDialog(page);
   await node(page, "n5").filter({ hasText: "x 1" }).waitFor();
   await replayWith(page, withRole("shared"));
   await keys(page, "End");

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { setProgram } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { RAFT, button, clock, digest, keys, node, openSession, part, phase, playStep, wall } from "../support/session.mjs";
-import { says, settled } from "../support/session.mjs";
+import { confirmDialog, says, settled } from "../support/session.mjs";
 
 test("failed downloads can be retried, and an unknown demo leads to the list", async ({ page, open, expectProblem }) => {
   expectProblem(/Failed to load resource/);
@@ -44,7 +44,8 @@ test("a dead worker is replaced unnoticed, but not for ever", async ({ page, ope
   assert.equal(await digest(page), expected);
   const time = await clock(page);
   await page.evaluate(() => (globalThis.traps = 3));
-  await keys(page, "s", "Enter");
+  await keys(page, "s");
+  await confirmDialog(page);
   await says(page, "session-problem", "ran out of memory");
   await button(page, "Try again").click();
   await wall(page).waitFor();

@@ -60,6 +60,12 @@ export async function keys(page, ...names) {
   await type(page, ...names);
 }
 
+// Presses Enter in the dialog that a key has opened. The first dialog takes no keys until its code has loaded.
+export async function confirmDialog(page) {
+  await part(page, "action-dialog").waitFor();
+  await type(page, "Enter");
+}
+
 // A node shows one value, and its menu has the others.
 export async function hasFact(page, name, text) {
   await node(page, name).click();
