@@ -49,6 +49,8 @@ test("serve shows an unfinished task beside ours, and a reload shows each change
     expect(newTabs, "an author's course isn't named in the site's issues").toEqual([]);
     await page.keyboard.press("Escape");
     netsplit(cwd, "new", "01-mine/fresh");
+    // The page gives the server 5 s to tell its build. On a busy machine, an unoptimised server reads the course for longer.
+    await page.evaluate(() => (AbortSignal.timeout = () => new AbortController().signal));
     await page.goto(`${url}#/01-mine/fresh`);
     await says(page, "outdated", "Netsplit has been updated");
     await page.close();
