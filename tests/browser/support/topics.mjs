@@ -112,7 +112,7 @@ export const SOURCES = {
   "teach/own-course": "netsplit/src/site/ controls/markdown tracks/src/markdown/",
   "teach/own-demo": "pages/make_demo/ store/demos strings/authoring styles/pages/maker",
   "teach/proving": "proof/src/ make_demo/proving make_demo/publishing pages/recorder site/checks data/chart_tops",
-  "teach/updates": "store/moves store/verdicts saved_verdict /freshness pages/outdated pages/not_found src/renumbering src/task_version",
+  "teach/updates": "store/moves store/verdicts saved_verdict /freshness pages/outdated pages/not_found src/renumbering src/task_version ui/src/content",
   "walk/oracles": "tests/browser/walk/",
   "walk/walk": "tests/browser/walk/ task/controller",
   "work/backup": "store/backup store/record header/backup",

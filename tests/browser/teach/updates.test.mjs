@@ -8,7 +8,7 @@ import { choose, download } from "../support/files.mjs";
 import { fillIn, temporaryFolder } from "../support/folders.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { netsplit } from "../support/program.mjs";
-import { button, link, part, says } from "../support/session.mjs";
+import { button, link, part, says, settled } from "../support/session.mjs";
 import { expectPassed, openAssignment, press, waitForProgram } from "../support/work.mjs";
 
 const TASK = "01-mine/double";
@@ -112,6 +112,9 @@ test("a page that is older than its site asks for a reload, and calls nothing un
   allowProblem(/status of 404/);
   const course = await publishedCourse({ page, serveSite }, CACHED);
   await openTask(page, course.open, TASK);
+  // The first task has a pack of its own. Its run brings the whole track into the cache.
+  await course.open(`#/${TASK}?program=solution`);
+  await settled(page);
   course.add("01-mine/fresh");
   course.publish();
   const teacher = await browser.newPage();
