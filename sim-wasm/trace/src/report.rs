@@ -187,7 +187,7 @@ pub struct Statistics {
 pub enum Severity {
     /// The diagnostic is informational and does not affect the result.
     Note,
-    /// A handler failed, but its process continued.
+    /// A handler failed, but the run continued.
     Error,
     /// The run was aborted.
     Fatal,

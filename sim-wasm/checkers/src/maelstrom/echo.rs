@@ -9,7 +9,8 @@
 //!   return.
 //! - It passes, if at least one call succeeded and no response was wrong.
 //! - It is unknown if no call succeeded. Otherwise a node that never responds would pass.
-//! - The evidence is malformed, for example because it has calls of another function. That is no verdict at all.
+//! - The evidence is malformed, and the caller decides whose fault that is. In a scenario, a response without `echo` fails
+//!   the check, but a call of another function is the scenario's error.
 
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
