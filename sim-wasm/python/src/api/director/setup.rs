@@ -13,7 +13,7 @@ pub const SCENARIO: ApiSection = ApiSection {
             "Goes above an `async def` function. The name of the function is the name of the scenario, and \
              `title` tells learners what happens in it. `checks` lists the checks that the scenario uses, \
              without `activity`. Write `seeds=1` if chance hardly changes the scenario. **Run** still tries three \
-             seeds, but [`--seeds` and the hunt](failures.md#many-seeds) try further seeds only on the other scenarios.",
+             seeds, but [`--seeds` and the hunt](failures.md#many-seeds) prefer the other scenarios for further seeds.",
             "@scenario(\"One node crashes\", checks=[\"answered\"])",
         ),
         function(
