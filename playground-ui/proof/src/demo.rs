@@ -15,6 +15,7 @@ pub struct DemoPlays {
     pub of_steps: Vec<LabelledPlay>,
     /// These are the runs of the slider and of the rows of pictures.
     pub others: Vec<LabelledPlay>,
+    unwritten_texts: Vec<String>,
 }
 
 /// Returns everything for which `netsplit verify` refuses a demo's file. `runs` are those that the demo names, if any.
@@ -51,7 +52,7 @@ impl DemoPlays {
         runs: &[AddressedRun],
         seeds: u32,
     ) -> Self {
-        let mut plays = Self::default();
+        let mut plays = Self { unwritten_texts: demo.unwritten_texts(), ..Self::default() };
         let Some(original) = demo.cluster() else {
             plays.of_steps = play_sides(simulator, demo, runs).await;
             let first = &mut plays.of_steps.first_mut().expect("an address names a program").played;
@@ -80,7 +81,7 @@ impl DemoPlays {
 
     #[must_use]
     pub fn problems(&self) -> Vec<String> {
-        let mut problems = Vec::new();
+        let mut problems = self.unwritten_texts.clone();
         for LabelledPlay { label, played } in self.all() {
             problems.extend(played.problems.iter().map(|problem| format!("With {label}: {problem}")));
         }

@@ -79,7 +79,7 @@ impl<'a> PuzzleProof<'a> {
         })
     }
 
-    /// Names the line as the author's file counts it.
+    /// Names the line as the author sees it.
     fn place_of(&self, error: &Diagnostic, is_mended: bool) -> Option<String> {
         let frame = error.own_frame()?;
         let line = if is_mended {
@@ -87,7 +87,7 @@ impl<'a> PuzzleProof<'a> {
         } else {
             frame.line + self.demo.starter_offset
         };
-        Some(format!(", at line {line} (`{}`)", frame.code))
+        Some(format!(", at {} (`{}`)", self.demo.line_name(line), frame.code))
     }
 
     /// Returns the number of sets of up to `size` moves. Fails if one of them breaks the promise.

@@ -29,7 +29,6 @@ pub use judged::{JudgedStart, RunOffer, RunPreview, RunSource};
 pub use state::{DemoButtonState, SessionState};
 pub use steps::StepMode;
 pub use still_addresses::{FIGURE_SHOWS, StillAddresses, ranges_with_button};
-pub use stops::SinceLastStop;
 pub use touches::Touch;
 
 use crate::animator::{Animator, AnimatorSubscription, PictureBox};

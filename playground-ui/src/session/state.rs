@@ -272,7 +272,7 @@ impl SessionState {
     }
 
     /// Returns the place at which the session opens.
-    pub(super) fn first_place(&self) -> Place {
+    pub fn first_place(&self) -> Place {
         match &self.judged {
             Some(judged) => Place::scenario_start(&judged.report.trace),
             None => Place::after(&self.run.trace, Time::ZERO),

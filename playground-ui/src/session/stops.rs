@@ -3,17 +3,8 @@
 
 use super::state::{SeekGoal, SessionState};
 use super::steps::OpenStep;
-use trace::Time;
-use tracks::demo::{DemoStep, StepMoment, StepOutcome};
-use worker_api::live::{Place, PlacedAction, SessionRecord, StepStart};
-
-pub struct SinceLastStop {
-    /// How many steps have ended before the cursor.
-    pub ended_steps: usize,
-    /// The time at which the last of them ended.
-    pub start: Time,
-    pub actions: Vec<PlacedAction>,
-}
+use tracks::demo::{DemoStep, NewStep, StepMoment, StepOutcome};
+use worker_api::live::{Place, SessionRecord, StepStart};
 
 impl SessionState {
     /// Returns whether the viewer has changed a run whose steps name fixed moments.
@@ -27,23 +18,9 @@ impl SessionState {
         self.demo.steps[*index].stop_at
     }
 
-    pub fn since_last_stop(&self) -> SinceLastStop {
-        let record = self.run.record();
-        let place = self.place();
-        let scripted = record.steps.last().map_or(0, |step| step.actions.end);
-        let reach = record.actions.get(scripted).map_or(place, |own| own.place.min(place));
-        let end_of = |index: usize| {
-            self.guide.borrow_mut().outcome(&self.run, index).end().filter(|end| *end <= reach)
-        };
-        let ends: Vec<Place> = (0..record.steps.len()).map_while(end_of).collect();
-        let first = ends.len().checked_sub(1).map_or(0, |last| record.steps[last].actions.end);
-        let actions =
-            record.actions[first..].iter().take_while(|action| action.place <= place).cloned().collect();
-        SinceLastStop {
-            ended_steps: ends.len(),
-            start: ends.last().map_or(Time::ZERO, |end| end.at),
-            actions,
-        }
+    /// Returns the step that shows `result` at the cursor, or the reason why there can be none.
+    pub fn new_step(&self, result: &str) -> Result<NewStep, &'static str> {
+        self.guide.borrow_mut().new_step(&self.run, self.first_place(), self.place(), result)
     }
 
     /// No step goes on after the end of a judged run.

@@ -20,7 +20,6 @@ pub const RECORD_ADVICE: &str = "Act in the preview, then record it.";
 pub const RECORDED: &str = "Added at the end. Now write its texts.";
 pub const NOTHING_DONE: &str = "First act in the preview: click a node, link or message.";
 pub const TABS: [&str; 4] = ["Sentences", "Buttons and steps", "Program", "Reference"];
-pub const FIRST_SENTENCE: &str = "Say what has happened.";
 pub const DEMO_TITLE: &str = "Title";
 pub const NEW_SENTENCE: &str = "Move the clock to a moment. What should the reader see there?";
 pub const REMOVE_STEP: &str = "Remove";
@@ -32,10 +31,6 @@ pub const KEEP_SENTENCE: &str = "The sentence still fits";
 pub const NO_SENTENCES: &str = "The settings have an error. Mend it on the tab Buttons and steps.";
 pub const EMPTY_SENTENCE: &str = "First type a sentence.";
 pub const NOT_READY: &str = "The preview is still simulating. Try again in a moment.";
-pub const INSIDE_STEP: &str =
-    "This moment lies within a step that acts or waits for a goal. Play that step to its end first.";
-pub const ACTS_BEFORE_STEP: &str =
-    "Your action would change the run of the later steps. Undo it, or remove those steps.";
 pub const STEPS_IN_A_LIST: &str =
     "This file lists its steps in one field. Edit them on the tab Buttons and steps.";
 pub const HELP: [(&str, &str); 3] = [
@@ -50,6 +45,10 @@ pub fn add_step(ms: u64) -> String {
 
 pub fn changed_step(index: usize) -> String {
     format!("Your edit has changed the picture of step {}. Check its sentence.", index + 1)
+}
+
+pub fn before_step(index: usize) -> String {
+    format!("Before step {}", index + 1)
 }
 
 pub fn step(index: usize, moment: Option<String>) -> String {

@@ -67,7 +67,9 @@ fn mistakes_in_a_demo_are_reported() {
         ("until = [{ count = 0 }]", "a condition has either"),
         ("until = [{ nodes = 'crashed' }]", "step 1 hasn't reached its goal by 5000 ms"),
         ("for_ms = 1\nquestion = 'Q'\nchoices = ['a', 'b']\nanswer = 'c'", "one of them as `answer`"),
-        ("for_ms = 1\nresult = '{n1.term}'", "a placeholder names nothing"),
+        ("for_ms = 1\nresult = '{n1.term}'", "a placeholder names nothing: {n1.term} in"),
+        ("for_ms = 1\nresult = 'POST /{id}'", r#"{id} in "POST /{id}". To show it as text, write \{id}"#),
+        ("for_ms = 1\nresult = 'Say what has happened.'", "step 1 still says \"Say what has happened.\""),
         ("for_ms = 1\ndo = [{ restart = 'n1' }]", "the actions of step 1 do nothing"),
         ("for_ms = 1\nscene = [{ restart = 'n1' }]", "the actions of step 1 do nothing"),
         ("for_ms = 1\nscene = [{ crash = 'n9' }]", "the name n9 is not defined"),
@@ -143,7 +145,7 @@ fn a_packed_demo_equals_its_files() {
 }
 
 /// Follows all steps. Returns the viewer, the last place, and the titles of the captions that appeared.
-fn follow_steps(demo: &Rc<Demo>, setup: LiveSetup) -> (TestViewer, Place, BTreeSet<String>) {
+pub fn follow_steps(demo: &Rc<Demo>, setup: LiveSetup) -> (TestViewer, Place, BTreeSet<String>) {
     let mut viewer = TestViewer::new(setup);
     let mut guide = Guide::new(Rc::clone(demo));
     let mut place = viewer.watch(0);
@@ -230,9 +232,7 @@ fn recorded_steps_repeat_every_kind_of_action() {
         { heal_link = ['n1', 'n2'] }, 'heal', { loss_percent = 9 }, { latency_ms = [1, 2] }, { clock_skew_ms = ['n3', -4] }]\nfor_ms = 30";
     let (original, end) = play(&(step(requests) + &step(faults)));
     let actions = &original.record().actions;
-    let (repeated, repeated_end) = play(
-        &tracks::demo::record_steps(&original.trace, actions, Time::ZERO, Place { at: end, offset: 0 }, None)
-            .unwrap(),
-    );
+    let (repeated, repeated_end) =
+        play(&tracks::demo::record_steps(&original.trace, actions, Time::ZERO, end).unwrap());
     assert_eq!((actions.len(), &repeated.record().actions, repeated_end), (15, actions, end));
 }

@@ -16,6 +16,7 @@ mod pictures;
 mod programs;
 mod puzzles;
 mod replay;
+mod sentences;
 mod takeover;
 mod true_pictures;
 mod verdicts;

@@ -3,10 +3,10 @@
 
 use super::facts::ProcessActivity::{self, Crashed, Paused, Running};
 use super::scope::{DemoScope, LinkEnds};
-use super::{DemoStep, Selector, tables};
+use super::{DemoStep, Selector, StepMoment, tables};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
-use trace::{MessageRef, ProcessId, ProcessKind, Time, Value};
+use trace::{MessageId, MessageRef, ProcessId, ProcessKind, Time, Value};
 use worker_api::live::{LiveAction, Place, PlacedAction};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -34,6 +34,18 @@ pub enum DemoAction {
     WaitMs(std::num::NonZeroU32),
     /// Starts a fresh cluster, on the same clock.
     Reset,
+    WaitUntil(StepMoment),
+    DropMessage(NumberedMessage),
+    DelayMessage(NumberedMessage, u32),
+}
+
+/// One message of a fixed run. Unlike a selector, it can name a message that is sent later in the step.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct NumberedMessage {
+    pub number: MessageId,
+    pub from: Selector,
+    pub to: Selector,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -55,6 +67,8 @@ impl DemoAction {
                 | Self::Cut(..)
                 | Self::Drop(_)
                 | Self::Delay(..)
+                | Self::DropMessage(_)
+                | Self::DelayMessage(..)
                 | Self::LossPercent(1..)
         )
     }
@@ -69,9 +83,9 @@ impl DemoAction {
             Self::Drop(target) | Self::Delay(target, _) => {
                 target.from.iter().chain(&target.to).chain([&target.messages]).collect()
             }
-            Self::Heal | Self::Reset | Self::LossPercent(_) | Self::LatencyMs(..) | Self::WaitMs(_) => {
-                Vec::new()
-            }
+            Self::DropMessage(target) | Self::DelayMessage(target, _) => vec![&target.from, &target.to],
+            Self::Heal | Self::Reset | Self::LossPercent(_) | Self::LatencyMs(..) => Vec::new(),
+            Self::WaitMs(_) | Self::WaitUntil(_) => Vec::new(),
         }
     }
 }
@@ -134,6 +148,11 @@ impl<'a> ActionResolver<'a> {
             DemoAction::Delay(target, ms) => {
                 self.add(self.messages(target), |message| LiveAction::Delay { message, ms: *ms });
             }
+            DemoAction::DropMessage(target) => self.add(self.numbered(target), LiveAction::Drop),
+            DemoAction::DelayMessage(target, ms) => {
+                self.add(self.numbered(target), |message| LiveAction::Delay { message, ms: *ms });
+            }
+            DemoAction::WaitUntil(moment) => self.place = self.place.max(moment.place_of_action()),
             &DemoAction::LossPercent(percent) => self.push(LiveAction::SetLoss { percent }),
             &DemoAction::LatencyMs(min_ms, max_ms) => self.push(LiveAction::SetLatency { min_ms, max_ms }),
             DemoAction::ClockSkewMs(nodes, ms) => {
@@ -206,6 +225,11 @@ impl<'a> ActionResolver<'a> {
         let ends = LinkEnds { from: target.from.as_ref(), to: target.to.as_ref() };
         let items = self.scope.messages(&target.messages, ends);
         items.iter().filter_map(|item| item.message).collect()
+    }
+
+    fn numbered(&self, NumberedMessage { number, from, to }: &NumberedMessage) -> Vec<MessageRef> {
+        let ends = self.scope.ids(from).pop().zip(self.scope.ids(to).pop());
+        Vec::from_iter(ends.map(|(from, to)| MessageRef { message: *number, from, to }))
     }
 
     fn request(&mut self, to: &Selector, from: Option<&Selector>, body: &str) {

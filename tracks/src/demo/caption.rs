@@ -1,11 +1,12 @@
 //! Captions for key moments. They depend on one change of one view, so the page can find them as slices arrive.
 
 use super::facts::DemoFacts;
+use super::placeholders::fill;
 use super::scope::{DemoScope, SelectedItem};
 use super::{Demo, Selector};
 use serde::{Deserialize, Serialize};
 use trace::Trace;
-use trace::template::{fill, in_words};
+use trace::template::in_words;
 use worker_api::live::ViewTransition;
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -40,8 +41,10 @@ impl DemoCaption {
             None => !passes(before),
         };
         let lookup = |path: &str| after.field(path).as_deref().or(scope.lookup(path).as_ref()).map(in_words);
-        (passes(after) && is_new())
-            .then(|| FilledCaption { title: fill(&self.title, &lookup), text: fill(&self.text, &lookup) })
+        (passes(after) && is_new()).then(|| FilledCaption {
+            title: fill(&self.title, &lookup).text,
+            text: fill(&self.text, &lookup).text,
+        })
     }
 }
 

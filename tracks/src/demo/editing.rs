@@ -76,11 +76,14 @@ struct SettingsPlaces {
 
 #[derive(Debug, Deserialize)]
 struct StepPlaces {
+    text: Option<Spanned<String>>,
     result: Spanned<String>,
     stop_at: Option<Spanned<StepMoment>>,
 }
 
 pub struct EditedStep<'a> {
+    /// The text that readers see before the step runs, if the step has that field.
+    pub text: Option<&'a str>,
     pub result: &'a str,
     /// This is `None` unless the step's moment is fixed.
     pub moment: Option<StepMoment>,
@@ -100,6 +103,7 @@ impl<'a> SettingsEditor<'a> {
 
     pub fn steps(&self) -> impl Iterator<Item = EditedStep<'_>> {
         self.places.steps.iter().map(Spanned::get_ref).map(|step| EditedStep {
+            text: step.text.as_ref().map(|text| text.get_ref().as_str()),
             result: step.result.get_ref(),
             moment: step.stop_at.as_ref().map(|moment| *moment.get_ref()),
         })
@@ -113,6 +117,12 @@ impl<'a> SettingsEditor<'a> {
     #[must_use]
     pub fn with_result(&self, index: usize, result: &str) -> String {
         self.replaced(self.places.steps[index].get_ref().result.span(), &quoted(result))
+    }
+
+    /// Returns `None` unless the step has the field `text`.
+    #[must_use]
+    pub fn with_text(&self, index: usize, text: &str) -> Option<String> {
+        Some(self.replaced(self.places.steps[index].get_ref().text.as_ref()?.span(), &quoted(text)))
     }
 
     /// Moves a step with a fixed moment to another one, and to its place among the steps. Fails like [`Self::without_step`].

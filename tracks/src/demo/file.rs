@@ -184,6 +184,7 @@ impl DemoFile {
             cast,
             starter,
             starter_offset,
+            is_split: false,
             settings: String::new(),
             editable,
             names: self.names,

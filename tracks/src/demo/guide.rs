@@ -5,11 +5,11 @@
 
 use super::action::{ResolvedStep, resolve, resolve_step};
 use super::facts::{DemoFacts, end_of_handler};
+use super::placeholders::{FilledText, fill_one};
 use super::scope::{DemoScope, SelectedItem};
 use super::{Demo, DemoButton, DemoStep, StepMoment, StepScene};
 use std::collections::BTreeMap;
 use std::rc::Rc;
-use trace::template::UNKNOWN_VALUE;
 use trace::{ProcessId, Time, Value};
 use worker_api::live::{LiveRun, Place, PlacedAction, StepStart, TooManyActions};
 
@@ -19,7 +19,7 @@ const CHECKPOINT_EVENTS: usize = 4_096;
 /// Each run needs a guide of its own.
 #[derive(Debug)]
 pub struct Guide {
-    demo: Rc<Demo>,
+    pub(super) demo: Rc<Demo>,
     rewinds: usize,
     cursor: DemoFacts,
     /// The facts after each multiple of [`CHECKPOINT_EVENTS`], starting at 0.
@@ -88,13 +88,28 @@ impl Guide {
         self.scope_at(run, place).text(template)
     }
 
+    /// Like [`Self::text`], but also says which placeholders name nothing.
+    pub fn filled(&mut self, run: &LiveRun, place: Place, template: &str) -> FilledText {
+        self.scope_at(run, place).filled(template)
+    }
+
+    /// Returns the result of a started step that ends at `place`.
+    #[must_use]
+    pub fn filled_result(&self, run: &LiveRun, index: usize, place: Place) -> Option<FilledText> {
+        let started = self.started.get(index)?;
+        let step = self.demo.all_steps().nth(index)?;
+        let mut facts = DemoFacts::clone(&started.facts);
+        facts.seek(run, place.event_count(&run.trace));
+        Some(result_text(step, self.scope(run, &facts, index + 1), place.at - started.place.at))
+    }
+
     /// Returns whether everything exists that a text speaks of.
     pub fn applies(&mut self, run: &LiveRun, place: Place, template: &str) -> bool {
         let scope = self.scope_at(run, place);
         let is_empty = |name: &str| {
             scope.names.iter().rfind(|(known, _)| *known == name).is_some_and(|(_, items)| items.is_empty())
         };
-        !template.split(['{', '}']).any(is_empty) && !scope.text(template).contains(UNKNOWN_VALUE)
+        !template.split(['{', '}']).any(is_empty) && scope.filled(template).unfilled.is_empty()
     }
 
     pub fn is_enabled(&mut self, run: &LiveRun, place: Place, button: &DemoButton) -> bool {
@@ -176,15 +191,16 @@ impl Guide {
 
     /// Returns `None` if the run isn't known that far.
     fn reach_moment(&self, run: &LiveRun, index: usize, moment: StepMoment) -> Option<StepOutcome> {
-        let started = self.started.get(index)?;
-        let step = self.demo.all_steps().nth(index)?;
-        let place = moment.place_in(&run.trace).max(after_actions(run, index)?);
-        run.is_known(place.at).then(|| {
-            let mut facts = DemoFacts::clone(&started.facts);
-            facts.seek(run, place.event_count(&run.trace));
-            let result = result_text(step, self.scope(run, &facts, index + 1), place.at - started.place.at);
-            StepOutcome::Reached { place, result }
-        })
+        let record = run.record();
+        // An action that follows the step in the same instant adds events, and they don't belong to the step.
+        let next_action = record.actions.get(record.steps.get(index)?.actions.end).map(|next| next.place);
+        let next_action = next_action.filter(|next| moment.is_whole_instant() && next.at == moment.0.at);
+        let end = next_action.map_or(moment, StepMoment);
+        let place = end.place_in(&run.trace).max(after_actions(run, index)?);
+        if !run.is_known(place.at) {
+            return None;
+        }
+        Some(StepOutcome::Reached { place, result: self.filled_result(run, index, place)?.text })
     }
 
     /// Goes on where the last search has stopped. Returns `None` if the known part of the run doesn't decide.
@@ -233,7 +249,7 @@ impl Guide {
                 if !holds {
                     return Some(StepOutcome::Missed { place });
                 }
-                let result = result_text(step, scope, end - self.started[index].place.at);
+                let result = result_text(step, scope, end - self.started[index].place.at).text;
                 return Some(StepOutcome::Reached { place, result });
             }
             *now = next?;
@@ -329,12 +345,12 @@ fn record_start(run: &mut LiveRun, place: Place, actions: &[PlacedAction]) -> Re
     })
 }
 
-fn result_text(step: &DemoStep, mut scope: DemoScope<'_>, elapsed: Time) -> String {
+fn result_text(step: &DemoStep, mut scope: DemoScope<'_>, elapsed: Time) -> FilledText {
     if step.is_literal {
-        return step.result.clone();
+        return FilledText { text: step.result.clone(), unfilled: Vec::new() };
     }
     let conditions = step.until.iter().filter(|condition| condition.responses.is_some());
     let response = conditions.flat_map(|condition| condition.matches(&scope)).next_back();
     scope.names.push(("response", response.into_iter().collect()));
-    scope.text(&step.result.replace("{elapsed}", &format!("{} ms", elapsed.as_ms())))
+    scope.filled(&fill_one(&step.result, "elapsed", &format!("{} ms", elapsed.as_ms())))
 }

@@ -14,18 +14,20 @@ pub(crate) mod file;
 mod guide;
 mod live_slider;
 mod moment;
+mod placeholders;
 mod puzzle;
 mod puzzle_run;
 mod rules;
 mod scene;
 mod scope;
 mod selector;
+mod sentence;
 mod slider;
 mod step_writer;
 mod tables;
 mod text;
 
-pub use action::{DemoAction, MessageSelector};
+pub use action::{DemoAction, MessageSelector, NumberedMessage};
 pub use caption::{DemoCaption, FilledCaption};
 pub use card::{DemoCard, DemoGame};
 pub use condition::StepCondition;
@@ -35,12 +37,14 @@ pub use file::DemoError;
 pub use guide::{Guide, StepOutcome};
 pub use live_slider::LiveSlider;
 pub use moment::StepMoment;
+pub use placeholders::FilledText;
 pub use puzzle::{Puzzle, PuzzleAttempt, PuzzleSketch, PuzzleSource, PuzzleTable, SketchedMessage, verb_of};
 pub use puzzle_run::{BadgeChange, PuzzleMessage, PuzzleRow, PuzzleRun};
 pub use scene::StepScene;
 pub use selector::Selector;
+pub use sentence::NewStep;
 pub use slider::SliderPosition;
-pub use step_writer::{record_button, record_steps};
+pub use step_writer::{RESULT_PROMPT, record_button, record_sentence, record_steps};
 pub use text::{DemoText, FILE_BYTES_MAX, NEW_DEMO};
 
 use crate::RunAddress;
@@ -98,6 +102,9 @@ pub struct Demo {
     pub starter: String,
     /// If the starter is inside the demo's file, this many lines come before it.
     pub starter_offset: u32,
+    /// The author sees the settings and the program apart, and each has its own line numbers.
+    #[serde(skip)]
+    pub is_split: bool,
     /// The [`DemoText::settings`] of a copy that runs the starter.
     pub settings: String,
     /// The names of the nodes on which the starter can run.
@@ -167,6 +174,7 @@ impl Demo {
             badges: Vec::new(),
             starter: String::new(),
             starter_offset: 0,
+            is_split: false,
             settings: String::new(),
             editable: Vec::new(),
             names: Vec::new(),

@@ -38,6 +38,20 @@ impl StepMoment {
         self.0.min(Place::after(trace, self.0.at))
     }
 
+    /// Returns the moment for which [`Self::place_of_action`] is this place.
+    pub(super) const fn of_action(place: Place) -> Self {
+        if place.offset == 0 { Self::after(place.at) } else { Self(place) }
+    }
+
+    /// Without the number of an event, an action comes first in its instant, as it does after `wait_ms`.
+    pub(super) const fn place_of_action(self) -> Place {
+        if self.is_whole_instant() { Place { at: self.0.at, offset: 0 } } else { self.0 }
+    }
+
+    pub(super) const fn is_whole_instant(self) -> bool {
+        self.0.offset == WHOLE_INSTANT
+    }
+
     fn parse(text: &str) -> Option<Self> {
         let (time, offset) = match text.split_once(EVENT_WORD) {
             Some((time, number)) => (time, number.trim().parse().ok()?),

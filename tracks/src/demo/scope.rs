@@ -1,6 +1,7 @@
 //! Evaluates selectors and placeholders at one moment of a run.
 
 use super::facts::DemoFacts;
+use super::placeholders::{self, FilledText};
 use super::selector::{Selector, SelectorFilter};
 use std::borrow::Cow;
 use trace::filter::number;
@@ -160,6 +161,10 @@ impl<'a> DemoScope<'a> {
     }
 
     pub fn text(&self, template: &str) -> String {
-        fill(template, &|placeholder| self.lookup(placeholder).as_ref().map(in_words))
+        self.filled(template).text
+    }
+
+    pub fn filled(&self, template: &str) -> FilledText {
+        placeholders::fill(template, &|placeholder| self.lookup(placeholder).as_ref().map(in_words))
     }
 }

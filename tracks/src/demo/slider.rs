@@ -6,6 +6,7 @@
 
 use super::action::resolve_step;
 use super::facts::DemoFacts;
+use super::placeholders::fill_one;
 use super::scope::DemoScope;
 use super::{Demo, DemoAction, DemoButton, DemoStep, LiveSlider};
 use serde::{Deserialize, Serialize};
@@ -109,7 +110,7 @@ fn substitute<'a>(field: &mut DeValue<'a>, value: &DeInteger<'a>, takes_numbers:
         DeValue::String(text) if takes_numbers && text == PLACEHOLDER => {
             *field = DeValue::Integer(value.clone())
         }
-        DeValue::String(text) => *text = text.replace(PLACEHOLDER, &value.to_string()).into(),
+        DeValue::String(text) => *text = fill_one(text, "value", &value.to_string()).into(),
         DeValue::Array(items) => {
             items.iter_mut().for_each(|item| substitute(item.get_mut(), value, takes_numbers))
         }

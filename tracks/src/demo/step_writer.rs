@@ -1,25 +1,26 @@
 //! Writes the actions that a viewer has performed by hand as steps or as a button, in the format of a demo's file.
 
-use super::StepMoment;
+use super::{Demo, StepMoment, placeholders};
 use trace::{EventKind, MessageRef, Payload, ProcessId, Time, Trace, Value};
 use worker_api::live::{LiveAction, Place, PlacedAction, SentContent};
 
 /// A step plays this long after its last action, unless the author has let the clock run.
 const DEFAULT_FOR_MS: u64 = 200;
-const RESULT: &str = "Say what has happened.";
+/// These texts stand where the author has yet to write their own.
+pub const RESULT_PROMPT: &str = "Say what has happened.";
+const TEXT_PROMPT: &str = "Say what to look for.";
+const LABEL_PROMPT: &str = "My button";
 const ONLY_JSON: &str = "A demo's file can hold only requests in JSON. Undo this one.";
 const ONLY_RESET: &str = "A reset can't be recorded. Undo it, and write \"reset\" among the step's actions.";
 
 /// Returns steps that repeat `actions` and last from `start` to `end`. Fails if the format can't express an action.
 ///
 /// Selectors are evaluated when a step starts. So an action on a later message begins another step.
-/// With a `sentence`, the last step has only that text, and ends exactly at `end`.
 pub fn record_steps(
     trace: &Trace,
     actions: &[PlacedAction],
     start: Time,
-    end: Place,
-    sentence: Option<&str>,
+    end: Time,
 ) -> Result<String, &'static str> {
     // Rounding up keeps an action behind the event that the author was looking at.
     let ms_at = |at: Time| at.0.saturating_sub(start.0).div_ceil(1_000);
@@ -39,26 +40,66 @@ pub fn record_steps(
         }
         list.push(action_text(trace, action)?);
     }
-    if let Some(sentence) = sentence {
-        let moment = quoted(&String::from(StepMoment::of_place(trace, end)));
-        let result = quoted(sentence);
-        return Ok(format!("{text}\n[[steps]]\n{}stop_at = {moment}\nresult = {result}\n", do_field(&list)));
-    }
-    let rest_ms = ms_at(end.at).saturating_sub(now_ms);
+    let rest_ms = ms_at(end).saturating_sub(now_ms);
     Ok(text + &step(&list, if rest_ms == 0 { DEFAULT_FOR_MS } else { rest_ms }))
+}
+
+/// Returns one step that performs each action at its exact place, and shows `result` at `end`. Fails like [`record_steps`].
+pub fn record_sentence(
+    trace: &Trace,
+    actions: &[PlacedAction],
+    start: Place,
+    end: StepMoment,
+    result: &str,
+) -> Result<String, &'static str> {
+    let mut list = Vec::new();
+    let mut now = start;
+    for PlacedAction { place, action } in actions {
+        if *place > now {
+            list.push(format!("{{ wait_until = {} }}", quoted(&String::from(StepMoment::of_action(*place)))));
+            now = *place;
+        }
+        list.push(match action {
+            LiveAction::Drop(message) => format!("{{ drop_message = {} }}", numbered(trace, message)),
+            LiveAction::Delay { message, ms } => {
+                format!("{{ delay_message = [{}, {ms}] }}", numbered(trace, message))
+            }
+            other => action_text(trace, other)?,
+        });
+    }
+    let moment = quoted(&String::from(end));
+    Ok(format!("\n[[steps]]\n{}stop_at = {moment}\nresult = {}\n", do_field(&list), quoted(result)))
+}
+
+impl Demo {
+    /// Returns a problem for each recorded step or button whose texts the author hasn't written yet.
+    #[must_use]
+    pub fn unwritten_texts(&self) -> Vec<String> {
+        let steps = (1..).zip(&self.steps);
+        let of_steps =
+            steps.flat_map(|(number, step)| [&step.text, &step.result].map(|text| ("step", number, text)));
+        let of_buttons = (1..).zip(&self.buttons).map(|(number, button)| ("button", number, &button.label));
+        let is_prompt = |text: &str| [TEXT_PROMPT, RESULT_PROMPT, LABEL_PROMPT].contains(&text.trim());
+        let prompts = of_steps.chain(of_buttons).filter(|(.., text)| is_prompt(text));
+        prompts
+            .map(|(kind, number, text)| {
+                format!("{kind} {number} still says {text:?} in place of your own words")
+            })
+            .collect()
+    }
 }
 
 /// Returns a button that performs all `actions` at once. Fails like [`record_steps`].
 pub fn record_button(trace: &Trace, actions: &[PlacedAction]) -> Result<String, &'static str> {
     let list: Vec<String> =
         actions.iter().map(|placed| action_text(trace, &placed.action)).collect::<Result<_, _>>()?;
-    Ok(format!("\n[[buttons]]\nlabel = \"My button\"\n{}", do_field(&list)))
+    Ok(format!("\n[[buttons]]\nlabel = \"{LABEL_PROMPT}\"\n{}", do_field(&list)))
 }
 
 fn step(actions: &[String], for_ms: u64) -> String {
     format!(
-        "\n[[steps]]\ntext = \"Say what to look for.\"\nbutton = \"Continue\"\n{}for_ms = {for_ms}\n\
-         result = \"{RESULT}\"\n",
+        "\n[[steps]]\ntext = \"{TEXT_PROMPT}\"\nbutton = \"Continue\"\n{}for_ms = {for_ms}\n\
+         result = \"{RESULT_PROMPT}\"\n",
         do_field(actions)
     )
 }
@@ -91,7 +132,7 @@ fn action_text(trace: &Trace, action: &LiveAction) -> Result<String, &'static st
         LiveAction::Delay { message, ms } => format!("delay = [{}, {ms}]", message_selector(trace, message)),
         LiveAction::Request { client, node, body }
         | LiveAction::Send { from: client, to: node, content: SentContent::Body(body) } => {
-            let body = Value::from_json(body).ok().as_ref().and_then(toml_value);
+            let body = Value::from_json(body).ok().map(escaped).as_ref().and_then(toml_value);
             let body = body
                 .ok_or("A demo's file can't hold a request with null. Undo it, and leave that field out.")?;
             format!("request = {{ from = {}, to = {}, body = {body} }}", name(client), name(node))
@@ -109,6 +150,16 @@ fn action_text(trace: &Trace, action: &LiveAction) -> Result<String, &'static st
     Ok(format!("{{ {field} }}"))
 }
 
+/// The strings of a request's body can have placeholders, but a recorded one must be sent as it was.
+fn escaped(value: Value) -> Value {
+    match value {
+        Value::Text(text) => Value::Text(placeholders::escape(&text, &|_| false)),
+        Value::List(items) => Value::List(items.into_iter().map(escaped).collect()),
+        Value::Map(pairs) => Value::Map(pairs.into_iter().map(|(key, item)| (key, escaped(item))).collect()),
+        other => other,
+    }
+}
+
 pub(super) fn quoted(text: &str) -> String {
     // TOML forbids this character, which JSON leaves as it is.
     Value::text(text.replace('\u{7f}', "")).to_json()
@@ -118,6 +169,10 @@ fn names(trace: &Trace, processes: &[ProcessId]) -> String {
     let names =
         processes.iter().filter_map(|process| Some(trace.processes.get(process.index())?.name.as_str()));
     quoted(&names.collect::<Vec<_>>().join(" "))
+}
+
+fn numbered(trace: &Trace, MessageRef { message, from, to }: &MessageRef) -> String {
+    format!("{{ number = {}, from = {}, to = {} }}", message.0, names(trace, &[*from]), names(trace, &[*to]))
 }
 
 /// Selects the oldest message of the same type on the same link.

@@ -92,6 +92,23 @@ impl Demo {
         Ok(Self { task: None, thumbnail_step: None, ..file.into_demo(text, card, starter)? })
     }
 
+    /// Like [`Self::from_text`], for an author who sees the two parts of [`DemoText`] apart. An error has a line of the settings.
+    pub fn from_split_text(text: &str) -> Result<Self, DemoError> {
+        // This moves the program to the end, wherever the file has it.
+        let demo = Self::from_text(&DemoText::split(text).join())?;
+        Ok(Self { is_split: true, ..demo })
+    }
+
+    /// Names a line of the demo's file as its author sees it.
+    #[must_use]
+    pub fn line_name(&self, line: u32) -> String {
+        match line.checked_sub(self.starter_offset) {
+            _ if !self.is_split => format!("line {line}"),
+            Some(in_program @ 1..) => format!("line {in_program}"),
+            _ => format!("line {line} of the settings"),
+        }
+    }
+
     /// Returns the file of a copy of a course's demo, whose nodes run the starter.
     #[must_use]
     pub fn to_text(&self) -> String {

@@ -10,8 +10,7 @@ const BUTTON_PAUSE: Time = Time::from_ms(500);
 impl Playthrough {
     pub(super) async fn press(&mut self, button: &DemoButton) {
         if self.guide.is_enabled(&self.run, self.place, button) {
-            let label = self.guide.text(&self.run, self.place, &button.label);
-            self.check_text(&label);
+            self.checked_text(&button.label);
             let pressed = self.guide.press(&mut self.run, self.place, button);
             self.problems.extend(pressed.err().map(|error| error.to_string()));
             self.wait(BUTTON_PAUSE).await;

@@ -3,15 +3,16 @@
 mod controls;
 mod marks;
 mod moment;
+mod problems;
 
 pub use marks::{MarkFate, PlayedMark};
 
 use crate::drawable_run::{ArenaSetting, DrawableRun};
-use crate::{AddressedRun, DrawableMoment, Simulator, diagnostic_line};
+use crate::{AddressedRun, DrawableMoment, Simulator};
 use picture::{PictureHistory, RunCursor, Sentence};
 use std::rc::Rc;
 use trace::template::UNKNOWN_VALUE;
-use trace::{Diagnostic, Severity, Time, Value};
+use trace::{Diagnostic, Time, Value};
 use tracks::demo::{
     Demo, DemoAction, DemoButton, DemoCaption, DemoStep, FilledCaption, Guide, StepMoment, StepOutcome,
     StepScene,
@@ -43,6 +44,7 @@ pub struct Playthrough {
     frames: PictureHistory,
     simulator: Simulator<'static>,
     run: LiveRun,
+    demo: Rc<Demo>,
     guide: Guide,
     place: Place,
     /// Whether the setup is the demo's own. Other setups get a shorter transcript, and need not show everything.
@@ -66,6 +68,7 @@ impl Playthrough {
             simulator: Rc::clone(simulator),
             is_original: record.start.cluster() == demo.cluster() && record.steps.is_empty(),
             run: LiveRun::new(record),
+            demo: Rc::clone(demo),
             guide: Guide::new(Rc::clone(demo)),
             place: Place::default(),
             unseen_captions: demo.captions.clone(),
@@ -180,7 +183,7 @@ impl Playthrough {
             }
             self.report_unused();
         }
-        self.report_errors(demo);
+        self.report_errors();
         self
     }
 
@@ -200,18 +203,8 @@ impl Playthrough {
         if this.finish_step(index, 1).await {
             this.note_marks(index, step, this.place, "");
         }
-        this.report_errors(demo);
+        this.report_errors();
         this
-    }
-
-    fn report_errors(&mut self, demo: &Demo) {
-        let frames = self.run.diagnostics.iter_mut().flat_map(|diagnostic| &mut diagnostic.frames);
-        frames.for_each(|frame| frame.line += demo.starter_offset);
-        // A task's starter and its mistakes may raise errors, and its solution is verified with the task.
-        let is_own = |diagnostic: &&Diagnostic| diagnostic.severity != Severity::Note && demo.run().is_none();
-        let errors = self.run.diagnostics.iter().filter(is_own);
-        self.problems.extend(errors.map(diagnostic_line).chain(self.run.end.clone()));
-        self.problems.extend(self.run.skipped().map(|skipped| format!("{:?} is impossible", skipped.action)));
     }
 
     /// Returns whether the step reached its goal.
@@ -223,7 +216,9 @@ impl Playthrough {
             return false;
         }
         let start = self.run.record().steps.get(index);
-        let acts = step.all_actions().any(|action| !matches!(action, DemoAction::WaitMs(_)));
+        let acts = step
+            .all_actions()
+            .any(|action| !matches!(action, DemoAction::WaitMs(_) | DemoAction::WaitUntil(_)));
         if start.is_none_or(|start| start.actions.is_empty() && acts) {
             self.problems.push(format!("the actions of step {number} do nothing at {}", self.place.at));
             return false;
@@ -265,7 +260,7 @@ impl Playthrough {
         self.results.extend(result.clone());
         self.ends.push(place);
         match &result {
-            Some(result) => self.check_text(result),
+            Some(_) => self.check_result(index),
             None => self.problems.push(format!("step {number} hasn't reached its goal by {}", place.at)),
         }
         self.lines.push(format!(
@@ -283,8 +278,7 @@ impl Playthrough {
         let templates =
             [&step.text].into_iter().chain(&step.question).chain(&step.choices).chain([&step.button]);
         for template in templates.filter(|_| step.has_introduction() && !step.is_literal) {
-            let text = self.guide.text(&self.run, self.place, template);
-            self.check_text(&text);
+            let text = self.checked_text(template);
             if self.is_original {
                 self.lines.push(format!("  > {text}"));
             }
@@ -338,24 +332,6 @@ impl Playthrough {
         for view in views {
             self.unseen_captions
                 .retain(|caption| !caption.describe(&self.run.trace, view).is_some_and(is_complete));
-        }
-    }
-
-    fn check_text(&mut self, text: &str) {
-        if text.contains(UNKNOWN_VALUE) {
-            self.problems.push(format!("a placeholder names nothing in {text:?}"));
-        }
-    }
-
-    fn report_unused(&mut self) {
-        if !self.is_original {
-            return;
-        }
-        for DemoCaption { title, .. } in &self.unseen_captions {
-            self.problems.push(format!("the caption {title:?} never appears with all placeholders filled"));
-        }
-        for DemoButton { label, .. } in &self.unusable_buttons {
-            self.problems.push(format!("the button {label:?} is never enabled"));
         }
     }
 }

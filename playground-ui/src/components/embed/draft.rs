@@ -4,12 +4,12 @@ use super::EmbedFormProps;
 use crate::route::Route;
 use crate::session::LiveSession;
 use crate::store::demos;
-use crate::strings::authoring::FIRST_SENTENCE;
 use crate::strings::embed as texts;
 use crate::view::{fragment, parameter};
-use trace::Time;
 use tracks::RunAddress;
-use tracks::demo::{DemoText, record_steps, settings_of_run, settings_of_setup};
+use tracks::demo::{
+    DemoText, RESULT_PROMPT, StepMoment, record_sentence, settings_of_run, settings_of_setup,
+};
 
 /// Returns the address at which the editor has this run. `start` has the parameters that the dialog has chosen.
 pub fn editor_address(props: &EmbedFormProps, start: &str) -> Result<String, &'static str> {
@@ -50,8 +50,9 @@ fn of_session(session: &LiveSession) -> Result<String, &'static str> {
     text.settings = settings.ok_or(texts::NO_DRAFT)?;
     let actions = &state.run.record().actions;
     if let Some(last) = actions.last() {
-        let end = state.place().max(last.place);
-        text.settings += &record_steps(&state.run.trace, actions, Time::ZERO, end, Some(FIRST_SENTENCE))?;
+        let end = StepMoment::of_place(&state.run.trace, state.place().max(last.place));
+        text.settings +=
+            &record_sentence(&state.run.trace, actions, state.first_place(), end, RESULT_PROMPT)?;
     }
     Ok(text.join())
 }

@@ -35,7 +35,8 @@ pub struct DemoEditorsProps {
 pub fn DemoEditors(DemoEditorsProps { slot, draft, session }: &DemoEditorsProps) -> Html {
     // A draft that has come from Embed has no steps yet, or only those at fixed moments.
     let tab = use_state_eq(|| {
-        if has_only_sentences(&draft.parts.settings) { MakerTab::Sentences } else { MakerTab::Settings }
+        let writes_sentences = has_only_sentences(&draft.parts.settings) || !draft.sentence.is_empty();
+        if writes_sentences { MakerTab::Sentences } else { MakerTab::Settings }
     });
     let is_saved = use_state_eq(|| true);
     let version = use_state(|| 0);
@@ -46,16 +47,17 @@ pub fn DemoEditors(DemoEditorsProps { slot, draft, session }: &DemoEditorsProps)
         draft.dispatch(DraftEdit::File(text));
         version.set(**version + 1);
     });
+    let on_edit = noting_edits(draft, &whole);
     html! {
         <section class="session-code" aria-label={texts::FILE}>
             { tabs(&tab) }
             <div key={*version} class="maker-editors" data-tab={(*tab as u8).to_string()}>
                 <Editor text={draft.parts.settings.clone()} is_toml=true is_covered={*tab != MakerTab::Settings} label={texts::SETTINGS_LABEL}
                     marks={Vec::from_iter(draft.error.as_ref().and_then(mark))} editor={settings.clone()}
-                    on_event={on_event(draft, &tab, MakerTab::Settings)} />
+                    on_event={on_event(&on_edit, &tab, MakerTab::Settings)} />
                 <Editor text={draft.parts.program.clone()} is_covered={*tab != MakerTab::Program} label={editor_texts::LABEL}
-                    marks={Vec::new()} editor={program.clone()} on_event={on_event(draft, &tab, MakerTab::Program)} />
-                if *tab == MakerTab::Sentences { <SentenceEditor draft={draft.clone()} session={session.clone()} editor={settings.clone()} /> }
+                    marks={Vec::new()} editor={program.clone()} on_event={on_event(&on_edit, &tab, MakerTab::Program)} />
+                if *tab == MakerTab::Sentences { <SentenceEditor draft={draft.clone()} session={session.clone()} editor={settings.clone()} {on_edit} /> }
                 if *tab == MakerTab::Reference { <ApiReference submission={worker_api::Submission::Node} /> }
             </div>
             <div class="session-findings">
@@ -64,7 +66,7 @@ pub fn DemoEditors(DemoEditorsProps { slot, draft, session }: &DemoEditorsProps)
                 if let Some(session) = session { <RunFindings key={Rc::as_ptr(session).addr()} {session} editor={program} /> }
             </div>
             if *tab != MakerTab::Sentences { <AddButtons draft={draft.clone()} session={session.clone()} editor={settings} /> }
-            <SavedVersions {slot} program={&draft.file} editor={(*whole).clone()} {on_switch} on_saved={move |is_saved| set_saved.set(is_saved)} />
+            <SavedVersions {slot} program={draft.saved_text()} editor={(*whole).clone()} {on_switch} on_saved={move |is_saved| set_saved.set(is_saved)} />
             <p class={classes!("editor-status", (!*is_saved).then_some("is-unsaved"))}>
                 <span role="status">{ if *is_saved { editor_texts::saved(false) } else { editor_texts::NOT_SAVED } }</span>
                 <span>{ for texts::HELP.map(|(href, label)| html! { <>{ " " }<a {href} target="_blank">{ label }</a></> }) }</span>
@@ -84,16 +86,26 @@ fn tabs(selected: &UseStateHandle<MakerTab>) -> Html {
     html! { <div class="pane-head has-tabs"><div class="pane-tabs">{ for all.map(tab) }</div></div> }
 }
 
+/// The editor's handle keeps each edit, in case the page is left before it renders again.
+fn noting_edits(draft: &UseReducerHandle<DemoDraft>, whole: &EditorHandle) -> Callback<DraftEdit> {
+    let draft = draft.clone();
+    let whole = whole.clone();
+    Callback::from(move |edit: DraftEdit| {
+        whole.note_edit(&(*draft).clone().edit(edit.clone()).saved_text());
+        draft.dispatch(edit);
+    })
+}
+
 fn on_event(
-    draft: &UseReducerHandle<DemoDraft>,
+    on_edit: &Callback<DraftEdit>,
     selected: &UseStateHandle<MakerTab>,
     tab: MakerTab,
 ) -> Callback<EditorEvent> {
-    let draft = draft.dispatcher();
+    let on_edit = on_edit.clone();
     let selected = selected.setter();
     Callback::from(move |event| match event {
-        EditorEvent::Edited(text) if tab == MakerTab::Settings => draft.dispatch(DraftEdit::Settings(text)),
-        EditorEvent::Edited(text) => draft.dispatch(DraftEdit::Program(text)),
+        EditorEvent::Edited(text) if tab == MakerTab::Settings => on_edit.emit(DraftEdit::Settings(text)),
+        EditorEvent::Edited(text) => on_edit.emit(DraftEdit::Program(text)),
         EditorEvent::GoTo => selected.set(tab),
         _ => {}
     })

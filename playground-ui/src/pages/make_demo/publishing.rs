@@ -27,6 +27,21 @@ enum PublishedForm {
     Folder,
 }
 
+struct PublishedDemo {
+    demo: Demo,
+    /// The problems of this one have the lines that the editors show.
+    as_edited: Demo,
+}
+
+impl PublishedDemo {
+    /// Fails with a problem that the author can't overrule.
+    fn read(text: &str) -> Result<Self, String> {
+        let as_edited = Demo::from_split_text(text).map_err(|error| error.to_string())?;
+        let demo = Demo::from_text(text).map_err(|error| error.to_string())?;
+        demo.unwritten_texts().into_iter().next().map_or(Ok(Self { demo, as_edited }), Err)
+    }
+}
+
 #[derive(Properties, PartialEq)]
 pub struct PublishProps {
     pub text: AttrValue,
@@ -56,11 +71,9 @@ pub fn PublishMenu(PublishProps { text, session }: &PublishProps) -> Html {
 fn PublishForms(PublishProps { text, session }: &PublishProps) -> Html {
     let status = use_state(String::new);
     let services = use_services();
-    let demo = match Demo::from_text(text) {
-        Ok(demo) => demo,
-        Err(error) => {
-            return html! { <p class="form-error">{ texts::INVALID }{ " " }{ error.to_string() }</p> };
-        }
+    let PublishedDemo { demo, as_edited } = match PublishedDemo::read(text) {
+        Ok(published) => published,
+        Err(error) => return html! { <p class="form-error">{ texts::INVALID }{ " " }{ error }</p> },
     };
     let button = |label: &str, form: PublishedForm| {
         let disabled = *status == texts::BUSY;
@@ -80,7 +93,7 @@ fn PublishForms(PublishProps { text, session }: &PublishProps) -> Html {
     let encoded = links::encode_bytes(text.as_bytes());
     let link = Route::SharedDemo.url(&format!("?file={encoded}"));
     html! {
-        <OnceProved demo={Rc::new(demo.clone())}>
+        <OnceProved demo={Rc::new(as_edited)}>
             <h3>{ texts::LINK }</h3>
             if encoded.len() <= links::LINK_BYTES_MAX { { link_box(&link) } } else { <p>{ texts::TOO_LONG }</p> }
             <div class="publish-form"><h3>{ texts::PAGE }</h3><p>{ texts::PAGE_TEXT }</p>{ button(texts::SAVE_PAGE, PublishedForm::Page) }</div>

@@ -6,16 +6,21 @@ use crate::pages::task_run::{RunSessions, run_failure, use_opened_runs, use_run_
 use crate::session::{SessionOptions, StepPhase};
 use gloo::timers::callback::Timeout;
 use std::rc::Rc;
+use trace::Value;
 use tracks::demo::{Demo, DemoError, DemoText};
 use yew::prelude::*;
 
 /// The preview follows an edit after this pause.
 const PAUSE_MS: u32 = 700;
+/// A saved draft ends with this comment while the author is typing a new sentence. The rest of its line is a JSON string.
+const SENTENCE_COMMENT: &str = "\n# The next sentence: ";
 
 #[derive(Clone, PartialEq, Default)]
 pub struct DemoDraft {
     pub parts: DemoText,
     pub file: AttrValue,
+    /// The sentence that isn't a step yet. It is saved with the draft, but is no part of the file.
+    pub sentence: String,
     pub error: Option<DemoError>,
     /// The file that was read last.
     applied: AttrValue,
@@ -24,10 +29,12 @@ pub struct DemoDraft {
     opens_at: (usize, bool),
 }
 
+#[derive(Clone)]
 pub enum DraftEdit {
     Settings(String),
     Program(String),
-    /// Replaces the whole file with another saved version.
+    Sentence(String),
+    /// Replaces the whole draft with another saved version.
     File(String),
     /// Reads the file, and opens the preview at the step with this index.
     Apply(usize),
@@ -40,18 +47,30 @@ impl DemoDraft {
         self.applied == self.file
     }
 
-    fn edit(mut self, edit: DraftEdit) -> Self {
+    /// Returns the text that [`DraftEdit::File`] turns into this draft again.
+    pub fn saved_text(&self) -> AttrValue {
+        if self.sentence.is_empty() {
+            return self.file.clone();
+        }
+        format!("{}{SENTENCE_COMMENT}{}", self.file, Value::text(&self.sentence).to_json()).into()
+    }
+
+    pub fn edit(mut self, edit: DraftEdit) -> Self {
         let before = self.parts.clone();
         let shows_result = matches!(edit, DraftEdit::ApplyAtResult(_));
         match edit {
             DraftEdit::Settings(text) => self.parts.settings = text,
             DraftEdit::Program(text) => self.parts.program = text,
+            DraftEdit::Sentence(text) => self.sentence = text,
             DraftEdit::File(text) => {
-                return Self { parts: DemoText::split(&text), file: text.into(), ..self };
+                let parted = text.rsplit_once(SENTENCE_COMMENT);
+                let parted = parted.and_then(|(file, json)| Some((file, serde_json::from_str(json).ok()?)));
+                let (file, sentence) = parted.unwrap_or((&text, String::new()));
+                return Self { parts: DemoText::split(file), file: file.to_owned().into(), sentence, ..self };
             }
             DraftEdit::Apply(step) | DraftEdit::ApplyAtResult(step) => {
                 self.applied = self.file.clone();
-                match Demo::from_text(&self.file) {
+                match Demo::from_split_text(&self.file) {
                     Ok(demo) => {
                         (self.demo, self.error, self.opens_at) =
                             (Some(Rc::new(demo)), None, (step, shows_result))

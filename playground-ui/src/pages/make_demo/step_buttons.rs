@@ -56,7 +56,7 @@ fn record(session: &LiveSession, is_step: bool) -> Result<String, &'static str> 
     if actions.is_empty() && (!is_step || now <= start) {
         Err(texts::NOTHING_DONE)
     } else if is_step {
-        record_steps(&state.run.trace, actions, start, state.place(), None)
+        record_steps(&state.run.trace, actions, start, now)
     } else {
         record_button(&state.run.trace, actions)
     }
