@@ -179,6 +179,14 @@ pub mod grade {
         format!("{}: {}", if title.is_empty() { "To grade" } else { title }, pluralize(number, "task"))
     }
 
+    pub fn out_of_range(label: &str, range: &std::ops::RangeInclusive<i64>) -> String {
+        format!(
+            "{label} must be a whole number from {} to {}. Change it to see the grades.",
+            range.start(),
+            range.end()
+        )
+    }
+
     pub fn too_large(megabytes_max: u32) -> String {
         format!("the page takes {megabytes_max} MB in all; grade larger files with netsplit grade")
     }

@@ -206,3 +206,24 @@ test("each unit of the three syllabi is a ready assignment", async ({ page, open
   await expect(page.locator("blockquote")).toContainText("Epidemic Algorithms");
   await expect(link(page, "Gossip spreads")).toBeVisible();
 });
+
+test("an invalid seed gets its range, and no grades for other seeds", async ({ page, open }) => {
+  await open("#/grade");
+  await tick(page, ECHO);
+  await page.evaluate(dropFiles, [{ name: "echo.py", base64: btoa(mistakes(ECHO)[0].text) }]);
+  await graded(page, 1);
+  for (const [label, wrong, right, range] of [
+    ["Seeds per scenario", ["500", "0", "1.5", ""], "2", "1 to 100"],
+    ["First seed", ["-1", "4294967296"], "4711", "0 to 4294967295"],
+  ]) {
+    for (const value of wrong) {
+      await page.getByLabel(label).fill(value);
+      await expect(part(page, "rules-error")).toContainText(`${label} must be a whole number from ${range}.`);
+      await expect(part(page, "grades")).toHaveCount(0);
+    }
+    await page.getByLabel(label).fill(right);
+    await graded(page, 1);
+  }
+  await part(page, "grades").locator("[data-grade] button").click();
+  await expect(part(page, "grade-details")).toContainText("4711");
+}, LAPTOP);

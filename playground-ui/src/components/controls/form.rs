@@ -12,8 +12,13 @@ pub struct FormValues(FormData);
 impl FormValues {
     /// Returns `None` if a field is invalid. The browser then tells the user why.
     pub fn read(form: &NodeRef) -> Option<Self> {
-        let form = form.cast::<HtmlFormElement>().filter(HtmlFormElement::report_validity)?;
-        FormData::new_with_form(&form).ok().map(Self)
+        form.cast::<HtmlFormElement>().filter(HtmlFormElement::report_validity)?;
+        Self::read_unchecked(form)
+    }
+
+    /// Also returns invalid values, so that the page can say what is wrong with them.
+    pub fn read_unchecked(form: &NodeRef) -> Option<Self> {
+        FormData::new_with_form(&form.cast()?).ok().map(Self)
     }
 
     /// Returns `None` for a field that is missing, empty or not checked.

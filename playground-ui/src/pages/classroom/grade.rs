@@ -5,8 +5,8 @@ use super::grade_table::{common_failures, details, table};
 use super::grader::{Grader, GradingRules};
 use super::import::import_card;
 use super::picker::TaskPicker;
+use super::rules_form::{RulesForm, use_rules_form};
 use super::{AssignmentFormProps, bad_link, site_notice, use_addressed_assignment};
-use crate::components::form::{FormValues, checkbox, number_field};
 use crate::components::{Notice, NoticeLevel, file_stem, load_failure, save_or_alert};
 use crate::hooks::{use_course_progress, use_freshness, use_graded_tasks, use_page};
 use crate::pages::frame::{page_frame, when_loaded};
@@ -16,10 +16,9 @@ use crate::store::moves::with_new_ids;
 use crate::strings::classroom::grade as texts;
 use crate::strings::session::problems;
 use crate::supervisor::JobOutcome;
-use grading::{Grade, Gradebook, GradedTask, SEEDS_MAX};
+use grading::{Grade, Gradebook, GradedTask};
 use links::Assignment;
 use std::rc::Rc;
-use worker_api::{FIRST_SEED, SEEDS_PER_RUN};
 use yew::prelude::*;
 
 #[component]
@@ -41,24 +40,16 @@ pub fn GradePage() -> Html {
 fn GradeForm(AssignmentFormProps { progress, start }: &AssignmentFormProps) -> Html {
     let assignment = use_state(|| (**start).clone());
     let files = use_reducer(DroppedFiles::default);
-    let rules =
-        use_state_eq(|| GradingRules { seed: FIRST_SEED, seeds: SEEDS_PER_RUN, hunts: start.demands_hunt });
-    let form = use_node_ref();
+    let RulesForm { form, rules } = use_rules_form(start.demands_hunt);
     let freshness = use_freshness(files.upload.files.len());
     let tasks = use_graded_tasks(assignment.tasks.clone());
     let drop_zone = use_drop_zone(&files);
     let upload_error = use_named_tasks(&files, &assignment, progress);
-    let onchange = use_callback((rules.setter(), form.clone()), |_: Event, (rules, form)| {
-        let Some(values) = FormValues::read(form) else { return };
-        if let (Some(seed), Some(seeds)) = (values.number(texts::SEED), values.number(texts::SEEDS)) {
-            rules.set(GradingRules { seed, seeds, hunts: values.text(texts::HUNT).is_some() });
-        }
-    });
     let results = when_loaded(&tasks, |tasks| match (files.is_empty(), tasks.is_empty()) {
         (true, _) => Html::default(),
         (_, true) => no_tasks(upload_error.as_deref()),
         _ => {
-            html! { <GradeResults {tasks} course={&progress.course} files={files.clone()} rules={*rules} title={start.title.clone()} /> }
+            html! { <GradeResults {tasks} course={&progress.course} files={files.clone()} {rules} title={start.title.clone()} /> }
         }
     });
     html! {
@@ -68,12 +59,7 @@ fn GradeForm(AssignmentFormProps { progress, start }: &AssignmentFormProps) -> H
                 <TaskPicker {progress} assignment={assignment.clone()} offers_demos=false />
             </details>
             { site_notice(progress, &assignment, freshness) }
-            <form ref={form} class="field-row" {onchange}>
-                { number_field(texts::SEED, FIRST_SEED as i64, 0..=u32::MAX.into()) }
-                { number_field(texts::SEEDS, SEEDS_PER_RUN.into(), 1..=SEEDS_MAX.into()) }
-                <small class="quiet">{ texts::SEED_ADVICE }</small>
-                { checkbox(texts::HUNT, start.demands_hunt) }
-            </form>
+            { form }
             { drop_zone }{ results }
         </>
     }
@@ -119,7 +105,8 @@ struct GradeResultsProps {
     tasks: Rc<Vec<GradedTask>>,
     course: Rc<tracks::Course>,
     files: UseReducerHandle<DroppedFiles>,
-    rules: GradingRules,
+    /// Without rules, there are no results.
+    rules: Option<GradingRules>,
     title: String,
 }
 
@@ -132,15 +119,17 @@ fn GradeResults(props: &GradeResultsProps) -> Html {
     let column = use_state(|| None);
     let roster = props.files.roster.as_ref();
     let grader = use_memo((Rc::clone(&props.tasks), props.files.clone(), props.rules, *attempt), |_| {
+        let rules = props.rules?;
         let roster = roster.map(|(_, roster)| roster);
         let book =
             Gradebook::new(props.tasks.to_vec(), &props.course.task_ids(), &props.files.upload, roster);
         let redraw = Callback::from(move |()| update.force_update());
-        book.map(|book| Grader::start(book, props.rules, &services.supervisor, redraw))
+        Some(book.map(|book| Grader::start(book, rules, &services.supervisor, redraw)))
     });
     let grader = match &*grader {
-        Ok(grader) => grader,
-        Err(reason) => return html! { <Notice level={NoticeLevel::Error} title={reason.clone()} /> },
+        Some(Ok(grader)) => grader,
+        Some(Err(reason)) => return html! { <Notice level={NoticeLevel::Error} title={reason.clone()} /> },
+        None => return Html::default(),
     };
     let book = grader.book.borrow();
     let total =

@@ -13,6 +13,7 @@ mod grader;
 mod hand_in;
 mod import;
 mod picker;
+mod rules_form;
 mod teach;
 
 pub use assign::AssignPage;
