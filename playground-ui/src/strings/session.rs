@@ -256,15 +256,30 @@ pub mod ready {
 
 /// The lines under the sandbox's cluster.
 pub mod verdict {
+    use trace::Time;
+
     pub const INVITATION: &str = "A workload sends requests and checks the responses.";
-    pub const ASSUMED: &str = "Checked in advance, with your actions so far.";
+    pub const AHEAD: &str = "The checks run in advance, with your actions so far.";
+    pub const PENDING: &str = "Checking";
     pub const ENDED: &str = "You have ended the load.";
     pub const RUNNING: &str = "No verdict yet, because the load is still running.";
     pub const END: &str = "End the load and check";
     pub const CHECKING: &str = "Checking the responses…";
     pub const FAILED: &str = "Couldn't run the checks. Check your connection and try again.";
-    pub const VALUES_UNCHECKED: &str =
-        "This workload doesn't define which values are right, so no check looked at them.";
+    pub const VALUES_UNCHECKED: &str = "No check looks at the values, because this workload doesn't define which are right. \
+        The page only reports requests that never succeed, and malformed responses.";
+
+    pub fn checked_up_to(end: Time) -> String {
+        format!("Checked in advance up to {}, with your actions so far.", Time::from_ms(end.as_ms()).label())
+    }
+
+    pub fn ended_at(end: Time) -> String {
+        format!("{ENDED} The checks cover nothing after {}.", Time::from_ms(end.as_ms()).label())
+    }
+
+    pub fn no_later_verdict(reason: &str) -> String {
+        format!("There is no verdict on a longer run. {reason}")
+    }
 
     pub fn unfinished(reason: &str) -> String {
         format!("There is no verdict. {reason}")

@@ -14,6 +14,12 @@ const OLD_DIGEST = "4cc0bf4735b552ad16465b7b3dd4f74b";
 const link = (page, name) => page.getByRole("link", { name, exact: true });
 const workloads = (page) => page.getByLabel("Workload").locator("option");
 const outcome = (page, check, name) => page.locator(`[aria-busy=false] [data-check=${check}][data-outcome=${name}]`);
+
+// A check that fails would have a row.
+async function leavesValuesUnchecked(page) {
+  await expect(part(page, "verdict").locator("[aria-busy=false]")).toContainText("No check looks at the values");
+  await expect(part(page, "verdict").locator("[data-check]")).toHaveCount(0);
+}
 const programField = (page) => page.getByLabel("Program on the nodes");
 
 test.always("the viewer's own code runs at once, and outlasts a demo's code and a module", async ({ page, open }) => {
@@ -54,7 +60,7 @@ test.always("a ready cluster is chosen by keyboard, moves at once, and gets its 
   await type(page, "Enter");
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("Load balancer");
   await expect(node(page, "s1")).toContainText(/served [1-9]/);
-  await outcome(page, "stats", "pass").waitFor();
+  await leavesValuesUnchecked(page);
 }, MOVING);
 
 test("a link to a ready cluster keeps its name, its buttons and its setup", async ({ page, open }) => {
@@ -87,7 +93,7 @@ test("the form offers only the workloads and second modules that fit a module", 
   await outcome(page, "broadcast", "pass").waitFor();
   await configure(page, { "Program on the nodes": "push-gossip", Seed: 2 });
   await expect(page.getByLabel("Workload")).toHaveValue("sample-requests");
-  await outcome(page, "stats", "pass").waitFor();
+  await leavesValuesUnchecked(page);
   await configure(page, { "Program on the nodes": "My own code" });
   await expect(workloads(page)).toContainText(["lin-kv", "kafka", "proxy"]);
   await expect(page.getByLabel("Workload")).toHaveValue("sample-requests");

@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "../support/harness.mjs";
 import { CLIPBOARD, SANDBOX, button, clock, configure, copyLink, keys, node, openSession } from "../support/session.mjs";
-import { replayWith, says, settled, withoutOfflineCopy } from "../support/session.mjs";
+import { part, replayWith, says, seek, settled, withoutOfflineCopy } from "../support/session.mjs";
 
 const COUNTER = readFileSync(new URL("../../workspace/live/counter.py", import.meta.url), "utf8");
 const loadClients = (page) => node(page, "c2").or(node(page, "c3")).or(node(page, "c4"));
@@ -46,4 +46,32 @@ test("the sandbox's starter handles every request of lin-kv, and the verdict fol
   await page.locator("[aria-busy=false] [data-check=lin_kv][data-outcome=fail]").waitFor();
   await keys(page, "u");
   await page.locator("[aria-busy=false] [data-check=lin_kv][data-outcome=pass]").waitFor();
+});
+
+// Runs in the page. It notes every moment of the clock over which a check says "Passed".
+function watchPasses() {
+  window.passedAt = [];
+  const look = () => {
+    const ms = Number(document.querySelector("[data-test~=clock]").dataset.ms);
+    if (document.querySelector("[data-check=lin_kv][data-outcome=pass]")) window.passedAt.push(ms);
+    requestAnimationFrame(look);
+  };
+  look();
+}
+
+test("the verdict follows the clock, so a pass never stands over the starter's stale read", async ({ page, open }) => {
+  await openSession({ page, open }, "#/sandbox?start=own");
+  await page.getByLabel("Workload").selectOption("lin-kv");
+  await page.locator("[data-check=lin_kv][data-outcome=pass]").waitFor();
+  await says(page, "verdict", "Checked in advance up to 5,000 ms");
+  await page.evaluate(watchPasses);
+  while ((await clock(page)) < 13_000) await seek(page, 0).then(() => seek(page, 1)).then(() => settled(page));
+  const failure = page.locator("[aria-busy=false] [data-check=lin_kv][data-outcome=fail]");
+  await expect(failure).toContainText("12,558");
+  expect(Math.max(...(await page.evaluate(() => window.passedAt)))).toBeLessThan(12_558);
+  await seek(page, 0);
+  await expect(failure).toBeVisible();
+  await button(page, "Show this moment").click();
+  await expect.poll(() => clock(page)).toBeGreaterThanOrEqual(12_558);
+  await expect(part(page, "verdict")).toContainText("Checked in advance");
 });

@@ -5,6 +5,7 @@ mod choice;
 mod ending;
 mod fields;
 mod incident;
+mod lookahead;
 mod project;
 mod ready;
 mod setup;
