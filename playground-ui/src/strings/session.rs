@@ -266,8 +266,8 @@ pub mod verdict {
     pub const END: &str = "End the load and check";
     pub const CHECKING: &str = "Checking the responses…";
     pub const FAILED: &str = "Couldn't run the checks. Check your connection and try again.";
-    pub const VALUES_UNCHECKED: &str = "No check looks at the values, because this workload doesn't define which are right. \
-        The page only reports requests that never succeed, and malformed responses.";
+    pub const VALUES_UNCHECKED: &str = "No check looks at the values of this workload. \
+        The page only tests that each type of request succeeds at least once.";
 
     pub fn checked_up_to(end: Time) -> String {
         format!("Checked in advance up to {}, with your actions so far.", Time::from_ms(end.as_ms()).label())
