@@ -1,5 +1,6 @@
 //! The root component, which provides the shared services and the router.
 
+use crate::components::UnsavedWins;
 use crate::hooks::{Theme, use_restart_after_removal, use_theme_root, use_unload_warning};
 use crate::pages::task::BackgroundHunts;
 use crate::pages::{
@@ -105,7 +106,7 @@ fn player_page(route: Route) -> Html {
 }
 
 fn site_page(route: Route) -> Html {
-    html! { <BackgroundHunts>{ routed_page(route) }</BackgroundHunts> }
+    html! { <BackgroundHunts>{ routed_page(route) }<UnsavedWins /></BackgroundHunts> }
 }
 
 fn routed_page(route: Route) -> Html {

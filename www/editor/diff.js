@@ -1,4 +1,4 @@
-// Compares the learner's program with the reference solution: side by side, or in one column where there is no room.
+// Compares the learner's program with the reference solution or with another version: side by side, or in one column where there is no room.
 
 import { pythonLanguage } from "@codemirror/lang-python";
 import { Change, MergeView, diff, unifiedMergeView } from "@codemirror/merge";
@@ -9,8 +9,10 @@ import { appearance } from "./theme.js";
 import { wrapping } from "./wrapping.js";
 
 const SIDE_BY_SIDE_PX_MIN = 700;
-const OWN = "Your program";
-const REFERENCE = "Our solution";
+
+export const WITH_SOLUTION = { own: "Your program", reference: "Our solution" };
+// A learner looks for one version among several, so only the lines around a difference show.
+export const WITH_VERSION = { own: "Your current program", reference: "This version", collapseUnchanged: { margin: 1, minSize: 3 } };
 
 // Both programs may be right, so the colours are not those of a failure and a pass.
 const colours = EditorView.theme({
@@ -27,6 +29,8 @@ const colours = EditorView.theme({
   // These lines are no part of the document, so wrapping.js can't keep their indentation.
   ".cm-deletedChunk .cm-deletedLine": { paddingLeft: "8ch", textIndent: "-8ch" },
   ".cm-deletedChunk .cm-deletedLine::before": { left: "-17px" },
+  "&.cm-editor .cm-collapsedLines": { background: "none", color: "var(--ink-soft)", fontStyle: "italic" },
+  "&.cm-editor .cm-collapsedLines::before, &.cm-editor .cm-collapsedLines::after": { content: "none" },
   ".cm-content": { marginLeft: "10px" },
   ".cm-content:focus-visible": { outline: "2px solid var(--focus)", outlineOffset: "-2px" },
   ".cm-legend": { display: "flex", flexWrap: "wrap", gap: "0 24px", padding: "6px 12px", fontWeight: "600" },
@@ -34,17 +38,19 @@ const colours = EditorView.theme({
   "&.cm-editor .cm-panels": { zIndex: "1" },
 });
 
-const HEADINGS = { [OWN]: "cm-own", [REFERENCE]: "cm-reference" };
+// Without a last line break, a line that is added at the end would also mark the one before it.
+const withLastBreak = (text) => `${text.trimEnd()}\n`;
 
-function side(doc, titles, ...more) {
-  const legend = element("div", { class: "cm-legend" }, titles.map((title) => element("span", { class: HEADINGS[title] }, title)));
+function side(doc, comparison, roles, ...more) {
+  const titles = roles.map((role) => comparison[role]);
+  const legend = element("div", { class: "cm-legend" }, roles.map((role) => element("span", { class: `cm-${role}` }, comparison[role])));
   const extensions = [
     [pythonLanguage, lineNumbers(), wrapping, colours, appearance],
     [EditorState.readOnly.of(true), EditorView.editable.of(false)],
     EditorView.contentAttributes.of({ "aria-label": titles.join(" and "), tabindex: "0" }),
     showPanel.of(() => ({ dom: legend, top: true })),
   ];
-  return { doc: doc.trimEnd(), extensions: [extensions, more] };
+  return { doc: withLastBreak(doc), extensions: [extensions, more] };
 }
 
 // CodeMirror compares characters, which finds nothing in common in two independent programs. So each line becomes one character.
@@ -59,21 +65,23 @@ function diffLines(...texts) {
 
 const WHOLE_LINES = { gutter: false, highlightChanges: false, diffConfig: { override: diffLines } };
 
-function draw(root, { own, reference }, isWide) {
+function draw(root, { own, reference }, comparison, isWide) {
   const place = { root, parent: root };
-  if (isWide) return new MergeView({ a: side(own, [OWN]), b: side(reference, [REFERENCE]), ...WHOLE_LINES, ...place });
-  const unified = unifiedMergeView({ original: own.trimEnd(), mergeControls: false, ...WHOLE_LINES });
-  return new EditorView({ ...side(reference, [OWN, REFERENCE], unified), ...place });
+  const options = { ...WHOLE_LINES, collapseUnchanged: comparison.collapseUnchanged };
+  if (isWide) return new MergeView({ a: side(own, comparison, ["own"]), b: side(reference, comparison, ["reference"]), ...options, ...place });
+  const unified = unifiedMergeView({ original: withLastBreak(own), mergeControls: false, ...options });
+  return new EditorView({ ...side(reference, comparison, ["own", "reference"], unified), ...place });
 }
 
-export function mountDiff(host, programs) {
+export function mountDiff(host, programs, comparison) {
   const root = host.shadowRoot ?? host.attachShadow({ mode: "open" });
   let view, wasWide, frame;
   function fit() {
     const isWide = host.clientWidth >= SIDE_BY_SIDE_PX_MIN;
     if (isWide === wasWide) return;
     view?.destroy();
-    [view, wasWide] = [draw(root, programs, isWide), isWide];
+    view = draw(root, programs, comparison, isWide);
+    wasWide = isWide;
   }
   // Drawing changes the height of the host, which an observer must not do in its own callback.
   const observer = new ResizeObserver(() => {

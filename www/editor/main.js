@@ -23,7 +23,7 @@ import { apiFor } from "./api.js";
 import { checking } from "./checking.js";
 import { debugging, showTrace } from "./debugger.js";
 import { descriptions } from "./describe.js";
-import { mountDiff } from "./diff.js";
+import { WITH_SOLUTION, WITH_VERSION, mountDiff } from "./diff.js";
 import { formatCommand } from "./format.js";
 import { functionButtons } from "./functions.js";
 import { errorMarks, showMarks } from "./marks.js";
@@ -173,8 +173,9 @@ function create(host, config, onEvent, onReplacement) {
 }
 
 // See `BundleWidget` in playground-ui/src/editor/mod.rs.
-function mount(host, { reference, diff }) {
-  if (diff) return mountDiff(host, diff);
+function mount(host, { reference, diff, versionDiff }) {
+  if (diff) return mountDiff(host, diff, WITH_SOLUTION);
+  if (versionDiff) return mountDiff(host, versionDiff, WITH_VERSION);
   const { dom } = createReference(apiFor(reference));
   host.append(dom);
   return { destroy: () => dom.remove() };

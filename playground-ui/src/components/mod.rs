@@ -44,7 +44,7 @@ pub use editor::files::FilesPane;
 pub use editor::functions::FunctionList;
 pub use editor::module::{ModuleButtons, ModuleDrop};
 pub use editor::pane::{EditorPane, EditorPaneProps};
-pub use editor::version_list::VersionList;
+pub use editor::version_list::{VersionList, version_title};
 pub use editor::versions::SavedVersions;
 pub use editor::widgets::{ApiReference, SolutionDiff};
 pub use embed::poster::RunPoster;
@@ -56,6 +56,7 @@ pub use failures::{
 pub use header::backup::{BackupForm, lost_task_links};
 pub use header::footer::Footer;
 pub use header::hunts::{HuntEntry, HuntNews};
+pub use header::unsaved::UnsavedWins;
 pub use header::{DemoSection, Header, player_header};
 pub use lesson::Lesson;
 pub use lesson::figure::FigureContext;

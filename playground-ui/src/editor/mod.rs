@@ -306,6 +306,7 @@ impl EditorHandle {
 pub enum BundleWidget {
     Reference(Submission),
     Diff { own: String, reference: String },
+    VersionDiff { own: String, reference: String },
 }
 
 impl BundleWidget {

@@ -1,10 +1,8 @@
-//! Saves the program of an open editor, without overwriting what other tabs have saved.
-//!
-//! Every change of an editor reaches the storage here. So this is the one place that keeps a replaced text.
+//! Connects an open editor to the storage. Every change of an editor reaches [`OpenProgram`] here.
 
 use super::use_storage_revision;
 use crate::editor::EditorHandle;
-use crate::store::{self, Draft, DraftVersions, carried};
+use crate::store::{self, Draft, DraftVersions, OpenProgram, carried};
 use gloo::events::EventListener;
 use js_sys::Reflect;
 use std::rc::Rc;
@@ -43,46 +41,6 @@ impl ProgramSlot {
     }
 }
 
-struct Autosave {
-    /// The editor's text at the last save.
-    text: AttrValue,
-    /// Whether the text was the current version at the last save.
-    is_current: bool,
-    /// The text that the last change has replaced.
-    replaced: Option<AttrValue>,
-}
-
-impl Autosave {
-    fn reconcile(
-        &mut self,
-        program: &AttrValue,
-        editor: &EditorHandle,
-        starter: &str,
-        versions: &mut DraftVersions,
-    ) {
-        if *program != self.text {
-            let before = std::mem::replace(&mut self.text, program.clone());
-            let loses_text = editor.take_replacement() && !program.starts_with(before.trim_end());
-            versions.edit(&before, program);
-            self.is_current = true;
-            self.replaced = None;
-            if before == starter {
-                versions.delete(starter);
-            } else if loses_text {
-                versions.keep(&before);
-                self.replaced = Some(before);
-            }
-        } else if *program != starter {
-            let was_cleared = versions.current.is_none();
-            if was_cleared || self.is_current {
-                versions.keep(program);
-            }
-            // A replaced text is kept only once, so that the learner can delete it in the other tab.
-            self.is_current = versions.current.as_deref() == Some(program);
-        }
-    }
-}
-
 /// Responds to `www/browser/links.js`, which asks for the program when a link leaves an embed.
 #[hook]
 pub fn use_carried_program(slot: Rc<ProgramSlot>) {
@@ -103,8 +61,8 @@ pub fn use_carried_program(slot: Rc<ProgramSlot>) {
     });
 }
 
-/// Saves `program` whenever it or the storage changes, and tells `on_saved` whether that succeeded. Returns
-/// the text that the last change has replaced.
+/// Saves `program` whenever it changes, and tells `on_saved` whether that succeeded. Returns the text that the last
+/// change has replaced.
 #[hook]
 pub fn use_autosave(
     slot: &Rc<ProgramSlot>,
@@ -112,16 +70,18 @@ pub fn use_autosave(
     editor: &EditorHandle,
     on_saved: Callback<bool>,
 ) -> Option<AttrValue> {
-    let autosave = use_mut_ref(|| Autosave { text: program.clone(), is_current: true, replaced: None });
+    let open = use_mut_ref(|| OpenProgram::new(&slot.id, &slot.starter, program));
     let revision = use_storage_revision();
     let save = {
-        let autosave = Rc::clone(&autosave);
-        let slot = Rc::clone(slot);
+        let open = Rc::clone(&open);
         let editor = editor.clone();
         Callback::from(move |program: AttrValue| {
-            DraftVersions::update(&slot.id, |versions| {
-                autosave.borrow_mut().reconcile(&program, &editor, &slot.starter, versions)
-            });
+            let mut open = open.borrow_mut();
+            if program == open.text() {
+                open.save_if_missing();
+            } else {
+                open.change(&program, editor.take_replacement());
+            }
         })
     };
     // This saves while rendering. Yew postpones effects after a slow render, so a reload could come first.
@@ -130,16 +90,15 @@ pub fn use_autosave(
         save.emit(program.clone());
     });
     // After a slow render, Yew also postpones the next one. A link or a reload in between must not lose the last keys.
-    let saved = Rc::clone(&autosave);
     let editor = editor.clone();
     use_leaving(Callback::from(move |()| {
-        if let Some(text) = editor.take_edit().filter(|text| saved.borrow().text != *text) {
+        if let Some(text) = editor.take_edit() {
             save.emit(text.into());
         }
     }));
     let slot = Rc::clone(slot);
     use_effect_with((program.clone(), revision), move |_| on_saved.emit(DraftVersions::is_saved(&slot.id)));
-    autosave.borrow().replaced.clone()
+    open.borrow().replaced().map(|text| text.to_owned().into())
 }
 
 /// Calls the first render's `on_leave` when the component or the whole page goes away.

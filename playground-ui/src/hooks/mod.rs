@@ -36,7 +36,7 @@ pub use page::{HEADING_ID, has_navigated, use_page};
 pub use session::{use_new_session, use_session, use_trace_copies};
 pub use size::{AssumedSize, measured_text_scale, use_media_query, use_size, use_width, with_assumed_size};
 pub use storage::{
-    announce_change, announce_choice, announce_import, use_choice_count, use_import_count,
+    announce_change, announce_choice, announce_import, save_win, use_choice_count, use_import_count,
     use_navigation_count, use_restart_after_removal, use_storage_revision, use_unload_warning,
 };
 pub use theme::{Theme, ThemeChoice, use_theme_root};

@@ -1,8 +1,9 @@
 //! Tells components when the stored work may have changed, and warns before unsaved work is lost.
 
-use crate::store;
+use crate::store::{self, TaskProgress};
 use crate::view::PageView;
 use gloo::events::{EventListener, EventListenerOptions};
+use worker_api::SEEDS_PER_RUN;
 use yew::prelude::*;
 
 const IMPORT_EVENT: &str = "netsplit-imported";
@@ -24,6 +25,12 @@ pub fn announce_change() {
     announce(CHANGE_EVENT);
 }
 
+/// Gives a demo, a puzzle or a challenge its tick.
+pub fn save_win(id: &str) {
+    TaskProgress::default().with_run(SEEDS_PER_RUN).save(id);
+    announce_change();
+}
+
 fn announce(event: &str) {
     if let (Some(window), Ok(event)) = (crate::view::window(), Event::new(event)) {
         // If this fails, the change appears after the next navigation.
@@ -35,7 +42,10 @@ fn announce(event: &str) {
 /// data fires no event, but the window gets the focus back afterwards.
 #[hook]
 pub fn use_storage_revision() -> u32 {
-    use_event_count(&["storage", "focus", IMPORT_EVENT, CHOICE_EVENT, CHANGE_EVENT])
+    let revision = use_event_count(&["storage", "focus", IMPORT_EVENT, CHOICE_EVENT, CHANGE_EVENT]);
+    // There may be room again for work that couldn't be stored.
+    use_memo(revision, |_| store::save_waiting());
+    revision
 }
 
 #[hook]
@@ -99,6 +109,7 @@ pub fn use_unload_warning() {
         let options = EventListenerOptions::enable_prevent_default();
         let listener = crate::view::window().map(|window| {
             EventListener::new_with_options(&window, "beforeunload", options, |event| {
+                store::save_waiting();
                 if store::has_unsaved_work() && !PageView::current().is_embed() {
                     event.prevent_default();
                     // Before version 119, Chrome asks only if this is set.

@@ -2,7 +2,7 @@
 
 use super::frame::{loading_note, status_page};
 use super::outdated::{outdated_notice, unless_outdated};
-use crate::components::{CodeBlock, CopyButton, Header, lost_task_links};
+use crate::components::{CodeBlock, CopyButton, Header, lost_task_links, version_title};
 use crate::fetch::Freshness;
 use crate::hooks::{HEADING_ID, use_course_progress, use_freshness, use_page};
 use crate::route::{Link, Route, use_fragment};
@@ -86,7 +86,7 @@ fn namesakes(id: &str, progress: &CourseProgress) -> Html {
 }
 
 fn saved_programs(task: &str) -> Option<Html> {
-    let ProgramVersions { current, others, .. } = ProgramVersions::load(task, &Draft::load(task)?.text);
+    let stored = ProgramVersions::load(task, &Draft::load(task)?.text);
     let program = |title: &str, text: String| {
         html! {
             <div class="version" data-test="saved-program">
@@ -99,8 +99,8 @@ fn saved_programs(task: &str) -> Option<Html> {
     Some(html! {
         <>
             <p>{ texts::SAVED }</p>
-            { program(versions::CURRENT, current) }
-            <>{ for others.into_iter().map(|text| program(versions::OTHER, text)) }</>
+            { program(versions::CURRENT, stored.current.clone()) }
+            <>{ for stored.others.iter().map(|text| program(&version_title(&stored, text), text.clone())) }</>
         </>
     })
 }

@@ -9,17 +9,16 @@ use crate::components::dom::find_in_page;
 use crate::components::{
     DemoOnPath, DemoSection, Header, InMenu, MenuGroup, StepMarksProps, markdown, with_menu,
 };
-use crate::hooks::{prefers_reduced_motion, use_course_progress};
+use crate::hooks::{prefers_reduced_motion, save_win, use_course_progress};
 use crate::route::{Destination, Route};
 use crate::session::{LiveSession, SessionCommand, SessionOptions, StepPhase};
-use crate::store::{self, TaskProgress};
+use crate::store;
 use crate::strings::session::guide as texts;
 use crate::view::{PageView, window};
 use gloo::events::EventListener;
 use std::rc::Rc;
 use tracks::Course;
 use tracks::demo::DemoGame;
-use worker_api::SEEDS_PER_RUN;
 use yew::prelude::*;
 
 #[component]
@@ -125,6 +124,6 @@ struct DemoEndingProps {
 /// A demo counts as passed once the learner has seen its ending.
 #[component]
 fn DemoEnding(DemoEndingProps { id, note }: &DemoEndingProps) -> Html {
-    use_effect_with(id.clone(), |id| TaskProgress::default().with_run(SEEDS_PER_RUN).save(id));
+    use_effect_with(id.clone(), |id| save_win(id));
     markdown::render(note)
 }

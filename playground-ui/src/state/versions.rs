@@ -1,7 +1,8 @@
 //! A program beside all other programs that are kept for its task, with what each has passed.
 
 use super::Standing;
-use crate::store::{DraftVersions, Passes};
+use crate::store::{Draft, DraftVersions, Passes};
+use std::collections::BTreeMap;
 
 #[derive(Debug, PartialEq, Eq)]
 pub struct ProgramVersions {
@@ -10,6 +11,8 @@ pub struct ProgramVersions {
     /// The text that was put aside last comes first.
     pub others: Vec<String>,
     pub passes: Passes,
+    /// When each text was saved, in milliseconds since 1970.
+    pub saved_ms: BTreeMap<String, u64>,
 }
 
 impl ProgramVersions {
@@ -19,16 +22,16 @@ impl ProgramVersions {
         let passed = passes.in_python().map(|entry| &entry.program).filter(|text| !stored.contains(text));
         let all = stored.current.iter().chain(stored.others.iter().rev()).chain(passed);
         let others = all.filter(|text| *text != current).cloned().collect();
-        Self { task: task.to_owned(), current: current.to_owned(), others, passes }
+        Self { task: task.to_owned(), current: current.to_owned(), others, passes, saved_ms: stored.saved_ms }
     }
 
     /// Deletes other versions from the storage, with their results. The task's progress stays.
     pub fn delete(&self, texts: &[String]) {
+        if Draft::load(&self.task).is_some_and(|draft| texts.contains(&draft.text)) {
+            DraftVersions::select(&self.task, &self.current);
+        }
+        texts.iter().for_each(|text| DraftVersions::delete(&self.task, text));
         Passes::update(&self.task, |passes| passes.forget(texts));
-        DraftVersions::update(&self.task, |versions| {
-            versions.select(&self.current);
-            texts.iter().for_each(|text| versions.delete(text));
-        });
     }
 
     pub fn has_passed(&self, stage: usize) -> bool {

@@ -1,6 +1,7 @@
 //! A JSON file with all programs and progress. Importing it only adds to what the browser has.
 
-use super::{BestResults, DraftVersions, HuntRecord, Passes, TaskProgress, Verdicts, local, moves};
+use super::record::TaskRecord as _;
+use super::{BestResults, DraftVersions, HuntRecord, Passes, TaskProgress, Verdicts, entries, moves};
 use grading::{BACKUP_FORMAT as FORMAT, BACKUP_VERSION as VERSION};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -25,6 +26,9 @@ pub struct Backup {
     assigned: Vec<String>,
     /// Tasks that this site doesn't have are kept too, because another copy of Netsplit may have them.
     tasks: BTreeMap<String, TaskBackup>,
+    /// For each task, the times of its program's versions in their order, in milliseconds since 1970.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    saved_ms: BTreeMap<String, Vec<Option<u64>>>,
 }
 
 /// The fields that every version of the format has.
@@ -71,7 +75,7 @@ impl ImportSummary {
     /// Makes the file's programs the current ones. The earlier ones stay as other versions.
     pub fn use_programs(&mut self) {
         for (task, program) in self.unused.drain(..) {
-            DraftVersions::update(&task, |versions| versions.select(&program));
+            DraftVersions::select(&task, &program);
         }
     }
 }
@@ -94,14 +98,14 @@ impl TaskBackup {
     }
 
     pub(super) fn add_to(&self, task: &str) {
-        DraftVersions::update(task, |versions| {
-            self.program.iter().for_each(|text| versions.keep(&as_in_editor(text)));
-        });
-        self.progress.save(task);
-        self.best.save(task);
-        self.hunts.save(task);
-        Passes::update(task, |passes| passes.merge(&self.passes));
-        self.verdicts.save(task);
+        for text in self.program.iter() {
+            DraftVersions::keep(task, &as_in_editor(text), self.program.saved_ms.get(text).copied());
+        }
+        self.progress.add_to(task);
+        self.best.add_to(task);
+        self.hunts.add_to(task);
+        self.passes.add_to(task);
+        self.verdicts.add_to(task);
     }
 
     fn version(&self) -> u32 {
@@ -117,9 +121,9 @@ impl TaskBackup {
 }
 
 impl Backup {
-    /// Returns the text of the file. Once the learner has it, the caller calls [`local::mark_backed_up`].
+    /// Returns the text of the file. Once the learner has it, the caller calls [`entries::mark_backed_up`].
     pub fn export() -> String {
-        let tasks = local::tasks().into_iter().map(|task| (task.clone(), TaskBackup::load(&task)));
+        let tasks = entries::tasks().into_iter().map(|task| (task.clone(), TaskBackup::load(&task)));
         let tasks: BTreeMap<_, _> = tasks.filter(|(_, backup)| *backup != TaskBackup::default()).collect();
         let version = tasks.values().map(TaskBackup::version).fold(VERSION_WITHOUT_BEST, u32::max);
         Self::to_json(version, String::new(), &[], tasks)
@@ -127,7 +131,10 @@ impl Backup {
 
     /// Returns the text of a file that has only the current programs of these tasks and stages.
     pub fn hand_in(student: String, ids: &[String]) -> String {
-        let program = |task: &str| DraftVersions { others: Vec::new(), ..DraftVersions::load(task) };
+        let program = |task: &str| DraftVersions {
+            current: DraftVersions::load(task).current,
+            ..DraftVersions::default()
+        };
         let entry =
             |task: &str| (task.to_owned(), TaskBackup { program: program(task), ..TaskBackup::default() });
         Self::to_json(
@@ -144,7 +151,13 @@ impl Backup {
         assigned: &[String],
         tasks: BTreeMap<String, TaskBackup>,
     ) -> String {
-        let backup = Self { format: FORMAT.to_owned(), version, student, assigned: assigned.to_vec(), tasks };
+        let times = |program: &DraftVersions| {
+            program.iter().map(|text| program.saved_ms.get(text).copied()).collect()
+        };
+        let timed = tasks.iter().filter(|(_, backup)| !backup.program.saved_ms.is_empty());
+        let saved_ms = timed.map(|(task, backup)| (task.clone(), times(&backup.program))).collect();
+        let assigned = assigned.to_vec();
+        let backup = Self { format: FORMAT.to_owned(), version, student, assigned, tasks, saved_ms };
         serde_json::to_string_pretty(&backup).expect("all keys of a backup are strings") + "\n"
     }
 
@@ -153,10 +166,18 @@ impl Backup {
         match serde_json::from_str::<BackupHeader>(text) {
             Ok(header) if header.format != FORMAT => Err(BackupError::WrongFormat),
             Ok(header) if header.version > VERSION => Err(BackupError::NewerVersion),
-            Ok(_) => serde_json::from_str(text).map_err(damaged),
+            Ok(_) => serde_json::from_str(text).map(Self::with_timed_versions).map_err(damaged),
             Err(error) if text.contains(FORMAT) => Err(damaged(error)),
             Err(_) => Err(BackupError::WrongFormat),
         }
+    }
+
+    fn with_timed_versions(mut self) -> Self {
+        for (task, TaskBackup { program, .. }) in &mut self.tasks {
+            let times = program.iter().zip(self.saved_ms.get(task).into_iter().flatten());
+            program.saved_ms = times.filter_map(|(text, time)| Some((text.clone(), (*time)?))).collect();
+        }
+        self
     }
 
     pub fn import(&self) -> ImportSummary {

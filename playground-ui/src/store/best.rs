@@ -1,7 +1,7 @@
 //! A learner's best results for a task. Figures trade off against each other, so there is a best run for each
 //! figure. The field names are part of the saved JSON format.
 
-use super::local;
+use super::record::TaskRecord;
 use serde::{Deserialize, Serialize};
 use trace::Figure;
 
@@ -32,24 +32,24 @@ impl BestResult {
     }
 }
 
-impl BestResults {
-    /// The results have their own key, because older releases reject progress with unknown fields.
-    fn key(task: &str) -> String {
-        format!("best:{task}")
-    }
+impl TaskRecord for BestResults {
+    const KIND: &str = "best";
 
+    fn merge(mut self, newer: &Self) -> Self {
+        newer.0.iter().for_each(|result| self.keep(result.clone()));
+        self
+    }
+}
+
+impl BestResults {
     pub fn load(task: &str) -> Self {
-        let key = Self::key(task);
-        local::read::<Self>(&key).unwrap_or_default().merge(&local::read_shadowed(&key).unwrap_or_default())
+        Self::read(task)
     }
 
     /// Adds to the stored results, because another tab may have done better. Returns all of them.
     pub fn save(&self, task: &str) -> Self {
-        let all = Self::load(task).merge(self);
-        if !self.is_empty() {
-            local::write(&Self::key(task), &all);
-        }
-        all
+        self.add_to(task);
+        Self::read(task)
     }
 
     pub fn is_empty(&self) -> bool {
@@ -73,11 +73,6 @@ impl BestResults {
                 values: figures.clone().map(|figure| (figure.name.clone(), rounded(figure))).collect(),
             });
         }
-    }
-
-    fn merge(mut self, other: &Self) -> Self {
-        other.0.iter().for_each(|result| self.keep(result.clone()));
-        self
     }
 
     fn keep(&mut self, new: BestResult) {

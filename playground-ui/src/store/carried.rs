@@ -1,7 +1,7 @@
 //! Carries a reader's program from an embed to the site, because browsers give a frame its own storage. The parameter
 //! has the form `draft=TASK:PROGRAM`. Anyone can write such an address, so the program never replaces a stored one.
 
-use super::DraftVersions;
+use super::{DraftVersions, local};
 use crate::view::{fragment, parameter, set_parameter};
 
 pub const PARAMETER: &str = "draft";
@@ -25,7 +25,7 @@ fn decode(value: &str) -> Option<CarriedProgram<'_>> {
 /// Moves the program from the address into the storage. As with other parameters, a damaged one is ignored.
 pub fn receive() {
     if let Some(CarriedProgram { task, program }) = parameter(&fragment(), PARAMETER).and_then(decode) {
-        DraftVersions::update(task, |versions| versions.keep(&program));
+        DraftVersions::keep(task, &program, Some(local::storage().now_ms()));
         // If this fails, a reload adds the same version again.
         _ = set_parameter(PARAMETER, "");
     }

@@ -1,6 +1,6 @@
 //! The demos that the user is writing. Each is saved like the program of a task, under the name of what it started from.
 
-use super::{Draft, DraftVersions, local};
+use super::{Draft, DraftVersions, entries};
 use tracks::demo::DemoText;
 
 const PREFIX: &str = "make?from=";
@@ -16,7 +16,7 @@ pub struct StoredDemo {
 }
 
 pub fn drafts() -> Vec<StoredDemo> {
-    local::tasks()
+    entries::tasks()
         .iter()
         .filter_map(|id| {
             Some(StoredDemo { origin: id.strip_prefix(PREFIX)?.to_owned(), text: Draft::load(id)?.text })
@@ -27,6 +27,6 @@ pub fn drafts() -> Vec<StoredDemo> {
 /// Saves a file as a draft of its own, and returns that draft's address. Earlier edits of the same file become another version.
 pub fn add(text: &str) -> String {
     let id = draft_id(&DemoText::slug(text));
-    DraftVersions::update(&id, |versions| versions.select(text));
+    DraftVersions::select(&id, text);
     format!("#/{id}")
 }

@@ -1,7 +1,7 @@
 //! The finds of a task's hunts, which of them are open bugs, and the highest stage that has survived. The field names
 //! are part of the saved JSON format.
 
-use super::local;
+use super::record::TaskRecord;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use tracks::TaskCard;
@@ -30,22 +30,28 @@ pub struct HuntRecord {
     pub(super) efforts: BTreeMap<String, u64>,
 }
 
-impl HuntRecord {
-    /// The record has its own key, because older releases reject progress with unknown fields.
-    fn key(task: &str) -> String {
-        format!("hunts:{task}")
-    }
+impl TaskRecord for HuntRecord {
+    const KIND: &str = "hunts";
 
+    fn merge(mut self, newer: &Self) -> Self {
+        self.finds.extend(newer.finds.iter().cloned());
+        self.survived = self.survived.max(newer.survived);
+        for (hunt, revision) in &newer.bugs {
+            let own = self.bugs.entry(hunt.clone()).or_default();
+            *own = (*own).max(*revision);
+        }
+        newer.efforts.iter().fold(self, |record, (hunt, events)| record.with_effort(hunt, *events))
+    }
+}
+
+impl HuntRecord {
     pub fn load(task: &str) -> Self {
-        let key = Self::key(task);
-        local::read(&key).iter().chain(&local::read_shadowed(&key)).fold(Self::default(), Self::merge)
+        Self::read(task)
     }
 
     /// Adds to the stored record, because another tab may have hunted too.
     pub fn save(&self, task: &str) {
-        if !self.is_empty() {
-            local::write(&Self::key(task), &Self::load(task).merge(self));
-        }
+        self.add_to(task);
     }
 
     pub fn is_empty(&self) -> bool {
@@ -116,16 +122,6 @@ impl HuntRecord {
     fn revision(&self, card: &TaskCard, hunt: &str) -> u32 {
         let has_survived = self.survived >= card.stage_of_hunt(hunt);
         self.bugs.get(hunt).copied().unwrap_or(u32::from(!has_survived))
-    }
-
-    fn merge(mut self, other: &Self) -> Self {
-        self.finds.extend(other.finds.iter().cloned());
-        self.survived = self.survived.max(other.survived);
-        for (hunt, revision) in &other.bugs {
-            let own = self.bugs.entry(hunt.clone()).or_default();
-            *own = (*own).max(*revision);
-        }
-        other.efforts.iter().fold(self, |record, (hunt, events)| record.with_effort(hunt, *events))
     }
 }
 

@@ -1,39 +1,109 @@
-//! The browser's local storage, which can be blocked, full or corrupt.
+//! The browser's local storage, which can be blocked or full, and the settings and notes in it.
 //!
-//! A record that can't be stored stays in memory, so that the learner can still change tasks and save a
-//! backup. An unreadable record is moved to another key instead of being overwritten.
+//! The last write of a setting or a note wins, and one that fails is dropped. So a learner's work belongs in `entries`.
 
 use serde::{Serialize, de::DeserializeOwned};
 use std::cell::RefCell;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
+use std::rc::Rc;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::Storage;
 
-/// Increase the version when a record format changes, so that old records keep their keys. The prefix is
-/// needed because all sites on one origin share the storage.
-const NAMESPACE: &str = "netsplit:1:";
+/// The namespace of the keys that can be overwritten. All sites on one origin share the storage.
+pub(super) const NAMESPACE: &str = "netsplit:1:";
 /// Every key of Netsplit starts with this.
 const PREFIX: &str = "netsplit:";
 /// This key holds the time at which the user last removed all work.
 const REMOVAL_KEY: &str = "netsplit:removed";
 
-#[derive(Clone)]
-struct UnsavedRecord {
-    text: String,
-    /// What the storage held when the write failed.
-    stored: Option<String>,
-    is_backed_up: bool,
+/// What one tab gets from its browser. Other tabs can act between any two calls, and a read can be out of date.
+pub(super) trait TabStorage {
+    /// Returns the keys that start with `prefix`, in order.
+    fn keys(&self, prefix: &str) -> Vec<String>;
+    fn get(&self, key: &str) -> Option<String>;
+    /// Returns whether the text was stored.
+    fn set(&self, key: &str, text: &str) -> bool;
+    fn remove(&self, key: &str);
+    /// Returns the time since 1970.
+    fn now_ms(&self) -> u64;
+    fn random(&self) -> u64;
 }
 
 thread_local! {
-    static UNSAVED: RefCell<BTreeMap<String, UnsavedRecord>> = RefCell::default();
+    pub(super) static STORAGE: RefCell<Rc<dyn TabStorage>> = RefCell::new(Rc::new(BrowserStorage));
+    /// A page asks for the entries of hundreds of tasks at once. So the keys are listed once, until its script pauses.
+    static LISTED_KEYS: RefCell<Option<BTreeSet<String>>> = const { RefCell::new(None) };
     static REMOVAL_AT_START: Option<String> = last_removal();
 }
 
+pub(super) fn storage() -> Rc<dyn TabStorage> {
+    STORAGE.with_borrow(Rc::clone)
+}
+
+struct BrowserStorage;
+
+impl TabStorage for BrowserStorage {
+    fn keys(&self, prefix: &str) -> Vec<String> {
+        LISTED_KEYS.with_borrow_mut(|listed| {
+            if listed.is_none()
+                && let Some(storage) = usable_storage()
+            {
+                *listed = Some(keys_of(&storage));
+                spawn_local(async { LISTED_KEYS.set(None) });
+            }
+            let later = listed.iter().flat_map(|keys| keys.range(prefix.to_owned()..));
+            later.take_while(|key| key.starts_with(prefix)).cloned().collect()
+        })
+    }
+
+    fn get(&self, key: &str) -> Option<String> {
+        let text = usable_storage().and_then(|storage| storage.get_item(key).ok()?);
+        if text.is_none() && LISTED_KEYS.with_borrow(|listed| listed.iter().any(|keys| keys.contains(key))) {
+            LISTED_KEYS.set(None);
+        }
+        text
+    }
+
+    fn set(&self, key: &str, text: &str) -> bool {
+        let is_stored = usable_storage().is_some_and(|storage| storage.set_item(key, text).is_ok());
+        if is_stored {
+            LISTED_KEYS.with_borrow_mut(|listed| listed.as_mut().map(|keys| keys.insert(key.to_owned())));
+        }
+        is_stored
+    }
+
+    fn remove(&self, key: &str) {
+        if usable_storage().is_some_and(|storage| storage.remove_item(key).is_ok()) {
+            LISTED_KEYS.with_borrow_mut(|listed| listed.as_mut().map(|keys| keys.remove(key)));
+        }
+    }
+
+    fn now_ms(&self) -> u64 {
+        js_sys::Date::now() as u64
+    }
+
+    fn random(&self) -> u64 {
+        (js_sys::Math::random() * js_sys::Number::MAX_SAFE_INTEGER) as u64
+    }
+}
+
 /// A tab that was open when the work was removed has no storage, because it would save its program again.
-fn storage() -> Option<Storage> {
+fn usable_storage() -> Option<Storage> {
     browser_storage().filter(|_| !was_removed())
+}
+
+fn browser_storage() -> Option<Storage> {
+    let window = crate::view::window()?;
+    let storage =
+        if crate::view::has_tab_storage() { window.session_storage() } else { window.local_storage() };
+    storage.ok()?
+}
+
+/// Returns our keys. They are listed in one call, because another tab's write can change the index of a key.
+fn keys_of(storage: &Storage) -> BTreeSet<String> {
+    let keys = js_sys::Object::keys(storage.unchecked_ref::<js_sys::Object>());
+    keys.iter().filter_map(|key| key.as_string()).filter(|key| key.starts_with(PREFIX)).collect()
 }
 
 fn last_removal() -> Option<String> {
@@ -46,41 +116,46 @@ pub fn was_removed() -> bool {
     REMOVAL_AT_START.with(|known| last.is_some() && last != *known)
 }
 
-/// Removes all records and settings. The keys of other sites on this origin stay.
+/// Removes all work and settings. The keys of other sites on this origin stay.
 pub fn remove_all() -> Result<(), JsValue> {
-    UNSAVED.take();
     let Some(storage) = browser_storage() else { return Ok(()) };
     let mark = || storage.set_item(REMOVAL_KEY, &js_sys::Date::now().to_string());
     // Other tabs must see the mark first. A full storage has room for it only afterwards.
     let marked = mark();
-    for key in keys_of(&storage).iter().filter(|key| key.starts_with(PREFIX) && *key != REMOVAL_KEY) {
+    for key in keys_of(&storage).iter().filter(|key| *key != REMOVAL_KEY) {
         storage.remove_item(key)?;
     }
     marked.or_else(|_| mark())
 }
 
-fn keys_of(storage: &Storage) -> Vec<String> {
-    (0..).map_while(|index| storage.key(index).ok().flatten()).collect()
-}
-
-fn browser_storage() -> Option<Storage> {
-    let window = crate::view::window()?;
-    let storage =
-        if crate::view::has_tab_storage() { window.session_storage() } else { window.local_storage() };
-    storage.ok()?
-}
-
-fn unsaved(key: &str) -> Option<UnsavedRecord> {
-    UNSAVED.with_borrow(|records| records.get(key).cloned())
+pub fn is_available() -> bool {
+    crate::prerender::IS_ACTIVE || usable_storage().is_some()
 }
 
 pub fn read_text(key: &str) -> Option<String> {
-    storage()?.get_item(&format!("{NAMESPACE}{key}")).ok().flatten()
+    storage().get(&format!("{NAMESPACE}{key}"))
 }
 
-/// Returns whether the text was stored.
+/// Returns whether the text is stored.
 pub fn write_text(key: &str, text: &str) -> bool {
-    storage().is_some_and(|storage| storage.set_item(&format!("{NAMESPACE}{key}"), text).is_ok())
+    read_text(key).as_deref() == Some(text) || storage().set(&format!("{NAMESPACE}{key}"), text)
+}
+
+/// An unreadable note counts as missing, because nothing is lost without it.
+pub fn read_note<T: DeserializeOwned>(key: &str) -> Option<T> {
+    serde_json::from_str(&read_text(key)?).ok()
+}
+
+/// Stores a note, or removes it.
+pub fn write_note<T: Serialize>(key: &str, note: Option<&T>) {
+    match note {
+        Some(note) => _ = write_text(key, &to_json(note)),
+        None => storage().remove(&format!("{NAMESPACE}{key}")),
+    }
+}
+
+pub fn to_json(record: &impl Serialize) -> String {
+    serde_json::to_string(record).expect("all keys of a record are strings")
 }
 
 #[wasm_bindgen]
@@ -100,82 +175,5 @@ pub fn ask_to_persist() {
     if let Ok(answer) = persist() {
         // After a refusal, the work is as safe as before.
         spawn_local(async { _ = JsFuture::from(answer).await });
-    }
-}
-
-pub fn is_available() -> bool {
-    crate::prerender::IS_ACTIVE || write_text("probe", "1")
-}
-
-pub fn read<T: DeserializeOwned>(key: &str) -> Option<T> {
-    let text = unsaved(key).map(|record| record.text).or_else(|| read_text(key))?;
-    serde_json::from_str(&text).inspect_err(|_| set_aside(key, &text)).ok()
-}
-
-/// Returns what another tab has stored since a write of this tab failed. [`read`] doesn't see that record.
-pub fn read_shadowed<T: DeserializeOwned>(key: &str) -> Option<T> {
-    let before = unsaved(key)?.stored;
-    serde_json::from_str(&read_text(key).filter(|text| Some(text) != before.as_ref())?).ok()
-}
-
-/// Stores a record, or keeps it in memory if that fails.
-pub fn write<T: Serialize>(key: &str, record: &T) {
-    if write_text(key, &to_json(record)) {
-        UNSAVED.with_borrow_mut(|records| records.remove(key));
-    } else {
-        keep_in_memory(key, record);
-    }
-}
-
-/// Stores a record that is no part of the learner's work, or removes it. Nothing is lost if that fails.
-pub fn write_note<T: Serialize>(key: &str, record: Option<&T>) {
-    if let Some(record) = record {
-        write_text(key, &to_json(record));
-    } else if let Some(storage) = storage() {
-        _ = storage.remove_item(&format!("{NAMESPACE}{key}"));
-    }
-}
-
-pub fn keep_in_memory<T: Serialize>(key: &str, record: &T) {
-    let text = to_json(record);
-    let is_backed_up = unsaved(key).is_some_and(|before| before.is_backed_up && before.text == text);
-    let record = UnsavedRecord { text, stored: read_text(key), is_backed_up };
-    UNSAVED.with_borrow_mut(|records| records.insert(key.to_owned(), record));
-}
-
-pub fn to_json(record: &impl Serialize) -> String {
-    serde_json::to_string(record).expect("all keys of a record are strings")
-}
-
-pub fn is_in_memory(key: &str) -> bool {
-    UNSAVED.with_borrow(|records| records.contains_key(key))
-}
-
-/// Returns whether closing the page would lose a record that is neither stored nor in a backup.
-pub fn has_unsaved_work() -> bool {
-    !was_removed() && UNSAVED.with_borrow(|records| records.values().any(|record| !record.is_backed_up))
-}
-
-pub fn mark_backed_up() {
-    UNSAVED.with_borrow_mut(|records| records.values_mut().for_each(|record| record.is_backed_up = true));
-}
-
-/// Returns the tasks that have any record. The key of such a record is `KIND:TASK`.
-pub fn tasks() -> BTreeSet<String> {
-    let mut keys: Vec<String> = UNSAVED.with_borrow(|records| records.keys().cloned().collect());
-    if let Some(storage) = storage() {
-        let stored = keys_of(&storage).into_iter();
-        keys.extend(stored.filter_map(|key| Some(key.strip_prefix(NAMESPACE)?.to_owned())));
-    }
-    keys.iter().filter_map(|key| Some(key.split_once(':')?.1.to_owned())).collect()
-}
-
-/// An unreadable record may still contain a learner's work.
-fn set_aside(key: &str, text: &str) {
-    if let Some(storage) = storage()
-        && storage.set_item(&format!("netsplit:aside:{key}"), text).is_ok()
-    {
-        // If the removal fails, the next visit tries again.
-        let _ = storage.remove_item(&format!("{NAMESPACE}{key}"));
     }
 }

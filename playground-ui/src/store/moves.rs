@@ -3,7 +3,7 @@
 //! The work is copied and not moved, because another site on this origin may still have the task under its old ID.
 
 use super::backup::TaskBackup;
-use super::{Draft, DraftVersions, LAST_TASK_KEY, local};
+use super::{Draft, DraftVersions, LAST_TASK_KEY, entries, local};
 use links::Assignment;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -40,19 +40,19 @@ pub fn with_new_ids(assignment: &Assignment) -> Rc<Assignment> {
 /// Returns the IDs of the tasks for which the learner has a program, but which the course neither has nor has renumbered.
 pub fn lost_tasks() -> Vec<String> {
     let is_unknown = |id: &String| TASK_IDS.with_borrow(|known| !known.is_empty() && !known.contains(id));
-    let unknown = local::tasks().into_iter().filter(|id| tracks::is_task_id(id) && is_unknown(id));
+    let unknown = entries::tasks().into_iter().filter(|id| tracks::is_task_id(id) && is_unknown(id));
     unknown.filter(|id| new_id(id).is_none() && Draft::load(id).is_some()).collect()
 }
 
 /// Work is copied again only if it has changed, so that a version that the learner deletes doesn't come back.
 pub(super) fn copy_work() {
-    for old in local::tasks() {
+    for old in entries::tasks() {
         let Some(new) = new_id(&old).filter(|_| !is_copied(&old)) else { continue };
         // A track can return to an earlier number, where its work is older than the copy.
         let is_return = is_copied(&new);
         TaskBackup::load(&old).add_to(&new);
         if is_return && let Some(draft) = Draft::load(&old) {
-            DraftVersions::update(&new, |versions| versions.select(&draft.text));
+            DraftVersions::select(&new, &draft.text);
         }
         local::write_note::<String>(&copy_key(&new), None);
         if DraftVersions::is_saved(&new) {
@@ -67,7 +67,7 @@ fn copy_key(task: &str) -> String {
 }
 
 fn is_copied(task: &str) -> bool {
-    local::read::<String>(&copy_key(task)).is_some_and(|digest| digest == digest_of_work(task))
+    local::read_note::<String>(&copy_key(task)).is_some_and(|digest| digest == digest_of_work(task))
 }
 
 fn digest_of_work(task: &str) -> String {

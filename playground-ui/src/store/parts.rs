@@ -1,6 +1,6 @@
-//! Remembers the learner's place in a guided lesson. It is no part of their work, so backups leave it out.
+//! Remembers the learner's place in a guided lesson, and their answers to its questions. Backups leave both out.
 
-use super::local;
+use super::record::TaskRecord;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -20,16 +20,28 @@ pub enum PartAnswer {
     Skipped,
 }
 
+impl TaskRecord for LessonPlace {
+    const KIND: &str = "parts";
+
+    fn merge(mut self, newer: &Self) -> Self {
+        for (part, answer) in &newer.answers {
+            if *answer != PartAnswer::Skipped || !self.answers.contains_key(part) {
+                self.answers.insert(*part, *answer);
+            }
+        }
+        Self { answers: self.answers, ..*newer }
+    }
+}
+
 impl LessonPlace {
-    fn key(task: &str) -> String {
-        format!("parts:{task}")
+    pub fn load(task: &str) -> Self {
+        Self::read(task)
     }
 
-    pub fn load(task: &str) -> Option<Self> {
-        local::read(&Self::key(task))
-    }
-
-    pub fn save(&self, task: &str) {
-        local::write_note(&Self::key(task), Some(self));
+    /// Stores the open part, and the answers that are new since `before`. The others may be older than another tab's.
+    pub fn save(&self, task: &str, before: &Self) {
+        let mut news = self.clone();
+        news.answers.retain(|part, answer| before.answers.get(part) != Some(answer));
+        news.add_to(task);
     }
 }

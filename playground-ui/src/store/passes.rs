@@ -3,7 +3,8 @@
 //! Progress from before this record has no entry here, so its program is unknown.
 
 use super::module::is_module;
-use super::{DraftVersions, ProgramOutcome, Verdicts, local};
+use super::record::TaskRecord;
+use super::{DraftVersions, ProgramOutcome, Verdicts};
 use serde::{Deserialize, Serialize};
 use tracks::TaskCard;
 
@@ -38,28 +39,22 @@ impl PassedProgram {
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct Passes(Vec<PassedProgram>);
 
+impl TaskRecord for Passes {
+    const KIND: &str = "passes";
+
+    fn merge(mut self, newer: &Self) -> Self {
+        newer.0.iter().rev().cloned().for_each(|entry| self.add(entry));
+        self
+    }
+}
+
 impl Passes {
-    fn key(task: &str) -> String {
-        format!("passes:{task}")
-    }
-
     pub fn load(task: &str) -> Self {
-        let key = Self::key(task);
-        let mut passes: Self = local::read(&key).unwrap_or_default();
-        if let Some(shadowed) = local::read_shadowed(&key) {
-            passes.merge(&shadowed);
-        }
-        passes
+        Self::read(task)
     }
 
-    /// Loads, changes and saves the record in one step, because another tab can change it at any time.
     pub fn update(task: &str, change: impl FnOnce(&mut Self)) {
-        let before = Self::load(task);
-        let mut after = before.clone();
-        change(&mut after);
-        if after != before {
-            local::write(&Self::key(task), &after);
-        }
+        Self::change(task, change);
     }
 
     /// Stores a new result of a program.
@@ -105,10 +100,6 @@ impl Passes {
         for entry in self.0.iter_mut().filter(|entry| entry.program == program) {
             entry.survived = entry.survived.min(stage.saturating_sub(1));
         }
-    }
-
-    pub(super) fn merge(&mut self, other: &Self) {
-        other.0.iter().rev().cloned().for_each(|entry| self.add(entry));
     }
 
     fn add(&mut self, result: PassedProgram) {
@@ -158,7 +149,7 @@ mod tests {
             ("furthest", 4, 0),
             ("latest", 1, 0),
         ]);
-        all.prune(&DraftVersions { current: None, others: vec!["version".to_owned()] });
+        all.prune(&DraftVersions { others: vec!["version".to_owned()], ..DraftVersions::default() });
         assert_eq!(
             all,
             passes(&[("version", 1, 0), ("survivor", 2, 2), ("furthest", 4, 0), ("latest", 1, 0)])
@@ -167,8 +158,7 @@ mod tests {
 
     #[test]
     fn merging_moves_no_result_to_another_program() {
-        let mut all = passes(&[("a", 3, 0), ("b", 1, 0)]);
-        all.merge(&passes(&[("a", 2, 2), ("c", 4, 4)]));
+        let all = passes(&[("a", 3, 0), ("b", 1, 0)]).merge(&passes(&[("a", 2, 2), ("c", 4, 4)]));
         assert_eq!(all, passes(&[("a", 3, 2), ("b", 1, 0), ("c", 4, 4)]));
     }
 

@@ -10,7 +10,7 @@ fn key(task: &str) -> String {
 }
 
 pub fn load(task: &str) -> Option<SavedTabs> {
-    local::read(&key(task))
+    local::read_note(&key(task))
 }
 
 pub fn save(task: &str, tabs: &SavedTabs) {

@@ -20,7 +20,7 @@ fn key(task: &str) -> String {
 
 impl UnfinishedHunt {
     pub fn load(task: &str) -> Option<Self> {
-        local::read(&key(task))
+        local::read_note(&key(task))
     }
 
     pub fn save(&self, task: &str) {

@@ -2,9 +2,9 @@
 //! and the variants are part of the saved JSON format.
 //!
 //! Runs are deterministic, so no verdict replaces another, and the records of tabs and backups can merge in any order.
-//! The verdicts have their own key, so that a tab with an older release can't overwrite them.
 
-use super::{DraftVersions, Passes, local};
+use super::record::TaskRecord;
+use super::{DraftVersions, Passes};
 use crate::fetch::simulator_id;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -51,22 +51,17 @@ fn digest(program: &str) -> String {
     Digest::of_text(program).to_string()
 }
 
+impl TaskRecord for Verdicts {
+    const KIND: &str = "verdicts";
+
+    fn merge(self, newer: &Self) -> Self {
+        Self(&self.0 | &newer.0)
+    }
+}
+
 impl Verdicts {
-    fn key(task: &str) -> String {
-        format!("verdicts:{task}")
-    }
-
     pub fn load(task: &str) -> Self {
-        let key = Self::key(task);
-        let records = local::read::<Self>(&key).into_iter().chain(local::read_shadowed(&key));
-        Self(records.flat_map(|record| record.0).collect())
-    }
-
-    /// Adds to the stored verdicts.
-    pub(super) fn save(&self, task: &str) {
-        if !self.is_empty() {
-            local::write(&Self::key(task), &Self(&Self::load(task).0 | &self.0));
-        }
+        Self::read(task)
     }
 
     /// Stores a new verdict, and drops those of the programs that are no longer kept.
@@ -75,10 +70,11 @@ impl Verdicts {
         let passes = Passes::load(&task.id);
         let programs = versions.iter().chain(passes.in_python().map(|entry| &entry.program));
         let kept: BTreeSet<String> = programs.map(|text| digest(text)).collect();
-        let mut verdicts = Self::load(&task.id).of_this_simulator();
-        verdicts.0.retain(|verdict| kept.contains(&verdict.program));
-        verdicts.add(&task.card, stage, program, outcome);
-        local::write(&Self::key(&task.id), &verdicts);
+        let simulator = simulator_id();
+        Self::change(&task.id, |verdicts| {
+            verdicts.0.retain(|verdict| verdict.simulator == simulator && kept.contains(&verdict.program));
+            verdicts.add(&task.card, stage, program, outcome);
+        });
     }
 
     fn add(&mut self, card: &TaskCard, stage: usize, program: &str, outcome: ProgramOutcome) {

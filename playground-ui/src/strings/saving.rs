@@ -56,10 +56,16 @@ pub mod backup {
     }
 }
 
+pub mod unsaved {
+    pub const TITLE: &str = "Couldn't save your progress";
+    pub const ADVICE: &str = "This browser's storage is full or blocked. To keep what you have solved, save your work \
+        to a file before you close the page.";
+}
+
 pub mod versions {
     pub const TITLE: &str = "Other versions of your program";
-    pub const INTRO: &str = "If you use a version from this list, your current program takes its place here. \
-        Deleting a version can't be undone.";
+    pub const INTRO: &str = "Each version shows how it differs from your current program. If you use one, \
+        your current program takes its place here. Deleting a version can't be undone.";
     pub const SHOW: &str = "Show";
     pub const USE: &str = "Use this version";
     pub const COPY: &str = "Copy this version";
@@ -68,11 +74,15 @@ pub mod versions {
     pub const DELETE_THEM: &str = "Delete them";
     pub const RESTORE: &str = "Restore it";
     pub const REPLACED: &str = "Your earlier code is kept.";
-    pub const BEHIND: &str = "A different version is saved for this program. Both are kept.";
+    pub const BEHIND: &str = "A different version of this program is saved.";
     pub const CHANGED: &str = "The version that passed is kept.";
     pub const NEEDS_RUN: &str = "Its earlier pass may no longer hold.";
     pub const CURRENT: &str = "Current version.";
     pub const OTHER: &str = "Kept version.";
+
+    pub fn saved(time: &str) -> String {
+        format!("Saved on {time}.")
+    }
 
     pub fn notice(count: usize) -> String {
         match count {

@@ -7,7 +7,7 @@ import { expect, test } from "../support/harness.mjs";
 import { demoFrame } from "../support/host.mjs";
 import { explainAtOnce, project, projectSolution, projects } from "../support/projects.mjs";
 import { CLIPBOARD, LAPTOP, button, copyLink, digest, keys, openSession, part, says, settled } from "../support/session.mjs";
-import { storeRecords } from "../support/work.mjs";
+import { storeRecords, storedEntries } from "../support/work.mjs";
 
 const BROADCAST = "projects/broadcast";
 
@@ -34,7 +34,7 @@ const code = (page) => part(page, "editor").locator(".cm-content");
 const tab = (page, name) => page.locator(`[data-file="${name}"]`);
 const expectShown = (page, name) => expect(tab(page, name)).toHaveAttribute("aria-pressed", "true");
 const expectSaved = (page, text, id = BROADCAST) =>
-  expect.poll(() => page.evaluate((id) => JSON.parse(localStorage.getItem(`netsplit:1:draft:${id}`))?.text, id)).toBe(text);
+  expect.poll(async () => (await storedEntries(page, "draft", id)).findLast((entry) => !entry.is_kept)?.text).toBe(text);
 
 async function nameFile(page, name) {
   await expect(page.getByLabel("File name")).toBeFocused();

@@ -30,7 +30,7 @@ test("a hunt starts by itself, and its find is shrunk, kept in a backup and repe
   await assertAccessible(page);
 
   const backup = await saveBackup(page);
-  await page.evaluate(() => localStorage.removeItem("netsplit:1:hunts:projects/unique-ids"));
+  await page.evaluate(() => Object.keys(localStorage).filter((key) => key.includes(":hunts:")).forEach((key) => localStorage.removeItem(key)));
   await page.reload();
   await loadBackup(page, JSON.stringify(backup));
   await run(page);

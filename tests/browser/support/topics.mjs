@@ -11,7 +11,7 @@ export const SOURCES = {
   "embed/live-figure": "session/live_figure live_slider session/touches styles/live/figure www/posts/retries",
   "embed/markup": "controls/markdown tracks/src/markdown/ src/highlight sim-wasm/links/src/",
   "embed/menu": "components/embed/ strings/embed embed_starts styles/live/embed-menu styles/live/poster",
-  "embed/phone": "styles/live/embed.css styles/live/embed-room",
+  "embed/phone": "styles/live/embed.css styles/live/embed-room styles/live/one-view step_view cluster/switch cluster/still_cases",
   "embed/print": "browser/print styles/base/print",
   "embed/recording": "pages/recorder prerenderer/src/sharing boot/second-file src/recording publish/src/embeds prerenderer/src/embeds session/recorded session/hover browser/waking browser/progress prerenderer/src/source",
   "embed/saved-pictures": "www/export/ browser/picture embed/picture embed/animation embed/gif session/bookmark",
@@ -115,11 +115,12 @@ export const SOURCES = {
   "teach/updates": "store/moves store/verdicts saved_verdict /freshness pages/outdated pages/not_found src/renumbering src/task_version ui/src/content",
   "walk/oracles": "tests/browser/walk/",
   "walk/walk": "tests/browser/walk/ task/controller",
-  "work/backup": "store/backup store/record header/backup",
+  "work/backup": "store/backup store/progress header/backup",
   "work/hand-in": "classroom/hand_in classroom/assignment store/passes store/verdicts saved_verdict",
   "work/standing": "/standing store/hunts background_hunts",
-  "work/storage": "src/store/ hooks/autosave hooks/storage editor/versions strings/saving styles/pages/saving",
-  "work/versions": "/versions.rs version_list editor/replacement",
+  "work/storage": "src/store/ hooks/autosave hooks/storage editor/versions header/unsaved strings/saving styles/pages/saving",
+  "work/tabs": "src/store/ hooks/autosave hooks/storage guide_jobs",
+  "work/versions": "/versions.rs version_list editor/replacement editor/diff",
 };
 
 // The other files of the page and of the tests are shared by many topics. This one opens every page.

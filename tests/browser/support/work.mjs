@@ -16,7 +16,30 @@ export const waitForProgram = (page, text) => page.locator("[data-test=editor]")
 
 export const press = (scope, name) => scope.getByRole("button", { name, exact: true }).click();
 
-// Writes records to local storage. The keys have no namespace.
+/**
+ * Returns the entries of one kind, such as "draft", as [{ id, value }] with the oldest first. `stored` is a copy of the local storage.
+ * playground-ui/src/store/entries.rs describes their keys.
+ */
+export function entriesIn(stored, kind) {
+  const pattern = new RegExp(`^netsplit:(?:1:${kind}:(.*)|2:${kind}:(.*)#.*)$`);
+  const matches = Object.keys(stored).sort().map((key) => pattern.exec(key)).filter(Boolean);
+  return matches.map(([key, oldId, id]) => ({ id: id ?? oldId, value: JSON.parse(stored[key]) }));
+}
+
+export const storedEntries = async (page, kind, task) =>
+  entriesIn(await page.evaluate(() => ({ ...localStorage })), kind).filter(({ id }) => id === task).map(({ value }) => value);
+
+export function fillStorage() {
+  for (let size = 1 << 22; size >= 1; size >>= 1) {
+    try {
+      localStorage.filler = (localStorage.filler ?? "") + "x".repeat(size);
+    } catch {
+      // A smaller piece may still fit.
+    }
+  }
+}
+
+// Writes records to local storage, as releases up to format 8 did. The keys have no namespace.
 export const storeRecords = (page, records) =>
   page.evaluate((records) => {
     for (const [key, value] of Object.entries(records)) localStorage.setItem(`netsplit:1:${key}`, JSON.stringify(value));

@@ -9,7 +9,7 @@ import { dropFiles } from "../support/guests.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { netsplit } from "../support/program.mjs";
 import { LAPTOP, button, link, part } from "../support/session.mjs";
-import { ECHO, loadBackup, saveBackup } from "../support/work.mjs";
+import { ECHO, loadBackup, saveBackup, storedEntries } from "../support/work.mjs";
 
 const tick = (page, id) => page.locator(`input[value="${id}"]`).check();
 const rowOf = (page, student) => page.getByRole("row").filter({ has: page.getByText(student, { exact: true }) });
@@ -90,7 +90,7 @@ async function solveAsTeacher(page, open) {
   await openTask(page, open, ECHO);
   await setProgram(page, `# the teacher's own\n${program(ECHO, "solution")}`);
   await run(page);
-  await expect.poll(async () => Object.keys(await storage(page))).toContain(`netsplit:1:hunts:${ECHO}`);
+  await expect.poll(() => storedEntries(page, "hunts", ECHO)).toHaveLength(1);
 }
 
 test("a class gets the command line's grades, and the teacher's work stays untouched", async ({ page, open, context }) => {

@@ -3,6 +3,8 @@
 // Each text of the walker has a comment with a new number. The walker edits a program only by adding lines and by naming
 // files. So a program still exists as long as one text has all its lines.
 
+import { entriesIn } from "../support/work.mjs";
+
 const MARK = /^# walk \d+\.$/m;
 
 const linesOf = (text) => text.split("\n").map((line) => line.trim()).filter((line) => line && !line.startsWith("# file:"));
@@ -16,11 +18,7 @@ export function holds(text, program) {
 export const marksOf = (program) => linesOf(program).filter((line) => MARK.test(line)).join(" ");
 
 /** Returns the stored records of one kind, such as "draft", as [{ id, value }]. */
-export function recordsOf({ stored }, kind) {
-  const prefix = `netsplit:1:${kind}:`;
-  const keys = Object.keys(stored).filter((key) => key.startsWith(prefix));
-  return keys.map((key) => ({ id: key.slice(prefix.length), value: JSON.parse(stored[key]) }));
-}
+export const recordsOf = ({ stored }, kind) => entriesIn(stored, kind);
 
 const stringsIn = (value) => (typeof value === "string" ? [value] : Object.values(value ?? {}).flatMap(stringsIn));
 

@@ -11,7 +11,7 @@ const errors = ({ problems }) => problems.unexpected();
 const bugNotices = ({ view }) => view.notices.filter((text) => BUG_NOTICE.test(text)).map((text) => `The page reports a bug: ${text}`);
 
 function lostPrograms({ view, ledger }) {
-  const kept = storedTexts(view, "draft", "versions", "passes");
+  const kept = storedTexts(view, "draft", "passes");
   const isKept = (program) => kept.includes(program) || kept.some((text) => holds(text, program));
   return [...ledger.owed].filter((program) => !isKept(program)).map((program) => `The program "${marksOf(program)}" is lost.`);
 }

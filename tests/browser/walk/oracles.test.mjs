@@ -28,13 +28,13 @@ function dropFocus() {
   document.activeElement.blur();
 }
 
-const ignoreWrites = ({ page }, kind) =>
-  page.evaluate((kind) => {
+const ignoreWrites = ({ page }, piece) =>
+  page.evaluate((piece) => {
     const { setItem } = Storage.prototype;
     Storage.prototype.setItem = function (key, value) {
-      if (!key.includes(kind)) setItem.call(this, key, value);
+      if (!(key + value).includes(piece)) setItem.call(this, key, value);
     };
-  }, kind);
+  }, piece);
 
 async function ignoreClicksOnVersions(walker) {
   const ignore = () => addEventListener("click", (event) => event.target.closest(".version") && event.stopPropagation(), true);
@@ -60,7 +60,7 @@ const FAULTS = {
   "a notice of a bug": [inPage(addNotice), /reports a bug/],
   "an endless spinner": [spinForever, /stays busy/],
   "typed text that isn't saved": [(walker) => ignoreWrites(walker, "netsplit").then(() => type(walker)), /walk 2\..* is lost/],
-  "a reset that keeps no version": [(walker) => ignoreWrites(walker, ":versions:").then(() => reset(walker)), /walk 1\..* is lost/],
+  "a reset that keeps no version": [(walker) => ignoreWrites(walker, "is_kept").then(() => reset(walker)), /walk 1\..* is lost/],
   "a version that doesn't come back": [ignoreClicksOnVersions, /doesn't give .*walk 1\./],
   "progress without a pass": [(walker) => store(walker, { [`progress:${ECHO}`]: { seeds: 3 } }), /counts as solved/],
   "a pass of a failing program": [creditFailingProgram, /stored as passed/],

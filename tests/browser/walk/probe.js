@@ -80,7 +80,7 @@ function isUsable(element) {
   return !leavesSite && isShown(element) && !element.closest(UNUSABLE) && boxOf(element);
 }
 
-const versionAt = (element) => element.closest("[data-test=version]")?.querySelector("pre").textContent;
+const versionAt = (element) => element.closest("[data-test=version]")?.dataset.text;
 
 function describe(element, index) {
   const box = boxOf(element);

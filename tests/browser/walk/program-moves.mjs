@@ -95,10 +95,11 @@ export async function openLink(walker) {
 }
 
 function replacedPrograms({ view, place }) {
-  const [draft, versions] = ["draft", "versions"].map((kind) => recordsOf(view, kind).find(({ id }) => id === place.slot));
+  const entries = recordsOf(view, "draft").filter(({ id }) => id === place.slot).map(({ value }) => value);
+  const current = entries.findLast((entry) => !entry.is_kept)?.text;
   // The sandbox can also show the program of a project.
-  const showsSlot = view.hasEditor && draft?.value.text === view.program;
-  return showsSlot && versions ? versions.value.filter(marksOf) : [];
+  const showsSlot = view.hasEditor && current === view.program;
+  return showsSlot ? entries.map(({ text }) => text).filter((text) => text !== current && marksOf(text)) : [];
 }
 
 /** A program in the storage is of no use unless the page gives it back. */

@@ -1,23 +1,16 @@
 // Tests that work survives a second tab, and storage that is blocked, full or cleared.
 
 import assert from "node:assert/strict";
-import { openTask, program, run, setProgram } from "../support/course.mjs";
+import { assertAccessible } from "../support/accessibility.mjs";
+import { slotButton, swap } from "../support/challenge.mjs";
+import { fromMenu, openTask, program, run, setProgram } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
-import { ECHO, openTab, press, saveBackup, waitForProgram, waitForSolved } from "../support/work.mjs";
+import { WHOLE, part, says } from "../support/session.mjs";
+import { ECHO, fillStorage, openTab, press, saveBackup, storedEntries, waitForProgram, waitForSolved } from "../support/work.mjs";
 
 const versionsOf = (page) => page.locator("[data-test=other-versions]");
 const savedProgram = async (page) => (await saveBackup(page)).tasks[ECHO].program;
 const asksBeforeClosing = (page) => page.evaluate(() => !dispatchEvent(new Event("beforeunload", { cancelable: true })));
-
-function fillStorage() {
-  for (let size = 1 << 22; size >= 1; size >>= 1) {
-    try {
-      localStorage.filler = (localStorage.filler ?? "") + "x".repeat(size);
-    } catch {
-      // A smaller piece may still fit.
-    }
-  }
-}
 
 test("two tabs keep both versions and say so", async ({ context, site }) => {
   const tabs = [await openTab(context, site), await openTab(context, site)];
@@ -90,6 +83,36 @@ test("full storage is reported, and the open program is saved once it is cleared
   await tab.evaluate(() => (localStorage.clear(), dispatchEvent(new Event("focus"))));
   await tab.reload();
   await waitForProgram(tab, "# mine");
+});
+
+test("with full storage, a reset keeps the stored program, and deleting a version makes room", async ({ page, open }) => {
+  await openTask(page, open, ECHO);
+  for (const text of ["# long\n".repeat(2_000), "# mine"]) await setProgram(page, text);
+  await page.evaluate(fillStorage);
+  await fromMenu(page, "Reset code");
+  await page.getByText("Couldn't save your code").waitFor();
+  expect(await storedEntries(page, "draft", ECHO)).toContainEqual(expect.objectContaining({ text: "# mine" }));
+  await press(versionsOf(page), "Show");
+  await press(part(page, "version").last(), "Delete");
+  await page.getByText("Couldn't save your code").waitFor({ state: "detached" });
+  await page.reload();
+  assert.deepEqual(await savedProgram(page), { current: program(ECHO, "starter"), others: ["# mine"] });
+});
+
+test("a win that can't be stored says so on every page, and is stored once there is room", async ({ page, open }) => {
+  await open("#/demo/big-sale");
+  await slotButton(page, "cache").waitFor();
+  await page.evaluate(fillStorage);
+  await swap(page, "cache", "Cleared on write");
+  await says(page, "unsaved-wins", "Couldn't save your progress");
+  await assertAccessible(page);
+  await open("#/challenges");
+  await expect(page.locator(".demo-card.is-done")).toHaveCount(1);
+  await expect(part(page, "unsaved-wins")).toBeInViewport(WHOLE);
+  await page.evaluate(() => (delete localStorage.filler, dispatchEvent(new Event("focus"))));
+  await expect(part(page, "unsaved-wins")).toHaveCount(0);
+  await page.reload();
+  await expect(page.locator(".demo-card.is-done")).toHaveCount(1);
 });
 
 test("a very long program survives a reload", async ({ page, open }) => {

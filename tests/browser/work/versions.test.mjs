@@ -4,7 +4,7 @@ import { assertAccessible } from "../support/accessibility.mjs";
 import { fromMenu, openTask, program, run, setProgram, showColumn } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { CLIPBOARD, LAPTOP, PHONE, SANDBOX, WHOLE, button, openSession, part } from "../support/session.mjs";
-import { ECHO, openTab, press, saveBackup, storeRecords } from "../support/work.mjs";
+import { ECHO, loadBackup, openTab, press, saveBackup, storeRecords } from "../support/work.mjs";
 
 const WITH_CLIPBOARD = { ...LAPTOP, ...CLIPBOARD };
 const MINE = `# mine\n${program(ECHO, "solution")}`;
@@ -86,6 +86,26 @@ test("the sandbox and the demo editor keep a replaced text too", async ({ page, 
   await page.locator(".maker-editors").waitFor();
   await replaceAndRestore();
 }, WITH_CLIPBOARD);
+
+test("a kept version shows its time and only the lines that differ, also after a move to another browser", async ({ page, open, serveSite }) => {
+  const starter = program(ECHO, "starter");
+  await openTask(page, open, ECHO);
+  for (const [time, line] of [["09:15", "first = 1"], ["11:40", "second = 2"]]) {
+    await page.clock.setFixedTime(`2027-03-14T${time}:00Z`);
+    await setProgram(page, `${starter}${line}\n`);
+    await fromMenu(page, "Reset code");
+    await button(page, "Restore it").waitFor();
+  }
+  const file = JSON.stringify(await saveBackup(page));
+  const { url } = await serveSite();
+  await openTask(page, (route) => page.goto(url + route), ECHO);
+  await loadBackup(page, file);
+  await press(part(page, "other-versions"), "Show");
+  await expect(part(page, "version").locator("strong")).toHaveText([/Mar 14, 2027, 11:40/, /Mar 14, 2027, 9:15/]);
+  await expect(part(page, "version").locator(".cm-changedLine, .cm-deletedLine")).toHaveText(["second = 2", "first = 1"]);
+  await expect(part(page, "version").locator(".cm-line", { hasText: starter.split("\n")[0] })).toHaveCount(0);
+  await assertAccessible(page);
+}, { ...LAPTOP, timezoneId: "UTC", locale: "en-US" });
 
 test("deleting all versions spares the one that has passed", async ({ page, open }) => {
   await openTask(page, open, ECHO);

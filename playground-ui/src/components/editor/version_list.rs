@@ -1,5 +1,6 @@
 //! The dialog in which the learner reads, uses and deletes the other versions of a program, and its button.
 
+use super::widgets::VersionDiff;
 use crate::components::controls::code::CodeBlock;
 use crate::components::controls::confirm::ConfirmButton;
 use crate::components::controls::copy::CopyButton;
@@ -7,6 +8,7 @@ use crate::components::controls::dialog::Dialog;
 use crate::hooks::announce_change;
 use crate::state::ProgramVersions;
 use crate::strings::saving::versions as texts;
+use js_sys::{Date, JSON};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -39,7 +41,12 @@ pub fn VersionList(props: &VersionListProps) -> Html {
             <Dialog title={texts::TITLE} open={*is_open} on_close={set_open.reform(|()| false)}>
                 if *is_open {
                     <p>{ texts::INTRO }</p>
-                    if props.shows_current { <div class="version">{ program(versions, texts::CURRENT, &versions.current) }</div> }
+                    if props.shows_current {
+                        <div class="version">
+                            { heading(versions, texts::CURRENT, &versions.current) }
+                            <CodeBlock text={versions.current.clone()} python=true />
+                        </div>
+                    }
                     <>{ for versions.others.iter().map(|text| version(versions, text, &on_use, &on_delete)) }</>
                     { delete_all_button(versions, &on_delete) }
                 }
@@ -48,13 +55,21 @@ pub fn VersionList(props: &VersionListProps) -> Html {
     }
 }
 
-fn program(versions: &ProgramVersions, title: &str, text: &str) -> Html {
+/// Returns the title of another version. Up to format 8, versions had no time.
+pub fn version_title(versions: &ProgramVersions, text: &str) -> String {
+    let Some(&saved_ms) = versions.saved_ms.get(text) else { return texts::OTHER.to_owned() };
+    let style = JSON::parse(r#"{"dateStyle": "medium", "timeStyle": "medium"}"#).expect("this is JSON");
+    let time = Date::new(&(saved_ms as f64).into()).to_locale_string("default", &style);
+    texts::saved(&String::from(time))
+}
+
+fn heading(versions: &ProgramVersions, title: &str, text: &str) -> Html {
     let has_stages = versions.task.split('/').next() == Some(tracks::PROJECTS);
     let result = versions.passes.of(text).map(|entry| match entry.passed {
         0 => texts::NEEDS_RUN.to_owned(),
         stage => texts::result(has_stages.then_some(stage), entry.survived >= stage),
     });
-    html! { <><p><strong>{ title }</strong>{ " " }{ result }</p><CodeBlock text={text.to_owned()} python=true /></> }
+    html! { <p><strong>{ title }</strong>{ " " }{ result }</p> }
 }
 
 fn version(
@@ -73,8 +88,9 @@ fn version(
         }
     };
     html! {
-        <div class="version" data-test="version">
-            { program(versions, texts::OTHER, text) }
+        <div class="version" data-test="version" data-text={text.to_owned()}>
+            { heading(versions, &version_title(versions, text), text) }
+            <VersionDiff current={versions.current.clone()} version={text.to_owned()} />
             <p class="saving-buttons">
                 <button type="button" class="button is-small" onclick={click(on_use.clone())}>{ texts::USE }</button>
                 <CopyButton text={text.to_owned()} label={texts::COPY} />

@@ -43,6 +43,19 @@ pub fn SolutionDiff(SolutionDiffProps { own, reference }: &SolutionDiffProps) ->
     }
 }
 
+#[derive(Properties, PartialEq, Eq)]
+pub struct VersionDiffProps {
+    pub current: AttrValue,
+    pub version: AttrValue,
+}
+
+/// Shows the lines in which another version differs from the current program.
+#[component]
+pub fn VersionDiff(VersionDiffProps { current, version }: &VersionDiffProps) -> Html {
+    let widget = BundleWidget::VersionDiff { own: current.to_string(), reference: version.to_string() };
+    html! { <Widget {widget} name="version-diff"><CodeBlock text={version} python=true /></Widget> }
+}
+
 #[derive(Properties, PartialEq)]
 struct WidgetProps {
     widget: BundleWidget,

@@ -7,7 +7,7 @@ use crate::components::controls::file_button::FileButton;
 use crate::components::controls::more::{InMenu, MenuGroup};
 use crate::components::controls::notice::{Notice, NoticeLevel};
 use crate::components::lazy::{AppPart, Lazy};
-use crate::hooks::{announce_choice, announce_import};
+use crate::hooks::{announce_change, announce_choice, announce_import};
 use crate::store::{self, Backup, BackupError, ImportSummary};
 use crate::strings::saving::backup as texts;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
@@ -107,6 +107,7 @@ fn download() {
         format!("netsplit-{}-{:02}-{:02}.json", now.get_full_year(), now.get_month() + 1, now.get_date());
     if save_or_alert(&name, Backup::export().as_bytes()) {
         store::mark_backed_up();
+        announce_change();
     }
 }
 

@@ -5,6 +5,7 @@ pub mod footer;
 pub mod help;
 pub mod hunts;
 mod report;
+pub mod unsaved;
 
 use super::controls::dom::{find_in_page, focus, targets};
 use super::controls::icon::{Icon, IconKind, MAGNIFIER};

@@ -2,16 +2,15 @@
 
 use super::scene::DayScene;
 use crate::content::ContentError;
-use crate::hooks::{FetchState, Fetched, use_load};
+use crate::hooks::{FetchState, Fetched, save_win, use_load};
 use crate::pages::asking::ask;
 use crate::route::Route;
 use crate::services::{AppServices, use_services};
-use crate::store::TaskProgress;
 use crate::view::{fragment, parameter, set_parameter};
 use std::rc::Rc;
 use tracks::challenge::{Challenge, DayRun, SlotSetting};
 use tracks::demo::Demo;
-use worker_api::{FIRST_SEED, Response, SEEDS_PER_RUN};
+use worker_api::{FIRST_SEED, Response};
 use yew::prelude::*;
 
 pub const PARAMETER: &str = "design";
@@ -197,7 +196,7 @@ impl ChallengeGame {
         self.choices
             .dispatch(ChallengeMove::Finish(TriedDesign { setting: self.choices.setting.clone(), met }));
         if run.is_won() && self.is_earned() && self.is_of_site {
-            TaskProgress::default().with_run(SEEDS_PER_RUN).save(&format!("demo/{}", self.demo.card.slug));
+            save_win(&format!("demo/{}", self.demo.card.slug));
         }
     }
 }

@@ -132,7 +132,7 @@ impl HandInTask {
         let has_others = !versions.others.is_empty();
         let id = versions.task.clone();
         let on_use = Callback::from(move |text: String| {
-            DraftVersions::update(&id, |stored| stored.select(&text));
+            DraftVersions::select(&id, &text);
             announce_choice();
         });
         html! {

@@ -17,16 +17,14 @@ use super::game_page::{NextGame, caption, game_tools, use_recorded_services};
 use crate::components::dom::{find, focus, has_modifier, reveal, targets};
 use crate::components::presenter::use_deck_edges;
 use crate::components::{DemoOnPath, sequence};
-use crate::hooks::{use_fitted_text, use_view};
+use crate::hooks::{save_win, use_fitted_text, use_view};
 use crate::route::{Route, use_fragment};
 use crate::services::{AppServices, use_services};
-use crate::store::TaskProgress;
 use crate::strings::puzzle as texts;
 use crate::view::{PageView, set_parameter};
 use game::{PARAMETER, PuzzleGame, link_text, use_game};
 use std::rc::Rc;
 use tracks::demo::PuzzleAttempt;
-use worker_api::SEEDS_PER_RUN;
 use yew::prelude::*;
 
 #[component]
@@ -122,7 +120,7 @@ fn use_consequences(game: &PuzzleGame, route: &Route, root: &NodeRef) {
     });
     let is_solved = game.is_won() && choices.has_tapped && matches!(route, Route::Demo { .. });
     use_effect_with(is_solved.then(|| format!("demo/{}", game.demo.card.slug)), |id| {
-        id.iter().for_each(|id| TaskProgress::default().with_run(SEEDS_PER_RUN).save(id));
+        id.iter().for_each(|id| save_win(id));
     });
     use_warm_up(game);
     let shown = (game.earlier.is_some() || choices.hinted.is_some())

@@ -215,10 +215,11 @@ fn use_saved_visit(task: &Task, state: &TaskState) -> Rc<BestResults> {
     let id = task.id.clone();
     let revision = use_storage_revision();
     use_carried_program(ProgramSlot::new(&task.id, &task.starter));
-    use_effect_with((id, state.progress), |(id, progress)| {
+    let has_run = state.runs.config.is_some();
+    use_effect_with((id, state.progress), move |(id, progress)| {
         if !PageView::current().is_embed() {
             _ = store::write_text(store::LAST_TASK_KEY, id);
-            if progress.is_solved() {
+            if has_run && progress.is_solved() {
                 store::ask_to_persist();
             }
         }

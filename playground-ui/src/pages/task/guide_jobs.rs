@@ -15,7 +15,7 @@ pub fn initial_guide(task: &Task, is_solved: bool) -> Option<LessonGuide> {
         return None;
     }
     let lesson = task.guided_lesson()?;
-    let mut place = LessonPlace::load(&task.id).unwrap_or_default();
+    let mut place = LessonPlace::load(&task.id);
     let shows_failure = parameter(&fragment(), "failure").is_some();
     place.is_one_page |= crate::prerender::IS_ACTIVE || shows_failure || is_one_page_in_tests();
     Some(LessonGuide::new(lesson, place, is_solved))
@@ -35,12 +35,14 @@ pub fn use_guide(task: &Rc<Task>, state: &UseReducerHandle<TaskState>, jobs: Pag
     use_trap_run(task, state, jobs);
 }
 
-/// Saves only changes. If storage is unavailable, they apply until the page is left.
+/// Saves only changes, so that a tab that only looks never writes.
 #[hook]
 fn use_saved_place(task: &Task, place: Option<&LessonPlace>) {
     let saved = use_mut_ref(|| place.cloned());
-    if saved.replace(place.cloned()).as_ref() != place {
-        place.iter().for_each(|place| place.save(&task.id));
+    if let (Some(before), Some(place)) = (saved.replace(place.cloned()), place)
+        && before != *place
+    {
+        place.save(&task.id, &before);
     }
 }
 

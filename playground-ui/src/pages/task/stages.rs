@@ -37,20 +37,27 @@ pub fn load_progress(task: &Task, stage: Option<usize>) -> TaskProgress {
     TaskProgress::load(&id).unwrap_or_default()
 }
 
-/// Saves the progress when it changes, and again if the storage was cleared. A project is solved with its last stage.
+fn save_progress(task: &Task, stage: Option<usize>, progress: TaskProgress) {
+    let is_whole = stage.is_none_or(|number| number == task.card.last_stage());
+    let of_task = if is_whole { progress } else { TaskProgress { seeds: 0, ..progress } };
+    of_task.save(&task.id);
+    if let Some(number) = stage {
+        progress.save(&stage_id(&task.id, number));
+    }
+}
+
+/// Saves the progress after a Run, and again if the storage was cleared. A project is solved with its last stage.
 /// Returns the standing of each stage.
 #[hook]
 pub fn use_saved_progress(task: &Task, state: &TaskState) -> Rc<Vec<Standing>> {
     let revision = use_storage_revision();
     let hunts = use_mut_ref(HuntRecord::default);
+    let has_run = state.runs.config.is_some();
     use_memo((state.stage, state.progress, revision), |&(stage, progress, _)| {
-        let is_whole = stage.is_none_or(|number| number == task.card.last_stage());
-        let of_task = if is_whole { progress } else { TaskProgress { seeds: 0, ..progress } };
-        of_task.save(&task.id);
-        if let Some(number) = stage {
-            progress.save(&stage_id(&task.id, number));
+        if has_run {
+            save_progress(task, stage, progress);
+            hunts.borrow().save(&task.id);
         }
-        hunts.borrow().save(&task.id);
         hunts.replace(HuntRecord::load(&task.id));
         let passed = stages_passed(&task.id, &task.card, TaskProgress::load);
         Standing::of_stages(&task.card, passed, &hunts.borrow())

@@ -1,0 +1,35 @@
+//! Says that a win couldn't be stored. It stands over every page, because the tick also shows on every page until this one closes.
+
+use super::backup::BackupLink;
+use crate::components::{Notice, NoticeLevel};
+use crate::hooks::{use_storage_revision, use_view};
+use crate::store::TaskProgress;
+use crate::strings::common;
+use crate::strings::saving::unsaved as texts;
+use crate::view::PageView;
+use std::collections::BTreeSet;
+use yew::prelude::*;
+
+/// An embed shows no ticks, and a lecture's room has no use for this.
+#[component]
+pub fn UnsavedWins() -> Html {
+    use_storage_revision();
+    let view = use_view();
+    let known = use_state(BTreeSet::new);
+    let wins = TaskProgress::unsaved_wins();
+    if wins.is_subset(&known) || view != PageView::Site {
+        return Html::default();
+    }
+    let close = move |_| known.set(wins.clone());
+    html! {
+        <div class="unsaved-wins">
+            <Notice level={NoticeLevel::Warning} title={texts::TITLE} test_id="unsaved-wins">
+                <p>{ texts::ADVICE }</p>
+                <p class="saving-buttons">
+                    <BackupLink />
+                    <button type="button" class="button is-small" onclick={close}>{ common::CLOSE }</button>
+                </p>
+            </Notice>
+        </div>
+    }
+}
