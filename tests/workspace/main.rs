@@ -10,6 +10,7 @@ mod error_codes;
 mod failures;
 mod live;
 mod module_layers;
+mod morals;
 mod release_0_1;
 mod swapping;
 

@@ -3,7 +3,8 @@
 use serde::{Deserialize, Serialize};
 
 /// Two thirds of the reads ask for this key, and it is the one whose price changes.
-pub(super) const CHANGING_KEY: &str = "boots";
+/// Of two, four or eight shards, the first one owns it, so that a fault of `database1` has an effect.
+pub(super) const CHANGING_KEY: &str = "boot";
 pub(super) const STEADY_KEY: &str = "hat";
 pub(super) const FIRST_PRICE: u32 = 50;
 /// The first key is the hot one.

@@ -160,6 +160,8 @@ fn free_play_has_the_days_of_the_challenges() {
     for file in all.iter().filter(|file| !file.challenge.free_play && file.challenge.day.far_percent == 0) {
         let mut day = file.challenge.day.clone();
         day.events.retain(fits);
+        // Free play offers shards, so its orders need several keys.
+        day.hot_percent = day.hot_percent.or((day.orders_percent > 0).then_some(0));
         let option = free.slots[0].options.iter().find(|option| option.name == file.slug);
         assert_eq!(option.and_then(|option| option.day.as_ref()), Some(&day), "{}", file.slug);
     }

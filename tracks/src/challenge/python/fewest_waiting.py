@@ -1,6 +1,6 @@
 """Sends each request to the process that owes the fewest responses."""
 
-from protocol import Body, Handler, call, next_tier
+from protocol import Body, Handler, call, next_tier, untried
 
 
 def fewest_waiting() -> Handler:
@@ -8,7 +8,7 @@ def fewest_waiting() -> Handler:
     turns = list(next_tier)
 
     async def handle(request: Body) -> Body:
-        target = min(turns, key=lambda name: owed[name])
+        target = min(untried(turns, request), key=lambda name: owed[name])
         turns.remove(target)
         turns.append(target)
         owed[target] += 1

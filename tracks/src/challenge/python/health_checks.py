@@ -2,7 +2,7 @@
 
 import asyncio
 
-from protocol import Body, Handler, call, next_tier, responds_to_ping
+from protocol import Body, Handler, call, in_turn, next_tier, responds_to_ping
 from sim import every, now
 
 
@@ -26,6 +26,6 @@ def health_checks(silence_ms: int) -> Handler:
         healthy = [name for name in next_tier if heard[name] >= oldest]
         targets = healthy or next_tier
         count += 1
-        return await call(targets[count % len(targets)], request)
+        return await call(in_turn(targets, count, request), request)
 
     return handle

@@ -1,4 +1,4 @@
-"""Sends a slow request a second time, and takes the first response."""
+"""Sends a slow request to another process too. The first response counts."""
 
 import asyncio
 
@@ -9,6 +9,7 @@ def hedge(forward: Handler, after_ms: int) -> Handler:
     async def handle(request: Body) -> Body:
         if "once" in request:
             return await forward(request)
+        request = {**request, "tried": []}
         attempts = [asyncio.ensure_future(forward(request))]
         done, _ = await asyncio.wait(attempts, timeout=after_ms / 1000)
         if not done:

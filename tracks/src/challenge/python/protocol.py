@@ -2,7 +2,8 @@
 
 A module is a function that wraps a handler in another one, so the modules of a
 process form a stack. The field `for` of a request lists the numbers of the
-users' requests that it serves.
+users' requests that it serves. A hedged request also has the list `tried`,
+which its attempts share: it names the processes to which they have gone.
 """
 
 from collections.abc import Awaitable, Callable
@@ -50,7 +51,34 @@ def note(fact: str, request: Body) -> None:
         metric(fact, number)
 
 
+def joined(responses: list[Body]) -> Body:
+    """Returns one response for all parts of a key."""
+    for response in responses:
+        if has_failed(response):
+            return response
+    if isinstance(responses[0].get("value"), str):
+        value = "".join(part["value"] for part in responses)
+        return {"type": "read_ok", "value": value}
+    return responses[0]
+
+
+def untried(targets: list[str], request: Body) -> list[str]:
+    """Leaves out a hedge's first target, if there are others."""
+    if "tried" not in request:
+        return targets
+    others = [name for name in targets if name not in request["tried"]]
+    return others or targets
+
+
+def in_turn(targets: list[str], turn: int, request: Body) -> str:
+    first = turn % len(targets)
+    return untried(targets[first:] + targets[:first], request)[0]
+
+
 async def call(target: str, request: Body) -> Body:
+    if "tried" in request:
+        request = dict(request)
+        request.pop("tried").append(target)
     try:
         response = await rpc(target, request, timeout=CALL_MS_MAX)
     except TimeoutError:

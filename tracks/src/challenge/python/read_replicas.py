@@ -1,6 +1,6 @@
 """Sends the reads to all processes in turn, and the rest to the first."""
 
-from protocol import Body, Handler, call, is_plain_read, next_tier
+from protocol import Body, Handler, call, in_turn, is_plain_read, next_tier
 
 
 def read_replicas() -> Handler:
@@ -11,6 +11,6 @@ def read_replicas() -> Handler:
         if not is_plain_read(request):
             return await call(next_tier[0], request)
         reads += 1
-        return await call(next_tier[reads % len(next_tier)], request)
+        return await call(in_turn(next_tier, reads, request), request)
 
     return handle

@@ -1,6 +1,6 @@
 """Sends the requests to the next tier's processes in turn."""
 
-from protocol import Body, Handler, call, next_tier
+from protocol import Body, Handler, call, in_turn, next_tier
 
 
 def round_robin() -> Handler:
@@ -8,7 +8,7 @@ def round_robin() -> Handler:
 
     async def handle(request: Body) -> Body:
         nonlocal count
-        target = next_tier[count % len(next_tier)]
+        target = in_turn(next_tier, count, request)
         count += 1
         return await call(target, request)
 
