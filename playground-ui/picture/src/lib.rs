@@ -45,7 +45,8 @@ pub use connections::{ConnectionInfo, OpenSide};
 pub use cut::{CutShape, classify_cut};
 pub use data::{
     ChartTops, Drawing, DrawingOptions, DrawnShape, NamedPhrase, PictureHistory, PictureMatch, ShapeGroup,
-    draw_picture, draw_tightly, growth_to_fill, row_roles, text_width, zoom_for_names,
+    StepSubject, StepView, draw_picture, draw_tightly, draw_within, growth_to_fill, row_roles, text_width,
+    zoom_for_names,
 };
 pub use emphasis::{Emphasis, MarkedWord, Sentence, Thing, ThingKind};
 pub use extent::{DrawnInterval, DrawnSize};

@@ -4,7 +4,9 @@ use super::pictures::LatestPicture;
 use super::scene::{ColorsKey, EmphasisKey, Remembered};
 use super::{KeyMoment, MomentTone, PictureBox};
 use crate::state::SharedReport;
-use picture::{ClusterIndex, Emphasis, PaceLimits, Playhead, RunColors, RunCursor, StepPace, TimeScale};
+use picture::{
+    ClusterIndex, Emphasis, PaceLimits, Playhead, RunColors, RunCursor, StepPace, StepView, TimeScale,
+};
 use std::cell::RefCell;
 use trace::{Time, Trace};
 
@@ -52,6 +54,7 @@ pub struct Playback {
     pub(super) colors: RefCell<Remembered<ColorsKey, RunColors>>,
     pub(super) emphasis: RefCell<Remembered<EmphasisKey, Emphasis>>,
     pub(super) preview: Option<RunCursor>,
+    pub(super) step_view: Option<StepView>,
     /// The clock stops at the first change of the scene after this time.
     pub(super) awaits_change_after: Option<Time>,
     pub(super) report: Option<SharedReport>,

@@ -2,7 +2,7 @@
 
 use super::{Animator, MomentTone};
 use picture::{
-    ClusterState, DrawingOptions, Emphasis, Playhead, RunColors, RunCursor, Sentence, ThingKind,
+    ClusterState, DrawingOptions, Emphasis, Playhead, RunColors, RunCursor, Sentence, StepView, ThingKind,
     draw_picture, row_roles,
 };
 use std::cmp::Reverse;
@@ -44,6 +44,18 @@ impl Animator {
         if preview != self.playback().preview {
             self.change_run(|playback| playback.preview = preview);
         }
+    }
+
+    /// Lets the scene show this view alone. With `None`, the arena and the picture share the room.
+    pub fn set_step_view(&self, view: Option<StepView>) {
+        if view != self.playback().step_view {
+            self.change_run(|playback| playback.step_view = view);
+        }
+    }
+
+    /// A run without a picture has only its arena, so it has no choice of views.
+    pub fn step_view(&self) -> Option<StepView> {
+        self.playback().step_view.clone().filter(|_| self.has_picture_box())
     }
 
     /// Returns the moment that the scene shows.

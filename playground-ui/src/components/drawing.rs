@@ -2,8 +2,8 @@
 
 use super::diagram::scene::px;
 use picture::{
-    DrawingOptions, DrawnShape, Emphasis, Palette, ShapeGroup, draw_picture, draw_tightly, growth_to_fill,
-    zoom_for_names,
+    DrawingOptions, DrawnShape, Emphasis, Palette, ShapeGroup, draw_picture, draw_tightly, draw_within,
+    growth_to_fill, zoom_for_names,
 };
 use std::cell::Cell;
 use std::rc::Rc;
@@ -26,6 +26,9 @@ pub struct DataDrawingProps {
     /// height that it has needed, so that its surroundings rarely move.
     #[prop_or_default]
     pub reserve: Option<f64>,
+    /// The picture leaves out text and rows that don't fit, and never becomes smaller.
+    #[prop_or_default]
+    pub keeps_type: bool,
     /// A caption or the message of a failed check, whose subjects are folded last.
     #[prop_or_default]
     pub named: Option<String>,
@@ -56,12 +59,13 @@ pub fn DataDrawing(props: &DataDrawingProps) -> Html {
     let growth = use_memo((width, height_max), |_| Cell::new(props.growth_max));
     growth.set(growth_to_fill(data, &options, growth.get()));
     let has_sentence = options.sentence.is_some() || (emphasis.is_some() && options.named.is_some());
-    let shows_names = has_sentence && growth.get() <= 1.0;
+    let shows_names = has_sentence && !props.keeps_type && growth.get() <= 1.0;
     let zoom = if shows_names { zoom_for_names(data, &options) } else { 1.0 / growth.get() };
     let width = (width * zoom).round();
     let height_max = (height_max * zoom).round();
     let options = DrawingOptions { width, height_max, ..options };
     let mut drawing = match reserve {
+        _ if props.keeps_type && reserve.is_none_or(|reserve| reserve <= 0.0) => draw_within(data, &options),
         Some(reserve) => draw_tightly(data, &options, reserve),
         None => draw_picture(data, &options),
     };

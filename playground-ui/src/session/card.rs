@@ -3,6 +3,7 @@
 use super::SessionState;
 use super::steps::OpenStep;
 use picture::Sentence;
+use worker_api::live::Place;
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub enum StepPhase {
@@ -86,7 +87,7 @@ impl SessionState {
     pub fn step_card(&self) -> StepCard {
         let OpenStep { index, phase } = self.steps.open.clone();
         let has_acted = !self.actions_by_hand().is_empty();
-        let is_experiment = has_acted && !self.steps.has_resumed;
+        let is_experiment = self.is_experiment();
         let slider = self.slider_position().map(|position| &self.demo.slider[position].step);
         let Some(step) = slider.or(self.demo.steps.get(index)) else {
             return StepCard { index, phase: StepPhase::Finished, is_experiment, ..StepCard::default() };
@@ -124,6 +125,22 @@ impl SessionState {
             roles: if has_acted { Vec::new() } else { step.roles.clone() },
             preview: self.preview().map(|preview| preview.poster.caption.clone()).unwrap_or_default(),
         }
+    }
+
+    fn is_experiment(&self) -> bool {
+        !self.actions_by_hand().is_empty() && !self.steps.has_resumed
+    }
+
+    /// Returns the latest place of the open step that is known before it plays, so it is the same from the question to the
+    /// result. For the slider, that is the end of its run. Returns `None` while the viewer follows no step.
+    pub fn known_place_of_step(&self) -> Option<Place> {
+        let index = self.open_step().filter(|_| !self.is_experiment() && !self.has_left_fixed_run())?;
+        if self.slider_position().is_some() {
+            return self.last_end();
+        }
+        let end = self.demo.steps.get(index)?.stop_at.filter(|_| self.judged.is_some());
+        let start = self.run.record().steps.get(index);
+        end.map(|end| end.0).or(start.map(|start| start.place)).or(self.last_end())
     }
 
     /// Returns `None` unless the session shows a run of the demo's slider.

@@ -37,6 +37,7 @@ impl LiveSession {
         let cast = first.animator.playback().index.cast().clone();
         self.animator.set_roles(cast.roles);
         self.animator.set_sentence(cast.sentence);
+        self.animator.set_step_view(first.animator.step_view());
         self.animator.set_colors_beside(first.animator.playback().index.palette());
         self.animator.mirror(Playhead { cursor, ..playhead });
     }

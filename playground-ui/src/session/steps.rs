@@ -112,6 +112,11 @@ impl SessionState {
         }
     }
 
+    /// Returns where the last step before the cursor ends, if that is known.
+    pub(super) fn last_end(&self) -> Option<Place> {
+        self.steps.outcome.as_ref().and_then(|(_, outcome)| outcome.end())
+    }
+
     /// Returns the actions from the last step up to the cursor.
     pub fn actions_by_hand(&self) -> &[PlacedAction] {
         let record = self.run.record();
@@ -129,8 +134,7 @@ impl SessionState {
 
     /// Returns the time of the open scene, or else of the last started step's end.
     pub fn halt_time(&self) -> Time {
-        let end = self.steps.outcome.as_ref().and_then(|(_, outcome)| outcome.end());
-        self.open_scene().map(|scene| scene.place).or(end).unwrap_or(self.place()).at
+        self.open_scene().map(|scene| scene.place).or(self.last_end()).unwrap_or(self.place()).at
     }
 
     /// Returns whether a question is open, and the viewer hasn't begun to explore on their own.

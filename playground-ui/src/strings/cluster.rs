@@ -20,6 +20,8 @@ pub const AS_TEXT: &str = "As text";
 pub const CLUSTER_ONLY: &str = "Cluster only";
 pub const DATA_ONLY: &str = "Data only";
 pub const SHOW_BOTH: &str = "Show both";
+pub const NEXT_PICTURE: &str = "Next picture";
+pub const MORE_VIEWS: &str = "Legend and text";
 pub const AT_START: &str = "Press Play to watch the run, or step through it one event at a time.";
 pub const WHILE_PLAYING: &str =
     "Each moving shape is a message: filled for a request, hollow for a response.";

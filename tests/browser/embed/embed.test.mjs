@@ -141,8 +141,9 @@ test("on a phone, the cluster, the step's text and its button stay in view toget
     await part(frame, "proceed").click();
     await phase(frame, 2, "running");
     for (const selector of [".arena", ".guide-text", "[data-test=proceed]"]) await expect(frame.locator(selector)).toBeInViewport(WHOLE);
-    await button(frame, "Cluster only").click();
     await expect(part(frame, "run-picture")).toBeHidden();
+    await button(frame, "Data only").click();
+    await expect(part(frame, "drawing")).toBeInViewport(WHOLE);
   }
 }, { viewport: { width: 390, height: 664 }, ...MOVING });
 

@@ -116,10 +116,11 @@ test("a demo fits frames of any size, and stays readable with any accent", async
       await painted(page);
       await expect(async () => {
         expect(await page.locator("html").evaluate((root) => [root.scrollWidth, root.scrollHeight])).toEqual([width, height]);
-        // The cluster and the picture of its data share their room, side by side or one above the other.
-        for (const name of ["arena", "run-picture"]) {
+        // The cluster and the picture of its data share their room. In a narrow frame, the step's one view has the room of both.
+        const names = width > 600 ? ["arena", "run-picture"] : ["arena"];
+        for (const name of names) {
           const box = await part(page, name).boundingBox();
-          expect(box.width * box.height).toBeGreaterThan(width * height * 0.15);
+          expect(box.width * box.height).toBeGreaterThan((width * height * 0.3) / names.length);
         }
       }, `${query} at ${width} px`).toPass();
     }

@@ -149,7 +149,7 @@ impl PictureItem<'_> {
             (!self.note.is_empty(), self.note.as_str()),
             (self.tone != ItemTone::Plain, self.tone.name()),
             (self.is_changed, "changed"),
-            (self.is_down, "down"),
+            (self.is_down, "last known"),
             (self.is_named, "named in the text"),
         ];
         let details: Vec<&str> = details.iter().filter(|(is_so, _)| *is_so).map(|(_, text)| *text).collect();
@@ -169,6 +169,8 @@ pub struct PictureRow<'a> {
     pub indent: f64,
     /// Whether the sentence has the row's name, even if it doesn't mark it.
     pub is_mentioned: bool,
+    /// Whether the row names a process that is up, although one that is down has drawn into it.
+    pub is_running: bool,
 }
 
 impl PictureRow<'_> {
@@ -178,14 +180,33 @@ impl PictureRow<'_> {
     }
 }
 
+/// The text that gives its room to the rows: the notes below the pictures, or the second lines of the rows' names.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum OmittedText {
+    #[default]
+    Nothing,
+    Notes,
+    SecondLines,
+    SecondLinesAndNotes,
+}
+
+impl OmittedText {
+    pub const fn has_notes(self) -> bool {
+        matches!(self, Self::Notes | Self::SecondLinesAndNotes)
+    }
+
+    const fn has_second_lines(self) -> bool {
+        matches!(self, Self::SecondLines | Self::SecondLinesAndNotes)
+    }
+}
+
 /// What the pictures of one drawing share while their items are read.
 #[derive(Debug, Clone, Default)]
 pub struct PictureReader {
     pub naming: TextNaming,
     pub sentence: TextNaming,
     pub unit: String,
-    /// The notes below the pictures give their room to the rows.
-    pub drops_notes: bool,
+    pub omitted: OmittedText,
     /// How many items with each label the text has named, and whether some item is `bad`.
     named: BTreeMap<String, usize>,
     has_bad: bool,
@@ -247,11 +268,14 @@ impl PictureReader {
     /// Returns a row without items.
     pub fn row<'a>(&self, data: &Value, key: &'a str) -> PictureRow<'a> {
         let mut name = PictureItem::labelled(printable(key));
-        name.note = text_of(field(field(data, "notes"), key));
+        if !self.omitted.has_second_lines() {
+            name.note = text_of(field(field(data, "notes"), key));
+        }
         name.is_named = self.names(key, &self.unit);
         let indent = 10.0 * number(per_row(data, "depths", key)).unwrap_or(0.0).clamp(0.0, 5.0);
         let is_mentioned = !self.sentence.places(key, &self.unit).is_empty();
-        PictureRow { key, name, items: Vec::new(), indent, is_mentioned }
+        let is_running = is_set(field(data, "running"), key);
+        PictureRow { key, name, items: Vec::new(), indent, is_mentioned, is_running }
     }
 
     /// A list in place of the dict is one row without a name.

@@ -26,11 +26,13 @@ mod likeness;
 mod merge;
 mod moments;
 mod naming;
+mod outages;
 mod ring;
 mod rows;
 mod scale;
 mod span_rows;
 mod spans;
+mod step_view;
 mod telling;
 mod text;
 mod timeline;
@@ -45,10 +47,11 @@ pub(crate) use drawing::LabelArea;
 pub use drawing::{Drawing, DrawnShape, ShapeGroup};
 pub(crate) use fold::{order_by, set_of, sorted_by};
 pub use history::PictureHistory;
-use item::{PictureItem, PictureReader, field, list};
+use item::{OmittedText, PictureItem, PictureReader, field, list};
 pub use likeness::PictureMatch;
 pub use naming::NamedPhrase;
 pub(crate) use naming::TextNaming;
+pub use step_view::{StepSubject, StepView};
 pub use text::text_width;
 pub(crate) use text::{Font, printable, text_of};
 use trace::Value;
@@ -111,7 +114,7 @@ impl Default for DrawingOptions<'_> {
 
 #[must_use]
 pub fn draw_picture(data: &Value, options: &DrawingOptions<'_>) -> Drawing {
-    draw_all(data, options, false)
+    draw_all(data, options, OmittedText::Nothing)
 }
 
 /// Draws for a small frame. If that saves at least half of the folded rows, the picture gives up its notes, and then grows
@@ -123,13 +126,31 @@ pub fn draw_tightly(data: &Value, options: &DrawingOptions<'_>, reserve: f64) ->
         if best.folded == 0 && best.height <= options.height_max + reserve {
             break;
         }
-        let other =
-            draw_all(data, &DrawingOptions { height_max: options.height_max + extra, ..*options }, true);
+        let higher = DrawingOptions { height_max: options.height_max + extra, ..*options };
+        let other = draw_all(data, &higher, OmittedText::Notes);
         if other.folded * 2 <= best.folded || best.height > options.height_max + reserve {
             best = other;
         }
     }
     best
+}
+
+/// Draws for a box in which the text must keep its size. A picture that doesn't fit gives up the second lines of its rows'
+/// names, and then folds the rows that nothing marks. A drawing's text always has everything.
+#[must_use]
+pub fn draw_within(data: &Value, options: &DrawingOptions<'_>) -> Drawing {
+    let whole = draw_picture(data, options);
+    if whole.folded == 0 && whole.height <= options.height_max {
+        return whole;
+    }
+    let lines = whole.lines.clone();
+    let others = [OmittedText::SecondLines, OmittedText::SecondLinesAndNotes];
+    let drawings = std::iter::once(whole).chain(others.map(|omitted| draw_all(data, options, omitted)));
+    let loss = |drawing: &Drawing| {
+        let overflow = (drawing.height - options.height_max).max(0.0).ceil() as usize;
+        [overflow, drawing.hidden_names().count(), drawing.folded]
+    };
+    Drawing { lines, ..drawings.min_by_key(loss).expect("there are three drawings") }
 }
 
 /// Returns by how much the picture must shrink to show everything that the text names. That is 1 if shrinking doesn't help.
@@ -168,7 +189,7 @@ fn pictures_of(data: &Value) -> impl Iterator<Item = &Value> {
     list(data).iter().filter(|picture| **picture != Value::Null).take(PICTURES_MAX)
 }
 
-fn draw_all(data: &Value, options: &DrawingOptions<'_>, drops_notes: bool) -> Drawing {
+fn draw_all(data: &Value, options: &DrawingOptions<'_>, omitted: OmittedText) -> Drawing {
     let pictures: Vec<&Value> = pictures_of(data).collect();
     let mut reader = PictureReader::default();
     if let Some(other) = options.beside {
@@ -177,7 +198,7 @@ fn draw_all(data: &Value, options: &DrawingOptions<'_>, drops_notes: bool) -> Dr
     reader.palette = options.palette.cloned().unwrap_or_default();
     reader.naming = TextNaming::new(options.named.unwrap_or_default());
     reader.sentence = TextNaming::new(options.sentence.or(options.named).unwrap_or_default());
-    reader.drops_notes = drops_notes;
+    reader.omitted = omitted;
     // These values get their colours first, in this order.
     let colors = pictures.iter().flat_map(|picture| list(field(picture, "colors")));
     reader.palette.extend(&Vec::from_iter(colors.map(text_of)));
@@ -286,7 +307,7 @@ fn draw_framed(
     let body = kind.map_or(0.0, |kind| kind.height_min);
     let spare = height_max - top - MARGIN - body - 10.0;
     let lines_max = if kind.is_some() { 4.0 } else { 12.0 };
-    let shown = if reader.drops_notes && kind.is_some() { "" } else { &note.label };
+    let shown = if reader.omitted.has_notes() && kind.is_some() { "" } else { &note.label };
     let notes = Font::NOTE.wrap(shown, room, (spare / LINE).clamp(1.0, lines_max) as usize);
     let footer = if notes.is_empty() { 0.0 } else { LINE * notes.len() as f64 + 10.0 };
     let bottom = (height_max - MARGIN - footer).max(top + body);

@@ -5,6 +5,7 @@ mod history;
 mod kinds;
 mod pairs;
 mod random;
+mod step_views;
 
 use picture::{Drawing, DrawingOptions, DrawnShape, Emphasis, Sentence, ShapeGroup, draw_picture};
 use trace::Value;

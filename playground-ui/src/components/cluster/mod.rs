@@ -9,6 +9,8 @@ mod legend;
 mod marks;
 mod scene;
 mod still;
+mod still_cases;
+mod switch;
 mod text;
 mod transport;
 
@@ -16,22 +18,25 @@ pub use caption::{latest_moment, timed_sentence};
 pub use gestures::ClusterPick;
 pub use legend::ClusterLegend;
 pub use marks::marked_text;
-pub use scene::{ClusterScene, SceneSwitch};
+pub use scene::ClusterScene;
 pub use still::ClusterStill;
+pub use switch::{NARROW, SceneSwitch, named_view};
 pub use text::{ClusterText, process_facts};
 
 use super::controls::dom::{has_modifier, targets};
 use crate::animator::Animator;
 use crate::components::controls::keys::shortcut;
+use crate::components::controls::popup::use_popup;
 use crate::components::lazy::{AppPart, lazy};
-use crate::components::{InMenu, MenuGroup};
+use crate::components::{Icon, IconKind, InMenu, MenuGroup};
 use crate::hooks::{use_animator, use_clock};
 use crate::session::RunPreview;
 use crate::strings::cluster as texts;
-use crate::view::is_framed;
+use crate::view::{PageView, is_framed};
 use caption::ClusterCaption;
 use picture::ClusterTarget;
 use std::rc::Rc;
+use switch::StepViewSwitch;
 use trace::{EventId, ProcessId, Time};
 use transport::TransportBar;
 use yew::prelude::*;
@@ -90,6 +95,7 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
                 if let Some(scene) = &props.scene { { scene.emit(props.clone()) } } else { <ClusterScene ..props.clone() /> }
                 { props.overlay.clone() }
             </div>
+            <StepViewSwitch animator={animator.clone()} />
             if let Some(caption) = &props.caption {
                 <div class="cluster-caption" data-test="caption" aria-live="polite">{ caption.clone() }</div>
             } else {
@@ -108,6 +114,11 @@ fn ClusterFooter(props: &ClusterViewProps) -> Html {
     let stops = use_animator(animator, |animator| animator.playback().stops_at_moments);
     let has_legend = use_state(|| false);
     let has_text = use_state(|| false);
+    // Beside the switch of a narrow embed, these two have room only in a menu.
+    let has_menu =
+        use_animator(animator, |animator| animator.step_view().is_some()) && PageView::current().is_embed();
+    let menu = use_node_ref();
+    let is_menu_open = use_popup(&menu, Some(".cluster-more > div > button"));
     let toggle = |label: &'static str, is_open: UseStateHandle<bool>| {
         let expanded = is_open.to_string();
         html! {
@@ -122,8 +133,13 @@ fn ClusterFooter(props: &ClusterViewProps) -> Html {
                 <div class="cluster-options">
                     <label><input type="checkbox" checked={stops} onchange={on_change} />{ texts::STOP_AT_MOMENTS }</label>
                     <SceneSwitch animator={animator.clone()} />
-                    { toggle(texts::LEGEND, has_legend.clone()) }
-                    { toggle(texts::AS_TEXT, has_text.clone()) }
+                    <div ref={menu} class="cluster-more">
+                        if has_menu {
+                            <button type="button" class="button is-quiet is-square" aria-label={texts::MORE_VIEWS} aria-expanded={is_menu_open.to_string()}
+                                onclick={move |_| is_menu_open.set(!*is_menu_open)}><Icon icon={IconKind::Menu} /></button>
+                        }
+                        <div>{ toggle(texts::LEGEND, has_legend.clone()) }{ toggle(texts::AS_TEXT, has_text.clone()) }</div>
+                    </div>
                 </div>
             </InMenu>
             if *has_legend { { lazy(AppPart::ClusterLegend, AnimatorProps { animator: animator.clone() }) } }

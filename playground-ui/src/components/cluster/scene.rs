@@ -1,16 +1,19 @@
-//! The arena, and the picture of the run's data beside or below it. The style sheet shares out the room.
+//! The arena, and the picture of the run's data beside it, below it or in its place. The style sheet shares out the room.
 
 use super::arena::ClusterArena;
+use super::still_cases::still_cases;
+use super::switch::{NARROW, WITHOUT_SHOW, named_view, shown_picture};
 use super::{AnimatorProps, ClusterViewProps};
 use crate::animator::Animator;
 use crate::components::DataDrawing;
-use crate::hooks::{AssumedSize, measured_text_scale, use_animator, use_size, with_assumed_size};
+use crate::hooks::{
+    AssumedSize, measured_text_scale, use_animator, use_media_query, use_size, with_assumed_size,
+};
 use crate::prerender;
-use crate::route::Route;
-use crate::session::{FIGURE_SHOWS, RunPreview};
+use crate::session::RunPreview;
 use crate::strings::{cluster as texts, live_run};
 use crate::view::{PageView, fragment, parameter};
-use picture::{DrawingOptions, DrawnSize, Sentence, draw_picture};
+use picture::{DrawingOptions, DrawnSize, Sentence, StepView, draw_picture};
 use std::rc::Rc;
 use trace::{ProcessKind, Value};
 use yew::prelude::*;
@@ -34,7 +37,7 @@ const SNUG_HEIGHT: f64 = 250.0;
 /// The arena needs these heights for one rank of nodes and for two.
 const ONE_RANK_HEIGHT: f64 = 84.0;
 const TWO_RANKS_HEIGHT: f64 = 132.0;
-/// `scene.css` crops this much of a snug picture's margins.
+/// `scene.css` crops this much of the margins of a picture that is snug, or a step's only view.
 const CROPPED: f64 = 12.0;
 /// The task page gives a cluster of this many nodes more room than its picture.
 const LARGE_CLUSTER: usize = 4;
@@ -56,87 +59,71 @@ pub fn ClusterScene(props: &ClusterViewProps) -> Html {
         |(animator, cursor)| animator.set_preview(*cursor),
     );
     let is_embed = *use_memo((), |()| PageView::current().is_embed());
-    let scene = |class: Classes, size: DrawnSize, part: ScenePart| {
-        let is_snug = is_embed
-            && share.is_some()
-            && !props.is_projected
-            && (1.0..BESIDE_WIDTH_MIN).contains(&size.width);
-        let [arena, picture] =
-            if is_alone || part != ScenePart::Both { [size; 2] } else { shared_out(size, share) };
+    let is_narrow = use_media_query(NARROW);
+    let view = use_animator(animator, Animator::step_view);
+    // The arena stands in for a picture that has no data yet.
+    let has_data =
+        use_animator(animator, |animator| animator.step_view().is_some() && animator.picture().is_some());
+    let scene = |SceneCase { class, size, part, view, is_narrow }: SceneCase| {
+        let shows_data =
+            view.as_ref().map(|view| !view.shows_cluster && (has_data || props.preview.is_some()));
+        let part = match shows_data {
+            Some(false) => ScenePart::Cluster,
+            Some(true) if prerender::IS_ACTIVE => ScenePart::Data,
+            _ => part,
+        };
+        let is_tight = is_embed && share.is_some() && !props.is_projected;
+        let is_snug = is_tight && view.is_none() && (1.0..BESIDE_WIDTH_MIN).contains(&size.width);
+        let [arena, picture] = match view {
+            Some(_) => [size, DrawnSize::new(size.width, size.height + CROPPED)],
+            None if is_alone || part != ScenePart::Both => [size; 2],
+            None => shared_out(size, share),
+        };
+        let is_chosen = prerender::IS_ACTIVE || named_view().is_some();
+        let keeps_type = view.is_some() || (is_tight && is_narrow && is_chosen);
         let run_picture = html! {
             <RunPicture animator={animator.clone()} is_projected={props.is_projected} snug_in={is_snug.then_some(size.height)}
-                preview={props.preview.clone()} beside={props.beside.clone()} />
+                preview={props.preview.clone()} beside={props.beside.clone()} {view} {keeps_type} />
         };
         html! {
             <div ref={&node} class={classes!("cluster-scene", class, is_snug.then_some("is-snug"), is_large.then_some("is-large"))} data-picture={share}
+                data-view={shows_data.map(|shows_data| if shows_data { "data" } else { "cluster" })} data-fits={shows_data.and(WITHOUT_SHOW)}
                 data-alone={is_alone.then_some("")} data-unmeasured={(size.width <= 0.0).then_some("")}>
                 if part != ScenePart::Data { { with_assumed_size(arena, html! { <ClusterArena ..props.clone() /> }) } }
                 if share.is_some() && part != ScenePart::Cluster { { with_assumed_size(picture, run_picture) } }
+                if shows_data == Some(false) && props.preview.is_some() { { preview_label() } }
             </div>
         }
     };
     match use_context::<AssumedSize>() {
-        None if prerender::IS_ACTIVE => still_scenes(props.beside.is_some(), share.is_some(), scene),
-        _ => scene(Classes::new(), own_size, ScenePart::Both),
+        None if prerender::IS_ACTIVE => {
+            still_cases(props.beside.is_some(), share.is_some(), view).into_iter().map(scene).collect()
+        }
+        _ => {
+            scene(SceneCase { class: Classes::new(), size: own_size, part: ScenePart::Both, view, is_narrow })
+        }
     }
 }
 
+fn preview_label() -> Html {
+    html! { <small class="picture-preview" data-test="preview">{ live_run::PREVIEW }</small> }
+}
+
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum ScenePart {
+pub enum ScenePart {
     Both,
     Cluster,
     Data,
 }
 
-/// Draws a scene for each case that the still must fit. `still.css` shows one of them.
-fn still_scenes(
-    is_in_pair: bool,
-    has_picture: bool,
-    scene: impl Fn(Classes, DrawnSize, ScenePart) -> Html,
-) -> Html {
-    let is_figure = PageView::current().figure_control().is_some();
-    let parts: &[_] = if is_figure && has_picture && !is_in_pair {
-        &[(ScenePart::Both, "for-both"), (ScenePart::Cluster, "for-cluster"), (ScenePart::Data, "for-data")]
-    } else {
-        &[(ScenePart::Both, "")]
-    };
-    let sizes = StillSizes::of_page(is_in_pair);
-    let mut scenes = Vec::new();
-    for (for_size, size) in [("for-wide", sizes.laptop), ("for-narrow", sizes.phone)] {
-        for &(part, for_part) in parts {
-            scenes.push(scene(classes!(for_size, for_part), size, part));
-        }
-    }
-    scenes.into_iter().collect()
-}
-
-/// The width and the height of a scene in pixels. A still is drawn without a browser, so it can't measure its box.
-/// It assumes the box that the styles give to its kind of page, and the browser scales it to the real one.
-struct StillSizes {
-    laptop: DrawnSize,
-    phone: DrawnSize,
-}
-
-impl StillSizes {
-    const SIDE_OF_PAIR: Self =
-        Self { laptop: DrawnSize::new(340.0, 320.0), phone: DrawnSize::new(358.0, 200.0) };
-    const SMALL_FIGURE: Self =
-        Self { laptop: DrawnSize::new(680.0, 316.0), phone: DrawnSize::new(358.0, 336.0) };
-    const EMBED: Self = Self { laptop: DrawnSize::new(700.0, 352.0), phone: DrawnSize::new(358.0, 400.0) };
-    const HOME: Self = Self { laptop: DrawnSize::new(764.0, 446.0), phone: DrawnSize::new(358.0, 300.0) };
-    const TRACK: Self = Self { laptop: DrawnSize::new(618.0, 560.0), phone: DrawnSize::new(356.0, 560.0) };
-    const DEMO: Self = Self { laptop: DrawnSize::new(910.0, 444.0), phone: DrawnSize::new(364.0, 500.0) };
-
-    fn of_page(is_in_pair: bool) -> Self {
-        match Route::parse(&fragment()) {
-            _ if is_in_pair => Self::SIDE_OF_PAIR,
-            _ if PageView::current().figure_control().is_some() => Self::SMALL_FIGURE,
-            _ if PageView::current().is_embed() => Self::EMBED,
-            Route::Home => Self::HOME,
-            Route::Track { .. } => Self::TRACK,
-            _ => Self::DEMO,
-        }
-    }
+/// One way to draw a scene. A live page has one, and a still has several.
+pub struct SceneCase {
+    pub class: Classes,
+    pub size: DrawnSize,
+    /// A still leaves out the part that its styles would hide.
+    pub part: ScenePart,
+    pub view: Option<StepView>,
+    pub is_narrow: bool,
 }
 
 /// Returns the sizes that `scene.css` gives to the arena and to the picture.
@@ -155,39 +142,6 @@ fn shared_out(size: DrawnSize, picture_share: Option<&str>) -> [DrawnSize; 2] {
 /// Returns whether a box has the shape of half a 4:3 projector.
 pub fn is_upright(size: DrawnSize) -> bool {
     size.width < 1.3 * size.height
-}
-
-/// Gives all the room to the cluster, then to the picture, and then to both again. `scene.css` follows its attribute.
-#[component]
-pub fn SceneSwitch(props: &AnimatorProps) -> Html {
-    const VIEWS: [(&str, &str); 3] =
-        [("both", texts::CLUSTER_ONLY), ("cluster", texts::DATA_ONLY), ("data", texts::SHOW_BOTH)];
-    let (has_picture, is_alone) =
-        use_animator(&props.animator, |animator| (animator.has_picture_box(), animator.is_picture_alone()));
-    let named = |show: &str| match show {
-        "both" => Some(0),
-        "cluster" => Some(1),
-        _ if show == "picture" || shown_picture(show).is_some() => Some(2),
-        _ => None,
-    };
-    let chosen = use_state(|| parameter(&fragment(), "show").and_then(named));
-    let usual = if is_alone { 2 } else { 0 };
-    if prerender::IS_ACTIVE && has_picture && PageView::current().figure_control().is_some() {
-        // `www/boot/fits.js` keeps the mark that fits the address, and `still.css` shows its scene.
-        let mark = |show: &str| {
-            let (shown, _) = VIEWS[named(show).unwrap_or(usual)];
-            html! { <span data-shows={shown} data-fits={format!("show={show}")} /> }
-        };
-        return FIGURE_SHOWS.into_iter().map(mark).collect();
-    }
-    let view = chosen.unwrap_or(usual);
-    let (shown, label) = VIEWS[view];
-    let onclick = move |_: MouseEvent| chosen.set(Some((view + 1) % VIEWS.len()));
-    html! {
-        if has_picture {
-            <button type="button" class="button is-quiet is-small scene-switch" data-shows={shown} {onclick}>{ label }</button>
-        }
-    }
 }
 
 /// The arena needs little room if the picture carries the idea, or if one node is the whole story. Tiers tell a story of their own.
@@ -211,11 +165,13 @@ struct RunPictureProps {
     snug_in: Option<f64>,
     preview: Option<Rc<RunPreview>>,
     beside: Option<Animator>,
+    view: Option<StepView>,
+    keeps_type: bool,
 }
 
 #[component]
 fn RunPicture(
-    RunPictureProps { animator, is_projected, snug_in, preview, beside }: &RunPictureProps,
+    RunPictureProps { animator, is_projected, snug_in, preview, beside, view, keeps_type }: &RunPictureProps,
 ) -> Html {
     let node = use_node_ref();
     let size = use_size(&node, DrawnSize::default());
@@ -227,6 +183,7 @@ fn RunPicture(
     let named = sentence.as_ref().map(Sentence::subject);
     let sentence = sentence.map(|sentence| sentence.text);
     let is_pending = use_animator(animator, Animator::is_picture_pending);
+    let chosen_part = |data| chosen_part(data, view.as_ref());
     let data = preview.as_ref().map(|preview| Rc::new(preview.poster.data.clone())).or(own).map(chosen_part);
     let beside = use_animator(beside.as_ref().unwrap_or(animator), Animator::picture)
         .filter(|_| beside.is_some())
@@ -236,8 +193,11 @@ fn RunPicture(
     let text_scale = measured_text_scale();
     // The height of a snug picture follows its scale, so it must not decide that scale.
     let room = DrawnSize::new(width, snug_in.unwrap_or(height));
-    let scale = for_large_text(picture_scale(size, *is_projected), text_scale, room);
-    let full = PictureHeight { height_max: height / scale, reserve: 0.0 };
+    let scale_min = if *keeps_type || PageView::current().is_embed() { 1.0 } else { SCALE_MIN };
+    let scale = for_large_text(picture_scale(size, *is_projected, scale_min), text_scale, room);
+    // A measured height is rounded, and half a pixel too much would make the picture scroll.
+    let rounding = if view.is_some() { 1.0 } else { 0.0 };
+    let full = PictureHeight { height_max: height / scale - rounding, reserve: 0.0 };
     let PictureHeight { height_max, reserve } = snug_in.map_or(full, |scene| snug_height(scene / scale));
     let is_crowded = count(animator, ProcessKind::Node) > GLIDING_NODES_MAX;
     let may_grow =
@@ -247,22 +207,21 @@ fn RunPicture(
         <div ref={node} class={classes!("cluster-picture", is_crowded.then_some("is-crowded"))} data-test="run-picture">
             if let Some(data) = data.filter(|_| width > 0.0) {
                 <DataDrawing {data} {named} {sentence} {beside} {palette} {emphasis} width={(width / scale).round()} height_max={height_max.round()}
-                    is_centred={snug_in.is_none()} {growth_max} reserve={PageView::current().is_embed().then_some(reserve)} />
+                    is_centred={snug_in.is_none() && view.is_none()} {growth_max} {keeps_type}
+                    reserve={(*keeps_type || PageView::current().is_embed()).then_some(reserve)} />
             } else {
                 <p>{ if is_pending { texts::DRAWING } else { texts::NO_DATA } }</p>
             }
-            if preview.is_some() { <small class="picture-preview" data-test="preview">{ live_run::PREVIEW }</small> }
+            if preview.is_some() { { preview_label() } }
         </div>
     }
 }
 
-/// Returns the index of the picture that a value such as `picture-2` asks for.
-fn shown_picture(show: &str) -> Option<usize> {
-    show.strip_prefix("picture-")?.parse::<usize>().ok()?.checked_sub(1)
-}
-
-/// Keeps only the picture that the address asks for, if there is such a picture.
-fn chosen_part(data: Rc<Value>) -> Rc<Value> {
+/// Keeps only the picture that the view or the address asks for, if there is such a picture.
+fn chosen_part(data: Rc<Value>, view: Option<&StepView>) -> Rc<Value> {
+    if let Some(picture) = view.and_then(|view| view.only_picture(&data)) {
+        return Rc::new(picture.clone());
+    }
     let Value::List(pictures) = &*data else {
         return data;
     };
@@ -283,7 +242,7 @@ fn snug_height(scene: f64) -> PictureHeight {
     PictureHeight { height_max: usual + CROPPED, reserve: (scene - ONE_RANK_HEIGHT - usual).floor() }
 }
 
-fn picture_scale(size: DrawnSize, is_projected: bool) -> f64 {
+fn picture_scale(size: DrawnSize, is_projected: bool, scale_min: f64) -> f64 {
     let fit = |content| size.scale_to_fit(content);
     let scale = if is_projected && is_upright(size) {
         fit(UPRIGHT_SIZE)
@@ -292,7 +251,6 @@ fn picture_scale(size: DrawnSize, is_projected: bool) -> f64 {
     } else {
         fit(PICTURE_SIZE)
     };
-    let scale_min = if PageView::current().is_embed() { 1.0 } else { SCALE_MIN };
     scale.max(fit(PICTURE_SIZE_MIN).clamp(scale_min, 1.0))
 }
 

@@ -26,6 +26,7 @@ mod slider;
 mod slides;
 mod status;
 mod step_messages;
+mod step_view;
 
 pub use code::{PrintedLines, SessionEditor};
 pub use controls::{SessionControls, ViewerIntent, prevent_ghost_click, use_session_controls};
@@ -109,6 +110,7 @@ pub fn SessionView(props: &SessionViewProps) -> Html {
     use_session(session, true);
     use_arena_in_view(&controls);
     host::use_host_steps(session);
+    step_view::use_step_view(session, props.beside.is_some(), controls.is_presenting.get());
     let on_pointer = hover::use_resting_pointer(session);
     use_carried_program(ProgramSlot::of_demo(&session.demo));
     let state = session.state();
