@@ -4,7 +4,9 @@
 //! Architecture Invariant: advice never fails a task, because some long sentences are fine.
 
 use crate::course::Task;
+use crate::markdown::{BlockKind, MarkdownStructure, VisibleText, line_ranges};
 use std::fmt;
+use std::ops::Range;
 
 /// The longest sentence that reads easily, in words.
 pub const SENTENCE_WORDS_ADVISED: usize = 30;
@@ -20,6 +22,9 @@ const REPEATED_WORDS_MIN: usize = 4;
 
 /// The advice quotes this many words of a long sentence.
 const QUOTED_WORDS: usize = 6;
+
+/// This fills the place of code that is longer than its word.
+const CODE_FILLER: char = '`';
 
 /// Something that an author may want to rewrite.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -168,61 +173,42 @@ struct ProseSentence {
     words: Vec<String>,
 }
 
-/// Splits Markdown into sentences, skipping headings, tables and code blocks.
+/// Splits Markdown into sentences, skipping headings, tables, comments and code blocks.
 fn sentences(markdown: &str) -> Vec<ProseSentence> {
-    let mut sentences = vec![ProseSentence::default()];
-    for (line, text) in (1..).zip(prose_lines(markdown)) {
-        if text.trim().is_empty() || is_list_item(&text) {
-            sentences.push(ProseSentence::default());
-        }
-        for word in text.split_whitespace().filter(|word| word.contains(char::is_alphanumeric)) {
-            let Some(sentence) = sentences.last_mut() else { continue };
-            if sentence.words.is_empty() {
-                sentence.line = line;
+    let visible = VisibleText::of(markdown);
+    let structure = MarkdownStructure::of(&visible.text);
+    let text = with_code_as_words(&visible.text, &structure.code_spans);
+    let mut sentences = Vec::new();
+    for block in
+        structure.blocks.iter().filter(|block| matches!(block.kind, BlockKind::Paragraph | BlockKind::Html))
+    {
+        let paragraph = &text[block.range.clone()];
+        let mut sentence = ProseSentence::default();
+        for line in line_ranges(paragraph) {
+            let words = without_tags(&paragraph[line.clone()]);
+            for word in words.split_whitespace().filter(|word| word.contains(char::is_alphanumeric)) {
+                if sentence.words.is_empty() {
+                    sentence.line = visible.line_at(block.range.start + line.start);
+                }
+                sentence.words.push(word.replace(CODE_FILLER, ""));
+                if word.trim_end_matches(['*', '_', '"', '\'', ')', ']']).ends_with(['.', '?', '!']) {
+                    sentences.push(std::mem::take(&mut sentence));
+                }
             }
-            sentence.words.push(word.to_owned());
-            if word.trim_end_matches(['*', '_', '"', '\'', ')', ']']).ends_with(['.', '?', '!']) {
-                sentences.push(ProseSentence::default());
-            }
         }
+        sentences.push(sentence);
     }
     sentences
 }
 
-fn is_list_item(line: &str) -> bool {
-    let line = line.trim_start();
-    let after_number = line.trim_start_matches(|character: char| character.is_ascii_digit());
-    line.starts_with("- ")
-        || line.starts_with("* ")
-        || (after_number.len() < line.len() && after_number.starts_with(". "))
-}
-
-/// Returns one string per Markdown line, empty if the line has no prose. Inline code becomes one word.
-fn prose_lines(markdown: &str) -> Vec<String> {
-    let mut in_block = false;
-    let mut in_code = false;
-    let mut lines = Vec::new();
-    for line in markdown.lines() {
-        let is_fence = line.trim_start().starts_with("```");
-        in_block ^= is_fence;
-        if is_fence
-            || in_block
-            || line.starts_with(['#', '|'])
-            || line.starts_with("<!--")
-            || line.trim().is_empty()
-        {
-            in_code = false;
-            lines.push(String::new());
-            continue;
-        }
-        let mut text = String::new();
-        for (index, part) in line.split('`').enumerate() {
-            in_code ^= index > 0;
-            text.push_str(if in_code { "code" } else { part });
-        }
-        lines.push(without_tags(&text));
+/// Makes one word of each piece of code. All offsets stay.
+fn with_code_as_words(text: &str, code_spans: &[Range<usize>]) -> String {
+    let mut text = text.to_owned();
+    for span in code_spans {
+        let word: String = "code".chars().chain(std::iter::repeat(CODE_FILLER)).take(span.len()).collect();
+        text.replace_range(span.clone(), &word);
     }
-    lines
+    text
 }
 
 /// Removes HTML tags. A `<` that opens no tag stays.
@@ -321,7 +307,7 @@ mod tests {
     fn a_sentence_spans_lines_but_not_paragraphs_or_list_items() {
         let half = sentence(20).replace('.', "");
         assert_eq!(lesson_advice(&format!("{half}\n{half}\n")), [long_sentence("lesson.md:1", 40)]);
-        for separator in ["\n\n", "\n- ", "\n12. ", "\n```\nx\n```\n", "\n| a | b |\n"] {
+        for separator in ["\n\n", "\n- ", "\n1. ", "\n~~~\nx\n~~~\n", "\n\n| a | b |\n| - | - |\n"] {
             assert_eq!(lesson_advice(&format!("{half}{separator}{half}\n")), [], "{separator:?}");
         }
     }

@@ -4,6 +4,7 @@ use super::{CourseReader, FolderEntry};
 use crate::course::{Task, TaskCard};
 use crate::error::{AuthorError, LintRule};
 use crate::format::{ProjectFile, StageFile};
+use crate::markdown::MarkdownStructure;
 use crate::project::{PROJECTS, Project, ProjectCard, Stage};
 use crate::run_names::hunt_names;
 use crate::{lint, source};
@@ -150,18 +151,15 @@ fn cut_into_stages(
 /// text. The numbers must count from 1.
 pub(super) fn stage_bounds(text: &str, marker: &str) -> Option<Vec<usize>> {
     let mut bounds = Vec::new();
-    let mut offset = 0;
-    for line in text.split_inclusive('\n') {
-        let number =
-            line.strip_prefix(marker).and_then(|rest| rest.split(':').next()?.trim().parse::<usize>().ok());
-        if let Some(number) = number {
-            bounds.push(offset);
+    for block in MarkdownStructure::of(text).outer_blocks() {
+        let title = text[block.range.clone()].strip_prefix(marker);
+        if let Some(number) = title.and_then(|rest| rest.split(':').next()?.trim().parse::<usize>().ok()) {
+            bounds.push(block.range.start);
             if bounds.len() != number {
                 return None;
             }
         }
-        offset += line.len();
     }
-    bounds.push(offset);
+    bounds.push(text.len());
     Some(bounds)
 }

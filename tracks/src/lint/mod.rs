@@ -79,8 +79,9 @@ pub fn check_task(folder: &str, task: &Task) -> Vec<AuthorError> {
     errors.extend(check_slugs(folder, task));
     errors.extend(check_functions(folder, task));
     // Each part has its own limit of words.
-    let prose =
-        if task.has_parts() { task.lesson.split("\n## ").next().unwrap_or_default() } else { &task.lesson };
+    let title = task.lesson.lines().next().unwrap_or_default();
+    let opening = task.guided_lesson().map(|lesson| format!("{title}\n{}", lesson.introduction));
+    let prose = opening.as_ref().unwrap_or(&task.lesson);
     errors.extend(check_lesson(&format!("{folder}/lesson.md"), prose, lesson_words_max(task)));
     errors.extend(parts::check(folder, task));
     errors.extend(check_mistakes(folder, task, MISTAKES_MIN));

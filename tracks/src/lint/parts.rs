@@ -2,6 +2,7 @@
 
 use super::FileLinter;
 use crate::error::{AuthorError, LintRule};
+use crate::markdown::MarkdownStructure;
 use crate::parts::{self, FormatProblem};
 use crate::run_names::{hunt_names, scenario_names};
 use crate::{ATTEMPTS_FOLDER, LessonPart, PART_SCENARIO_PREFIX, ProgramName, Task};
@@ -69,7 +70,11 @@ fn report_format(linter: &mut FileLinter, problem: &FormatProblem) {
         ),
         FormatProblem::ChoicesWithoutQuestion => (
             "this part has choices, but no question".to_owned(),
-            "put it above them, on one line and in `**`",
+            "write the choices as a plain list, with the question in `**` directly above it",
+        ),
+        FormatProblem::FurtherChoices => (
+            "this part has a second list of choices, which the page would show with its answer".to_owned(),
+            "give each question a part of its own, and put nothing between its choices",
         ),
     };
     linter.require(false, LintRule::Lesson, &message, fix);
@@ -95,7 +100,9 @@ fn check_texts(linter: &mut FileLinter, part: &LessonPart) {
 }
 
 fn words(text: &str) -> usize {
-    let prose = text.split("```").step_by(2).flat_map(str::lines).filter(|line| !line.starts_with("!["));
+    let blocks = MarkdownStructure::of(text).blocks;
+    let texts = blocks.iter().filter(|block| !block.is_code()).map(|block| &text[block.content.clone()]);
+    let prose = texts.flat_map(str::lines).filter(|line| !line.starts_with("!["));
     let is_word = |word: &&str| word.contains(char::is_alphanumeric);
     prose.flat_map(str::split_whitespace).filter(is_word).count()
 }

@@ -1,6 +1,7 @@
 //! Reads the manual from a checkout. Its chapters are the files that the table of contents links to.
 
 use super::{Chapter, ChapterSection, Manual, manual_href};
+use crate::markdown::{BlockKind, MarkdownStructure, line_ranges};
 use std::path::Path;
 
 const CONTENTS: &str = "docs/README.md";
@@ -80,29 +81,32 @@ fn with_site_links(path: &str, text: &str, chapters: &[String]) -> String {
 }
 
 fn sections(text: &str) -> Vec<ChapterSection> {
+    let structure = MarkdownStructure::of(text);
     let mut sections = Vec::<ChapterSection>::new();
-    let mut is_code = false;
-    for line in text.lines() {
-        is_code ^= line.starts_with("```");
-        match (line.split_once(' '), sections.last_mut()) {
-            (Some((marks @ ("#" | "##" | "###"), heading)), _) if !is_code => {
-                // These are GitHub's anchors, so that one link works in both places.
-                let anchor = heading.to_lowercase().replace(' ', "-");
-                let anchor = anchor
-                    .replace(|letter: char| !letter.is_ascii_alphanumeric() && !"-_".contains(letter), "");
-                sections.push(ChapterSection {
-                    level: marks.len(),
-                    heading: heading.to_owned(),
-                    anchor,
-                    text: String::new(),
-                });
+    for line in line_ranges(text) {
+        let block = structure.block_at(line.start).filter(|block| block.depth == 0);
+        if let Some(block) = block
+            && let BlockKind::Heading { level: level @ 1..=3 } = block.kind
+        {
+            // An underlined heading has a second line.
+            if block.range.start == line.start {
+                sections.push(section(level, block.one_line(text)));
             }
+        } else if let Some(section) = sections.last_mut()
             // The site has no screenshots of itself.
-            (_, Some(section)) if is_code || !line.starts_with("![") => section.text.extend([line, "\n"]),
-            _ => {}
+            && (structure.is_code(line.start) || !text[line.clone()].starts_with("!["))
+        {
+            section.text.extend([text[line].trim_end_matches('\r'), "\n"]);
         }
     }
     sections
+}
+
+/// The anchors are GitHub's, so that one link works in both places.
+fn section(level: usize, heading: String) -> ChapterSection {
+    let anchor = heading.to_lowercase().replace(' ', "-");
+    let anchor = anchor.replace(|letter: char| !letter.is_ascii_alphanumeric() && !"-_".contains(letter), "");
+    ChapterSection { level, heading, anchor, text: String::new() }
 }
 
 #[cfg(test)]

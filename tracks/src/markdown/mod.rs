@@ -4,16 +4,18 @@
 //! So `verify` and the page can't disagree. The tree has no raw HTML and only known URL schemes, so a text can't inject a script.
 
 mod builder;
+mod comments;
 mod html;
-#[cfg(not(target_arch = "wasm32"))]
 mod pitfalls;
 mod problem;
 mod short_text;
+mod structure;
 
-#[cfg(not(target_arch = "wasm32"))]
+pub use comments::VisibleText;
 pub use pitfalls::pitfalls;
 pub use problem::{MarkdownProblem, Placed};
 pub use short_text::{TextPart, split_at_bold, split_at_code};
+pub use structure::{BlockKind, MarkdownBlock, MarkdownStructure, line_ranges, line_start, one_line};
 
 use pulldown_cmark::Options;
 
@@ -88,6 +90,23 @@ pub enum CellAlignment {
 }
 
 impl MarkdownNode {
+    /// Returns one line for each paragraph, item and row, without any markup.
+    #[must_use]
+    pub fn words(&self) -> String {
+        match self {
+            Self::Text(text) | Self::Code(text) | Self::CodeBlock { text, .. } => text.clone(),
+            Self::LineBreak | Self::Rule => " ".to_owned(),
+            Self::Element(element, content) => {
+                let words: String = content.iter().map(Self::words).collect();
+                match element {
+                    MarkdownElement::Cell { .. } => format!(" · {words}"),
+                    _ if self.is_inline() => words,
+                    _ => words + "\n",
+                }
+            }
+        }
+    }
+
     /// Returns whether a paragraph of HTML can hold this node.
     #[must_use]
     pub fn is_inline(&self) -> bool {

@@ -1,6 +1,4 @@
 //! Finds text that is valid Markdown, but probably means something else: the syntax of other sites, and accidental markup.
-//!
-//! The page has no use for this second reading, so only the command line has it.
 
 use super::{MarkdownProblem, OPTIONS, Placed};
 use pulldown_cmark::{BrokenLink, Event, LinkType, Options, Parser, Tag};

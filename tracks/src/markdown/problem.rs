@@ -27,7 +27,6 @@ pub enum MarkdownProblem {
     AsteriskInWord(String),
 }
 
-#[cfg(not(target_arch = "wasm32"))]
 impl MarkdownProblem {
     #[must_use]
     pub fn message(&self) -> String {

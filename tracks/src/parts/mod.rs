@@ -4,8 +4,10 @@
 //! Architecture Invariant: parts are derived from the lesson's text, and change no verdict. [`Task::spec`] leaves their scenarios
 //! out, so Run, the hunt, grading and a task's version never see them.
 
+mod lesson_text;
 mod one_page;
 mod parser;
+mod question;
 #[cfg(test)]
 mod tests;
 
@@ -144,20 +146,24 @@ pub fn trap_figure_name(part_number: usize) -> String {
 
 impl Task {
     /// A lesson has parts if the comment under one of its headings names a scenario as a goal. So no other comment makes it guided.
+    ///
+    /// Every run asks this, also in an embed, which doesn't load the parser of Markdown. So this only looks for such a comment.
     #[must_use]
     pub fn has_parts(&self) -> bool {
-        let mut is_under_heading = false;
-        self.lesson.lines().filter(|line| !line.is_empty()).any(|line| {
-            let goal = line.strip_prefix("<!-- goal: ").filter(|_| is_under_heading);
-            is_under_heading = line.starts_with("## ");
-            let name = goal.and_then(|names| names.split([' ', ';']).next());
-            name.is_some_and(|name| self.scenarios.contains(&["\nasync def ", name, "("].concat()))
+        self.lesson.match_indices("<!--").any(|(start, opening)| {
+            let line_before = self.lesson[..start].trim_end().rsplit('\n').next().unwrap_or_default().trim();
+            let is_under_heading =
+                line_before.starts_with("## ") || line_before.ends_with("--") || line_before.ends_with("-->");
+            let goal = self.lesson[start + opening.len()..].trim_start().strip_prefix("goal:");
+            let name = goal.and_then(|names| names.trim_start().split([' ', ';', '\n', '-']).next());
+            is_under_heading
+                && name.is_some_and(|name| self.scenarios.contains(&["\nasync def ", name, "("].concat()))
         })
     }
 
     #[must_use]
     pub fn guided_lesson(&self) -> Option<GuidedLesson> {
-        self.has_parts().then(|| parse(self).lesson)
+        self.has_parts().then(|| parse(self).lesson).filter(|lesson| !lesson.parts.is_empty())
     }
 
     /// Returns the source of the scenarios of Run. Those of parts are the end of the file, so this is the file as it would be

@@ -1,7 +1,11 @@
-//! Cuts a guided lesson into its parts, line by line. It reads as much as it can, so that an author can preview a lesson with errors.
+//! Cuts a guided lesson into its parts. It reads as much as it can, so that an author can preview a lesson with errors.
 
-use super::{GuidedLesson, LessonPart, PartChoice, PartQuestion, PartTrap};
+use super::lesson_text::{LessonText, with_blank_recipe};
+use super::question::{ChoiceList, choice_lists};
+use super::{GuidedLesson, LessonPart, PartQuestion, PartTrap};
+use crate::markdown::{BlockKind, MarkdownBlock, MarkdownStructure, line_ranges, line_start};
 use crate::{ProgramName, ScenarioSeed, Task};
+use std::ops::Range;
 
 pub struct ParsedLesson {
     pub lesson: GuidedLesson,
@@ -16,69 +20,95 @@ pub enum FormatProblem {
     /// The comment has this text where `goal`, `ours` or `trap` should be.
     UnreadableField(String),
     ChoicesWithoutQuestion,
+    /// More choices follow those of the question, so the page would show their `[x]`.
+    FurtherChoices,
 }
-
-#[derive(Clone, Copy)]
-struct LessonLine<'a> {
-    number: u32,
-    text: &'a str,
-    /// The line is in a code block or a fold-out, where no mark of the format counts.
-    is_enclosed: bool,
-}
-
-impl<'a> LessonLine<'a> {
-    fn after(self, mark: &str) -> Option<&'a str> {
-        self.text.strip_prefix(mark).filter(|_| !self.is_enclosed)
-    }
-
-    fn is_blank(self) -> bool {
-        !self.is_enclosed && self.text.trim().is_empty()
-    }
-
-    fn choice(self) -> Option<PartChoice> {
-        let right = self.after("- [x] ").or_else(|| self.after("- [X] "));
-        let text = right.or_else(|| self.after("- [ ] "))?;
-        Some(PartChoice { text: text.trim().to_owned(), is_right: right.is_some() })
-    }
-}
-
-type Lines<'a> = &'a [LessonLine<'a>];
 
 pub fn parse(task: &Task) -> ParsedLesson {
-    let text = with_blank_recipe(&task.lesson);
-    let lines = lines_of(&text);
-    let is_heading = |line: LessonLine<'_>| line.after("## ").is_some();
-    let mut rest = lines.get(1..).unwrap_or_default();
-    let introduction = join(take_until(&mut rest, is_heading));
-    let lesson = GuidedLesson { introduction, ..GuidedLesson::default() };
+    let source = with_blank_recipe(&task.lesson);
+    let text = &LessonText::of(&source);
+    let length = text.text().len();
+    let title_end = line_ranges(text.text()).next().map_or(0, |line| line.end);
+    let headings = Vec::from_iter(text.blocks_in(title_end..length).filter(|block| begins_part(text, block)));
+    let start_of = |index: usize| headings.get(index).map_or(length, |heading| heading.range.start);
+    let lesson = GuidedLesson { introduction: text.piece(title_end..start_of(0)), ..GuidedLesson::default() };
     let mut parsed = ParsedLesson { lesson, heading_lines: Vec::new(), problems: Vec::new() };
-    while let Some(heading) = rest.split_off_first() {
-        let body = take_until(&mut rest, is_heading);
-        let title = heading.text["## ".len()..].trim().to_owned();
-        let part = LessonPart { title, is_last: rest.is_empty(), ..LessonPart::default() };
-        parsed.heading_lines.push(heading.number);
-        parsed.add_part(task, part, body);
+    for (index, heading) in headings.iter().enumerate() {
+        let is_last = index + 1 == headings.len();
+        let mut part = LessonPart { title: heading.one_line(text.text()), is_last, ..LessonPart::default() };
+        parsed.heading_lines.push(text.visible.line_at(heading.range.start));
+        let first_line =
+            || text.visible.comments_at(heading.range.end).next().filter(|fields| !fields.contains('\n'));
+        parsed.read_fields(
+            task,
+            &mut part,
+            fields_under(text, heading).or_else(first_line).unwrap_or_default(),
+        );
+        parsed.read_body(text, &mut part, heading.range.end..start_of(index + 1));
+        parsed.lesson.parts.push(part);
     }
     parsed
 }
 
+/// A line of dashes under a sentence is easily an accident, so an underlined heading needs its comment.
+fn begins_part(text: &LessonText<'_>, block: &MarkdownBlock) -> bool {
+    block.kind == BlockKind::Heading { level: 2 }
+        && (text.text()[block.range.clone()].starts_with('#') || fields_under(text, block).is_some())
+}
+
+fn fields_under<'a>(text: &LessonText<'a>, heading: &MarkdownBlock) -> Option<&'a str> {
+    let has_field = |comment: &&str| {
+        ["goal:", "ours:", "trap:"].iter().any(|field| comment.trim_start().starts_with(field))
+    };
+    text.visible.comments_at(heading.range.end).find(has_field)
+}
+
+/// Returns the quote that is the rule. A colon introduces other quotes, such as the lines of a log.
+fn rule_in(text: &LessonText<'_>, range: Range<usize>) -> Option<Range<usize>> {
+    let quotes = || text.blocks_in(range.clone()).filter(|block| block.kind == BlockKind::Quote);
+    let stands_alone = |quote: &&MarkdownBlock| !text.text()[..quote.range.start].trim_end().ends_with(':');
+    quotes().find(stands_alone).or_else(|| quotes().next()).map(|quote| quote.range.clone())
+}
+
+fn unquoted(quote: &str) -> String {
+    let lines = quote.lines().map(|line| line.trim_start().strip_prefix('>').unwrap_or(line));
+    Vec::from_iter(lines.map(|line| line.strip_prefix(' ').unwrap_or(line))).join("\n")
+}
+
+/// Returns the offset of the first block that follows an empty line.
+fn end_of_first_paragraph(text: &str) -> usize {
+    let follows_gap = |start: &usize| text[text[..*start].trim_end().len()..*start].matches('\n').count() > 1;
+    let structure = MarkdownStructure::of(text);
+    let mut starts = structure.outer_blocks().skip(1).map(|block| line_start(text, block.range.start));
+    starts.find(follows_gap).unwrap_or(text.len())
+}
+
 impl ParsedLesson {
-    fn add_part(&mut self, task: &Task, mut part: LessonPart, mut body: Lines<'_>) {
-        take_until(&mut body, |line| !line.is_blank());
-        let comment = body.first().and_then(|line| line.after("<!--")?.trim_end().strip_suffix("-->"));
-        if let Some(fields) = comment {
-            self.read_fields(task, &mut part, fields);
-            body = &body[1..];
+    fn read_body(&mut self, text: &LessonText<'_>, part: &mut LessonPart, body: Range<usize>) {
+        let mut lists = choice_lists(text, &body);
+        // A question needs a trap. Without one, check boxes after the last quote are a list in the afterword.
+        if part.trap.is_none() && rule_in(text, body.clone()).is_some() {
+            lists.retain(|list| rule_in(text, list.range.end..body.end).is_some());
         }
-        let text = take_until(&mut body, |line| line.after(">").is_some());
-        self.read_text(&mut part, text);
-        let quoted =
-            take_until(&mut body, |line| line.after(">").is_none()).iter().map(|line| &line.text[1..]);
-        part.rule = Vec::from_iter(quoted.map(|line| line.strip_prefix(' ').unwrap_or(line))).join("\n");
-        part.afterword =
-            join(take_until(&mut body, |line| part.is_last && line.text.starts_with("<details")));
-        self.lesson.appendix = join(body);
-        self.lesson.parts.push(part);
+        let after_choices = lists.first().map_or(body.start, |list| list.range.end);
+        let rule = rule_in(text, after_choices..body.end).unwrap_or(body.end..body.end);
+        if lists.iter().skip(1).any(|list| list.range.start < rule.start) {
+            self.report(FormatProblem::FurtherChoices);
+        }
+        let mut marks =
+            text.text()[body.clone()].match_indices("[x] ").map(|(offset, _)| body.start + offset);
+        let is_shown = |offset: usize| !text.structure.is_code(offset) && !text.is_folded(offset);
+        // The choices of this trap are in a quote or a table.
+        if part.trap.is_some() && lists.is_empty() && marks.any(is_shown) {
+            self.report(FormatProblem::ChoicesWithoutQuestion);
+        }
+        self.read_text(text, part, lists.into_iter().next(), body.start..rule.start);
+        part.rule = text.with_definitions(&unquoted(&text.text()[rule.clone()]));
+        let begins_line = |start: &usize| *start == line_start(text.text(), *start);
+        let mut fold_outs = text.fold_outs.iter().map(|fold_out| fold_out.start).filter(begins_line);
+        let appendix = fold_outs.find(|start| part.is_last && *start >= rule.end).unwrap_or(body.end);
+        part.afterword = text.piece(rule.end..appendix);
+        self.lesson.appendix = text.piece(appendix..body.end);
     }
 
     fn report(&mut self, problem: FormatProblem) {
@@ -107,25 +137,27 @@ impl ParsedLesson {
         }
     }
 
-    /// Reads the text between the comment and the rule.
-    fn read_text(&mut self, part: &mut LessonPart, text: Lines<'_>) {
-        let mut rest = text;
-        let before = take_until(&mut rest, |line| line.choice().is_some());
-        let asking = before.iter().rposition(|line| !line.is_blank()).filter(|_| !rest.is_empty());
-        let question = asking.and_then(|index| before[index].after("**")?.trim_end().strip_suffix("**"));
-        let Some((index, question)) = asking.zip(question) else {
-            if !rest.is_empty() {
-                self.report(FormatProblem::ChoicesWithoutQuestion);
-            }
-            part.situation = join(text);
+    /// Reads the text between the heading and the rule.
+    fn read_text(
+        &mut self,
+        text: &LessonText<'_>,
+        part: &mut LessonPart,
+        list: Option<ChoiceList>,
+        range: Range<usize>,
+    ) {
+        let Some(ChoiceList { range: asking, question, choices, remarks }) = list else {
+            part.situation = text.piece(range);
             return;
         };
-        let list = take_until(&mut rest, |line| line.choice().is_none() && !line.is_blank());
-        let choices = list.iter().filter_map(|line| line.choice()).collect();
-        let explanation = join(take_until(&mut rest, |line| line.is_blank()));
-        part.situation = join(&before[..index]);
-        part.question = Some(PartQuestion { text: question.to_owned(), choices, explanation });
-        part.challenge = join(rest);
+        if question.is_none() {
+            self.report(FormatProblem::ChoicesWithoutQuestion);
+        }
+        let rest = remarks + "\n" + text.text()[asking.end..range.end].trim();
+        let (explanation, challenge) = rest.split_at(end_of_first_paragraph(&rest));
+        let explanation = text.with_definitions(explanation);
+        part.situation = text.piece(range.start..asking.start);
+        part.question = Some(PartQuestion { text: question.unwrap_or_default(), choices, explanation });
+        part.challenge = text.with_definitions(challenge);
     }
 }
 
@@ -137,41 +169,4 @@ fn trap(task: &Task, part: &LessonPart, name: &str, pause_ms: u64) -> PartTrap {
     let ScenarioSeed { scenario, seed } =
         of_goal.or_else(|| task.mistake(&program)?.failing_run()).unwrap_or(ScenarioSeed::first_of(""));
     PartTrap { scenario: scenario.to_owned(), seed, pause_ms, until_ms: None, program }
-}
-
-/// All other lines keep their numbers.
-fn with_blank_recipe(lesson: &str) -> String {
-    let mut text = lesson.to_owned();
-    if let Some(recipe) = Task::find_recipe(lesson) {
-        let line_breaks: String = lesson[recipe.fold_out.clone()].matches('\n').collect();
-        text.replace_range(recipe.fold_out, &line_breaks);
-    }
-    text
-}
-
-fn lines_of(text: &str) -> Vec<LessonLine<'_>> {
-    let mut is_in_code = false;
-    let mut open_fold_outs = 0_usize;
-    let read = |(number, text): (u32, _)| {
-        let line = LessonLine { number, text, is_enclosed: is_in_code || open_fold_outs > 0 };
-        is_in_code ^= text.starts_with("```") || text.starts_with("~~~");
-        if !is_in_code {
-            open_fold_outs += text.matches("<details").count();
-            open_fold_outs = open_fold_outs.saturating_sub(text.matches("</details>").count());
-        }
-        line
-    };
-    (1..).zip(text.lines()).map(read).collect()
-}
-
-/// Removes and returns the lines before the first one that `is_end` accepts.
-fn take_until<'a>(lines: &mut Lines<'a>, is_end: impl Fn(LessonLine<'a>) -> bool) -> Lines<'a> {
-    let count = lines.iter().position(|line| is_end(*line)).unwrap_or(lines.len());
-    let (taken, rest) = lines.split_at(count);
-    *lines = rest;
-    taken
-}
-
-fn join(lines: Lines<'_>) -> String {
-    Vec::from_iter(lines.iter().map(|line| line.text)).join("\n").trim().to_owned()
 }

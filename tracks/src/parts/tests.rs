@@ -180,3 +180,60 @@ fn a_mistake_is_recognised_by_the_scenarios_that_have_run() {
     part.ours = vec!["count".to_owned()];
     assert_eq!(crate::likely_mistakes_in_goal(&task, &part, &in_goal).len(), 0);
 }
+
+#[test]
+fn other_ways_to_write_the_same_markdown_give_the_same_parts() {
+    let choices = "- [ ] Yes\n- [x] No\n";
+    for (old, new) in [
+        (choices, "* [ ] Yes\n* [X] No\n"),
+        (choices, "\n1. [ ] Yes\n\n2) [x] No\n"),
+        (choices, "  + [ ] Yes\n    + [x] No\n"),
+        (choices, "    - [ ] Yes\n    - [x] No\n"),
+        (choices, "\n    - [ ] Yes\n    - [x] No\n"),
+        (choices, "- [ ] Yes <!-- wrong -->\n<!--\n- [x] Maybe\n-->\n-\t[x] No\n"),
+        ("No\n\nBecause.", "No\nBecause."),
+        ("Yes\n- [x] No\n\nBecause.", "Yes\n\n  Because.\n- [x] No"),
+        ("**Is it safe?**", "__Is it\nsafe?__"),
+        ("> One rule.", "  >One rule."),
+        ("## First\n", "First\n-----\n\n<!-- A note -->\n"),
+        ("## Second", "<!--\n## Old\n\n> An old rule.\n-->\n## Second ##"),
+        ("<!-- goal: part_small calm; ", "<!--goal: part_small calm;\n"),
+    ] {
+        assert!(LESSON.contains(old), "{old}");
+        let task = task_with(&LESSON.replace(old, new));
+        assert_eq!(task.guided_lesson(), task_with(LESSON).guided_lesson(), "{new}");
+        assert_eq!(parse(&task).problems, [], "{new}");
+    }
+}
+
+#[test]
+fn wrapped_lines_quotes_and_links_stay_with_their_text() {
+    let lesson = LESSON
+        .replace("Yes\n- [x] No", "Yes, for\n  Raft\n- [x] No, not\nat all.")
+        .replace("A situation.", "A [log][raft].\n\n> sent 2")
+        .replace("> Another.", "> Another\none.")
+        .replace("Only text.", "It says:\n\n> sent 3\n\nOnly text.")
+        + "\n[raft]: https://raft.github.io\n";
+    let parts = task_with(&lesson).guided_lesson().unwrap().parts;
+    let choices = &parts[0].question.as_ref().unwrap().choices;
+    assert_eq!(
+        Vec::from_iter(choices.iter().map(|choice| &choice.text)),
+        ["Yes, for Raft", "No, not at all."]
+    );
+    let situation = &parts[0].situation;
+    assert!(situation.contains("> sent 2") && situation.ends_with("raft.github.io"), "{situation}");
+    assert_eq!(parts[0].rule, "One rule.\n\nAnother\none.");
+    assert_eq!(parts[1].situation, "It says:\n\n> sent 3\n\nOnly text.");
+    assert_eq!(parts[1].rule, "The last rule.");
+}
+
+#[test]
+fn choices_that_the_page_would_show_as_text_are_a_problem() {
+    for (old, new, problem) in [
+        ("**Is it safe?**\n- [ ]", "Is it safe?\n1. [ ]", FormatProblem::ChoicesWithoutQuestion),
+        ("- [ ] Yes\n- [x] No", "> - [ ] Yes\n> - [x] No", FormatProblem::ChoicesWithoutQuestion),
+        ("Try it.", "**And now?**\n* [x] Yes\n* [ ] No", FormatProblem::FurtherChoices),
+    ] {
+        assert_eq!(parse(&task_with(&LESSON.replace(old, new))).problems, [(0, problem)], "{new}");
+    }
+}

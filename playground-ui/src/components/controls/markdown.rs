@@ -11,7 +11,11 @@ use tracks::markdown::{
 use yew::prelude::*;
 
 pub fn render(text: &str) -> Html {
-    render_nodes(&Markdown::parse(text).nodes, &mut undecorated)
+    render_tree(&Markdown::parse(text).nodes)
+}
+
+pub fn render_tree(nodes: &[MarkdownNode]) -> Html {
+    render_nodes(nodes, &mut undecorated)
 }
 
 /// `decorate` renders the running text, which is all text outside of headings, links, captions and code.
@@ -21,7 +25,7 @@ pub fn render_with(text: &str, decorate: &mut dyn FnMut(&str) -> Html) -> Html {
 
 /// Returns one line for each paragraph, item and row, without any markup.
 pub fn plain_text(text: &str) -> String {
-    Markdown::parse(text).nodes.iter().map(words_of).collect()
+    Markdown::parse(text).nodes.iter().map(MarkdownNode::words).collect()
 }
 
 /// Renders plain text in which only `backticks` have a meaning, such as the description of a check.
@@ -65,23 +69,6 @@ pub fn render_caption(text: &str, render_words: &dyn Fn(Range<usize>) -> Html) -
 
 fn undecorated(words: &str) -> Html {
     Html::from(words)
-}
-
-fn words_of(node: &MarkdownNode) -> String {
-    match node {
-        MarkdownNode::Text(text) | MarkdownNode::Code(text) | MarkdownNode::CodeBlock { text, .. } => {
-            text.clone()
-        }
-        MarkdownNode::LineBreak | MarkdownNode::Rule => " ".to_owned(),
-        MarkdownNode::Element(element, content) => {
-            let words: String = content.iter().map(words_of).collect();
-            match element {
-                MarkdownElement::Cell { .. } => format!(" · {words}"),
-                _ if node.is_inline() => words,
-                _ => words + "\n",
-            }
-        }
-    }
 }
 
 fn render_nodes(nodes: &[MarkdownNode], decorate: &mut dyn FnMut(&str) -> Html) -> Html {
