@@ -41,6 +41,11 @@ impl Course {
         Some(format!("{}/{}", track.slug, task.slug))
     }
 
+    #[must_use]
+    pub fn has_demo(&self, slug: &str) -> bool {
+        self.demos.iter().any(|demo| demo.slug == slug)
+    }
+
     /// Counts the demos that are no games.
     #[must_use]
     pub fn plain_demo_count(&self) -> usize {

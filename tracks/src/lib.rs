@@ -67,7 +67,7 @@ pub use figure::{FIGURE_SCHEME, FIGURES_FILE, LessonFigure};
 #[cfg(not(target_arch = "wasm32"))]
 pub use folder::{
     CourseScan, CourseSource, DemoScan, FileTree, FolderEntry, PROJECT_FILE, SOLUTION_FOLDERS, apply_edits,
-    bug_round_ids, demo_text_warnings, has_demo, read_track, scan_course, scan_demos,
+    bug_round_ids, demo_text_warnings, has_demo, lecture_warnings, read_track, scan_course, scan_demos,
 };
 #[cfg(not(target_arch = "wasm32"))]
 pub use format::Replacement;

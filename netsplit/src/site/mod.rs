@@ -5,6 +5,7 @@ mod copies;
 mod destination;
 pub mod export;
 mod files;
+mod lecture;
 mod own_course;
 mod player;
 pub mod serve;

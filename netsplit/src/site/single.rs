@@ -5,14 +5,13 @@
 use super::destination::check_outside;
 use super::files::demo_pack;
 use super::player::check_run;
-use super::{SiteFiles, SiteOption, checks};
+use super::{SiteFiles, SiteOption, checks, lecture};
 use crate::{course, files, live_run, terminal};
 use links::SessionLink;
 use publish::{PlayerForm, PlayerParts, SiteFile, TEMPLATE};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
-use tracks::demo::{Demo, DemoError, DemoText};
-use tracks::lecture::{Lecture, LectureItem, LecturePart, PartContent};
+use tracks::demo::{Demo, DemoText};
 use tracks::{PACKS_FOLDER, RunAddress};
 
 pub const EXAMPLES: &str = "\
@@ -50,7 +49,7 @@ pub fn command(options: &SingleOptions) -> Result<bool, String> {
     let query = address.query.as_str();
     let is_lecture_file =
         Path::new(name).extension().is_some_and(|extension| extension.eq_ignore_ascii_case("md"));
-    let page = if names_a_run(query) {
+    let page = if names_a_run(query) && tool_of(name) != Some(LECTURE_PAGE) {
         find_run(name, query, &options.site)?
     } else if is_lecture_file || course::is_demo_file(name) {
         name.to_owned()
@@ -73,8 +72,11 @@ pub fn command(options: &SingleOptions) -> Result<bool, String> {
         html
     } else if is_lecture_file && !options.only {
         let site = options.site.open()?;
-        let link = lecture_link(Path::new(name), &site)?;
-        html(&site, &format!("{LECTURE_PAGE}?slides={link}{}", query.replace('?', "&")), &[])?
+        let slides = lecture::parameter_of_file(Path::new(name), &site)?;
+        html(&site, &format!("{LECTURE_PAGE}?{slides}{}", query.replace('?', "&")), &[])?
+    } else if page == LECTURE_PAGE && !options.only {
+        let site = options.site.open()?;
+        html(&site, &format!("{page}{}", lecture::checked_query(query, &site)?), &[])?
     } else if options.only && page == OWN_DEMO_PAGE {
         own_demo(&options.site, &linked_demo(query)?, query)?
     } else if options.only {
@@ -139,19 +141,6 @@ pub fn html(site: &SiteFiles, route: &str, extras: &[SiteFile]) -> Result<String
     let others = publish::template_paths(&template).filter(|path| !path.starts_with(PACKS_FOLDER));
     let content = gzipped(site, others.chain(packs.iter().map(String::as_str)), extras)?;
     Ok(publish::single_page(&template, route, &content))
-}
-
-/// Returns the encoded file. A wrong item must not wait until somebody opens the lecture in class.
-fn lecture_link(path: &Path, site: &SiteFiles) -> Result<String, String> {
-    let bytes = std::fs::read(path).map_err(|error| files::read_error(path, &error))?;
-    let in_file = |error: DemoError| format!("{}: {error}", path.display());
-    let text = DemoText::decode(&bytes).map_err(in_file)?;
-    for LecturePart { line, content } in Lecture::from_file(&text).map_err(in_file)?.parts {
-        if let PartContent::Item(LectureItem::Demo { slug, .. }) = content {
-            site.demo(&slug).map_err(|message| in_file(DemoError { line, message }))?;
-        }
-    }
-    Ok(links::encode_bytes(text.as_bytes()))
 }
 
 fn linked_demo(query: &str) -> Result<Demo, String> {

@@ -1,7 +1,7 @@
 //! The texts of lectures.
 
-use trace::pluralize;
-use tracks::lecture::StepRange;
+use trace::capitalize;
+use tracks::lecture::{LectureWarning, StepRange};
 
 pub const TITLE: &str = "Lectures";
 pub const LEAD: &str = "A lecture presents demos, puzzles and challenges in turn, with slides of text between them. Page Down leads through all of it.";
@@ -17,6 +17,7 @@ pub const TOO_LONG: &str =
     "The file is too long for an address. Divide it, or put it into a course of your own.";
 pub const OUTLINE_LEAD: &str =
     "Page Down and Page Up lead through the whole lecture, and Escape returns to this list.";
+pub const WARNINGS: &str = "You can give this lecture, but look at these lines of its file first.";
 pub const RESUME: &str = "Go on presenting";
 pub const HANDOUT: &str = "Handout";
 pub const OUTLINE: &str = "Outline";
@@ -42,16 +43,16 @@ pub fn no_lecture(slug: &str) -> String {
     format!("this site has no lecture called {slug}")
 }
 
-pub fn no_demo(slug: &str) -> String {
-    format!("this site has no demo, puzzle or challenge called {slug}. Use the last word of its address")
+pub fn line(number: u32) -> String {
+    format!("Line {number}")
 }
 
-pub fn no_task(id: &str) -> String {
-    format!("this site has no task {id}")
+pub fn warning(LectureWarning { message, fix, .. }: &LectureWarning) -> String {
+    format!("{}. {}.", capitalize(message), capitalize(fix))
 }
 
-pub fn no_step(slug: &str, number: usize, count: usize) -> String {
-    format!("there is no step {number} in {slug}, which has {}", pluralize(count, "step"))
+pub fn more_warnings(count: usize) -> String {
+    format!("{count} more")
 }
 
 pub fn stopped(title: &str) -> String {

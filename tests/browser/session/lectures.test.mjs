@@ -3,6 +3,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { deflateSync, inflateSync } from "node:zlib";
 import { assertAccessible } from "../support/accessibility.mjs";
 import { choose } from "../support/files.mjs";
 import { temporaryFolder } from "../support/folders.mjs";
@@ -18,6 +19,7 @@ const FULL_HD = { viewport: { width: 1920, height: 1080 } };
 const LIST = "#/lecture?items=raft-log:2-3,lost-booking,big-sale";
 const [, EXAMPLE] = readFileSync(`${root}docs/lectures.md`, "utf8").match(/````markdown\n([^]*?)````/);
 
+const fileIn = (address) => inflateSync(Buffer.from(address.match(/slides=1([\w-]+)/)[1], "base64url")).toString();
 const partCount = async (page) => Number((await part(page, "lecture-place").innerText()).split("/")[1]);
 
 async function giveWhole(page) {
@@ -159,7 +161,7 @@ test("a file as people save it gives the same lecture, and its text stays text",
 for (const [mistake, content, message] of [
   ["an unknown item", "# A\n\nshow: raft-logg\n", /Line 3.*no demo, puzzle or challenge called raft-logg/],
   ["a step that is missing", "show: raft-log:1-50\n", /Line 1.*no step 50 in raft-log/],
-  ["a slide that is too long", `# A\n\n## B\n\n${"word ".repeat(200)}\n`, /Line 3.*700 fit a screen/],
+  ["a misspelt task", "<!--\n\n-->\nshow: 01-messages/ecko?program=solution\n", /Line 4.*no task 01-messages\/ecko/],
   ["too many bytes", "# A\n".repeat(20_000), /80000 bytes, but the limit is/],
 ]) {
   test(`a file with ${mistake} is refused before the lecture begins`, async ({ page, open }) => {
@@ -167,6 +169,49 @@ for (const [mistake, content, message] of [
     await says(page, "bad-lecture", message);
   });
 }
+
+const WITH_NOTES = `## Why *copies* [differ][raft] <!-- secret -->
+
+Two of three. <!-- secret
+
+## secret
+
+show: secret
+-->
+
+![A ring](ring.png)
+
+## Long
+
+${"word ".repeat(200)}
+
+[raft]: https://raft.github.io
+`;
+
+test("comments reach no slide, handout or link, and the outline warns with the file's lines", async ({ page, open }) => {
+  await openFile({ page, open }, WITH_NOTES);
+  await expect(part(page, "outline").getByRole("link")).toHaveText(["Why copies differ", "Long"]);
+  await expect(part(page, "lecture-warnings").locator("li")).toHaveText([/^Line 10 .*picture ring\.png/, /^Line 12 .*700 fit a screen/]);
+  await assertAccessible(page);
+  expect(fileIn(page.url())).toMatch(/^## Why/);
+  expect(fileIn(page.url())).not.toContain("secret");
+  await link(page, "Present").click();
+  await expect(part(page, "slide")).toHaveText("Why copies differTwo of three.A ring");
+  await expect(part(page, "slide").locator("h1").locator("em, a")).toHaveText(["copies", "differ"]);
+  await page.keyboard.press("Escape");
+  await link(page, "Handout").click();
+  await says(page, "handout", "Two of three.");
+  await expect(page.locator("main")).not.toContainText("secret");
+});
+
+test("a link of version 1.2 opens, and the links that its page makes lack its comments", async ({ page, open }) => {
+  const file = "# Week 3\n\nIntro\n\n<!--\n## Exam\n\nThe answer is B.\n-->\n\n## Last\n";
+  await open(`#/lecture?slides=1${deflateSync(file).toString("base64url")}&view=outline`);
+  await expect(part(page, "outline").getByRole("link")).toHaveText(["Week 3", "Last"]);
+  expect(fileIn(await link(page, "Present").getAttribute("href"))).toMatch(/^# Week 3\s+Intro\s+<!--\s+-->\s+## Last/);
+  await link(page, "Present").click();
+  await says(page, "slide", "Intro");
+});
 
 test("the handout has a picture and a sentence for each step", async ({ page, open }) => {
   await open(`${LIST}&view=outline`);

@@ -37,6 +37,13 @@ impl CourseSource {
         demos.sort_by_key(|read| read.order);
         DemoScan { demos: demos.into_iter().map(|read| read.demo).collect(), errors: reader.located_errors() }
     }
+
+    /// Returns `None` if the course itself has no valid demo of this name. [`Self::scan_demos`] names the errors.
+    pub(super) fn find_demo(&self, slug: &str) -> Option<Demo> {
+        let mut reader = CourseReader::new(self);
+        let folder = reader.find_demos().remove(&format!("{slug}.toml"))?;
+        Some(reader.read_demo(&folder, slug)?.demo)
+    }
 }
 
 struct OrderedDemo {

@@ -1,9 +1,10 @@
 //! Reads the lectures of a course, and checks that their demos and live runs exist.
 
-use super::{CourseReader, FolderEntry, has_demo};
+use super::{CourseReader, CourseSource, FolderEntry, has_demo};
 use crate::demo::DemoError;
-use crate::lecture::{CourseLecture, LECTURES_FOLDER, Lecture, LectureItem, PartContent};
+use crate::lecture::{CourseLecture, FoundItems, LECTURES_FOLDER, Lecture, LectureItem, public_text};
 use crate::{AuthorError, LintRule, Track, is_slug};
+use std::rc::Rc;
 
 const FIX: &str = "docs/lectures.md describes the format";
 
@@ -25,8 +26,8 @@ impl CourseReader {
             let Some(text) = self.read_text(&path) else { continue };
             match self.checked_lecture(&text, tracks) {
                 Ok(lecture) => {
-                    let title = lecture.title().unwrap_or(slug).to_owned();
-                    lectures.push(CourseLecture { slug: slug.to_owned(), title, text });
+                    let title = lecture.title().unwrap_or_else(|| slug.to_owned());
+                    lectures.push(CourseLecture { slug: slug.to_owned(), title, text: public_text(&text) });
                 }
                 Err(DemoError { line, message }) => {
                     self.report(AuthorError {
@@ -40,20 +41,49 @@ impl CourseReader {
     }
 
     fn checked_lecture(&self, text: &str, tracks: &[Track]) -> Result<Lecture, DemoError> {
-        let lecture = Lecture::from_file(text)?;
-        let is_demo = |slug: &str| {
-            self.source.base.iter().chain([&self.source.files]).any(|files| has_demo(files, slug))
-        };
-        for part in &lecture.parts {
-            let checked = match &part.content {
-                PartContent::Item(LectureItem::Demo { slug, .. }) if !is_demo(slug) => {
-                    Err(format!("there is no demo, puzzle or challenge called {slug}"))
+        let lecture = self.source.read_lecture(text)?;
+        let base = self.source.base.clone().map(|files| CourseSource { files, base: None });
+        let mut found = FoundItems::default();
+        for item in lecture.items() {
+            match item {
+                _ if found.has(item) => {}
+                LectureItem::Demo { slug, .. } => {
+                    let demo = self.source.find_demo(slug).or_else(|| base.as_ref()?.find_demo(slug));
+                    found.demos.extend(demo.map(|demo| (slug.clone(), Rc::new(demo))));
                 }
-                PartContent::Item(LectureItem::Run(address)) => self.check_run(address, tracks),
-                _ => Ok(()),
-            };
-            checked.map_err(|message| DemoError { line: part.line, message })?;
+                LectureItem::Run(address) => {
+                    let task = self.find_task(&address.task, tracks);
+                    found.tasks.extend(task.map(|task| (address.task.clone(), Rc::new(task))));
+                }
+            }
         }
+        lecture.check(&found)?;
+        // The page learns of a wrong scenario only when it loads the run.
+        lecture.check_each(|item| match item {
+            LectureItem::Run(address) => {
+                address.check(&found.tasks[&address.task], |task| Ok(task.written_run_names()))
+            }
+            LectureItem::Demo { .. } => Ok(()),
+        })?;
         Ok(lecture)
     }
+}
+
+impl CourseSource {
+    pub(super) fn read_lecture(&self, text: &str) -> Result<Lecture, DemoError> {
+        Lecture::from_file(text, &|slug| {
+            self.base.iter().chain([&self.files]).any(|files| has_demo(files, slug))
+        })
+    }
+}
+
+/// Returns the warnings of a lecture, whose file has this path.
+#[must_use]
+pub fn lecture_warnings(path: &str, lecture: &Lecture) -> Vec<AuthorError> {
+    let warnings = lecture.warnings.iter();
+    warnings
+        .map(|warning| {
+            AuthorError::new(LintRule::ShownText, path, &warning.message, warning.fix).at_line(warning.line)
+        })
+        .collect()
 }

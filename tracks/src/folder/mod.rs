@@ -24,6 +24,7 @@ mod texts;
 pub use bug_round::bug_round_ids;
 pub use demos::{DemoScan, scan_demos};
 pub use file_tree::{FileTree, FolderEntry};
+pub use lectures::lecture_warnings;
 pub use project::{PROJECT_FILE, SOLUTION_FOLDERS};
 pub use project_programs::apply_edits;
 pub use syllabi::has_demo;

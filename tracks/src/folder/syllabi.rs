@@ -68,15 +68,19 @@ impl CourseReader {
 
     pub(super) fn check_run(&self, address: &RunAddress, tracks: &[Track]) -> Result<(), String> {
         let id = &address.task;
-        let check_in = |tracks: &[Track]| {
-            let task = tracks.iter().flat_map(|track| &track.tasks).find(|task| task.id == *id)?;
-            Some(address.check(task, |task| Ok(task.written_run_names())))
+        let task = self.find_task(id, tracks).ok_or_else(|| format!("there is no task {id:?}"))?;
+        address.check(&task, |task| Ok(task.written_run_names()))
+    }
+
+    /// Looks in these tracks, and then in the base of the course.
+    pub(super) fn find_task(&self, id: &str, tracks: &[Track]) -> Option<crate::Task> {
+        let find_in = |tracks: &[Track]| {
+            tracks.iter().flat_map(|track| &track.tasks).find(|task| task.id == id).cloned()
         };
-        let check_in_base = || {
+        find_in(tracks).or_else(|| {
             let base = CourseSource { files: self.source.base.clone()?, base: None };
-            check_in(&base.scan_track(id.split_once('/')?.0).tracks)
-        };
-        check_in(tracks).or_else(check_in_base).unwrap_or_else(|| Err(format!("there is no task {id:?}")))
+            find_in(&base.scan_track(id.split_once('/')?.0).tracks)
+        })
     }
 }
 

@@ -4,8 +4,9 @@
 //! has none, because a scan of the course reports it.
 
 use super::project::{PROJECT_FILE, stage_bounds};
-use super::{CourseReader, CourseSource, FolderEntry, path};
+use super::{CourseReader, CourseSource, FolderEntry, lecture_warnings, path};
 use crate::demo::DEMOS_FOLDER;
+use crate::lecture::LECTURES_FOLDER;
 use crate::markdown::{Markdown, Placed, pitfalls};
 use crate::source::line_of;
 use crate::{AuthorError, FIGURES_FILE, LintRule, Task};
@@ -57,6 +58,7 @@ enum TextKind {
         settings: &'static str,
     },
     Story,
+    Lecture,
     Fields(&'static [&'static str]),
     Mistake,
 }
@@ -66,6 +68,7 @@ fn kind_of(path: &str) -> Option<TextKind> {
     Some(match path.split('/').collect::<Vec<_>>()[..] {
         [DEMOS_FOLDER, ..] if is_toml => TextKind::Fields(DEMO_FIELDS),
         [path::PATH_FILE] | [path::PATHS_FOLDER, _] if is_toml => TextKind::Fields(PATH_FIELDS),
+        [LECTURES_FOLDER, name] if name.ends_with(".md") => TextKind::Lecture,
         [_, _, "task.toml" | PROJECT_FILE] => TextKind::Fields(TASK_FIELDS),
         [_, _, "lesson.md"] => TextKind::Lesson { settings: "task.toml" },
         [_, _, "brief.md"] => TextKind::Lesson { settings: PROJECT_FILE },
@@ -106,6 +109,10 @@ impl CourseReader {
                 file.check_lesson(settings == PROJECT_FILE);
             }
             TextKind::Story => file.check_markdown(text, |offset| offset),
+            TextKind::Lecture => {
+                let lecture = self.source.read_lecture(text);
+                file.warnings.extend(lecture.iter().flat_map(|lecture| lecture_warnings(path, lecture)));
+            }
             TextKind::Fields(fields) => file.check_fields(fields),
             TextKind::Mistake => file.check_explanation(),
         }

@@ -64,7 +64,7 @@ async fn all_sections(parts: Vec<OpenPart>, services: AppServices) -> Result<Rc<
     let mut sections = Vec::new();
     for (position, part) in parts.iter().enumerate() {
         let body = match part {
-            OpenPart::Slide(slide) => markdown::render(&slide.body),
+            OpenPart::Slide(slide) => markdown::render_tree(&slide.body_markdown().nodes),
             OpenPart::Demo { demo, .. } if demo.puzzle.is_some() => puzzle::on_paper(demo, &services).await?,
             OpenPart::Demo { demo, .. } if demo.card.game.is_some() => {
                 challenge::on_paper(demo, &services).await?
@@ -88,9 +88,11 @@ async fn all_sections(parts: Vec<OpenPart>, services: AppServices) -> Result<Rc<
         let has_heading =
             !matches!(part, OpenPart::Slide(slide) if slide.heading.is_empty() || position == 0);
         let class = if matches!(part, OpenPart::Slide(_)) { "handout-slide" } else { "handout-item" };
-        sections.push(
-            html! { <section {class}>if has_heading { <h2>{ title_of(part) }</h2> }{ body }</section> },
-        );
+        let heading = match part {
+            OpenPart::Slide(slide) => markdown::render_tree(&slide.heading_markdown().nodes),
+            OpenPart::Demo { .. } | OpenPart::Run { .. } => title_of(part).into(),
+        };
+        sections.push(html! { <section {class}>if has_heading { <h2>{ heading }</h2> }{ body }</section> });
     }
     Ok(Rc::new(sections.into_iter().collect()))
 }

@@ -8,7 +8,6 @@ use crate::pages::challenge;
 use crate::pages::demo::game_part;
 use crate::pages::task_run::find_task;
 use crate::recording::DemoRecording;
-use crate::route::percent_decoded;
 use crate::services::AppServices;
 use crate::strings::lecture as texts;
 use crate::styles;
@@ -17,7 +16,8 @@ use trace::capitalize;
 use tracks::RunAddress;
 use tracks::demo::{Demo, DemoError, DemoGame, DemoText};
 use tracks::lecture::{
-    CourseLecture, LECTURES_NAME, Lecture, LectureItem, LecturePart, PartContent, StepRange, TextSlide,
+    CourseLecture, FoundItems, LECTURES_NAME, Lecture, LectureItem, LectureWarning, PartContent, StepRange,
+    TextSlide, public_text,
 };
 
 const STYLES: &str = "generated/lecture.css";
@@ -39,9 +39,11 @@ impl OpenPart {
 
 #[derive(PartialEq, Eq)]
 pub struct OpenLecture {
+    /// A file has lost its comments here, so no address that is made from it has them.
     pub source: LectureSource,
     pub title: String,
     pub parts: Vec<OpenPart>,
+    pub warnings: Vec<LectureWarning>,
 }
 
 #[derive(PartialEq, Eq)]
@@ -91,62 +93,72 @@ pub async fn load(
     Ok(Rc::new(loaded))
 }
 
-async fn open(source: LectureSource, services: &AppServices) -> Result<OpenLecture, LectureFailure> {
+async fn open(mut source: LectureSource, services: &AppServices) -> Result<OpenLecture, LectureFailure> {
     let mistake = |message| DemoError { line: None, message };
-    let lecture = match &source {
-        LectureSource::List(list) => Lecture::from_list(&percent_decoded(list))?,
+    let lecture = match &mut source {
+        LectureSource::List(list) => Lecture::from_list(list)?,
         LectureSource::Course(slug) => {
             let lectures: Vec<CourseLecture> = fetch_pack(LECTURES_NAME).await?;
             let found = lectures.iter().find(|lecture| lecture.slug == *slug);
-            Lecture::from_file(&found.ok_or_else(|| mistake(texts::no_lecture(slug)))?.text)?
+            read(&found.ok_or_else(|| mistake(texts::no_lecture(slug)))?.text, services).await?
         }
         LectureSource::File(encoded) => {
             let bytes = links::decode_bytes(encoded).map_err(|error| mistake(error.to_string()))?;
-            Lecture::from_file(&DemoText::decode(&bytes)?)?
+            let text = DemoText::decode(&bytes)?;
+            // A link of version 1.2 holds the whole file.
+            let public = public_text(&text);
+            if public != text {
+                *encoded = links::encode_bytes(public.as_bytes());
+            }
+            read(&text, services).await?
         }
     };
-    let mut parts = Vec::new();
-    for part in &lecture.parts {
-        parts.push(find_part(part, &parts, services).await?);
-    }
-    Ok(OpenLecture { source, title: lecture.title().unwrap_or(texts::UNTITLED).to_owned(), parts })
+    let found = find_items(&lecture, services).await?;
+    lecture.check(&found)?;
+    let title = lecture.title().unwrap_or_else(|| texts::UNTITLED.to_owned());
+    let parts = lecture.parts.into_iter().map(|part| open_part(part.content, &found)).collect();
+    Ok(OpenLecture { source, title, parts, warnings: lecture.warnings })
 }
 
-async fn find_part(
-    part: &LecturePart,
-    earlier: &[OpenPart],
-    services: &AppServices,
-) -> Result<OpenPart, LectureFailure> {
-    let mistake = |message| LectureFailure::Mistake(DemoError { line: part.line, message });
-    match &part.content {
-        PartContent::Slide(slide) => Ok(OpenPart::Slide(slide.clone())),
-        PartContent::Item(LectureItem::Run(address)) => match find_task(&address.task, services).await {
-            Ok(task) => {
-                address.check_programs(&task).map_err(mistake)?;
-                Ok(OpenPart::Run {
-                    address: RunAddress { task: task.id.clone(), ..address.clone() },
-                    title: task.card.title.clone(),
-                })
+async fn read(text: &str, services: &AppServices) -> Result<Lecture, LectureFailure> {
+    let course = services.content.course().await?;
+    Ok(Lecture::from_file(text, &|slug| course.has_demo(slug))?)
+}
+
+/// Stops at the first item that the site lacks, which the check then names.
+async fn find_items(lecture: &Lecture, services: &AppServices) -> Result<FoundItems, ContentError> {
+    let mut found = FoundItems::default();
+    for item in lecture.items() {
+        let fetched = match item {
+            _ if found.has(item) => Ok(()),
+            LectureItem::Demo { slug, .. } => {
+                content::demo(slug.clone()).await.map(|demo| _ = found.demos.insert(slug.clone(), demo))
             }
-            Err(ContentError::NotFound) => Err(mistake(texts::no_task(&address.task))),
-            Err(error) => Err(error.into()),
-        },
+            LectureItem::Run(RunAddress { task: id, .. }) => {
+                find_task(id, services).await.map(|task| _ = found.tasks.insert(id.clone(), task))
+            }
+        };
+        match fetched {
+            Err(ContentError::NotFound) => break,
+            other => other?,
+        }
+    }
+    Ok(found)
+}
+
+/// The lecture has passed its check, so `found` has the item.
+fn open_part(content: PartContent, found: &FoundItems) -> OpenPart {
+    match content {
+        PartContent::Slide(slide) => OpenPart::Slide(slide),
         PartContent::Item(LectureItem::Demo { slug, steps }) => {
-            let known = earlier.iter().find_map(|part| match part {
-                OpenPart::Demo { demo, .. } if demo.card.slug == *slug => Some(Rc::clone(demo)),
-                _ => None,
-            });
-            let demo = match known {
-                Some(demo) => demo,
-                None => match content::demo(slug.clone()).await {
-                    Err(ContentError::NotFound) => return Err(mistake(texts::no_demo(slug))),
-                    found => found?,
-                },
-            };
-            if let Some(range) = steps.filter(|range| range.last > demo.steps.len()) {
-                return Err(mistake(texts::no_step(slug, range.last, demo.steps.len())));
+            OpenPart::Demo { demo: Rc::clone(&found.demos[&slug]), range: steps }
+        }
+        PartContent::Item(LectureItem::Run(address)) => {
+            let task = &found.tasks[&address.task];
+            OpenPart::Run {
+                address: RunAddress { task: task.id.clone(), ..address },
+                title: task.card.title.clone(),
             }
-            Ok(OpenPart::Demo { demo, range: *steps })
         }
     }
 }

@@ -8,6 +8,7 @@ mod handout;
 mod loading;
 mod outline;
 mod slide;
+mod warnings;
 
 use super::demo::{DemoPage, loading};
 use super::frame::status_page;

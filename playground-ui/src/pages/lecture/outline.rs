@@ -2,9 +2,10 @@
 
 use super::address::{LectureSource, PartEntry};
 use super::loading::{OpenLecture, OpenPart, load_simulators, refusal};
+use super::warnings::warning_list;
 use crate::components::dom::has_modifier;
 use crate::components::presenter::use_present_again;
-use crate::components::{CopyButton, FileButton, Notice, NoticeLevel, markdown};
+use crate::components::{CopyButton, FileButton, Notice, NoticeLevel};
 use crate::hooks::{read_file, use_file_drops, use_pack, use_page};
 use crate::pages::frame::{page_frame, when_loaded};
 use crate::route::{Link, Route};
@@ -14,7 +15,8 @@ use crate::view::{address_of, go_to, window};
 use gloo::events::{EventListener, EventListenerOptions};
 use std::rc::Rc;
 use tracks::demo::{DemoGame, DemoText};
-use tracks::lecture::{CourseLecture, LECTURES_NAME, Lecture};
+use tracks::lecture::{CourseLecture, LECTURES_NAME, public_text};
+use tracks::markdown::MarkdownNode;
 use wasm_bindgen::JsCast as _;
 use web_sys::{File, FileList};
 use yew::prelude::*;
@@ -78,13 +80,12 @@ fn FileOpener(FileOpenerProps { label, refusal }: &FileOpenerProps) -> Html {
     }
 }
 
-/// The address carries the whole file, so that a reload and a link keep it. Fails with a sentence.
+/// The address carries the file without its comments, so that a reload and a link keep it. Fails with a sentence.
 async fn href_of_file(file: &File) -> Result<String, String> {
     DemoText::check_size(file.size() as usize).map_err(|error| refusal(&error))?;
     let bytes = read_file(file).await.ok_or(texts::UNREADABLE)?;
     let text = DemoText::decode(&bytes).map_err(|error| refusal(&error))?;
-    Lecture::from_file(&text).map_err(|error| refusal(&error))?;
-    let encoded = links::encode_bytes(text.as_bytes());
+    let encoded = links::encode_bytes(public_text(&text).as_bytes());
     if encoded.len() > links::LINK_BYTES_MAX {
         return Err(texts::TOO_LONG.to_owned());
     }
@@ -119,6 +120,7 @@ pub fn LectureOutline(OutlineProps { lecture, position }: &OutlineProps) -> Html
                 <a class="button" href={lecture.view_href("handout", *position)}>{ texts::HANDOUT }</a>
                 <CopyButton text={address_of(&lecture.source.href())} label={menu::COPY_LINK} caption={menu::COPY_LINK} />
             </p>
+            { warning_list(&lecture.warnings) }
             <ol class="lecture-outline" data-test="outline">{ for lecture.parts.iter().enumerate().map(row) }</ol>
             <FileOpener label={texts::OPEN_OTHER} />
         </>
@@ -147,10 +149,10 @@ fn use_clicker_start(href: &str) {
 
 pub fn title_of(part: &OpenPart) -> String {
     match part {
-        OpenPart::Slide(slide) if slide.heading.is_empty() => {
-            markdown::plain_text(&slide.body).lines().next().unwrap_or(texts::SLIDE).to_owned()
-        }
-        OpenPart::Slide(slide) => markdown::plain_text(&slide.heading).trim().to_owned(),
+        OpenPart::Slide(slide) => slide.title().unwrap_or_else(|| {
+            let words: String = slide.body_markdown().nodes.iter().map(MarkdownNode::words).collect();
+            words.lines().map(str::trim).find(|line| !line.is_empty()).unwrap_or(texts::SLIDE).to_owned()
+        }),
         OpenPart::Demo { demo, .. } => demo.card.title.clone(),
         OpenPart::Run { title, .. } => title.clone(),
     }

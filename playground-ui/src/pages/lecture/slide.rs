@@ -3,7 +3,6 @@
 use crate::components::markdown;
 use crate::components::presenter::{Presenter, PresenterMove, use_deck_edges};
 use crate::hooks::use_page;
-use crate::pages::game_page::caption;
 use crate::strings::{lecture, presenter};
 use tracks::lecture::TextSlide;
 use yew::prelude::*;
@@ -20,8 +19,8 @@ pub struct SlideProps {
 #[component]
 pub fn PresentedSlide(SlideProps { slide }: &SlideProps) -> Html {
     let edges = use_deck_edges();
-    let title = if slide.heading.is_empty() { lecture::SLIDE } else { &slide.heading };
-    use_page(title);
+    let title = slide.title().unwrap_or_else(|| lecture::SLIDE.to_owned());
+    use_page(&title);
     let on_move = move |input| match input {
         PresenterMove::Next | PresenterMove::TogglePlay => edges.leave(true),
         PresenterMove::Back => edges.leave(false),
@@ -30,10 +29,10 @@ pub fn PresentedSlide(SlideProps { slide }: &SlideProps) -> Html {
     let lines = slide.body.lines().filter(|line| !line.is_empty()).count();
     let is_dense = slide.body.chars().count() > SPARSE_CHARS_MAX || lines > SPARSE_LINES_MAX;
     html! {
-        <Presenter title={title.to_owned()} next={presenter::NEXT} {on_move} on_exit={Callback::noop()}>
+        <Presenter {title} next={presenter::NEXT} {on_move} on_exit={Callback::noop()}>
             <article class={classes!("slide", slide.is_title.then_some("is-title"), is_dense.then_some("is-dense"))} data-test="slide">
-                if !slide.heading.is_empty() { <h1>{ caption(&slide.heading) }</h1> }
-                { markdown::render(&slide.body) }
+                if !slide.heading.is_empty() { <h1>{ markdown::render_tree(&slide.heading_markdown().nodes) }</h1> }
+                { markdown::render_tree(&slide.body_markdown().nodes) }
             </article>
         </Presenter>
     }
