@@ -45,6 +45,15 @@ test("a view's picture follows the clock and an undone crash, as shapes, text an
   await expect(part(page, "run-picture")).not.toContainText("n3.0");
 }, LAPTOP);
 
+test("a row takes the state of the process that it names, and not of the one that draws it", async ({ page, open }) => {
+  await openWith({ page, open }, `{"kind": "cells", "rows": {"n2": ticks}} if node.id == "n1" else None`);
+  await keys(page, "2", "p");
+  await expect(runPicture(page)).toHaveAttribute("aria-label", /n2 \(paused\)/);
+  await button(page, "Undo").click();
+  await keys(page, "1", "c");
+  await expect(runPicture(page)).toHaveAttribute("aria-label", /n2: .*n1 is down\. This is what it last knew\./s);
+}, LAPTOP);
+
 test("an item glides to its new place", async ({ page, open }) => {
   await openWith({ page, open }, `{"kind": "cells", "rows": {node.id: ticks + [node.id + " last"]}}`);
   await keys(page, "Home");

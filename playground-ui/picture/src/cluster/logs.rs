@@ -14,7 +14,12 @@ impl ClusterIndex {
     /// Equal versions have equal pictures.
     #[must_use]
     pub fn picture_version(&self, events: usize) -> usize {
-        if self.pictures.is_empty() { events } else { self.pictures.version(events) }
+        if self.pictures.is_empty() {
+            return events;
+        }
+        // A pause or a crash changes the row of its process, even if no part changes.
+        let outages: usize = self.downtimes.values().map(|series| series.until(events).len()).sum();
+        self.pictures.version(events).wrapping_mul(1_009).wrapping_add(outages)
     }
 
     /// Returns the picture after this number of events.

@@ -5,6 +5,7 @@ use super::chart_tops::ChartTops;
 use super::fold::order_by;
 use super::item::{field, list, pairs};
 use super::merge::{flag_missing, is_same_picture, join, set};
+use super::outages::{Outages, SourcePart};
 use super::text::text_of;
 use super::value_track::{TrackPoint, ValueTrack, add_series, add_stamps};
 use crate::color::{COLORS, FirstValues};
@@ -25,14 +26,38 @@ pub struct PictureHistory {
 #[derive(Debug, Clone, PartialEq)]
 struct PartChange {
     event: EventId,
+    at: Time,
     number: usize,
     part: Option<Value>,
 }
 
 struct SourceChanges<'a> {
-    /// Whether the source is a process, and not the task's function.
-    is_own: bool,
+    source: Option<ProcessId>,
     changes: &'a [PartChange],
+}
+
+impl<'a> SourceChanges<'a> {
+    /// Returns the last part that the source has given.
+    fn last_part(&self) -> Option<SourcePart<'a>> {
+        let change = self.changes.iter().rfind(|change| change.part.is_some())?;
+        let is_outdated = self.changes.last()?.part.is_none();
+        Some(SourcePart {
+            source: self.source,
+            data: change.part.as_ref()?,
+            number: change.number,
+            is_outdated,
+        })
+    }
+
+    /// A process that is down keeps its last part. One that is up and gives no part has none, such as after a restart.
+    fn shown_part(&self, outages: &Outages<'_>) -> Option<SourcePart<'a>> {
+        let part = self.last_part()?;
+        let Some(process) = self.source else { return Some(part) };
+        if outages.is_down(process) {
+            return Some(SourcePart { is_outdated: true, ..part });
+        }
+        (!part.is_outdated || outages.is_going_down(process, self.changes.last()?.at)).then_some(part)
+    }
 }
 
 impl PictureHistory {
@@ -67,7 +92,7 @@ impl PictureHistory {
             }
         }
         self.changes += 1;
-        self.sources.entry(source).or_default().push(PartChange { event, number: self.changes, part });
+        self.sources.entry(source).or_default().push(PartChange { event, at, number: self.changes, part });
     }
 
     fn track(
@@ -155,7 +180,7 @@ impl PictureHistory {
         self.sources.is_empty()
     }
 
-    /// Equal versions have equal data. A line of `values` grows with the clock, so then every event is a new version.
+    /// Equal versions have equal parts. A line of `values` grows with the clock, so then every event is a new version.
     #[must_use]
     pub fn version(&self, events: usize) -> usize {
         let changes = self.changes_until(events);
@@ -173,26 +198,23 @@ impl PictureHistory {
         for (source, changes) in &self.sources {
             let count = changes.partition_point(|change| change.event.index() < events);
             if count > 0 {
-                all.push(SourceChanges { is_own: source.is_some(), changes: &changes[..count] });
+                all.push(SourceChanges { source: *source, changes: &changes[..count] });
             }
         }
-        if let [SourceChanges { is_own: false, .. }, _, ..] = all.as_slice() {
+        if let [SourceChanges { source: None, .. }, _, ..] = all.as_slice() {
             all.remove(0);
         }
         all
     }
 
     /// Where parts disagree, the running source that has changed last wins.
-    fn joined(sources: &[SourceChanges<'_>], has_crashed_ones: bool) -> Vec<Value> {
+    fn joined(shown: &[SourcePart<'_>]) -> Vec<Value> {
         let mut pictures = Vec::<Value>::new();
         let mut parts = Vec::new();
-        for SourceChanges { changes, .. } in sources {
-            let is_running = changes.last().is_some_and(|change| change.part.is_some());
-            let change = changes.iter().rfind(|change| change.part.is_some());
-            let Some(change) = change.filter(|_| is_running || has_crashed_ones) else { continue };
-            let rank = change.number as f64 + if is_running { 1e12 } else { 0.0 };
+        for SourcePart { data, number, is_outdated, .. } in shown {
+            let rank = *number as f64 + if *is_outdated { 0.0 } else { 1e12 };
             let known = pictures.len();
-            for part in change.part.iter().flat_map(list).filter(|part| **part != Value::Null) {
+            for part in list(data).iter().filter(|part| **part != Value::Null) {
                 let index = pictures[..known].iter().position(|picture| is_same_picture(picture, part));
                 parts.push((index.unwrap_or(pictures.len()), part, rank));
                 match index {
@@ -202,7 +224,7 @@ impl PictureHistory {
             }
         }
         // The first pass has put everything in the order of the nodes. This one settles the disagreements.
-        if sources.len() > 1 {
+        if shown.len() > 1 {
             for index in order_by(parts.len(), &|index| parts[index].2) {
                 let (picture, part, _) = parts[index];
                 join(&mut pictures[picture], part, true);
@@ -215,13 +237,18 @@ impl PictureHistory {
     #[must_use]
     pub fn data(&self, trace: &Trace, events: usize) -> Option<Value> {
         let sources = self.changes_until(events);
-        let lasts = || sources.iter().filter_map(|source| source.changes.last());
-        let latest = lasts().map(|change| change.event).max()?;
-        let is_own = sources[0].is_own;
-        let mut pictures = Self::joined(&sources, true);
+        let lasts = sources.iter().filter_map(|source| source.changes.last());
+        let latest = lasts.map(|change| change.event).max()?;
+        let is_own = sources[0].source.is_some();
+        // A task's function sees every crash itself.
+        let outages = if is_own { Outages::after(trace, events) } else { Outages::none(trace) };
+        let parts = Vec::from_iter(sources.iter().filter_map(|source| source.shown_part(&outages)));
+        let mut pictures = Self::joined(&parts);
         let earlier = if is_setup(trace, latest) { Vec::new() } else { self.changes_until(latest.index()) };
-        let before = Self::joined(&earlier, true);
-        let running = lasts().any(|change| change.part.is_none()).then(|| Self::joined(&sources, false));
+        let before = Self::joined(&Vec::from_iter(earlier.iter().filter_map(SourceChanges::last_part)));
+        let current = Vec::from_iter(parts.iter().copied().filter(|part| !part.is_outdated));
+        let running = (current.len() < parts.len()).then(|| Self::joined(&current));
+        let mut explained = String::new();
         let known_colors = self.colors.iter().filter(|(event, _)| event.index() < events);
         let colors: Vec<Value> = known_colors.map(|(_, color)| color.clone()).collect();
         for picture in &mut pictures {
@@ -241,8 +268,12 @@ impl PictureHistory {
             add_series(picture, alive, &tracks("values"), trace, events);
             add_stamps(picture, alive, &tracks("stamps"), trace, latest);
             if let Some(alive) = alive {
-                note_crashes(picture, alive, trace);
+                outages.retract(picture, alive, &parts);
             }
+            if alive == Some(&Value::Null) {
+                outages.explain(picture, &parts, &mut explained);
+            }
+            outages.note_rows(picture, &parts);
             if !colors.is_empty() && picture.get("colors").is_none() {
                 set(picture, "colors", Value::List(colors.clone()));
             }
@@ -256,16 +287,4 @@ impl PictureHistory {
 fn is_setup(trace: &Trace, event: EventId) -> bool {
     let is_quiet = |event: &Event| event.at == Time::ZERO && !matches!(event.kind, EventKind::Invoke { .. });
     trace.events.get(..=event.index()).is_some_and(|events| events.iter().rev().all(is_quiet))
-}
-
-/// The row of a crashed node says so, in place of a note such as "leader" that is no longer true.
-fn note_crashes(picture: &mut Value, alive: &Value, trace: &Trace) {
-    let has_row = |data: &Value, name: &str| {
-        ["rows", "stamps"].iter().any(|rows| field(data, rows).get(name).is_some())
-    };
-    for name in trace.processes.iter().map(|process| &process.name) {
-        if has_row(picture, name) && !has_row(alive, name) {
-            join(picture, &Value::map([("notes", Value::map([(name, Value::text("down"))]))]), true);
-        }
-    }
 }

@@ -21,7 +21,7 @@ impl PictureCanvas<'_> {
         let name = &row.name;
         let room = gutter - 10.0 - x;
         let lift = if name.note.is_empty() || name.label.is_empty() { 0.0 } else { 6.5 };
-        let is_down = !row.items.is_empty() && row.items.iter().all(|item| item.is_down);
+        let is_down = !row.is_running && !row.items.is_empty() && row.items.iter().all(|item| item.is_down);
         self.item_group(&format!("row {}", name.label), name, if is_down { "d-down" } else { "" }, x, y);
         self.set_topic(GroupTopic { is_row_name: true, ..GroupTopic::of(name, false) });
         self.is_in_named_row = name.is_named;

@@ -2,6 +2,7 @@
 
 use super::{json, with_class};
 use picture::{DrawingOptions, PictureHistory, PictureMatch, draw_picture};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use trace::{
     DiskFault, Event, EventId, EventKind, FaultId, FaultKind, MessageId, Payload, ProcessId, ProcessInfo,
@@ -16,13 +17,24 @@ struct PictureRun {
 
 impl PictureRun {
     /// Each part comes with its node's number. Node 0 is the task's function, and an empty part is a crash.
+    /// The node's next part is its restart.
     fn of(parts: &[(u32, &str)]) -> Self {
         let process = |name: &str| ProcessInfo { name: name.to_owned(), kind: ProcessKind::Node };
         let mut trace = Trace { processes: vec![process("n1"), process("n2")], events: Vec::new() };
         let mut history = PictureHistory::default();
+        let mut crashed = BTreeSet::new();
         for (event, (node, part)) in (0..).zip(parts) {
             let at = Time::from_ms(10 * u64::from(event));
-            trace.events.push(Event { at, cause: None, kind: EventKind::Timer { process: ProcessId(0) } });
+            let process = ProcessId(node.saturating_sub(1));
+            let kind = if part.is_empty() {
+                crashed.insert(node);
+                EventKind::Kill { process }
+            } else if crashed.remove(node) {
+                EventKind::Start { process, incarnation: 2 }
+            } else {
+                EventKind::Timer { process }
+            };
+            trace.events.push(Event { at, cause: None, kind });
             history.add(
                 EventId(event),
                 at,
@@ -52,7 +64,47 @@ fn parts_join_in_the_order_of_nodes_and_the_latest_running_one_wins() {
     assert_eq!(run.history.data(&run.trace, 0), None);
     assert_eq!(run.text(1), "n2: b\nfirst");
     assert_eq!(run.text(2), "n1 (leader): a (changed)\nn2: b\nsecond");
-    assert_eq!(run.text(3), "n1 (down): a (down)\nn2: b\nfirst");
+    assert_eq!(run.text(3), "n1 (down): a (last known)\nn2: b\nfirst");
+}
+
+const BALANCER: &str =
+    r#"{"kind": "cells", "rows": {"n2": ["a"]}, "notes": {"n2": "busy"}, "note": "All is well."}"#;
+
+#[test]
+fn a_crash_says_nothing_about_the_processes_whose_rows_the_node_drew() {
+    let run = PictureRun::of(&[(1, BALANCER), (1, "")]);
+    assert_eq!(run.text(2), "n2: a (last known)\nn1 is down. This is what it last knew.");
+    let drawing = draw_picture(&run.data(2), &DrawingOptions::default());
+    assert_eq!(with_class(&drawing, "d-down"), ["a"]);
+}
+
+#[test]
+fn a_row_takes_the_state_of_the_process_that_it_names() {
+    let mut run = PictureRun::of(&[(1, BALANCER), (2, ""), (2, "null")]);
+    assert_eq!(run.text(2), "n2 (down): a\nAll is well.");
+    assert_eq!(run.text(3), "n2 (busy): a\nAll is well.");
+    run.trace.events[1].kind = EventKind::Pause { process: ProcessId(1) };
+    assert_eq!(run.text(2), "n2 (busy): a\nAll is well.", "that is how n1 sees the pause");
+    let mut own = PictureRun::of(&[(2, BALANCER), (2, BALANCER), (2, BALANCER)]);
+    own.trace.events[1].kind = EventKind::Pause { process: ProcessId(1) };
+    own.trace.events[2].kind = EventKind::Resume { process: ProcessId(1) };
+    assert_eq!([own.text(2), own.text(3)], ["n2 (paused): a\nAll is well.", "n2 (busy): a\nAll is well."]);
+}
+
+#[test]
+fn the_words_of_a_crashed_node_are_gone() {
+    let run = PictureRun::of(&[
+        (2, r#"{"kind": "cells", "rows": {"n2": []}}"#),
+        (1, r#"[{"kind": "cells", "rows": {"n1": []}, "note": "n1 leads."}, "n1 waits."]"#),
+        (1, ""),
+    ]);
+    assert_eq!(run.text(3), "n1 (down): empty\nn2: empty\nn1 is down.");
+}
+
+#[test]
+fn a_node_that_restarts_without_a_picture_has_none() {
+    let run = PictureRun::of(&[(1, BALANCER), (1, ""), (1, "null")]);
+    assert_eq!(run.history.data(&run.trace, 3), None);
 }
 
 #[test]
