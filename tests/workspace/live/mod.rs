@@ -3,6 +3,7 @@
 mod actions;
 mod arenas;
 mod demos;
+mod faulted_pictures;
 mod guesses;
 mod guide;
 mod limits;

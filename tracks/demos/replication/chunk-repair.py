@@ -127,7 +127,7 @@ def draw_locations() -> dict:
             notes[name] = f"only {len(servers)} of {COPIES}"
     silent = ", ".join(p for p in node.peers if p not in reports)
     note = "All servers report their chunks in heartbeats."
-    if recovered:
+    if recovered and now() <= DEAD_MS:
         note = "The master has restarted, and rebuilds"
         note += " this table from heartbeats."
     elif silent:

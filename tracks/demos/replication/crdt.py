@@ -162,7 +162,7 @@ def picture() -> list[dict]:
     else:
         parts[0]["note"] = "A merge keeps the larger number of each node."
     if unanswered and all(unanswered.get(p, 0) > 1 for p in node.peers):
-        parts[-1]["notes"] = {node.id: "cut off"}
+        parts[-1]["notes"] = {node.id: "hears nobody"}
     return parts
 
 

@@ -72,7 +72,7 @@ def picture(unused: list[str]) -> list[dict]:
         "kind": "cells",
         "title": "Requests that the balancer sent to each server",
         "rows": {s: [r for r in requests if r["server"] == s] for s in servers},
-        "notes": {server: "down" for server in unused},
+        "notes": {server: "marked down" for server in unused},
         "note": note if requests else f"The policy is {name}.",
         "slots": 3,
     }

@@ -1,6 +1,7 @@
 //! Plays a demo once, like a viewer who follows all steps, moves a slider with `do`, and then presses every button.
 
 mod controls;
+mod detour;
 mod marks;
 mod moment;
 mod problems;

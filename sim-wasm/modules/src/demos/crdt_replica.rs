@@ -230,7 +230,7 @@ impl DurableProtocol for CrdtReplica {
     fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
         let silent = self.unanswered.iter().filter(|(_, count)| **count > 1);
         let is_alone = !self.unanswered.is_empty() && silent.count() + 1 == context.nodes().len();
-        let warning = is_alone.then(|| "cut off".to_owned());
+        let warning = is_alone.then(|| "hears nobody".to_owned());
         let me = context.my_name();
         let counter = self.state.draw_counter(context);
         if self.state.adds.is_empty() {

@@ -42,6 +42,7 @@ struct ChunkNode {
     reports: Vec<ChunkReport>,
     /// The server from which each repaired chunk came.
     copied_from: BTreeMap<String, ProcessId>,
+    started_ms: u64,
 }
 
 impl ChunkNode {
@@ -95,7 +96,7 @@ impl ChunkNode {
         let mut silent = context.peers();
         silent.retain(|peer| self.reports.iter().all(|report| report.server != *peer));
         let silent: Vec<&str> = silent.into_iter().map(|server| context.name(server)).collect();
-        let note = if context.incarnation() > 1 {
+        let note = if context.incarnation() > 1 && context.now_ms() <= self.started_ms + DEAD_MS {
             "The master has restarted, and rebuilds this table from heartbeats.".to_owned()
         } else if silent.is_empty() {
             "All servers report their chunks in heartbeats.".to_owned()
@@ -114,6 +115,7 @@ impl DurableProtocol for ChunkNode {
     }
 
     fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
+        self.started_ms = context.now_ms();
         self.on_timer(0, context);
     }
 

@@ -248,7 +248,7 @@ impl Protocol for LoadBalancer {
         let mut probes = Picture::new("cells", "Latest health probes");
         for server in self.config.processes("servers", context) {
             let name = context.name(server);
-            let down = self.is_down(server).then_some("down");
+            let down = self.is_down(server).then_some("marked down");
             let draw_probe =
                 |ok: &bool| if *ok { Item::new("ok") } else { Item::new("failed").tone(Tone::Bad) };
             probes = probes.row(name, self.servers.get(server).probes.items().map(draw_probe));
