@@ -12,7 +12,7 @@ pub const STARTER: &str = "starter;";
 
 /// Work that the page has reported as saved.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum SavedWork {
+pub enum ConfirmedWork {
     /// An editor's text, which an edit may replace.
     Text(String),
     /// A text that was put aside, which must stay as it is.
@@ -40,8 +40,8 @@ pub struct ModelLearner<'a> {
     place: LessonPlace,
     /// The number of actions so far, which makes each new text and answer unique.
     actions: usize,
-    unconfirmed: Vec<SavedWork>,
-    pub saved: Vec<SavedWork>,
+    unconfirmed: Vec<ConfirmedWork>,
+    pub saved: Vec<ConfirmedWork>,
     pub given_up: GivenUpTexts,
 }
 
@@ -96,14 +96,14 @@ impl<'a> ModelLearner<'a> {
     fn type_text(&mut self, text: &str) {
         self.given_up.edited.push((self.program.text().to_owned(), text.to_owned()));
         self.program.change(text, false);
-        self.unconfirmed.push(SavedWork::Text(text.to_owned()));
+        self.unconfirmed.push(ConfirmedWork::Text(text.to_owned()));
     }
 
     fn replace(&mut self, text: &str) {
         let before = self.program.text().to_owned();
         if before != text {
             self.program.change(text, true);
-            self.unconfirmed.extend([SavedWork::Version(before), SavedWork::Text(text.to_owned())]);
+            self.unconfirmed.extend([ConfirmedWork::Version(before), ConfirmedWork::Text(text.to_owned())]);
         }
     }
 
@@ -131,14 +131,14 @@ impl<'a> ModelLearner<'a> {
         let tasks = serde_json::json!({ TASK: { "program": { "current": text } } });
         let file = serde_json::json!({ "format": "netsplit-backup", "version": 1, "tasks": tasks });
         Backup::parse(&file.to_string()).unwrap().import();
-        self.unconfirmed.push(SavedWork::Text(text));
+        self.unconfirmed.push(ConfirmedWork::Text(text));
     }
 
     fn answer(&mut self, part: usize) {
         let before = self.place.clone();
         self.place.answers.insert(part, PartAnswer::Chosen(1));
         self.place.save(TASK, &before);
-        self.unconfirmed.push(SavedWork::Answer(part));
+        self.unconfirmed.push(ConfirmedWork::Answer(part));
     }
 
     fn run(&mut self, seed: u64) {
@@ -150,6 +150,6 @@ impl<'a> ModelLearner<'a> {
         let program = self.program.text().to_owned();
         Passes::record(TASK, PassedProgram { program, passed: 1, ..PassedProgram::default() });
         HuntRecord::load(TASK).with_find(("hunt".to_owned(), seed)).save(TASK);
-        self.unconfirmed.extend([SavedWork::Tick(stage), SavedWork::Pass, SavedWork::Find(seed)]);
+        self.unconfirmed.extend([ConfirmedWork::Tick(stage), ConfirmedWork::Pass, ConfirmedWork::Find(seed)]);
     }
 }

@@ -5,7 +5,7 @@ mod learner;
 
 use super::{DraftVersions, HuntRecord, LessonPlace, OpenProgram, Passes, TaskProgress};
 use browser::ModelBrowser;
-use learner::{GivenUpTexts, ModelLearner, STARTER, SavedWork, TASK};
+use learner::{ConfirmedWork, GivenUpTexts, ModelLearner, STARTER, TASK};
 use std::sync::Arc;
 
 const ACTIONS_PER_TAB: usize = 8;
@@ -21,7 +21,7 @@ const FORMAT_8: [(&str, &str); 4] = [
 
 struct ModelVisit {
     browser: Arc<ModelBrowser>,
-    saved: Vec<SavedWork>,
+    saved: Vec<ConfirmedWork>,
     given_up: GivenUpTexts,
 }
 
@@ -38,10 +38,10 @@ fn visit(seed: u64) -> ModelVisit {
     });
     let mut visit = ModelVisit { browser, saved: Vec::new(), given_up: GivenUpTexts::default() };
     if has_old_work {
-        visit.saved.extend([SavedWork::Text("old draft;".to_owned()), SavedWork::Answer(0)]);
+        visit.saved.extend([ConfirmedWork::Text("old draft;".to_owned()), ConfirmedWork::Answer(0)]);
         visit
             .saved
-            .extend(["old version;", "older version;"].map(|text| SavedWork::Version(text.to_owned())));
+            .extend(["old version;", "older version;"].map(|text| ConfirmedWork::Version(text.to_owned())));
     }
     for (saved, given_up) in tabs {
         visit.saved.extend(saved);
@@ -54,7 +54,7 @@ fn visit(seed: u64) -> ModelVisit {
 
 impl ModelVisit {
     /// Returns the saved work that a new tab doesn't find.
-    fn lost(&self) -> Vec<SavedWork> {
+    fn lost(&self) -> Vec<ConfirmedWork> {
         let mut tabs = self.browser.open(1, |_| {
             let versions = DraftVersions::load(TASK);
             self.saved.iter().filter(|work| !self.is_found(work, &versions)).cloned().collect()
@@ -62,14 +62,16 @@ impl ModelVisit {
         tabs.remove(0)
     }
 
-    fn is_found(&self, work: &SavedWork, versions: &DraftVersions) -> bool {
+    fn is_found(&self, work: &ConfirmedWork, versions: &DraftVersions) -> bool {
         match work {
-            SavedWork::Version(text) if !self.given_up.used.contains(text) => self.is_kept(text, versions),
-            SavedWork::Text(text) | SavedWork::Version(text) => self.lives_on(text, versions),
-            SavedWork::Answer(part) => LessonPlace::load(TASK).answers.contains_key(part),
-            SavedWork::Tick(stage) => TaskProgress::load(stage).is_some_and(TaskProgress::is_solved),
-            SavedWork::Pass => !Passes::load(TASK).is_empty(),
-            SavedWork::Find(seed) => HuntRecord::load(TASK).finds.iter().any(|(_, found)| found == seed),
+            ConfirmedWork::Version(text) if !self.given_up.used.contains(text) => {
+                self.is_kept(text, versions)
+            }
+            ConfirmedWork::Text(text) | ConfirmedWork::Version(text) => self.lives_on(text, versions),
+            ConfirmedWork::Answer(part) => LessonPlace::load(TASK).answers.contains_key(part),
+            ConfirmedWork::Tick(stage) => TaskProgress::load(stage).is_some_and(TaskProgress::is_solved),
+            ConfirmedWork::Pass => !Passes::load(TASK).is_empty(),
+            ConfirmedWork::Find(seed) => HuntRecord::load(TASK).finds.iter().any(|(_, found)| found == seed),
         }
     }
 
