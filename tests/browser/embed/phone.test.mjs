@@ -121,7 +121,8 @@ test("on a phone, both sides of a pair show the same view, also on the demo's pa
   await expect(titles).toHaveText([/^The view change/, /^The view change/]);
   await button(page, "Cluster only").click();
   await expectViews(page, ["cluster", "cluster"]);
-  await node(page, "n2").first().click();
+  // The arena takes the click, and finds the node by its position.
+  await node(page, "n2").first().locator(".glyph-body").click({ force: true });
   await page.getByRole("menuitem", { name: "Crash" }).first().click();
   await node(page, "n2", "[data-status=crashed]").first().waitFor();
   await settled(page);
@@ -136,8 +137,9 @@ test("on a phone, the parameter show overrides the view of a step", async ({ pag
 }, PHONE_WINDOW);
 
 test("on a phone, a still shows the view that its player will show", async ({ page, open }) => {
-  const seen = async () => ({ views: await viewsOf(page), titles: await page.locator(".d-title:visible").allTextContents() });
-  const figures = ["stale-cache?controls=play&steps=3", "gossip?controls=loop&steps=2", "stale-cache?controls=play&steps=3&show=both"];
+  const seen = async () => ({ views: await viewsOf(page), titles: await page.locator(".cluster-picture:visible .d-title").allTextContents() });
+  // A loop would load its player by itself, while the test reads the still.
+  const figures = ["stale-cache?controls=play&steps=3", "gossip?controls=play&steps=2", "stale-cache?controls=play&steps=3&show=both"];
   for (const address of ["gossip?step=2", "stale-cache?step=3", "pbft?step=4", ...figures]) {
     await page.goto("about:blank");
     await open(`#/demo/${address}&view=embed`);
