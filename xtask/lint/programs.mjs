@@ -78,7 +78,7 @@ const LIBRARY = ["load/polyfill/library", "load/polyfill/stdlib", "run/record", 
 function libraryFile(path) {
   const { text, places } = program("library", [path]);
   const isUndefined = (name) => !new RegExp(`^(def |class |from .* import (.* )?)?${name}\\b`, "m").test(text);
-  const typing = ["Any", "Awaitable", "Callable", "Coroutine", "Iterable", "Iterator", "Sequence"].filter(isUndefined);
+  const typing = ["Any", "Awaitable", "Callable", "Coroutine", "Generator", "Iterable", "Iterator", "Sequence"].filter(isUndefined);
   const outside = [...new Set(text.match(/(?<![\w."'])_sim_\w+/g))].filter(isUndefined);
   // The support for edits builds classes at run time, so Pyright can't know their attributes.
   const settings = `# pyright: reportSelfClsParameterName=false, reportAttributeAccessIssue=${!path.startsWith(LIBRARY[0])}`;

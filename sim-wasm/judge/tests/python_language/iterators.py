@@ -60,3 +60,90 @@ class Ring:
         return (name.upper() for name in "ab")
 print(list(Ring()), "B" in Ring())
 #> ['A', 'B'] True
+
+## reversed sees what changes under it
+from array import array
+from collections import OrderedDict, UserList, deque
+from collections.abc import Sequence
+class Log(list):
+    pass
+def visit(items, order):
+    seen = []
+    for item in order(items):
+        seen.append(item)
+        items[0] = 9
+        items[2] = 7
+    return seen
+for items in [[1, 2, 3], Log([1, 2, 3]), UserList([1, 2, 3]), deque([1, 2, 3]), bytearray([1, 2, 3]), array("i", [1, 2, 3])]:
+    print(visit(items, reversed))
+class View(Sequence):
+    def __init__(self):
+        self.items = [1, 2, 3]
+    def __len__(self):
+        return len(self.items)
+    def __getitem__(self, index):
+        return self.items[index]
+    def __setitem__(self, index, value):
+        self.items[index] = value
+print(visit(View(), reversed), visit(View(), iter), visit(bytearray([1, 2, 3]), iter))
+def shrink(items):
+    seen = []
+    for item in reversed(items):
+        seen.append(item)
+        del items[0]
+    return seen
+def forget(table):
+    for key in reversed(table):
+        del table[key]
+print(shrink([1, 2, 3]), attempt(lambda: shrink(deque([1, 2, 3]))))
+print(attempt(lambda: forget({1: 2, 3: 4})), attempt(lambda: forget(OrderedDict({1: 2, 3: 4}))))
+numbers = array("i", [1])
+forwards = iter(numbers)
+numbers += array("i", [2])
+print(list(forwards))
+#> [3, 2, 9]
+#> [3, 2, 9]
+#> [3, 2, 9]
+#> [3, 2, 9]
+#> [3, 2, 9]
+#> [3, 2, 9]
+#> [3, 2, 9] [1, 2, 7] [1, 2, 7]
+#> [3, 3, 3] RuntimeError
+#> RuntimeError RuntimeError
+#> [1, 2]
+
+## yield from passes send, throw and close on to a class, and gets its result
+class Plain:
+    def __iter__(self):
+        return self
+    def __next__(self):
+        return "next"
+class Full(Plain):
+    def send(self, value):
+        if value == "stop":
+            raise StopIteration("result")
+        return "sent " + value
+    def throw(self, error):
+        return "caught " + error.args[0]
+    def close(self):
+        print("closed")
+def relay(items):
+    result = yield from items
+    yield result
+def started(items):
+    generator = relay(items)
+    next(generator)
+    return generator
+full = started(Full())
+print(full.send("a"), next(full), full.throw(KeyError("b")), full.send("stop"))
+full = started(Full())
+full.close()
+print(attempt(lambda: started(Plain()).send("a")), attempt(lambda: started(Plain()).throw(KeyError("b"))), list(relay([1])))
+def nested():
+    yield from (yield)
+waiting = nested()
+print(next(waiting), waiting.send([5]))
+#> sent a next caught b result
+#> closed
+#> AttributeError KeyError [1, None]
+#> None 5

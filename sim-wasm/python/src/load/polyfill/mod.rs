@@ -166,6 +166,11 @@ impl<'a> Visitor<'a> for Polyfiller<'a> {
             }
             Expr::Name(_) => self.redirect_builtin(expr),
             Expr::Attribute(attribute) => return self.visit_attribute(attribute),
+            Expr::YieldFrom(delegation) => {
+                // The operand may be a `yield`, which needs brackets of its own.
+                let call = format!("{}stdlib_builtins_delegation._delegate((", files::PREFIX);
+                self.edits.surround(&*delegation.value, &call, "))");
+            }
             _ => {}
         }
 

@@ -62,7 +62,7 @@ class array:
         return other + self.tobytes() if isinstance(other, bytes) else NotImplemented
 
     def __iadd__(self, other: "array") -> "array":
-        self._items = (self + other)._items
+        self._items[:] = (self + other)._items
         return self
 
     def __lt__(self, other: object) -> bool:

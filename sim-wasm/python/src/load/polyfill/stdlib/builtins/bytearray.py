@@ -42,10 +42,11 @@ class bytearray:
         return len(self.__value__)
 
     def __iter__(self) -> Iterator[int]:
-        return iter(self.__value__)
-
-    def __reversed__(self) -> Iterator[int]:
-        return iter(self.__value__[::-1])
+        # A loop may change the bytes, which replaces `__value__`.
+        index = 0
+        while index < len(self.__value__):
+            yield self.__value__[index]
+            index += 1
 
     def __contains__(self, part: Any) -> bool:
         return part in self.__value__

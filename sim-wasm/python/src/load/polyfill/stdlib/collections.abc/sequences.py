@@ -15,7 +15,10 @@ class Sequence(Collection):
     def __len__(self) -> int: ...
 
     def __iter__(self) -> Iterator:
-        return iter([self.__getitem__(index) for index in range(len(self))])
+        index = 0
+        while index < len(self):
+            yield self.__getitem__(index)
+            index += 1
 
     def __contains__(self, value: object) -> bool:
         return value in list(self)
