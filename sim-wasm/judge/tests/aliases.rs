@@ -120,13 +120,46 @@ fn an_old_program_may_define_a_new_name_itself() {
 }
 
 #[test]
-fn either_name_starts_a_schedule_even_if_the_other_is_a_helper() {
-    for (main, helper) in [("storm", "fault_schedule"), ("fault_schedule", "storm")] {
-        let report = run_schedule(&format!(
-            "def {helper}(name):\n    fault.kill(name)\nasync def {main}():\n    {helper}('n1')\n"
-        ));
-        assert!(report.passed(), "{main}: {}", format_diagnostics(&report.diagnostics));
+fn the_old_name_starts_a_schedule_only_if_the_new_one_is_missing() {
+    const NEW: &str = "async def fault_schedule():\n    fault.kill('n1')\n";
+    const UNUSED: &str = "async def storm():\n    pass\n";
+    for source in [
+        "async def storm():\n    fault.kill('n1')\n".to_owned(),
+        "def storm(name):\n    fault.kill(name)\nasync def fault_schedule():\n    storm('n1')\n".to_owned(),
+        format!("{NEW}{UNUSED}"),
+        format!("{UNUSED}{NEW}"),
+        format!("storm = ['n1']\n{NEW}"),
+        format!("{NEW}async def storm():\n    await fault_schedule()\n    fault.kill('n2')\n"),
+    ] {
+        let report = run_schedule(&source);
+        assert!(report.passed(), "{source}: {}", format_diagnostics(&report.diagnostics));
     }
+}
+
+#[test]
+fn a_wildcard_import_brings_no_old_name() {
+    let source = "from helpers import *\nfrom sim import *\nassert fold(1) == 2\n";
+    let source =
+        format!("{source}{}\n# file: helpers.py\ndef fold(x):\n    return x + 1\n", program("", "pass"));
+    let report = crate::common::handler::run(&source, "go");
+    assert!(report.passed(), "{}", format_diagnostics(&report.diagnostics));
+}
+
+#[test]
+fn a_new_keyword_of_a_prelude_wins_over_the_old_one() {
+    let body = r#"
+fired = []
+after(1, lambda: fired.append("new"), step=lambda: fired.append("old"))
+every(7, lambda: fired.append("new"), step=lambda: fired.append("old"))
+await sleep(10)
+assert fired == ["new", "new"]
+"#;
+    assert_passes("", body);
+    let scenario = OLD_SCENARIO
+        .replace("says=", "reason='the new text', says=")
+        .replace("step=", "step=print, handler=");
+    let report = judge::run(&spec(&scenario), FAILING_NODE, "main", 1).unwrap();
+    assert_eq!(format!("{:?}", report.checks).matches("the new text").count(), 2);
 }
 
 #[test]

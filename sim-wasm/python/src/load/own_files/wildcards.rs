@@ -5,6 +5,7 @@ use super::discovery::statements;
 use super::scopes::{ScopeNames, indentation_before};
 use super::statements::{is_in_sim, load, member};
 use super::{IMPORTING, OwnFile, OwnFiles};
+use crate::api::aliases::canonical_name;
 use crate::load::polyfill::is_builtin_name;
 use crate::syntax::outline::Outline;
 use ruff_python_ast::StmtImportFrom;
@@ -51,7 +52,8 @@ fn candidates(
     if !files.provides(module) {
         let mut names = wanted_names(file, files, &mut BTreeSet::new());
         names.retain(|name| match module {
-            "sim" => is_in_sim(name),
+            // An old name would replace a function of that name from another file.
+            "sim" => is_in_sim(name) && canonical_name(name) == name,
             _ => {
                 !name.starts_with('_')
                     && (!is_builtin_name(name) || (module, name.as_str()) == ("math", "pow"))

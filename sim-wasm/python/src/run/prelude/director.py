@@ -223,7 +223,7 @@ class _SimCheck:
         if ok:
             _sim_record_check(name, True)
             return True
-        _sim_record_check(name, False, reason if says is None else says, _sim_events(witness), _sim_events(promise), value, key)
+        _sim_record_check(name, False, reason if reason or says is None else says, _sim_events(witness), _sim_events(promise), value, key)
         return False
 
     def responses(self, name, find_problem):
@@ -291,7 +291,7 @@ def _sim_actor(name, handler=None, *, step=None):
     if handler is None and step is None:
         raise TypeError("actor: `handler` is missing. Usage: actor(name, handler)")
     _sim_join_actor(name)
-    _sim_actors[name] = handler if step is None else step
+    _sim_actors[name] = step if handler is None else handler
 
 
 async def _sim_heal_and_settle(*args, **kwargs):
@@ -301,7 +301,7 @@ async def _sim_heal_and_settle(*args, **kwargs):
 
 # `says` is the old name of `reason`.
 def _sim_activity(ok, reason="", *, says=None):
-    _sim_record_check("activity", bool(ok), reason if says is None else says, None if ok else [])
+    _sim_record_check("activity", bool(ok), reason if reason or says is None else says, None if ok else [])
 
 
 async def _sim_gather(*awaitables):

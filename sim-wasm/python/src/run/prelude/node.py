@@ -248,14 +248,14 @@ _sim_callbacks = {}
 
 # `step` is the old name of `handler`.
 def _sim_every(ms=None, handler=None, *, step=None):
-    handler = handler if step is None else step
+    handler = step if handler is None else handler
     _sim_check_handler(handler, "every(ms, handler) takes a function, its name without brackets")
     _sim_callbacks[_sim_timer(ms, True)] = handler
 
 
 # `step` is the old name of `handler`.
 def _sim_after(ms=None, handler=None, *, step=None):
-    handler = handler if step is None else step
+    handler = step if handler is None else handler
     _sim_check_handler(handler, "after(ms, step) takes a function, its name without brackets")
     _sim_callbacks[_sim_timer(ms, False)] = handler
 

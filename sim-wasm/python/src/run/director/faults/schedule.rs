@@ -18,7 +18,7 @@ use crate::run::director::files::scenarios::PRELUDE;
 use crate::run::director::functions::generated_prelude;
 use crate::run::director::host::{DirectorHost, time_to_python};
 use crate::run::director::state::PendingWait;
-use crate::syntax::outline::Outline;
+use crate::syntax::bindings::ScopeBindings;
 use monty_types::{CallArgs, ExcType, MontyObject};
 use trace::{Diagnostic, Origin, Time};
 
@@ -168,16 +168,12 @@ impl DirectorHost<'_> {
     }
 }
 
-/// Returns the function to run. The old name wins, because an old program may use the new one for something
-/// else. The exception is a `fault_schedule` that calls a helper with the old name.
+/// Returns the function to run. The old name counts only in a program that lacks today's.
 fn entry_point(script: &PythonScript) -> &'static str {
     let Ok(module) = script.source().parse() else { return SCHEDULE_FUNCTION };
-    let is_helper = module.body.chunks(1).map(Outline::of).any(|statement| {
-        statement.definitions.contains(SCHEDULE_FUNCTION)
-            && statement.free_names.contains(OLD_SCHEDULE_FUNCTION)
-    });
-    let has_old_name = Outline::of(&module.body).definitions.contains(OLD_SCHEDULE_FUNCTION);
-    if has_old_name && !is_helper { OLD_SCHEDULE_FUNCTION } else { SCHEDULE_FUNCTION }
+    let names = ScopeBindings::of(&module.body).bound;
+    let is_old = names.contains(OLD_SCHEDULE_FUNCTION) && !names.contains(SCHEDULE_FUNCTION);
+    if is_old { OLD_SCHEDULE_FUNCTION } else { SCHEDULE_FUNCTION }
 }
 
 pub struct RunningSchedule {
