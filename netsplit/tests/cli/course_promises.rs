@@ -1,4 +1,4 @@
-//! Tests that tasks keep the promises of their lessons. `tracks/README.md` describes the three folders.
+//! Tests that tasks keep the promises of their lessons. `tracks/README.md` describes the four folders.
 
 use crate::{COURSE, UserFolder, checkout_file};
 use netsplit::judging::{in_parallel, list, run};
@@ -59,6 +59,16 @@ fn right_programs_pass_more_seeds_and_the_hunt() {
     let programs = files_in("tests/data/right_programs");
     assert_pass(&programs, "right-seeds", "--seeds 12", " 0 checks failed");
     assert_pass(&programs, "right-hunt", "--hunt", "Survived ");
+}
+
+#[test]
+fn a_run_fails_a_bug_in_another_design() {
+    let folder = UserFolder::empty("caught-programs");
+    for (task, path, text) in files_in("tests/data/caught_programs") {
+        let check = text.lines().next().and_then(|line| line.strip_prefix("# fails: ")).expect(&path);
+        folder.write(&path, &text);
+        folder.expect(&format!("run {} {path} --seed 1", task.id), 1, &format!("FAIL  {check}"));
+    }
 }
 
 #[test]

@@ -202,6 +202,37 @@ async def long_history():
     happened(cuts=1, operations=300)
 
 
+@scenario("n3 catches up on a long history in which two nodes took turns", checks=PROMISES, seeds=1)
+async def two_authors():
+    notes = Notes()
+    ana = client("ana")
+    values = places()
+    keys = ["lunch", "trip"]
+    disks.rules(sync_ms=1)
+    net.isolate("n3")
+    await fill_diaries(notes, ana, range(1, 56))
+    # Whichever node's edits reach n3 first, they leave out the middle edit of one note.
+    for authors in [["n1", "n2"], ["n2", "n1"], ["n1", "n2"]]:
+        for name, key in zip(authors, keys):
+            await notes.edit(ana, name, key, values.pop())
+        await notes.agree(keys, ["n1", "n2"])
+    await fill_diaries(notes, ana, range(56, 111))
+    await notes.agree(["diary-n1", "diary-n2"], ["n1", "n2"])
+    await notes.connect()
+    for _ in range(120):
+        await sleep(10)
+        await gather(*[notes.get("n3", key) for key in keys])
+    await notes.agree(keys)
+    happened(cuts=1, operations=220)
+
+
+async def fill_diaries(notes, caller, pages):
+    """Makes so many edits on n1 and n2 that a program may send them in several batches."""
+    for page in pages:
+        for name in ["n1", "n2"]:
+            await notes.edit(caller, name, f"diary-{name}", f"page {page}")
+
+
 @scenario("Messages are lost, duplicated and late", checks=PROMISES)
 async def bad_network():
     notes = Notes()

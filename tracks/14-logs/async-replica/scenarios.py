@@ -217,6 +217,28 @@ async def interrupted_promotion():
     happened(cuts=6, kills=4)
 
 
+@scenario("A replica restarts in the middle of another node's promotion", checks=CHECKS, seeds=1)
+async def restarted_helper():
+    shop = Shop()
+    # The promotion's first round of messages is fast, or its first two. A later round must not make up for a forgotten one.
+    for fast_ms in [8, 30]:
+        old, new, other = await shop.begin()
+        net.cut(old, new)
+        cut = net.cut(old, other)
+        promotion = start(shop.promote(new, timeout=2500))
+        await sleep(fast_ms)
+        delay(new, other, 400)
+        await sleep(40)
+        await shop.reboot([other])
+        net.heal(cut)
+        await shop.write(old)
+        net.link(new, other, LATENCY)
+        await promotion
+        await shop.read()
+        await shop.fail_over(old, new)
+    happened(cuts=4, kills=4)
+
+
 @scenario("A write is overtaken by another write, or by a failover", checks=CHECKS, seeds=1)
 async def overtaken_writes():
     shop = Shop()

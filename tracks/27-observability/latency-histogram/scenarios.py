@@ -122,3 +122,19 @@ async def equal_loads():
     latencies = await observe(caller, n1=[4] * 1100, n2=[300, 30_000])
     await collect("merged", caller, "n1 served 1,100 requests of 4 ms, and n2 one of 300 ms and one of 30 s.", latencies, [0.999, 1])
     happened(kills=4)
+
+
+@scenario("A node restarts, and none of its counts falls", checks=["recent-only"], seeds=1)
+async def hidden_restart():
+    caller = start_nodes(2)
+    old = [4] * 2 + [8] * 2 + [70] * 2 + [30_000] * 2
+    await collect("recent-only", caller, f"n2 served requests of {old} ms.", await observe(caller, n2=old), [0.5])
+    # Each time, one slow request gives way to two fast ones, so only the slow bucket's own count falls.
+    for slow_ms in [8, 70, 30_000]:
+        new = [4, 4] + old
+        new.remove(slow_ms)
+        await crash("n2", 50)
+        context = f"Before the previous collection, n2 had served requests of {old} ms. It restarted, and served requests of {new} ms."
+        await collect("recent-only", caller, context, await observe(caller, n2=new), [0.9])
+        old = new
+    happened(kills=3)

@@ -1,7 +1,9 @@
 def increase(old: list[int], new: list[int]) -> list[int]:
     """Return the histogram of what a node observed between two scrapes."""
     growth = [after - before for before, after in zip(old, new)]
-    return new if min(growth) < 0 else growth
+    # Without a restart, the growth is a cumulative histogram too.
+    is_histogram = growth[0] >= 0 and growth == sorted(growth)
+    return growth if is_histogram else new
 
 
 def histogram_quantile(q: float, histogram: list[int]) -> float | None:

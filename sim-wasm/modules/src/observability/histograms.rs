@@ -37,9 +37,11 @@ impl LatencyHistograms {
     pub fn add(&mut self, response: &Message<'_>) {
         let new: BucketCounts = std::array::from_fn(|i| amount(response.list("counts").get(i)));
         let old = self.collected.insert(response.from, new).unwrap_or_default();
-        let restarted = new.iter().zip(old).any(|(new, old)| *new < old);
-        for (i, sum) in self.recent.iter_mut().enumerate() {
-            *sum = sum.saturating_add(if restarted { new[i] } else { new[i] - old[i] });
+        let growth: BucketCounts = std::array::from_fn(|i| new[i] - old[i]);
+        // Without a restart, the growth is a cumulative histogram too.
+        let restarted = growth[0] < 0 || !growth.is_sorted();
+        for (sum, count) in self.recent.iter_mut().zip(if restarted { new } else { growth }) {
+            *sum = sum.saturating_add(count);
         }
     }
 
