@@ -71,11 +71,15 @@ def follow() -> None:
 
 
 def observe_term(term: int) -> None:
-    global current_term, voted_for
+    global current_term, voted_for, role
     if term > current_term:
+        # Other nodes keep their deadline. Otherwise a candidate that
+        # they refuse could postpone their elections forever.
+        if role == "leader":
+            reset_timer()
         current_term = term
         voted_for = None
-        follow()
+        role = "follower"
 
 
 def vote(candidate: str) -> bool:
@@ -88,11 +92,12 @@ def vote(candidate: str) -> bool:
 
 
 async def start_election() -> None:
-    global role, votes
+    global role, voted_for, votes
     observe_term(current_term + 1)
-    vote(node.id)
     role = "candidate"
+    voted_for = node.id
     votes = {node.id}
+    reset_timer()
     await save()
     broadcast({"type": "request_vote", "candidate": node.id})
 
