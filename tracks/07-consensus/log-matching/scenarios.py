@@ -27,14 +27,14 @@ def judge_repair(leader, follower, terms):
 
 def judge_resends(leader, follower):
     responses = trace.messages(src=follower, dest=leader, type="append_entries_response")
-    confirmations = [message for message in responses if message["body"]["success"] and message["delivered"]]
+    acknowledgements = [message for message in responses if message["body"]["success"] and message["delivered"]]
     for request in trace.messages(src=leader, dest=follower, type="append_entries"):
         first = request["body"]["prev_log_index"] + 1
-        for response in confirmations:
+        for response in acknowledgements:
             match, at = response["body"]["match"], response["delivered"][0]["at"]
             # A response can wait a few ms for the leader's disk.
             if at + 5 < request["sent_at"] and first <= match:
-                reason = f"{follower} had confirmed index {match} by {at:,.0f} ms, but {leader} sent the entries "
+                reason = f"{follower} had acknowledged index {match} by {at:,.0f} ms, but {leader} sent the entries "
                 reason += f"from index {first} again at {request['sent_at']:,.0f} ms."
                 check("no-resend", False, reason, [response, request])
                 return
@@ -98,7 +98,7 @@ async def late_request():
     before = last_index("n2")
     for _ in range(4):
         await wait_for(sent="append_entries_response", src="n2", timeout=100)
-        reason = f"n2 had confirmed {before} entries. After a late request, it had {last_index('n2')} "
+        reason = f"n2 had acknowledged {before} entries. After a late request, it had {last_index('n2')} "
         check("no-lost-entries", last_index("n2") >= before, reason + f"at {now():,.0f} ms.", [late, latest_event()])
     judge_resends("n1", "n2")
 

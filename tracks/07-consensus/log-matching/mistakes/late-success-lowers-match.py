@@ -1,5 +1,5 @@
 # fails: no-resend
-# why: Your leader lets a late response lower `match_index`, so it forgets what the follower has confirmed. Keep the higher of the two values.
+# why: Your leader lets a late response lower `match_index`, so it forgets what the follower has acknowledged. Keep the higher of the two values.
 def update_progress(peer: str, response: dict) -> None:
     if response["success"]:
         match_index[peer] = response["match"]
