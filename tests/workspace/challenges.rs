@@ -2,14 +2,19 @@
 //!
 //! `BLESS=1 ./dev unit transcripts` regenerates the transcripts. Read the stories that have changed.
 
+mod authors;
+mod claims;
+mod odd_days;
+mod story_check;
+
 use expect_test::expect_file;
 use netsplit::playthrough::{at_once, responder, simulator};
 use proof::{ChallengeProof, Simulator};
 use std::cell::RefCell;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
-use trace::{EventKind, Payload, ProcessId, Time, Value};
-use tracks::challenge::{Challenge, DayRun, GoalMeasure, LossStep, LossStory, SlotSetting};
+use story_check::story_flaws;
+use tracks::challenge::{Challenge, DayRun, GoalMeasure, SlotSetting, StoryClaim};
 use tracks::demo::Demo;
 use worker_api::{FIRST_SEED, Response};
 
@@ -40,108 +45,12 @@ fn play_and_check(challenge: &Challenge) -> String {
         let response = respond(request);
         let setting = settings.borrow_mut().next().unwrap();
         let run = run_of(challenge, &setting, response.clone());
-        if let Some(story) = &run.story {
-            StoryCheck { run: &run, story, setting: challenge.link_text(&setting) }.check();
-        }
+        assert_eq!(story_flaws(&run), [""; 0], "{}", challenge.link_text(&setting));
         Box::pin(std::future::ready(response))
     });
     let proof = at_once(ChallengeProof::play_seeds(&checking, challenge, 1));
     assert_eq!(proof.problems(), [""; 0]);
     proof.transcript()
-}
-
-/// Checks a story with nothing but the raw events of the trace and the verdicts of the checks.
-struct StoryCheck<'a> {
-    run: &'a DayRun,
-    story: &'a LossStory,
-    setting: String,
-}
-
-impl StoryCheck<'_> {
-    #[track_caller]
-    fn require(&self, holds: bool) {
-        assert!(holds, "{}: {:#?}", self.setting, self.story);
-    }
-
-    fn check(&self) {
-        let Self { run, story, .. } = self;
-        self.require((2..=4).contains(&story.steps.len()));
-        self.require(story.steps.is_sorted_by_key(|step| step.at));
-        self.require(story.moment <= run.end);
-        self.check_request();
-        for link in &story.path {
-            self.require(self.links_of_request().contains(link));
-        }
-        for step in &story.steps {
-            self.check_place_and_time(step);
-            self.check_claims(step);
-        }
-    }
-
-    /// The request and its fellows must really have missed the goal.
-    fn check_request(&self) {
-        let goal = self.run.goals.iter().find(|goal| goal.measure == self.story.measure).unwrap();
-        let missed = self.run.requests.iter().filter(|request| match goal.measure {
-            GoalMeasure::Wrong(kind) => request.wrong.contains(&kind),
-            GoalMeasure::Served => !request.is_served,
-            GoalMeasure::Wait => request.is_served && request.wait_ms() > f64::from(goal.limit.unwrap()),
-            GoalMeasure::Cost => false,
-        });
-        let numbers = Vec::from_iter(missed.map(|request| request.number));
-        self.require(numbers.contains(&self.story.number));
-        self.require(numbers.len() == self.story.others + 1);
-    }
-
-    fn links_of_request(&self) -> Vec<[ProcessId; 2]> {
-        let number = Value::Int(self.story.number.try_into().unwrap());
-        let link = |kind: &EventKind| {
-            let EventKind::Send { from, to, payload, .. } = kind else { return None };
-            let Payload::Body(body) = &**payload else { return None };
-            let Value::List(numbers) = body.get("for")? else { return None };
-            numbers.contains(&number).then_some([*from, *to])
-        };
-        self.run.trace.events.iter().filter_map(|event| link(&event.kind)).collect()
-    }
-
-    /// Steps about a changed price, another buyer or the audit can stand at a process that only other requests have reached.
-    fn check_place_and_time(&self, step: &LossStep) {
-        let events = &self.run.trace.events;
-        self.require(step.at <= events.last().unwrap().at);
-        self.require(self.run.design.process(self.run.trace.process_name(step.process)).is_some());
-        if matches!(self.story.measure, GoalMeasure::Wrong(_)) {
-            let is_sender =
-                |kind: &EventKind| matches!(kind, EventKind::Send { from, .. } if *from == step.process);
-            self.require(events.iter().any(|event| is_sender(&event.kind)));
-        } else {
-            let request = &self.run.requests[self.story.number - 1];
-            self.require((request.sent..=request.ended).contains(&step.at));
-            self.require(self.links_of_request().as_flattened().contains(&step.process));
-        }
-    }
-
-    fn happens_at(&self, at: Time, test: impl Fn(&EventKind) -> bool) -> bool {
-        self.run.trace.events.iter().any(|event| event.at == at && test(&event.kind))
-    }
-
-    /// Each of these words needs its event at the moment of the step.
-    fn check_claims(&self, step: &LossStep) {
-        let says = |words: &[&str]| words.iter().any(|word| step.text.contains(word));
-        if says(&["**crashes**", "**goes down**"]) {
-            self.require(self.happens_at(step.at, |kind| *kind == EventKind::Kill { process: step.process }));
-        }
-        if says(&["**down**", "**lost**", "**can't reach**", "**cut**"]) {
-            self.require(self.happens_at(step.at, |kind| matches!(kind, EventKind::Drop { .. })));
-        }
-        if says(&["retries", "also sends", "sends it again", "**confirms**", "sells"]) {
-            let is_sent =
-                |kind: &EventKind| matches!(kind, EventKind::Send { from, .. } if *from == step.process);
-            self.require(self.happens_at(step.at, is_sent));
-        }
-        if says(&["**refuses**", "**drops**", "no seat left", "stops waiting"]) {
-            let is_noted = |kind: &EventKind| matches!(kind, EventKind::Metric { process, .. } if *process == step.process);
-            self.require(self.happens_at(step.at, is_noted));
-        }
-    }
 }
 
 macro_rules! transcripts {
@@ -183,6 +92,21 @@ fn each_challenge_has_a_transcript() {
         let name = PathBuf::from(file.unwrap().file_name()).with_extension("txt");
         assert!(in_repository("tests/data/golden/challenges").join(&name).exists(), "{}", name.display());
     }
+}
+
+/// Until the failover, an order is retried at the server that knows its key. The second charge comes from a later attempt.
+#[test]
+fn a_story_blames_the_attempt_that_was_charged() {
+    let day = "load = [{ until = 1000, per_second = 20 }], patience_ms = 1000, orders_percent = 100, events = [{ at = 0, fault.cut = { from = 'b1', to = 'a1' } }]";
+    let balancer =
+        "modules = { retry = { attempts = 9 }, timeout = { ms = 50 }, failover = { silence_ms = 300 } }";
+    let line = format!("{day}; {balancer}; count = 2, modules.local_keys = {{}}; modules.database = {{}}");
+    let run = odd_days::play(&odd_days::challenge_of(&line)).unwrap();
+    let story = run.story.unwrap();
+    let receiver =
+        story.path.iter().map(|[_, to]| *to).find(|to| run.trace.process_name(*to) == "b2").unwrap();
+    let blame = [StoryClaim::Retries { to: receiver }, StoryClaim::KeyIsNew { receiver }];
+    assert_eq!(story.steps[2].claims, blame);
 }
 
 #[test]
@@ -255,26 +179,4 @@ fn free_play_that_serves_nobody_is_refused() {
     let mut challenge = changed_example("{ ms = 25 }", "{ ms = 400 }");
     challenge.free_play = true;
     assert_unfair(&challenge, 1, "no request is served");
-}
-
-/// Authors can combine modules and faults that no challenge of the course does.
-#[test]
-fn odd_designs_get_true_stories() {
-    let text = example().replace("[\"stale\"]", "[\"stale\", \"twice\", \"lost\", \"resold\"]");
-    let crash = "price = 40 }, { at = 700, until = 800, text = '', short = '', fault.crash = 'database1' }]";
-    let text = text.replace("price = 40 }]", &format!("{crash}\norders_percent = 50"));
-    for [server, database] in [
-        ["first_only = {}, batch = { ms = 50 }", "all_seats = { count = 9 }"],
-        ["first_only = {}, timeout = { ms = 50 }", "own_seats = { count = 99 }"],
-        ["read_replicas = {}", "async_copy = { every_ms = 5000 }"],
-        ["first_only = {}, confirm_first = {}", "queue_limit = { length = 1 }, compute = { ms = 30 }"],
-    ] {
-        let text = text.replace("modules.compute = { ms = 25 }", &format!("modules = {{ {server} }}"));
-        let text =
-            text.replace("modules = { compute = { ms = 30 }", &format!("count = 2\nmodules = {{ {database}"));
-        let challenge = read(&text);
-        let start = challenge.start_setting();
-        let run = run_of(&challenge, &start, responder()(challenge.design(&start).request(FIRST_SEED)));
-        StoryCheck { run: &run, story: run.story.as_ref().unwrap(), setting: server.to_owned() }.check();
-    }
 }

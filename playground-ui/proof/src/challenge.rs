@@ -73,15 +73,20 @@ impl<'a> ChallengeProof<'a> {
     }
 
     /// Plays each setting with this many seeds. The transcript needs only one.
+    /// A day that can't be played ends the proof, because it can take long, and the next ones often fail in the same way.
     pub async fn play_seeds(simulator: &Simulator<'_>, challenge: &'a Challenge, seeds: u32) -> Self {
         let mut proof = Self { challenge, played: Vec::new(), flaws: Vec::new() };
         for setting in challenge.proved_settings() {
             for seed in (FIRST_SEED..).take(seeds as usize) {
                 let run = play_day(simulator, challenge, &setting, seed).await;
+                let is_unplayable = run.is_err();
                 if let Err(flaw) = run.and_then(|run| proof.add(&setting, seed, &run)) {
                     proof
                         .flaws
                         .push(format!("With {} and seed {seed}: {flaw}", challenge.link_text(&setting)));
+                    if is_unplayable {
+                        return proof;
+                    }
                     break;
                 }
             }

@@ -106,6 +106,28 @@ impl ChallengeTier {
         names.iter().any(|name| self.modules.contains_key(*name))
     }
 
+    #[must_use]
+    pub fn option(&self, module: &str, name: &str) -> Option<u32> {
+        self.modules.get(module)?.get(name).copied()
+    }
+
+    /// Returns whether the same request can go to any process of the next tier.
+    pub(super) fn takes_turns(&self) -> bool {
+        let router = self.stack().last().expect("a tier has a router or a store").name;
+        [DEFAULT_ROUTER, "health_checks", "fewest_waiting"].contains(&router)
+    }
+
+    /// Returns whether the tier keeps orders on purpose, and not because it is busy.
+    #[must_use]
+    pub fn holds_orders(&self) -> bool {
+        self.is_queue() || self.has_module(&["batch"])
+    }
+
+    /// Returns whether the tier confirms an order before it passes that on.
+    pub(super) fn confirms_early(&self) -> bool {
+        self.is_queue() || self.has_module(&["confirm_first"])
+    }
+
     /// Returns whether the tier confirms orders, and keeps them until the next tier has room.
     #[must_use]
     pub fn is_queue(&self) -> bool {
@@ -145,9 +167,9 @@ impl Design {
         targets[users % targets.len()]
     }
 
-    /// Returns the processes to which this one can send a request or a copy.
+    /// Returns the processes to which the arena draws a link. Each database talks to all others, but they are drawn as a chain.
     #[must_use]
-    pub fn callees(&self, process: &DesignProcess) -> Vec<&DesignProcess> {
+    pub fn drawn_callees(&self, process: &DesignProcess) -> Vec<&DesignProcess> {
         let tier = &self.tiers[process.tier];
         let mut targets = self.targets(process.tier);
         if targets.is_empty() {

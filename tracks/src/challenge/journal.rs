@@ -1,7 +1,7 @@
 //! An index of a day's trace by the users' requests: their messages, what the modules decided, and where they waited.
 
 use super::{Design, DesignProcess};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use trace::{DropReason, Event, EventId, EventKind, FaultKind, Payload, ProcessId, Time, Trace, Value};
 
 /// A message takes at most this long between two processes in one place.
@@ -18,6 +18,10 @@ pub(super) struct JournalMessage<'a> {
     pub numbers: Vec<usize>,
     /// The position of the request that a response belongs to.
     pub asked: Option<usize>,
+    /// The position of a request's response.
+    pub response: Option<usize>,
+    /// The position of the stay that a request has begun.
+    stay: Option<usize>,
     pub arrived: Option<Time>,
     pub lost: Option<MessageLoss>,
 }
@@ -58,6 +62,8 @@ pub struct ProcessStay {
     pub begin: Time,
     pub end: Time,
     pub(super) message: usize,
+    /// The position of the request with which the process has passed it on.
+    passed_on: Option<usize>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -84,6 +90,8 @@ pub(super) struct DayJournal<'a> {
     pub outages: Vec<ProcessOutage>,
     /// The notes by the number of their request. A day with many retries has thousands, so no story may search them all.
     notes: BTreeMap<usize, Vec<ModuleNote<'a>>>,
+    /// The positions of the messages by the number of their request.
+    serving: BTreeMap<usize, Vec<usize>>,
     /// The position of each request by its sender and its `msg_id`.
     asked: BTreeMap<(ProcessId, i64), usize>,
     open_stays: Vec<usize>,
@@ -105,6 +113,7 @@ impl<'a> DayJournal<'a> {
             stays: Vec::new(),
             outages: outages_in(trace),
             notes: BTreeMap::new(),
+            serving: BTreeMap::new(),
             asked: BTreeMap::new(),
             open_stays: Vec::new(),
         };
@@ -131,6 +140,8 @@ impl<'a> DayJournal<'a> {
                     body,
                     numbers,
                     asked,
+                    response: None,
+                    stay: None,
                     arrived: None,
                     lost: None,
                 });
@@ -139,7 +150,7 @@ impl<'a> DayJournal<'a> {
             EventKind::Drop { message, reason, .. } => {
                 self.messages[message.index()].lost = Some(MessageLoss { at, reason: *reason });
             }
-            EventKind::Kill { process } => self.end_stays(at, |stay, _| stay.process == *process),
+            EventKind::Kill { process } => self.end_stays(at, None, |stay, _| stay.process == *process),
             EventKind::Metric { process, name, value: Value::Int(number) } => {
                 let note = ModuleNote { at, process: *process, fact: name };
                 self.notes.entry(*number as usize).or_default().push(note);
@@ -149,21 +160,25 @@ impl<'a> DayJournal<'a> {
     }
 
     fn add_message(&mut self, message: JournalMessage<'a>) {
-        if let Some(id) = message.int("msg_id").filter(|_| message.is_request()) {
-            self.asked.insert((message.from, id), self.messages.len());
+        let position = self.messages.len();
+        match (message.asked, message.int("msg_id")) {
+            (Some(asked), _) => self.messages[asked].response = Some(position),
+            (None, Some(id)) => _ = self.asked.insert((message.from, id), position),
+            (None, None) => {}
+        }
+        for number in BTreeSet::from_iter(&message.numbers) {
+            self.serving.entry(*number).or_default().push(position);
         }
         let is_queue = self.place(message.from).is_some_and(|place| self.design.tiers[place.tier].is_queue());
         match message.asked {
+            _ if message.numbers.is_empty() || self.is_later_copy(&message) => {}
             // An order stays in a queue after its confirmation.
             Some(_) if is_queue && message.kind() == "append_ok" => {}
-            Some(asked) => self.end_stays(message.sent, |stay, _| stay.message == asked),
+            Some(asked) => self.end_stays(message.sent, None, |stay, _| stay.message == asked),
             None => {
                 let mut unmatched = message.numbers.clone();
-                self.end_stays(message.sent, |stay, held| {
-                    let position = unmatched
-                        .iter()
-                        .position(|number| stay.process == message.from && held.numbers.contains(number));
-                    position.map(|position| unmatched.swap_remove(position)).is_some()
+                self.end_stays(message.sent, Some(position), |stay, held| {
+                    stay.process == message.from && take_all(&mut unmatched, &held.numbers)
                 });
             }
         }
@@ -182,18 +197,26 @@ impl<'a> DayJournal<'a> {
                 begin: at.min(due),
                 end: NEVER,
                 message: position,
+                passed_on: None,
             };
+            self.messages[position].stay = Some(self.stays.len());
             self.open_stays.push(self.stays.len());
             self.stays.push(stay);
         }
     }
 
-    fn end_stays(&mut self, at: Time, mut is_over: impl FnMut(&ProcessStay, &JournalMessage<'_>) -> bool) {
+    fn end_stays(
+        &mut self,
+        at: Time,
+        passed_on: Option<usize>,
+        mut is_over: impl FnMut(&ProcessStay, &JournalMessage<'_>) -> bool,
+    ) {
         self.open_stays.retain(|position| {
             let stay = &mut self.stays[*position];
             let ends = is_over(stay, &self.messages[stay.message]);
             if ends {
                 stay.end = at;
+                stay.passed_on = passed_on;
             }
             !ends
         });
@@ -210,7 +233,57 @@ impl<'a> DayJournal<'a> {
 
     /// Returns the messages that serve a user's request, in the order of their sending.
     pub fn messages_of(&self, number: usize) -> impl Iterator<Item = &JournalMessage<'a>> {
-        self.messages.iter().filter(move |message| message.numbers.contains(&number))
+        self.serving.get(&number).into_iter().flatten().map(|position| &self.messages[*position])
+    }
+
+    pub fn requests_of(&self, number: usize) -> impl Iterator<Item = &JournalMessage<'a>> {
+        self.messages_of(number).filter(|message| message.is_request())
+    }
+
+    pub fn response_to(&self, request: &JournalMessage<'_>) -> Option<&JournalMessage<'a>> {
+        Some(&self.messages[request.response?])
+    }
+
+    pub fn stay_of(&self, request: &JournalMessage<'_>) -> Option<&ProcessStay> {
+        Some(&self.stays[request.stay?])
+    }
+
+    /// Returns the first message with which the process has responded, or has passed the request on.
+    pub fn next_word(&self, stay: &ProcessStay) -> Option<&JournalMessage<'a>> {
+        let position = self.messages[stay.message].response.into_iter().chain(stay.passed_on).min()?;
+        Some(&self.messages[position])
+    }
+
+    /// Returns whether this copies changes that have been confirmed already.
+    pub fn is_later_copy(&self, message: &JournalMessage<'_>) -> bool {
+        let copies_later = |place: &DesignProcess| self.design.tiers[place.tier].has_module(&["async_copy"]);
+        message.kind() == "copy" && self.place(message.from).is_some_and(copies_later)
+    }
+
+    /// Returns the requests that have led to this one, from the user's on. `copy` says which is meant if a batch has an order twice.
+    pub fn route<'b>(
+        &'b self,
+        number: usize,
+        last: &'b JournalMessage<'a>,
+        copy: usize,
+    ) -> Vec<&'b JournalMessage<'a>> {
+        let mut route = vec![last];
+        let mut current = last;
+        loop {
+            let received = self.requests_of(number).filter(|request| request.to == current.from);
+            let passed = received.filter_map(|request| {
+                let onward = &self.messages[self.stay_of(request)?.passed_on?];
+                (onward.event <= current.event).then_some((onward.event, request))
+            });
+            let passed = Vec::from_iter(passed);
+            // A second attempt ends no stay. It belongs to the request that the process has passed on last.
+            let Some(latest) = passed.iter().map(|(event, _)| *event).max() else { break };
+            let sources = passed.iter().filter(|(event, _)| *event == latest).take(copy + 1);
+            current = sources.last().expect("one request was passed on last").1;
+            route.push(current);
+        }
+        route.reverse();
+        route
     }
 
     /// Returns the notes about a user's request, in the order of time.
@@ -218,8 +291,8 @@ impl<'a> DayJournal<'a> {
         self.notes.get(&number).map_or(&[], Vec::as_slice)
     }
 
-    pub fn notes_of(&self, number: usize, fact: &str) -> Vec<&ModuleNote<'a>> {
-        self.all_notes_of(number).iter().filter(|note| note.fact == fact).collect()
+    pub fn notes_of(&self, number: usize, fact: &'static str) -> impl Iterator<Item = &ModuleNote<'a>> {
+        self.all_notes_of(number).iter().filter(move |note| note.fact == fact)
     }
 
     /// Returns an outage of the process that overlaps with this time.
@@ -245,10 +318,24 @@ impl<'a> DayJournal<'a> {
         });
         let is_passed_on = |earlier: &&JournalMessage<'_>| {
             earlier.kind() == response.kind()
+                && ["value", "seat", "code"]
+                    .iter()
+                    .all(|field| earlier.body.get(field) == response.body.get(field))
                 && response.numbers.iter().all(|number| earlier.numbers.contains(number))
         };
         delivered.filter(is_passed_on).map_or(response, |earlier| self.origin(earlier))
     }
+}
+
+/// Takes each of the wanted numbers out of the pool once, or none if one is missing.
+fn take_all(pool: &mut Vec<usize>, wanted: &[usize]) -> bool {
+    let has_all = wanted.iter().all(|number| pool.contains(number));
+    for number in wanted.iter().filter(|_| has_all) {
+        if let Some(position) = pool.iter().position(|other| other == number) {
+            pool.swap_remove(position);
+        }
+    }
+    has_all
 }
 
 fn outages_in(trace: &Trace) -> Vec<ProcessOutage> {

@@ -19,6 +19,7 @@ mod setting;
 mod story;
 #[cfg(test)]
 mod tests;
+mod work;
 
 pub use catalog::{ChallengeModule, PROTOCOL, module_named};
 pub use day::{ChallengeDay, DayEvent, DayFault, DayPhase, RequestKind, ScheduledRequest};
@@ -28,7 +29,8 @@ pub use journal::ProcessStay;
 pub(crate) use rules::ChallengeError;
 pub use run::{DayRequest, DayRun, RequestFate};
 pub use setting::{SETTINGS_MAX, SlotSetting};
-pub use story::{LossStep, LossStory};
+pub use story::{LossStep, LossStory, MessageCargo, QueueShare, StoryClaim};
+pub use work::DAY_EVENTS_MAX;
 
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;

@@ -14,6 +14,8 @@ pub(super) const DAY_START_MS: u32 = 2_000;
 const SCENARIO: &str = include_str!("python/day.py");
 /// After the last user has given up, the faults last this much longer.
 const LINGER_MS: u32 = 100;
+/// Each reading of the orders waits this long, which is longer than a module waits for a lost response.
+pub(super) const AUDIT_PAUSE_MS: u32 = 5_500;
 
 fn int(number: u32) -> Value {
     Value::Int(number.into())
@@ -44,14 +46,18 @@ impl Design {
     }
 
     /// Returns the request that plays the day. Its response is the report.
+    /// If the timers alone are too much work, it plays nothing, and [`super::DayRun::read`] says why.
     #[must_use]
     pub fn request(&self, seed: u64) -> Request {
         let checks = Vec::from_iter(WrongAnswer::ALL.map(|kind| kind.name().to_owned()));
         let declared = Value::List(checks.iter().map(Value::text).collect()).to_json();
         // The plan has neither booleans nor nulls, so its JSON is Python.
+        let body = match self.check_timers() {
+            Ok(()) => format!("await play({})", self.plan().to_json()),
+            Err(_) => "pass".to_owned(),
+        };
         let scenarios = format!(
-            "{SCENARIO}\n\nfrom sim import scenario\n\n\n@scenario(\"The day\", checks={declared})\nasync def day():\n    await play({})\n",
-            self.plan().to_json()
+            "{SCENARIO}\n\nfrom sim import scenario\n\n\n@scenario(\"The day\", checks={declared})\nasync def day():\n    {body}\n"
         );
         let spec = TaskSpec { task: "challenge".to_owned(), scenarios, checks, ..TaskSpec::default() };
         Request::Run {
@@ -114,6 +120,7 @@ impl Design {
             ("clients", names(self.members(0))),
             ("nodes", names(servers().filter(|process| !self.is_raft(process)))),
             ("raft", names(servers().filter(|process| self.is_raft(process)))),
+            ("audit_pause_ms", int(AUDIT_PAUSE_MS)),
             ("audited", names(self.audited())),
             ("front", Value::text(&self.front(0).name)),
             ("far_links", Value::List(self.far_links())),
@@ -130,23 +137,34 @@ impl Design {
     }
 
     /// The orders are read where the users send theirs, and in each database to which another passes orders on.
-    fn audited(&self) -> impl Iterator<Item = &DesignProcess> {
-        let fronts = self.members(0).map(|users| self.front(users.rank));
-        let is_asked = |process: &&DesignProcess| self.tiers[process.tier].has_module(&["ask_others"]);
-        fronts.chain(self.processes.iter().filter(is_asked))
+    /// Behind a tier that takes turns, a reading may reach any database. So each process there is read too.
+    fn audited(&self) -> Vec<&DesignProcess> {
+        let stores = self.tiers.last().expect("a design has tiers");
+        let can_differ = stores.count > 1 && !stores.has_module(&[RAFT]);
+        let mut audited = Vec::from_iter(self.members(0).map(|users| self.front(users.rank)));
+        for (position, tier) in self.tiers.iter().enumerate().skip(1) {
+            if tier.has_module(&["ask_others"]) {
+                audited.extend(self.members(position));
+            }
+            if can_differ && tier.count > 0 && tier.takes_turns() {
+                audited.extend(self.targets(position));
+            }
+        }
+        audited.sort_by_key(|process| (process.tier, process.rank));
+        audited.dedup();
+        audited
     }
 
-    fn end_ms(&self) -> u32 {
+    pub(super) fn end_ms(&self) -> u32 {
         DAY_START_MS + self.day.length_ms() + self.day.patience_ms + LINGER_MS
     }
 
-    /// Returns the links between different places that carry messages, in both directions.
+    /// Returns the links between different places, in both directions. A module can call its own tier and the next one.
     fn far_links(&self) -> Vec<Value> {
         let mut links = Vec::new();
         for one in &self.processes {
-            let callees = self.callees(one).into_iter();
-            let is_peer = |other: &&DesignProcess| self.is_raft(one) && other.rank > one.rank + 1;
-            for other in callees.chain(self.members(one.tier).filter(is_peer)) {
+            let peers = self.members(one.tier).skip(one.rank + 1);
+            for other in peers.chain(self.targets(one.tier)) {
                 let ms = one.distance_to(other);
                 if ms > 0 {
                     links.extend([link(&one.name, &other.name, ms), link(&other.name, &one.name, ms)]);

@@ -52,10 +52,12 @@ pub struct DayRun {
 }
 
 impl DayRun {
-    /// Fails if a module has raised an error, or if a check has no verdict.
+    /// Fails if the day is too much work, if a module has raised an error, or if a check has no verdict.
     pub fn read(challenge: &Challenge, design: Design, report: ScenarioReport) -> Result<Self, String> {
+        design.check_timers()?;
         if let Some(error) = report.diagnostics.iter().find(|found| found.severity != Severity::Note) {
-            return Err(error.message.clone());
+            let is_overload = report.limit().is_some();
+            return Err(if is_overload { design.overload_in(&report.trace) } else { error.message.clone() });
         }
         let mut requests = requests_in(&report.trace, &design);
         for check in &report.checks {
@@ -84,10 +86,22 @@ impl DayRun {
             requests,
         };
         let journal = DayJournal::new(&run.trace, &run.design);
-        let story = StoryTeller { journal: &journal, run: &run, words: &challenge.words }.tell();
-        run.stays = journal.stays;
-        run.story = story;
+        run.stays.clone_from(&journal.stays);
+        run.story = StoryTeller { journal: &journal, run: &run, words: &challenge.words }.tell();
         Ok(run)
+    }
+
+    /// Returns the requests that are at a process, the oldest first. One that only waits for the next tier is in that tier.
+    pub fn present_at(&self, process: ProcessId, now: Time) -> impl Iterator<Item = &ProcessStay> {
+        self.stays.iter().filter(move |stay| stay.process == process && (stay.begin..stay.end).contains(&now))
+    }
+
+    /// Returns the queue that the arena draws and the stories count. It lacks the request that is being served.
+    #[must_use]
+    pub fn queue_at(&self, process: ProcessId, now: Time) -> Vec<&ProcessStay> {
+        let place = self.design.process(self.trace.process_name(process));
+        let holds_orders = place.is_some_and(|place| self.design.tiers[place.tier].holds_orders());
+        self.present_at(process, now).skip(usize::from(!holds_orders)).collect()
     }
 
     /// Returns what the checks have measured for the whole day.

@@ -108,17 +108,12 @@ impl DayScene {
         });
     }
 
-    /// A request that only waits for the next tier is in that tier's queue, and not in this one.
     fn fill_queue(&self, process: &mut ProcessPicture, place: &DesignProcess, now: Time) {
-        let stays = self.run.iter().flat_map(|run| &run.stays);
-        let present = stays.filter(|stay| stay.process == process.id && stay.begin <= now && now < stay.end);
-        let tier = &self.design.tiers[place.tier];
-        let is_meant_to_hold = tier.is_queue() || tier.has_module(&["batch"]);
-        // The oldest request is being served.
-        let queue = Vec::from_iter(present.skip(usize::from(!is_meant_to_hold)).map(|stay| Some(stay.sent)));
+        let stays = self.run.iter().flat_map(|run| run.queue_at(process.id, now));
+        let queue = Vec::from_iter(stays.map(|stay| Some(stay.sent)));
         process.queue_length = if queue.len() >= COUNTED_QUEUE_MIN { queue.len() } else { 0 };
         process.load = match queue.len() {
-            _ if is_meant_to_hold => ProcessLoad::Calm,
+            _ if self.design.tiers[place.tier].holds_orders() => ProcessLoad::Calm,
             OVERLOADED_QUEUE_MIN.. => ProcessLoad::Overloaded,
             BUSY_QUEUE_MIN.. => ProcessLoad::Busy,
             _ => ProcessLoad::Calm,
@@ -158,7 +153,7 @@ fn links(design: &Design, trace: &Trace) -> Vec<(ProcessId, ProcessId)> {
     };
     let mut links = Vec::new();
     for process in &design.processes {
-        links.extend(design.callees(process).into_iter().map(|callee| (id_of(process), id_of(callee))));
+        links.extend(design.drawn_callees(process).into_iter().map(|callee| (id_of(process), id_of(callee))));
     }
     links
 }

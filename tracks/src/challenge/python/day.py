@@ -3,12 +3,10 @@
 import random
 from typing import Any
 
-from sim import activity, check, client, cluster, constant, disks, fault, figure, measure, net, now, service, sleep, start, uniform
+from sim import activity, check, client, cluster, constant, disks, fault, figure, measure, net, now, service, sleep, start, trace, uniform, wait_for
 
 Table = dict[str, Any]
 
-# Each reading of the orders waits this long, which is longer than a module waits for a lost response.
-AUDIT_PAUSE_MS = 5500
 AUDITS_MAX = 12
 
 
@@ -18,7 +16,7 @@ async def until(ms: float) -> None:
 
 def build(plan: Table) -> Table:
     """Starts all processes, and returns the clients by their names."""
-    cluster(names=plan["nodes"], nodes=len(plan["nodes"]), latency=uniform(1, 2), clients=uniform(1, 2), workers=512)
+    cluster(names=plan["nodes"], nodes=len(plan["nodes"]), latency=uniform(1, 2), clients=uniform(1, 2), workers=512, crash_on_error=True)
     for name in plan["raft"]:
         service("raft-kv-service", name, members=plan["raft"])
     disks.rules(plan["nodes"] + plan["raft"], sync_ms=1, crash="lost")
@@ -80,30 +78,42 @@ async def send_requests(plan: Table, clients: Table) -> list[Any]:
     return [await call for call in calls]
 
 
-async def read_orders(plan: Table, auditor: Any, target: str) -> list[int]:
-    """Returns the numbers of the stored orders, once the system has finished its backlog."""
-    before = None
-    for _ in range(AUDITS_MAX):
-        await sleep(AUDIT_PAUSE_MS)
-        reads = []
-        for key in plan["order_keys"]:
-            reads.append(await auditor.call(target, {"type": "read", "key": key, "latest": True, "for": []}, timeout=AUDIT_PAUSE_MS))
-        text = "".join(read.body["value"] for read in reads) if all(read.ok for read in reads) else None
-        if text is not None and text == before:
-            return [int(number) for number in text.split(",") if number]
-        before = text
-    activity(False, "The system hasn't come to rest, so its orders couldn't be read.")
-    return []
+async def read_orders(plan: Table, auditor: Any, target: str) -> list[int] | None:
+    """Returns the numbers of the orders that a process finds, or None if a read fails."""
+    text = ""
+    for key in plan["order_keys"]:
+        read = await auditor.call(target, {"type": "read", "key": key, "latest": True, "for": []}, timeout=plan["audit_pause_ms"])
+        if not read.ok:
+            return None
+        text += read.body["value"]
+    return [int(number) for number in text.split(",") if number]
+
+
+def merged(readings: list[Any]) -> list[int]:
+    """The readings may come from different databases. An order counts as often as any one of them has it."""
+    most: dict[int, int] = {}
+    for numbers in readings:
+        counts: dict[int, int] = {}
+        for number in numbers:
+            counts[number] = counts.get(number, 0) + 1
+            most[number] = max(most.get(number, 0), counts[number])
+    return [number for number in sorted(most) for _ in range(most[number])]
 
 
 async def audit(plan: Table, auditor: Any) -> list[int]:
-    """The targets may reach different databases. An order counts as often as any one of them has it."""
-    stored: list[int] = []
-    for target in plan["audited"]:
-        found = await read_orders(plan, auditor, target)
-        for number in sorted(set(found)):
-            stored += [number] * (found.count(number) - stored.count(number))
-    return stored
+    """Returns the numbers of the stored orders, once the system has finished its backlog."""
+    stored = None
+    for rounds_left in range(AUDITS_MAX - 1, -1, -1):
+        await sleep(plan["audit_pause_ms"])
+        readings = [await read_orders(plan, auditor, target) for target in plan["audited"]]
+        before = stored
+        stored = None if readings[0] is None else merged([numbers for numbers in readings if numbers is not None])
+        # A process whose reads fail to the end, because its timeout is too short, shows no user an order either.
+        if stored is not None and stored == before and (None not in readings or rounds_left == 0):
+            return stored
+    finding = "reading them still fails" if stored is None else "they still change"
+    activity(False, f"The orders couldn't be counted, because {finding} a minute after the day. Look at `compute`, `timeout` and the retries.")
+    return []
 
 
 def report(name: str, wrong: list[Any]) -> None:
@@ -134,8 +144,23 @@ def judge_seats(orders: list[Any]) -> None:
     report("resold", [op for seat in repeated for op in [sale for sale in sales if sale.body["seat"] == seat][1:]])
 
 
+def refuse_errors() -> None:
+    """Only the report of a run that hasn't passed says whether an error comes from a limit of the simulator."""
+    if trace.errors():
+        raise RuntimeError("A module has raised an error.")
+
+
+async def watch_errors() -> None:
+    """A day with an error has no result, and a flood of retries would make the rest of it slow. An error crashes its process."""
+    while True:
+        await wait_for(crashed=True)
+        await sleep(1)
+        refuse_errors()
+
+
 async def play(plan: Table) -> None:
     clients = build(plan)
+    start(watch_errors())
     auditor = client("auditor")
     await open_shop(plan, auditor)
     for planned in plan["faults"]:
@@ -150,3 +175,4 @@ async def play(plan: Table) -> None:
     judge_prices(ops)
     judge_orders(orders, stored)
     judge_seats(orders)
+    refuse_errors()

@@ -1,18 +1,20 @@
 //! The story of a request that was served late or never. It names the delay that cost the most time.
 
-use super::{LossStep, StoryDraft, StoryTeller, ms_between};
+use super::attempts::AttemptPair;
+use super::losses::raft_error;
+use super::{DraftStep, StoryClaim, StoryDraft, StoryTeller};
+use crate::challenge::DayRequest;
 use crate::challenge::day::RequestKind;
 use crate::challenge::journal::JournalMessage;
-use crate::challenge::{DayRequest, ProcessStay};
-use trace::{Time, Value};
+use trace::Time;
 
 /// Something that has held a request up.
 struct RequestDelay {
-    step: LossStep,
+    step: DraftStep,
     cost: Time,
 }
 
-impl StoryTeller<'_> {
+impl<'a> StoryTeller<'a> {
     /// Returns the middle one of the requests that were held up in the most common tier.
     pub(super) fn typical_late<'r>(&self, missed: &[&'r DayRequest]) -> &'r DayRequest {
         let tier_of = |request: &&DayRequest| Some(self.tier_number(self.main_delay(request)?.process));
@@ -23,164 +25,121 @@ impl StoryTeller<'_> {
         alike[alike.len() / 2].0
     }
 
-    pub(super) fn late_request(&self, request: &DayRequest) -> StoryDraft {
-        let mut steps = vec![self.opening(request)];
+    pub(super) fn late_request(&self, request: &DayRequest) -> StoryDraft<'a> {
+        let mut steps = vec![DraftStep::opening(request)];
         let delay = self.main_delay(request);
         let moment = delay.as_ref().map_or(request.ended, |step| step.at);
         steps.extend(delay);
         steps.extend(self.reaction(request));
-        let waited = ms_between(request.sent, request.ended);
-        let is_answered = self
-            .journal
-            .messages_of(request.number)
-            .any(|message| message.to == request.user && message.arrived == Some(request.ended));
-        let is_change = matches!(request.kind, RequestKind::PriceChange { .. });
-        let user = if is_change { "shop" } else { &self.words.user };
-        let (outcome, text) = match (request.is_served, is_answered) {
-            (true, _) => ("waited too long", format!("The response comes after **{waited}**.")),
-            (false, true) => ("wasn't served", format!("The {user} gets an **error** after {waited}.")),
-            (false, false) => ("wasn't served", format!("The {user} **gives up** after {waited}.")),
+        let wait = request.ended.since(request.sent);
+        let outcome = match self.last_word(request) {
+            _ if request.is_served => StoryClaim::GetsResponse { wait },
+            Some(_) => StoryClaim::GetsError { wait },
+            None => StoryClaim::GivesUp { wait },
         };
-        steps.push(LossStep::new(request.ended, request.user, &text));
-        StoryDraft { title: format!("{} {outcome}", self.subject(request)), steps, moment }
+        steps.push(DraftStep::new(request.ended, request.user, outcome));
+        StoryDraft::new(steps, moment)
+    }
+
+    /// Returns the response that has ended the user's wait.
+    fn last_word(&self, request: &DayRequest) -> Option<&'a JournalMessage<'a>> {
+        let mut messages = self.journal.messages_of(request.number);
+        messages.find(|message| message.to == request.user && message.arrived == Some(request.ended))
     }
 
     /// A refusal that the user has heard of explains a failure, however quick it was.
-    fn main_delay(&self, request: &DayRequest) -> Option<LossStep> {
-        let is_error = |message: &&JournalMessage<'_>| {
-            message.to == request.user && message.kind() == "error" && message.sent <= request.ended
-        };
-        let error =
-            self.journal.messages_of(request.number).find(is_error).map(|error| self.journal.origin(error));
-        let refusal = error.and_then(|error| {
-            let noted = self.refusal(request, error.sent).filter(|step| step.process == error.from);
-            noted.or_else(|| self.raft_error(error))
+    fn main_delay(&self, request: &DayRequest) -> Option<DraftStep> {
+        let error = self.last_word(request).filter(|_| !request.is_served);
+        let refusal = error.map(|error| self.journal.origin(error)).and_then(|error| {
+            let noted = self.refusal(request, error.sent..=error.sent);
+            noted.filter(|step| step.process == error.from).or_else(|| raft_error(error))
         });
         refusal.or_else(|| {
             self.delays(request).into_iter().max_by_key(|delay| delay.cost).map(|delay| delay.step)
         })
     }
 
-    /// Returns the last time that a module has turned the request away.
-    pub(super) fn refusal(&self, request: &DayRequest, until: Time) -> Option<LossStep> {
-        let mut notes =
-            self.journal.all_notes_of(request.number).iter().rev().filter(|note| note.at <= until);
-        notes.find_map(|note| {
-            let deed = match note.fact {
-                "refused" => {
-                    let waiting = self.waiting_at(note.process, note.at);
-                    let waste = self.wasted_work(&waiting, note.at).unwrap_or_default();
-                    format!("**refuses** it, because {} others fill its queue.{waste}", waiting.len())
-                }
-                "expired" => "**drops** it, because it has waited too long in the queue.".to_owned(),
-                "sold out" => format!("has **no seat left** to sell.{}", self.seats_elsewhere(note)),
-                _ => return None,
-            };
-            Some(LossStep::new(note.at, note.process, &format!("{} {deed}", self.noun(note.process))))
-        })
-    }
-
-    /// `raft-kv` writes no notes, but its errors have a text.
-    fn raft_error(&self, error: &JournalMessage<'_>) -> Option<LossStep> {
-        let text = error.body.get("text")?.as_text()?;
-        let has_no_leader = error.body.get("leader") == Some(&Value::Null);
-        let deed = if has_no_leader {
-            "**knows no leader**, so it responds with error 11 (temporarily unavailable)".to_owned()
-        } else {
-            format!("responds with an **error**, which says that {text}")
+    /// Returns the messages that the user has waited for. Those that follow an early confirmation hold nobody up.
+    fn awaited(&self, request: &DayRequest) -> Vec<&'a JournalMessage<'a>> {
+        let is_order = matches!(request.kind, RequestKind::Order { .. });
+        let mut tiers = self.run.design.tiers.iter();
+        let confirming = tiers.position(|tier| is_order && tier.count > 0 && tier.confirms_early());
+        let is_awaited = |message: &&JournalMessage<'_>| {
+            let asked = message.asked.map_or(*message, |asked| &self.journal.messages[asked]);
+            message.sent < request.ended
+                && confirming.is_none_or(|tier| self.tier_number(asked.from) < tier)
+                && !self.journal.is_later_copy(asked)
         };
-        Some(LossStep::new(error.sent, error.from, &format!("{} {deed}.", self.noun(error.from))))
+        self.journal.messages_of(request.number).filter(is_awaited).collect()
     }
 
     fn delays(&self, request: &DayRequest) -> Vec<RequestDelay> {
-        let messages = Vec::from_iter(
-            self.journal.messages_of(request.number).filter(|message| message.sent < request.ended),
-        );
+        let messages = self.awaited(request);
         let mut delays = Vec::new();
         for message in &messages {
             if let Some(step) = self.mishap_step(message).filter(|step| step.at <= request.ended) {
                 let next = messages.iter().find(|next| next.is_request() && next.sent > step.at);
-                delays.push(RequestDelay {
-                    cost: next.map_or(request.ended, |next| next.sent).since(step.at),
-                    step,
-                });
+                let cost = next.map_or(request.ended, |next| next.sent).since(step.at);
+                delays.push(RequestDelay { step, cost });
             } else if message.is_request() {
                 delays.extend(self.far_way(message));
             }
         }
-        let is_own = |stay: &&ProcessStay| {
-            stay.begin < request.ended
-                && self.journal.messages[stay.message].numbers.contains(&request.number)
-        };
-        for stay in self.journal.stays.iter().filter(is_own) {
-            // An order stays in a queue after its confirmation, but the user doesn't wait for that.
-            let response = messages.iter().find(|message| message.asked == Some(stay.message));
-            let end = stay.end.min(response.map_or(request.ended, |response| response.sent));
-            delays.push(RequestDelay {
-                step: LossStep::new(stay.begin, stay.process, &self.stay_text(stay)),
-                cost: end.since(stay.begin),
-            });
+        let stays = messages.iter().filter_map(|message| self.journal.stay_of(message));
+        for stay in stays.filter(|stay| stay.begin < request.ended) {
+            let end = self.journal.next_word(stay).map_or(stay.end, |message| message.sent);
+            let cost = end.min(request.ended).since(stay.begin);
+            delays.push(RequestDelay { step: self.stay_step(stay), cost });
         }
         delays
     }
 
     fn far_way(&self, message: &JournalMessage<'_>) -> Option<RequestDelay> {
         let ms = Some(self.journal.distance(message)).filter(|ms| *ms > 0)?;
-        let text = format!(
-            "{} must wait for {}, which is **{ms}\u{a0}ms away**.",
-            self.noun(message.from),
-            self.noun(message.to)
-        );
         Some(RequestDelay {
-            step: LossStep::new(message.sent, message.to, &text),
+            step: DraftStep::new(message.sent, message.to, StoryClaim::IsFar { sender: message.from, ms }),
             cost: Time::from_ms(2 * u64::from(ms)),
         })
     }
 
-    /// Tells what the sender did when no response came.
-    fn reaction(&self, request: &DayRequest) -> Option<LossStep> {
-        match self.repeated_attempts(request, request.ended)[..] {
-            [first, second] => {
-                let verb = if self.has_note(request, "hedged", second.from, second.sent) {
-                    "also sends it to"
-                } else {
-                    "retries at"
-                };
-                let text = format!(
-                    "After {}, {} {verb} {}.",
-                    ms_between(first.sent, second.sent),
-                    self.noun(second.from),
-                    self.noun(second.to)
-                );
-                Some(LossStep::new(second.sent, second.from, &text))
+    /// Tells what the first process that has sent more than it got, or else the first with a timeout, did without a response.
+    fn reaction(&self, request: &DayRequest) -> Option<DraftStep> {
+        let mut sent = self.awaited(request);
+        sent.retain(|message| message.is_request());
+        let mut senders = Vec::from_iter(sent.iter().map(|message| message.from));
+        senders.dedup();
+        let repeated = senders.iter().find_map(|sender| {
+            let mut attempts = self.attempts(request, *sender);
+            attempts.retain(|attempt| attempt.sent < request.ended);
+            let got =
+                sent.iter().filter(|message| message.to == *sender && message.arrived.is_some()).count();
+            (attempts.len() > got.max(1)).then_some(attempts)
+        });
+        match repeated.as_deref() {
+            Some(&[first, second]) => {
+                let after = StoryClaim::After { wait: second.sent.since(first.sent) };
+                let repetition = self.repetition(request, AttemptPair { first, second });
+                Some(DraftStep::sending(second, after).and([repetition]))
             }
-            ref attempts @ [_, _, .., last] => {
-                let text = format!(
-                    "{} retries, and has now sent it **{} times**.",
-                    self.noun(last.from),
-                    attempts.len()
-                );
-                Some(LossStep::new(last.sent, last.from, &text))
+            Some(attempts @ [.., last]) => {
+                Some(DraftStep::sending(last, StoryClaim::RetriesOften { attempts: attempts.len() }))
             }
-            _ => self.single_timeout(request),
+            _ if request.is_served => None,
+            _ => {
+                let attempts = sent.iter().filter(|attempt| !self.is_store(attempt.from));
+                let timeouts = attempts.filter_map(|attempt| self.timeout_step(request, attempt));
+                self.single_timeout(request, timeouts.min_by_key(|step| step.at)?)
+            }
         }
     }
 
     /// Tells of a timeout that has ended the only attempt, or that has come too late for the user.
-    fn single_timeout(&self, request: &DayRequest) -> Option<LossStep> {
-        let timeout =
-            *self.journal.notes_of(request.number, "timeout").first().filter(|_| !request.is_served)?;
-        let is_attempt =
-            |message: &&JournalMessage<'_>| message.is_request() && message.from == timeout.process;
-        let attempts = Vec::from_iter(self.journal.messages_of(request.number).filter(is_attempt));
-        let sender = self.noun(timeout.process);
-        let first = attempts.first().filter(|first| first.sent < request.ended)?;
-        let waited = ms_between(first.sent, timeout.at);
+    fn single_timeout(&self, request: &DayRequest, timeout: DraftStep) -> Option<DraftStep> {
+        let sender = timeout.process;
         if timeout.at > request.ended {
-            let text = format!("{sender} is **still waiting**, because its timeout is {waited}.");
-            return Some(LossStep::new(request.ended, timeout.process, &text));
+            let claim = StoryClaim::StillWaits { timeout_ms: self.timeout_ms(sender)? };
+            return Some(DraftStep::new(request.ended, sender, claim));
         }
-        let text = format!("{sender} stops waiting after **{waited}**, and doesn't retry.");
-        (attempts.len() == 1).then(|| LossStep::new(timeout.at, timeout.process, &text))
+        (self.attempts(request, sender).len() == 1).then(|| timeout.and([StoryClaim::DoesNotRetry]))
     }
 }

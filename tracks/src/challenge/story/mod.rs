@@ -1,17 +1,24 @@
 //! Tells the story of one request that shows why a day was lost. Wrong answers come first.
 //!
-//! Architecture Invariant: each sentence states something that the journal has. Without a cause there, a story names none.
+//! Architecture Invariant: a step is a list of claims that the journal supports, and only `wording` has words for them.
+//! Without a cause in the journal, a story names none.
 
+mod attempts;
+mod claim;
 mod late;
+mod losses;
 mod orders;
 mod prices;
 mod seats;
 mod waits;
+mod wording;
 
-use super::day::RequestKind;
-use super::journal::{DayJournal, JournalMessage, OutageKind};
+pub use claim::{MessageCargo, QueueShare, StoryClaim};
+
+use super::journal::{DayJournal, JournalMessage};
 use super::{ChallengeGoal, ChallengeTier, ChallengeWords, DayRequest, DayRun, GoalMeasure, WrongAnswer};
-use trace::{DropReason, ProcessId, Time, capitalize};
+use trace::{ProcessId, Time};
+use wording::StoryWording;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct LossStory {
@@ -21,11 +28,11 @@ pub struct LossStory {
     pub title: String,
     /// There are at most four, in the order of time.
     pub steps: Vec<LossStep>,
-    /// The links that the request has crossed, from its sender to its receiver.
+    /// The links that the request has crossed in these steps, from its sender to its receiver.
     pub path: Vec<[ProcessId; 2]>,
     /// This many other requests have missed the same goal.
     pub others: usize,
-    /// The arena stands still at this time.
+    /// The arena is paused at this time. If a step tells of a fault or a queue, it is the time of that step.
     pub moment: Time,
 }
 
@@ -33,27 +40,51 @@ pub struct LossStory {
 pub struct LossStep {
     pub at: Time,
     pub process: ProcessId,
-    /// Two stars enclose the words that matter most.
+    pub claims: Vec<StoryClaim>,
+    /// The claims in words. Two stars enclose those that matter most.
     pub text: String,
     /// A value to show beside the process, such as a price.
     pub value: Option<String>,
 }
 
-impl LossStep {
-    fn new(at: Time, process: ProcessId, text: &str) -> Self {
-        Self { at, process, text: capitalize(text), value: None }
+/// A step before it has words.
+struct DraftStep {
+    at: Time,
+    process: ProcessId,
+    claims: Vec<StoryClaim>,
+}
+
+impl DraftStep {
+    fn new(at: Time, process: ProcessId, claim: StoryClaim) -> Self {
+        Self { at, process, claims: vec![claim] }
     }
 
-    fn with_value(self, value: String) -> Self {
-        Self { value: Some(value), ..self }
+    /// Returns the step in which a message is sent.
+    fn sending(message: &JournalMessage<'_>, claim: StoryClaim) -> Self {
+        Self::new(message.sent, message.from, claim)
+    }
+
+    fn opening(request: &DayRequest) -> Self {
+        Self::new(request.sent, request.user, StoryClaim::Sends)
+    }
+
+    fn and(mut self, claims: impl IntoIterator<Item = StoryClaim>) -> Self {
+        self.claims.extend(claims);
+        self
     }
 }
 
-/// A story before its path is known.
-struct StoryDraft {
-    title: String,
-    steps: Vec<LossStep>,
+struct StoryDraft<'a> {
+    steps: Vec<DraftStep>,
     moment: Time,
+    /// The messages whose links the arena marks. Without them, it marks all that the request has crossed by the last step.
+    route: Option<Vec<&'a JournalMessage<'a>>>,
+}
+
+impl StoryDraft<'_> {
+    const fn new(steps: Vec<DraftStep>, moment: Time) -> Self {
+        Self { steps, moment, route: None }
+    }
 }
 
 pub(super) struct StoryTeller<'a> {
@@ -62,7 +93,7 @@ pub(super) struct StoryTeller<'a> {
     pub words: &'a ChallengeWords,
 }
 
-impl StoryTeller<'_> {
+impl<'a> StoryTeller<'a> {
     pub fn tell(&self) -> Option<LossStory> {
         // Free play has no limit for the share that is served, but each failure is still worth a story.
         let is_told = |goal: &&ChallengeGoal| {
@@ -87,7 +118,7 @@ impl StoryTeller<'_> {
             GoalMeasure::Wrong(_) => first,
             GoalMeasure::Served | GoalMeasure::Wait | GoalMeasure::Cost => self.typical_late(missed),
         };
-        let StoryDraft { title, mut steps, moment } = match measure {
+        let StoryDraft { mut steps, moment, route } = match measure {
             GoalMeasure::Wrong(WrongAnswer::Stale) => self.stale_read(request),
             GoalMeasure::Wrong(WrongAnswer::Twice) => self.repeated_order(request),
             GoalMeasure::Wrong(WrongAnswer::Lost) => self.lost_order(request),
@@ -95,33 +126,26 @@ impl StoryTeller<'_> {
             GoalMeasure::Served | GoalMeasure::Wait | GoalMeasure::Cost => self.late_request(request),
         };
         steps.sort_by_key(|step| step.at);
-        let mut path = Vec::new();
-        for message in self.journal.messages_of(request.number).filter(|message| message.is_request()) {
-            let link = [message.from, message.to];
-            if !path.contains(&link) {
-                path.push(link);
-            }
-        }
-        let others = missed.len() - 1;
+        let end = steps.last().expect("a story has steps").at;
+        let route = route.unwrap_or_else(|| {
+            self.journal.requests_of(request.number).filter(|message| message.sent <= end).collect()
+        });
+        let design = &self.run.design;
+        let processes = &self.run.trace.processes;
+        let wording = StoryWording { design, processes, words: self.words, request, measure };
+        let steps = Vec::from_iter(steps.into_iter().map(|step| wording.step(step)));
         Some(LossStory {
             measure,
             number: request.number,
-            title: capitalize(&title),
+            title: wording.title(&steps),
             steps,
-            path,
-            others,
-            moment: moment.min(self.run.end),
+            path: links_of(&route),
+            others: missed.len() - 1,
+            moment,
         })
     }
 
-    fn noun(&self, process: ProcessId) -> String {
-        match self.journal.place(process) {
-            Some(place) if place.tier > 0 => place.noun.clone(),
-            _ => format!("the {}", self.words.user),
-        }
-    }
-
-    fn tier(&self, process: ProcessId) -> &ChallengeTier {
+    fn tier(&self, process: ProcessId) -> &'a ChallengeTier {
         &self.run.design.tiers[self.tier_number(process)]
     }
 
@@ -130,72 +154,7 @@ impl StoryTeller<'_> {
     }
 
     fn is_store(&self, process: ProcessId) -> bool {
-        self.run.design.targets(self.tier_number(process)).is_empty()
-    }
-
-    /// Returns words such as "order 23".
-    fn subject(&self, request: &DayRequest) -> String {
-        match request.kind {
-            RequestKind::Read { .. } => format!("{} {}", self.words.user, request.number),
-            RequestKind::Order { .. } => format!("{} {}", self.words.order, request.number),
-            RequestKind::PriceChange { .. } => "the change of the price".to_owned(),
-        }
-    }
-
-    fn opening(&self, request: &DayRequest) -> LossStep {
-        let subject = self.subject(request);
-        let text = match request.kind {
-            RequestKind::Read { .. } => format!("{subject} sends a request for a price."),
-            RequestKind::Order { .. } => format!("The {} sends {subject}.", self.words.user),
-            RequestKind::PriceChange { .. } => format!("The shop sends {subject}."),
-        };
-        LossStep::new(request.sent, request.user, &text)
-    }
-
-    /// Returns the response that the user got, as its maker sent it.
-    fn first_response(&self, request: &DayRequest) -> &JournalMessage<'_> {
-        let mut messages = self.journal.messages_of(request.number);
-        let response = messages.find(|message| message.to == request.user).expect("the request was served");
-        self.journal.origin(response)
-    }
-
-    fn loss_step(&self, message: &JournalMessage<'_>) -> Option<LossStep> {
-        let loss = message.lost?;
-        let from = self.noun(message.from);
-        let to = self.noun(message.to);
-        let spare = self.unused_spare(message);
-        let tier = self.tier(message.to);
-        let text = match (loss.reason, message.is_request()) {
-            (DropReason::ReceiverDown, true) if tier.shares_power && tier.count > 1 => {
-                format!("{from} sends it to {to}, which is **down**, like all machines that share its power.")
-            }
-            (DropReason::ReceiverDown, true) => format!("{from} sends it to {to}, which is **down**.{spare}"),
-            (DropReason::Cut, true) if message.kind() == "copy" => {
-                format!("{from} sends a copy, but its link to {to} is **cut**.")
-            }
-            (DropReason::ReceiverDown, false) => format!("{from} responds, but {to} is **down**."),
-            (DropReason::Cut, true) => {
-                format!("{from} **can't reach** {to}, because their link is cut.{spare}")
-            }
-            (_, true) => format!("It is **lost** on its way from {from} to {to}."),
-            (DropReason::Cut, false) => {
-                format!("The response of {from} is **lost**, because its link to {to} is cut.")
-            }
-            (_, false) => format!("The response of {from} is **lost**."),
-        };
-        let process = if loss.reason == DropReason::ReceiverDown { message.to } else { message.from };
-        Some(LossStep::new(loss.at, process, &text))
-    }
-
-    /// Returns a sentence about a process beside the receiver if the sender uses none of them, or an empty text.
-    fn unused_spare(&self, message: &JournalMessage<'_>) -> String {
-        let spares = self.peers(message.to);
-        let mut requests = self.journal.messages.iter().filter(|other| !other.numbers.is_empty());
-        let uses_one = requests.any(|other| other.from == message.from && spares.contains(&other.to));
-        let can_choose = self.tier_number(message.from) > 0 && !spares.contains(&message.from);
-        spares.first().filter(|_| can_choose && !uses_one).map_or_else(String::new, |spare| {
-            format!(" {} never turns to {}.", capitalize(&self.noun(message.from)), self.noun(*spare))
-        })
+        self.journal.place(process).is_some_and(|place| place.tier + 1 == self.run.design.tiers.len())
     }
 
     /// Returns the other processes of the same tier.
@@ -206,53 +165,20 @@ impl StoryTeller<'_> {
         members.filter(|member| *member != process).collect()
     }
 
-    /// Returns when the receiver of a request crashed without having responded to it.
-    fn crash_with(&self, request: &JournalMessage<'_>) -> Option<Time> {
-        let arrived = request.arrived.filter(|_| request.is_request())?;
-        let is_response = |other: &&JournalMessage<'_>| {
-            other.asked.is_some_and(|asked| self.journal.messages[asked].event == request.event)
-        };
-        let responded =
-            self.journal.messages.iter().find(is_response).map_or(self.run.end, |response| response.sent);
-        let crash = self.journal.outage(OutageKind::Crash, request.to, arrived, responded)?;
-        Some(crash.begin)
-    }
-
-    /// Returns the step in which a message was lost, or in which its receiver crashed with it.
-    fn mishap_step(&self, message: &JournalMessage<'_>) -> Option<LossStep> {
-        self.loss_step(message).or_else(|| {
-            let text = format!("{} **crashes** before it can respond.", self.noun(message.to));
-            Some(LossStep::new(self.crash_with(message)?, message.to, &text))
-        })
-    }
-
-    /// Returns the attempts of the first process that has sent the request on more than once.
-    fn repeated_attempts(&self, request: &DayRequest, until: Time) -> Vec<&JournalMessage<'_>> {
-        let is_attempt = |message: &&JournalMessage<'_>| {
-            message.is_request() && message.kind() != "copy" && message.sent <= until
-        };
-        let attempts = Vec::from_iter(self.journal.messages_of(request.number).filter(is_attempt));
-        let sent_by =
-            |process| Vec::from_iter(attempts.iter().copied().filter(|attempt| attempt.from == process));
-        let got = |process| {
-            attempts.iter().filter(|attempt| attempt.to == process && attempt.arrived.is_some()).count()
-        };
-        let mut senders = attempts.iter().map(|attempt| attempt.from);
-        senders.find(|sender| sent_by(*sender).len() > got(*sender).max(1)).map(sent_by).unwrap_or_default()
-    }
-
-    fn has_note(&self, request: &DayRequest, fact: &str, process: ProcessId, until: Time) -> bool {
-        self.journal
-            .notes_of(request.number, fact)
-            .iter()
-            .any(|note| note.process == process && note.at <= until)
+    /// Returns the response that the user got, as its maker sent it.
+    fn first_response(&self, request: &DayRequest) -> &'a JournalMessage<'a> {
+        let mut messages = self.journal.messages_of(request.number);
+        let response = messages.find(|message| message.to == request.user).expect("the request was served");
+        self.journal.origin(response)
     }
 }
 
-/// Returns the time between two moments in whole ms.
-fn ms_between(begin: Time, end: Time) -> String {
-    match (end.since(begin).0 + 500) / 1_000 {
-        ms @ ..1_000 => format!("{ms}\u{a0}ms"),
-        ms => format!("{},{:03}\u{a0}ms", ms / 1_000, ms % 1_000),
+fn links_of(route: &[&JournalMessage<'_>]) -> Vec<[ProcessId; 2]> {
+    let mut links = Vec::new();
+    for link in route.iter().map(|message| [message.from, message.to]) {
+        if !links.contains(&link) {
+            links.push(link);
+        }
     }
+    links
 }

@@ -1,8 +1,8 @@
 //! The story of an old price. It follows the value back to the process that had it first.
 
-use super::{LossStep, StoryDraft, StoryTeller};
+use super::{DraftStep, StoryClaim, StoryDraft, StoryTeller};
 use crate::challenge::DayRequest;
-use crate::challenge::day::RequestKind;
+use crate::challenge::day::{CHANGING_KEY, RequestKind};
 use crate::challenge::journal::JournalMessage;
 use trace::ProcessId;
 
@@ -11,61 +11,59 @@ struct PriceChange<'a> {
     price: u32,
 }
 
-/// A replica that has never got a copy has no price at all.
-fn price_in(response: &JournalMessage<'_>) -> String {
-    response.int("value").map_or_else(|| "an empty price".to_owned(), |price| format!("${price}"))
-}
-
-impl StoryTeller<'_> {
-    pub(super) fn stale_read(&self, read: &DayRequest) -> StoryDraft {
-        let title = format!("{} saw an old price", self.subject(read));
+impl<'a> StoryTeller<'a> {
+    pub(super) fn stale_read(&self, read: &DayRequest) -> StoryDraft<'a> {
         let response = self.first_response(read);
-        let holder = self.noun(response.from);
-        let old = price_in(response);
-        let mut steps = vec![self.opening(read)];
-        let Some(PriceChange { request: change, price }) = self.last_change_before(read) else {
-            steps.push(LossStep::new(
-                response.sent,
-                response.from,
-                &format!("{holder} responds with **{old}**."),
-            ));
-            return StoryDraft { title, steps, moment: response.sent };
-        };
-        let confirmation = self.first_response(change);
-        let text =
-            format!("The price changes to **${price}**, and {} confirms that.", self.noun(confirmation.from));
-        steps
-            .push(LossStep::new(confirmation.sent, confirmation.from, &text).with_value(format!("${price}")));
-        let text = if self.is_store(response.from) {
-            format!("{holder} hasn't applied the change yet, and responds with **{old}**.")
-        } else if let Some(source) = self.later_fill(response, confirmation) {
-            let text = format!(
-                "{holder} fetches the price from {}, which still has **{old}**.",
-                self.noun(source.from)
-            );
-            steps.push(LossStep::new(source.sent, source.from, &text).with_value(old.clone()));
-            format!("{holder} has kept that price, and responds with it.")
-        } else if let Some(other) = self.bypass(change, response.from) {
-            format!(
-                "{holder} still has **{old}** in its cache. The change went through {}.",
-                self.noun(other)
-            )
-        } else {
-            format!(
-                "{holder} still has **{old}**, and responds without asking {}.",
-                self.noun(confirmation.from)
-            )
-        };
-        steps.push(LossStep::new(response.sent, response.from, &text).with_value(old));
-        StoryDraft { title, steps, moment: response.sent }
+        let price = response.int("value");
+        let mut steps = vec![DraftStep::opening(read)];
+        let mut reason = None;
+        if let Some(change) =
+            self.last_change_before(read).filter(|change| price != Some(change.price.into()))
+        {
+            let confirmation = self.first_response(change.request);
+            steps.push(DraftStep::sending(confirmation, StoryClaim::ConfirmsPrice { price: change.price }));
+            if let Some(source) = self.later_fill(response, confirmation) {
+                steps
+                    .push(DraftStep::sending(source, StoryClaim::FillsCache { cache: response.from, price }));
+                reason = Some(StoryClaim::RepeatsFill { price });
+            } else {
+                reason = self.missed_change(read, change.request);
+            }
+        }
+        steps.push(DraftStep::sending(response, reason.unwrap_or(StoryClaim::RespondsWithPrice { price })));
+        StoryDraft::new(steps, response.sent)
     }
 
-    fn last_change_before(&self, read: &DayRequest) -> Option<PriceChange<'_>> {
-        let mut earlier =
-            self.run.requests.iter().rev().filter(|change| change.is_served && change.ended <= read.sent);
-        earlier.find_map(|change| match change.kind {
-            RequestKind::PriceChange { price } => Some(PriceChange { request: change, price }),
+    fn last_change_before(&self, read: &DayRequest) -> Option<PriceChange<'a>> {
+        let is_earlier = |change: &&DayRequest| change.is_served && change.ended <= read.sent;
+        let mut earlier = self.run.requests.iter().rev().filter(is_earlier);
+        earlier.find_map(|change| match (change.kind, read.kind) {
+            (RequestKind::PriceChange { price }, RequestKind::Read { key: CHANGING_KEY }) => {
+                Some(PriceChange { request: change, price })
+            }
             _ => None,
+        })
+    }
+
+    /// Tells why the process that has responded didn't have the new price.
+    fn missed_change(&self, read: &DayRequest, change: &DayRequest) -> Option<StoryClaim> {
+        let response = self.first_response(read);
+        let holder = response.from;
+        let price = response.int("value");
+        let is_earlier =
+            |message: &JournalMessage<'_>| message.from == holder && message.sent <= response.sent;
+        if self.is_store(holder) {
+            // A member of Raft applies a change without a message about it.
+            let may_have_it = self.tier(holder).has_module(&["raft"])
+                || self.journal.messages_of(change.number).any(is_earlier);
+            return (!may_have_it).then_some(StoryClaim::LacksChange { change: change.number, price });
+        }
+        if self.journal.requests_of(read.number).any(is_earlier) {
+            return None;
+        }
+        Some(match self.bypass(change, holder) {
+            Some(through) => StoryClaim::IsBypassed { change: change.number, through, price },
+            None => StoryClaim::KeepsPrice { store: self.first_response(change).from, price },
         })
     }
 
@@ -74,7 +72,7 @@ impl StoryTeller<'_> {
         &self,
         hit: &JournalMessage<'_>,
         confirmation: &JournalMessage<'_>,
-    ) -> Option<&JournalMessage<'_>> {
+    ) -> Option<&'a JournalMessage<'a>> {
         let key_of = |response: &JournalMessage<'_>| self.journal.messages[response.asked?].body.get("key");
         let is_fill = |message: &&JournalMessage<'_>| {
             let has_arrived = message.to == hit.from && message.arrived.is_some_and(|at| at <= hit.sent);
@@ -89,7 +87,8 @@ impl StoryTeller<'_> {
 
     /// Returns the process that the change has passed instead of this one.
     fn bypass(&self, change: &DayRequest, holder: ProcessId) -> Option<ProcessId> {
-        let receivers = Vec::from_iter(self.journal.messages_of(change.number).map(|message| message.to));
+        let arrived = self.journal.requests_of(change.number).filter(|message| message.arrived.is_some());
+        let receivers = Vec::from_iter(arrived.map(|message| message.to));
         let beside = receivers.iter().find(|other| self.tier_number(**other) == self.tier_number(holder));
         beside.copied().filter(|_| !receivers.contains(&holder))
     }

@@ -1,9 +1,9 @@
 //! The stories of seats: one that was sold twice, and those that nobody could buy.
 
-use super::{LossStep, StoryDraft, StoryTeller};
+use super::{DraftStep, StoryClaim, StoryDraft, StoryTeller};
 use crate::challenge::DayRequest;
 use crate::challenge::journal::{JournalMessage, ModuleNote, OutageKind};
-use trace::{ProcessId, capitalize};
+use trace::ProcessId;
 
 /// An order with the response that gave it a seat.
 struct SeatSale<'a> {
@@ -18,8 +18,8 @@ struct DoubleSale<'a> {
     second: SeatSale<'a>,
 }
 
-impl StoryTeller<'_> {
-    fn double_sale(&self, order: &DayRequest) -> DoubleSale<'_> {
+impl<'a> StoryTeller<'a> {
+    fn double_sale(&self, order: &DayRequest) -> DoubleSale<'a> {
         let sale_of =
             |order: &DayRequest| SeatSale { number: order.number, response: self.first_response(order) };
         let own = sale_of(order);
@@ -33,14 +33,13 @@ impl StoryTeller<'_> {
     }
 
     /// Returns the fault that has kept the second seller from knowing of the first sale.
-    fn fault_between(&self, sales: &DoubleSale<'_>) -> Option<LossStep> {
+    fn fault_between(&self, sales: &DoubleSale<'_>) -> Option<DraftStep> {
         let seller = sales.second.response.from;
         let begin = sales.first.response.sent;
         let end = sales.second.response.sent;
         if sales.first.response.from == seller {
             let crash = self.journal.outage(OutageKind::Crash, seller, begin, end)?;
-            let text = format!("{} **crashes**, and forgets which seats are sold.", self.noun(seller));
-            return Some(LossStep::new(crash.begin, seller, &text));
+            return Some(DraftStep::new(crash.begin, seller, StoryClaim::CrashesAndForgetsSeats));
         }
         let is_copy = |message: &&JournalMessage<'_>| message.kind() == "copy" && message.to == seller;
         let mut copies = self.journal.messages_of(sales.first.number).filter(is_copy);
@@ -52,42 +51,44 @@ impl StoryTeller<'_> {
         missed.iter().copied().find(|order| self.fault_between(&self.double_sale(order)).is_some())
     }
 
-    pub(super) fn resold_seat(&self, order: &DayRequest) -> StoryDraft {
+    pub(super) fn resold_seat(&self, order: &DayRequest) -> StoryDraft<'a> {
         let sales = self.double_sale(order);
-        let DoubleSale { seat, first, second } = &sales;
-        let step = |sale: &SeatSale<'_>, deed: &str| {
-            let response = sale.response;
-            let text = format!("{} {deed} to {} {}.", self.noun(response.from), self.words.user, sale.number);
-            LossStep::new(response.sent, response.from, &text).with_value(format!("seat {seat}"))
-        };
+        let DoubleSale { seat, ref first, ref second } = sales;
         let seller = second.response.from;
         let reached = |number: usize| {
             let messages = self.journal.messages_of(number).filter(|message| message.to == seller);
             messages.filter_map(|message| message.arrived).min()
         };
         let has_heard = reached(first.number).is_some_and(|at| Some(at) <= reached(second.number));
-        let is_unaware = !has_heard && first.response.from != seller;
-        let ignorance = if is_unaware { "hasn't heard of that sale, and " } else { "" };
-        let mut steps = vec![step(first, &format!("sells **seat {seat}**"))];
-        steps.extend(self.fault_between(&sales));
-        steps.push(step(second, &format!("{ignorance}sells **the same seat**")));
-        StoryDraft { title: format!("seat {seat} was sold twice"), steps, moment: second.response.sent }
+        let sells_again = StoryClaim::SellsAgain { seat, buyer: second.number };
+        let resale = if has_heard || first.response.from == seller {
+            DraftStep::sending(second.response, sells_again)
+        } else {
+            let ignorance = StoryClaim::IsUnaware { first_buyer: first.number, second_buyer: second.number };
+            DraftStep::sending(second.response, ignorance).and([sells_again])
+        };
+        let fault = self.fault_between(&sales);
+        let moment = fault.as_ref().map_or(resale.at, |step| step.at);
+        let mut steps =
+            vec![DraftStep::sending(first.response, StoryClaim::Sells { seat, buyer: first.number })];
+        steps.extend(fault);
+        steps.push(resale);
+        StoryDraft::new(steps, moment)
     }
 
-    /// Returns a sentence about another database that sells a seat later or none at all, or an empty text.
-    pub(super) fn seats_elsewhere(&self, sold_out: &ModuleNote<'_>) -> String {
+    /// Names another database that sells a seat later, or none at all.
+    pub(super) fn seats_elsewhere(&self, sold_out: &ModuleNote<'_>) -> Option<StoryClaim> {
         let describe = |peer: ProcessId| {
             let is_sale =
                 |message: &&JournalMessage<'_>| message.from == peer && message.int("seat").is_some();
             let mut sales = self.journal.messages.iter().filter(is_sale);
-            let last = sales.rfind(|sale| self.journal.origin(sale).from == peer);
-            let state = match last {
-                None => "hasn't sold any",
-                Some(sale) if sale.sent > sold_out.at => "still has some",
-                Some(_) => return None,
+            let Some(last) = sales.rfind(|sale| self.journal.origin(sale).from == peer) else {
+                return Some(StoryClaim::PeerSellsNone { peer });
             };
-            Some(format!(" {} {state}.", capitalize(&self.noun(peer))))
+            // After a crash, it sells seats that it has only forgotten.
+            let has_crashed = self.journal.outage(OutageKind::Crash, peer, sold_out.at, last.sent).is_some();
+            (last.sent > sold_out.at && !has_crashed).then_some(StoryClaim::PeerHasSeats { peer })
         };
-        self.peers(sold_out.process).into_iter().find_map(describe).unwrap_or_default()
+        self.peers(sold_out.process).into_iter().find_map(describe)
     }
 }

@@ -1,85 +1,84 @@
-//! Tells why a request has stayed long at one process.
+//! Tells why a request has stayed long at one process. Every count is that of the queue which the arena draws.
 
-use super::{StoryTeller, ms_between};
+use super::{DraftStep, QueueShare, StoryClaim, StoryTeller};
 use crate::challenge::ProcessStay;
 use crate::challenge::journal::OutageKind;
-use trace::{ProcessId, Time, capitalize};
+use trace::{ProcessId, Time};
 
 /// With fewer requests ahead of it, the queue isn't what holds a request up.
 const AHEAD_MIN: usize = 2;
 
-/// Returns a sentence about the requests of a queue that pass a test, if they are the larger part.
-fn about_most(queue: &[&ProcessStay], fact: &str, test: impl Fn(&ProcessStay) -> bool) -> Option<String> {
-    match queue.iter().filter(|stay| test(stay)).count() {
-        count if count < AHEAD_MIN || 2 * count <= queue.len() => None,
-        count if count == queue.len() => Some(format!(" All {count} {fact}.")),
-        count => Some(format!(" Of those {}, {count} {fact}.", queue.len())),
-    }
+/// Counts the requests of a queue that pass a test, if they are the larger part.
+fn most(queue: &[&ProcessStay], test: impl Fn(&ProcessStay) -> bool) -> Option<QueueShare> {
+    let count = queue.iter().filter(|stay| test(stay)).count();
+    (count >= AHEAD_MIN && 2 * count > queue.len()).then_some(QueueShare { count, of: queue.len() })
 }
 
 impl StoryTeller<'_> {
-    pub(super) fn waiting_at(&self, process: ProcessId, at: Time) -> Vec<&ProcessStay> {
-        let is_waiting = |stay: &&ProcessStay| stay.process == process && stay.begin < at && at < stay.end;
-        self.journal.stays.iter().filter(is_waiting).collect()
-    }
-
-    pub(super) fn stay_text(&self, stay: &ProcessStay) -> String {
-        let place = self.noun(stay.process);
+    pub(super) fn stay_step(&self, stay: &ProcessStay) -> DraftStep {
+        let step = |claim| DraftStep::new(stay.begin, stay.process, claim);
         let tier = self.tier(stay.process);
         let has_outage = |kind| self.journal.outage(kind, stay.process, stay.begin, stay.begin).is_some();
-        let ahead = self.waiting_at(stay.process, stay.begin);
-        let took = ms_between(stay.begin, stay.end.min(self.run.end));
-        if has_outage(OutageKind::Stall) {
-            format!("It waits at {place}, which has **stalled**.")
-        } else if tier.has_module(&["raft"]) {
-            match tier.distance_ms {
-                0 => format!("{place} waits **{took}** for a majority."),
-                ms => {
-                    format!("{place} waits for a majority, and the other machines are **{ms}\u{a0}ms away**.")
-                }
+        let ahead = self.ahead_of(stay);
+        let behind = StoryClaim::WaitsBehind { others: ahead.len() };
+        let next_word = self.journal.next_word(stay);
+        let wait = next_word.map(|message| message.sent.since(stay.begin));
+        let is_batched =
+            tier.has_module(&["batch"]) && next_word.is_some_and(|message| message.kind() == "append");
+        let is_in_raft = tier.has_module(&["raft"]) && tier.count > 1;
+        match wait {
+            _ if has_outage(OutageKind::Stall) => step(StoryClaim::IsStalled),
+            _ if is_in_raft && tier.distance_ms > 0 => {
+                step(StoryClaim::WaitsForFarMajority { ms: tier.distance_ms })
             }
-        } else if has_outage(OutageKind::Slowness) {
-            let wait = match ahead.len() {
-                0 => format!(" and needs {took} for it"),
-                1 => ", and waits there behind another request".to_owned(),
-                count => format!(", and waits there behind {count} others"),
-            };
-            format!("It goes to {place}, which has become **slow**{wait}.{}", self.answered_pings(stay))
-        } else if tier.has_module(&["batch"]) {
-            format!("It stays at {place} for **{took}**, until its batch leaves.")
-        } else if tier.has_module(&["compute"]) && ahead.len() >= AHEAD_MIN {
-            format!(
-                "It waits at {place} behind **{} others**.{}",
-                ahead.len(),
-                self.queue_cause(stay, &ahead)
-            )
-        } else {
-            format!("{place} needs **{took}** for it.")
+            Some(wait) if is_in_raft => step(StoryClaim::WaitsForMajority { wait }),
+            _ if tier.has_module(&["compute"]) && has_outage(OutageKind::Slowness) => {
+                let needs = wait.map(|wait| StoryClaim::Needs { wait });
+                let detail = if ahead.is_empty() { needs } else { Some(behind) };
+                step(StoryClaim::IsSlow).and(detail).and(self.answered_pings(stay))
+            }
+            Some(wait) if is_batched => step(StoryClaim::HoldsBatch { wait }),
+            _ if tier.has_module(&["compute"]) && ahead.len() >= AHEAD_MIN => {
+                step(behind).and(self.queue_cause(stay, &ahead))
+            }
+            Some(wait) => step(StoryClaim::Needs { wait }),
+            None => step(StoryClaim::NeverFinishes),
         }
+    }
+
+    /// A tier that holds orders on purpose has no request that another one must wait for.
+    fn ahead_of(&self, stay: &ProcessStay) -> Vec<&ProcessStay> {
+        let is_ahead = |other: &&ProcessStay| *other != stay && !self.tier(stay.process).holds_orders();
+        self.run.present_at(stay.process, stay.begin).filter(is_ahead).collect()
+    }
+
+    /// Describes the queue at the moment of a refusal.
+    pub(super) fn full_queue(&self, process: ProcessId, at: Time) -> Vec<StoryClaim> {
+        let queue = self.run.queue_at(process, at);
+        let others = (queue.len() >= AHEAD_MIN).then_some(StoryClaim::OthersWait { others: queue.len() });
+        others.into_iter().chain(self.wasted_work(&queue, at)).collect()
     }
 
     /// Tells why a health check hasn't helped.
-    fn answered_pings(&self, stay: &ProcessStay) -> String {
-        let mut pongs = self.journal.messages.iter().filter(|message| message.kind() == "leader_ok");
-        if pongs.any(|pong| pong.from == stay.process && (stay.begin..stay.end).contains(&pong.sent)) {
-            format!(" {} still responds to pings.", capitalize(&self.noun(stay.process)))
-        } else {
-            String::new()
-        }
+    fn answered_pings(&self, stay: &ProcessStay) -> Option<StoryClaim> {
+        let messages = &self.journal.messages[stay.message..];
+        let mut during = messages.iter().take_while(|message| message.sent < stay.end);
+        during
+            .any(|pong| pong.from == stay.process && pong.sent >= stay.begin && pong.kind() == "leader_ok")
+            .then_some(StoryClaim::AnswersPings)
     }
 
-    /// Returns the sentence that best explains a long queue, or an empty text.
-    fn queue_cause(&self, own: &ProcessStay, ahead: &[&ProcessStay]) -> String {
+    /// Returns the claim that best explains a long queue.
+    fn queue_cause(&self, own: &ProcessStay, ahead: &[&ProcessStay]) -> Option<StoryClaim> {
         let is_hedged = |stay: &ProcessStay| self.was_noted(stay, "hedged", own.begin);
         self.wasted_work(ahead, own.begin)
-            .or_else(|| about_most(ahead, "were sent twice", is_hedged))
+            .or_else(|| most(ahead, is_hedged).map(StoryClaim::WereHedged))
             .or_else(|| self.other_queues(own, ahead))
-            .unwrap_or_default()
     }
 
     /// Tells of the requests in a queue whose senders have stopped waiting.
-    pub(super) fn wasted_work(&self, queue: &[&ProcessStay], at: Time) -> Option<String> {
-        about_most(queue, "have already timed out", |stay| self.was_noted(stay, "timeout", at))
+    fn wasted_work(&self, queue: &[&ProcessStay], at: Time) -> Option<StoryClaim> {
+        most(queue, |stay| self.was_noted(stay, "timeout", at)).map(StoryClaim::HaveTimedOut)
     }
 
     /// A timeout counts only if it came after this attempt was sent.
@@ -91,27 +90,20 @@ impl StoryTeller<'_> {
     }
 
     /// Compares a queue with the others of its tier. Either all are overloaded, or one key may keep this one busy.
-    fn other_queues(&self, own: &ProcessStay, ahead: &[&ProcessStay]) -> Option<String> {
-        let length = |process: &ProcessId| self.waiting_at(*process, own.begin).len();
+    fn other_queues(&self, own: &ProcessStay, ahead: &[&ProcessStay]) -> Option<StoryClaim> {
         let is_up =
             |peer: &ProcessId| self.journal.outage(OutageKind::Crash, *peer, own.begin, own.begin).is_none();
-        let shortest = self.peers(own.process).into_iter().filter(is_up).min_by_key(length)?;
-        if length(&shortest) >= AHEAD_MIN {
-            // The picture doesn't count the request that is being handled.
-            return Some(format!(
-                " Even the shortest queue beside it has {} waiting.",
-                length(&shortest) - 1
-            ));
+        let peers = self.peers(own.process).into_iter().filter(is_up);
+        let idle = peers.min_by_key(|peer| self.run.present_at(*peer, own.begin).count())?;
+        if let others @ 1.. = self.run.queue_at(idle, own.begin).len() {
+            return Some(StoryClaim::ShortestQueue { others });
         }
-        let message = &self.journal.messages[own.message];
-        if !self.tier(message.from).has_module(&["shard_by_key"]) {
+        if !self.tier(self.journal.messages[own.message].from).has_module(&["shard_by_key"]) {
             return None;
         }
         let key_of = |stay: &ProcessStay| self.journal.messages[stay.message].body.get("key");
         let keys = Vec::from_iter(ahead.iter().map(|stay| key_of(stay)));
         let hot_key = keys.iter().max_by_key(|key| keys.iter().filter(|other| other == key).count())?;
-        let fact =
-            format!("have **the same key**, so they can't go to {}, which has time", self.noun(shortest));
-        about_most(ahead, &fact, |stay| key_of(stay) == *hot_key)
+        most(ahead, |stay| key_of(stay) == *hot_key).map(|share| StoryClaim::ShareKey { share, idle })
     }
 }
