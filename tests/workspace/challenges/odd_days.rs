@@ -38,7 +38,7 @@ pub fn play(challenge: &Challenge) -> Result<DayRun, String> {
     DayRun::read(challenge, challenge.design(&challenge.start_setting()), report_of(challenge))
 }
 
-/// What the stories of some designs have shown.
+/// The false claims of some stories, and the kinds of all their claims.
 #[derive(Default)]
 struct StoryFindings {
     flaws: Vec<String>,
