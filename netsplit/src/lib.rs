@@ -15,7 +15,7 @@ pub mod course;
 pub mod draw;
 mod drawn_run;
 mod driver;
-mod external;
+pub mod external;
 pub mod files;
 mod grade;
 pub mod hunt;

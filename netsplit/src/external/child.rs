@@ -60,6 +60,10 @@ impl ChildCommand {
         Self { scratch: Some(Arc::new(scratch)), ..self }
     }
 
+    pub(super) const fn has_disks(&self) -> bool {
+        self.scratch.is_some()
+    }
+
     /// Returns a folder of this name for a node's files. Only `sim` has one.
     pub(super) fn disk_folder(&self, name: &str) -> Option<PathBuf> {
         Some(self.scratch.as_ref()?.path().join(name))

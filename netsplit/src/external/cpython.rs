@@ -8,9 +8,6 @@ use std::path::Path;
 
 const PYTHON: &str = if cfg!(windows) { "python" } else { "python3" };
 
-const REAL_DISKS: &str = "On CPython, files and clocks are real. So the faults and budgets of disks and clocks aren't tested, \
-    and a scenario that measures a disk can fail a right program.";
-
 /// Returns the command that starts one node of a run in real time. `read` is called for a Python file only, and `lead` is
 /// what the user types before the path.
 pub fn node_command(
@@ -47,7 +44,6 @@ fn with_package(program: &LocalProgram) -> Result<ChildCommand, String> {
     let command = command
         .and_then(ChildCommand::expect_help)
         .map_err(|problem| format!("{problem} Install Python 3.11 or later, or name it in PYTHON."))?;
-    terminal::note(REAL_DISKS);
     Ok(command.with_disks_in(scratch))
 }
 

@@ -1,14 +1,16 @@
 //! Programs in other languages than Python. A WASI `module` runs in the simulation. Any other executable runs as child processes:
-//! `child` controls one, and `real_time` makes them nodes.
+//! `child` controls one, `real_time` makes them nodes, and `gaps` knows what a scenario can't do to them.
 //!
 //! A run with child processes is the only kind of run that a seed doesn't decide.
 
 mod child;
 pub mod cpython;
+mod gaps;
 mod module;
 mod real_time;
 
 pub use child::ChildCommand;
+pub use gaps::{MissedParts, RealTimeGap};
 pub use module::{module_bytes, read_module};
 pub use real_time::run_children;
 

@@ -1,17 +1,20 @@
 //! Runs child processes as the nodes of a scenario. The simulation follows the real clock, and a child's output wakes its node.
 
 use super::child::{ChildCommand, ChildOutput, ChildProcess, START_ADVICE};
+use super::gaps::{MissedParts, RealTimeGap};
 use crate::judging::guarded;
 use crate::stopwatch::Stopwatch;
-use engine::{Context, Effect, INIT_TIME_MAX, Input, Process, ProcessState, World};
+use engine::{Context, CrashPolicy, Effect, INIT_TIME_MAX, Input, Process, ProcessState, World};
+use python::ScenarioCall;
 use std::collections::{BTreeMap, BTreeSet};
+use std::path::{Path, PathBuf};
 use std::sync::mpsc::{Sender, TrySendError, channel};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
-use trace::{Diagnostic, ProcessId, ScenarioReport, Time};
+use trace::{Diagnostic, ProcessId, RunVerdict, ScenarioReport, Time};
 use wasi::{SILENCE_TOKEN, StdioProtocol};
-use worker_api::TaskSpec;
 use worker_api::failure::TaskProgram;
+use worker_api::{TaskKind, TaskSpec};
 
 const TICK: Duration = Duration::from_millis(1);
 /// If the simulation itself was held up for longer, that time doesn't count against the nodes.
@@ -35,6 +38,7 @@ struct ChildCluster {
     /// A restart takes no time in a scenario, but CPython needs a tenth of a second or more. So the next process of each
     /// node already waits for its `init`. The number counts how often the node's disk had been erased by then.
     spares: Mutex<BTreeMap<ProcessId, (ChildProcess, u32)>>,
+    restart_gaps: Mutex<BTreeSet<RealTimeGap>>,
 }
 
 struct RunningChild {
@@ -48,11 +52,26 @@ impl ChildCluster {
         self.children.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
+    fn disk_folder(&self, node: ProcessId) -> Option<PathBuf> {
+        self.command.disk_folder(&format!("{}-{}", self.name, node.0))
+    }
+
+    /// Notes if a node restarts with files that its crash should have changed. `kill -9` leaves them as they are.
+    fn note_restart(&self, context: &Context<'_>) {
+        let gap = match self.disk_folder(context.me) {
+            None if context.disk.erasures() > 0 => RealTimeGap::ErasedDisk,
+            _ if context.disk.disk().rules().crash == CrashPolicy::Kept => return,
+            Some(folder) if !may_hold_files(&folder.join(context.directory.name(context.me))) => return,
+            _ => RealTimeGap::UnsyncedWrites,
+        };
+        self.restart_gaps.lock().unwrap_or_else(PoisonError::into_inner).insert(gap);
+    }
+
     fn next_process(&self, node: ProcessId, erasures: u32) -> std::io::Result<ChildProcess> {
         let has_output = self.has_output.clone();
         let on_output = move || _ = has_output.send(node);
         // Any other program gets no spare, because it may open its files or ports before `init`.
-        let Some(disk) = self.command.disk_folder(&format!("{}-{}", self.name, node.0)) else {
+        let Some(disk) = self.disk_folder(node) else {
             return ChildProcess::spawn(&self.command, on_output);
         };
         let command = self.command.on_disk(&disk);
@@ -77,6 +96,15 @@ impl ChildCluster {
     }
 }
 
+/// The package keeps a node's files in a folder with the node's name. Only its own files begin with a dot.
+fn may_hold_files(folder: &Path) -> bool {
+    let is_package_file = |entry: std::fs::DirEntry| entry.file_name().as_encoded_bytes().starts_with(b".");
+    match folder.read_dir() {
+        Ok(mut entries) => !entries.all(|entry| entry.is_ok_and(is_package_file)),
+        Err(error) => error.kind() != std::io::ErrorKind::NotFound,
+    }
+}
+
 /// All children have ended when this returns.
 pub fn run_children(
     command: &ChildCommand,
@@ -92,11 +120,12 @@ pub fn run_children(
             has_output,
             children: Mutex::default(),
             spares: Mutex::default(),
+            restart_gaps: Mutex::default(),
         });
         let program = TaskProgram { spec: spec.clone(), source: register(&cluster).text() };
         let stopwatch = Stopwatch::start();
         let mut passed = 0;
-        let report = judge::run_paced(&program, scenario, seed, |world| {
+        let judge::PacedRun { mut report, calls } = judge::run_paced(&program, scenario, seed, |world| {
             cluster.follow_pauses(world);
             let nodes: BTreeSet<ProcessId> =
                 with_output.recv_timeout(TICK).into_iter().chain(with_output.try_iter()).collect();
@@ -104,9 +133,20 @@ pub fn run_children(
             let now = stopwatch.elapsed().as_micros();
             world.now() + Time((now - std::mem::replace(&mut passed, now)).min(STEP_MAX.as_micros()) as u64)
         })?;
+        let mut at_restarts = cluster.restart_gaps.lock().unwrap_or_else(PoisonError::into_inner).clone();
+        let reuses_name =
+            |call: &ScenarioCall| call.function == "fault.replace" && call.arguments.get("as_").is_none();
+        if !command.has_disks() && calls.iter().any(reuses_name) {
+            at_restarts.insert(RealTimeGap::ErasedDisk);
+        }
+        // With `--nemesis kill`, the user asks for `kill -9`, and the test has no rule about disks.
+        if spec.kind == TaskKind::Maelstrom {
+            at_restarts.remove(&RealTimeGap::UnsyncedWrites);
+        }
+        MissedParts { calls: &calls, at_restarts }.settle(&mut report);
         let real = stopwatch.elapsed().as_secs();
         let simulated = report.statistics.duration.as_ms() / 1_000;
-        if !report.passed() && real > 2 * simulated + DELAY_SECONDS_MAX {
+        if report.verdict() == RunVerdict::Failed && real > 2 * simulated + DELAY_SECONDS_MAX {
             crate::terminal::note(&format!(
                 "note: {simulated} s of {scenario} took {real} s, so this computer couldn't keep up. The failure may \
                  come from that: try fewer nodes or a lower rate."
@@ -147,6 +187,8 @@ impl ChildNode {
         let mut child = RunningChild { process, stdio, is_paused: false };
         if context.incarnation == 1 {
             child.wait_for_init(context);
+        } else {
+            self.cluster.note_restart(context);
         }
         if !child.stdio.is_initialised() {
             context.effects.push(Effect::SetTimer { token: SILENCE_TOKEN, after: INIT_TIME_MAX });

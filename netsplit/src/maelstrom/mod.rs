@@ -146,6 +146,11 @@ fn run_in_real_time(options: &TestOptions, spec: &TaskSpec) -> Result<SeedsResul
         ));
     }
     terminal::note(external::REAL_TIME);
+    if options.nemesis.iter().any(|fault| fault == "kill") {
+        terminal::note(
+            "In real time, kill ends a process and loses no writes, so it can't show that a sync is missing.",
+        );
+    }
     let run = |seed| external::run_children(&command, spec, SCENARIO, seed);
     let outcome = try_seeds(options, external::RUNS_AT_ONCE, run);
     Ok(outcome.map(|outcome| SeedsOutcome { is_real_time: true, ..outcome }))

@@ -1,6 +1,7 @@
 //! `--stage`, and the verdict on each stage of a project.
 
 use super::scenarios::ScenarioVerdict;
+use trace::RunVerdict;
 use tracks::Task;
 
 /// Fails if the task has no such stage.
@@ -21,8 +22,13 @@ pub fn overview(task: &Task, results: &[ScenarioVerdict]) -> String {
         let reports = results.iter().map(|result| &result.report);
         let own: Vec<_> = reports.filter(|report| task.stage_of(&report.scenario) == Some(number)).collect();
         let passed = own.iter().filter(|report| report.passed()).count();
-        (!own.is_empty())
-            .then(|| format!("Stage {number}, {}: {passed} of {} passed\n", stage.title, own.len()))
+        let undecided = match own.iter().filter(|report| report.verdict() == RunVerdict::Undecided).count() {
+            0 => String::new(),
+            count => format!(", {count} without a verdict"),
+        };
+        (!own.is_empty()).then(|| {
+            format!("Stage {number}, {}: {passed} of {} passed{undecided}\n", stage.title, own.len())
+        })
     };
     (1..).zip(task.stages()).filter_map(line).collect()
 }

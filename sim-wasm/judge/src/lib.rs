@@ -36,7 +36,7 @@ pub use replay::inspector::{NodeVariables, inspect};
 pub use replay::pictures::{PictureOptions, RunPictures, pictures};
 pub use replay::views::badges;
 pub use replay::why::{WhySession, recorded_events};
-pub use run::{run, run_for_verdict, run_paced, run_plan};
+pub use run::{PacedRun, run, run_for_verdict, run_paced, run_plan};
 pub use series::{NextRun, RunSeries};
 pub use shrink::shrink;
 pub use story::{ClueMark, ComparedEdit, ExplainedFailure, compare, explain, marks_of_clues};

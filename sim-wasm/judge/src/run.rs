@@ -20,7 +20,7 @@ use crate::planned_run::PlannedRun;
 use crate::programs::prepared::PreparedTask;
 use crate::verdict::outcomes::check_reports;
 use engine::{Engine, Limits, Random, StopReason, World};
-use python::ScriptDirector;
+use python::{ScenarioCall, ScriptDirector};
 use trace::{Diagnostic, DiagnosticTopic, Digest, Origin, ScenarioReport, Severity, Time};
 use worker_api::TaskSpec;
 use worker_api::failure::{RunPlan, TaskProgram};
@@ -60,6 +60,13 @@ pub(crate) fn run_prepared(task: &PreparedTask, scenario: &str, seed: u64) -> Sc
     build_report(engine, &stop_reason, scenario, seed, task.is_project)
 }
 
+#[derive(Debug)]
+pub struct PacedRun {
+    pub report: ScenarioReport,
+    /// The report assumes that each of these has reached the nodes.
+    pub calls: Vec<ScenarioCall>,
+}
+
 /// Like [`run`], but `pace` decides how time passes. It returns the time up to which the run may continue.
 ///
 /// # Errors
@@ -69,15 +76,17 @@ pub fn run_paced(
     scenario: &str,
     seed: u64,
     mut pace: impl FnMut(&mut World) -> Time,
-) -> Result<ScenarioReport, Vec<Diagnostic>> {
+) -> Result<PacedRun, Vec<Diagnostic>> {
     let task = PreparedTask::of(program)?;
     let mut engine = task.engine(scenario, Box::new(Random { seed }), Limits::default());
+    engine.director.take_calls();
     let mut stop_reason = engine.run_until(Time::ZERO, u64::MAX);
     while stop_reason == StopReason::Idle && engine.world.now() <= engine.world.limits().time_max {
         let until = pace(&mut engine.world);
         stop_reason = engine.run_until(until, u64::MAX);
     }
-    Ok(build_report(engine, &stop_reason, scenario, seed, task.is_project))
+    let calls = engine.director.take_calls();
+    Ok(PacedRun { report: build_report(engine, &stop_reason, scenario, seed, task.is_project), calls })
 }
 
 /// Carries out a plan to its end.

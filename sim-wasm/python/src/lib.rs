@@ -38,8 +38,8 @@ pub use load::own_files::{join_imported_files, without_invariants};
 pub use load::program::ProgramCode;
 pub use load::script::PythonScript;
 pub use run::director::{
-    LibraryNodes, PictureFunction, PictureProgram, ProgramProvider, ProvidedProgram, ScenarioDeclaration,
-    ScenarioKind, Scenarios, ScriptDirector, TraceOracle, outcome_of,
+    LibraryNodes, PictureFunction, PictureProgram, ProgramProvider, ProvidedProgram, ScenarioCall,
+    ScenarioDeclaration, ScenarioKind, Scenarios, ScriptDirector, TraceOracle, outcome_of,
 };
 pub use run::node::{NodeRules, ScriptNodes, ScriptProcess};
 pub use run::node_program::NodeProgram;

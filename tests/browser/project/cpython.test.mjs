@@ -117,7 +117,7 @@ test("a program that needs CPython gets the command that judges it there", () =>
   const withId = (id) => `import argparse\n${idProgram(id)}`;
   const path = temporaryFolder({ "right.py": withId('f"{node.id}-{len(sent)}"'), "wrong.py": withId("1") });
   const advised = (name) => netsplit(path, "run", "projects/unique-ids", name, "--stage", "1").stderr.match(/netsplit (run .*)/)[1].split(" ");
-  expect(netsplit(path, ...advised("right.py"))).toMatchObject({ status: 0, stderr: expect.stringContaining("On CPython") });
+  expect(netsplit(path, ...advised("right.py"))).toMatchObject({ status: 0, stderr: expect.stringContaining("runs in real time") });
   expect(netsplit(path, ...advised("wrong.py"))).toMatchObject({ status: 1, stdout: expect.stringContaining("FAIL  unique") });
 }, PYTHON);
 

@@ -80,6 +80,7 @@ impl DirectorHost<'_> {
         if let Some(result) = self.omit_fault(function.signature.entry.name, raw_args) {
             return result;
         }
+        self.note_call(&function.signature, &arguments);
         (function.run)(self, id, &arguments)
     }
 

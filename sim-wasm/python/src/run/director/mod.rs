@@ -20,6 +20,7 @@
 //! A scenario has one limit on instructions for its whole run. So a program that floods its network can't keep the
 //! checks busy for ever.
 
+mod calls;
 mod clients;
 mod cluster;
 mod evidence;
@@ -35,6 +36,7 @@ mod script;
 mod state;
 mod triggers;
 
+pub use calls::ScenarioCall;
 pub use clients::requests::outcome_of;
 pub use cluster::{ProgramProvider, ProvidedProgram};
 pub use exploring::variation::TraceOracle;

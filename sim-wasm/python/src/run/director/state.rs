@@ -1,6 +1,5 @@
 //! The state of a scenario outside its interpreter: pending calls, queued jobs and check outcomes.
 
-use super::ScenarioDeclaration;
 use super::clients::loads::ScenarioLoads;
 use super::clients::requests::ClientRequests;
 use super::clients::sockets::ClientSockets;
@@ -11,6 +10,7 @@ use super::exploring::variation::VariedRun;
 use super::faults::omissions::PartCounts;
 use super::faults::schedule::FaultScheduleState;
 use super::live::LiveDirection;
+use super::{ScenarioCall, ScenarioDeclaration};
 use crate::interpreter::host::{HostResponse, HostResult, ReadyCall};
 use monty_types::MontyObject;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -61,6 +61,7 @@ pub struct ScenarioState {
     pub(super) actions: ActionWatch,
     pub(super) varied: Option<VariedRun>,
     pub(super) live: Option<LiveDirection>,
+    pub(super) calls: Option<Vec<ScenarioCall>>,
     pub figures: Vec<Figure>,
     call_count: u32,
     wakeups: u32,
