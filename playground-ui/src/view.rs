@@ -49,9 +49,9 @@ extern "C" {
     #[wasm_bindgen(js_name = details)]
     pub fn problem_details() -> String;
 
-    /// Opens the draft in a new tab. Returns false if the site knows no repository.
-    #[wasm_bindgen(js_name = openIssue)]
-    pub fn open_issue(title: &str, body: &str) -> bool;
+    /// Returns the address of a new issue with this draft, unless the site knows no place for reports.
+    #[wasm_bindgen(js_name = issueAddress)]
+    pub fn issue_address(title: &str, body: &str) -> Option<String>;
 }
 
 // `www/browser/guest.js` has these functions.

@@ -1,4 +1,4 @@
-// Says where a problem has occurred, and opens the draft of an issue. Nothing here reads a learner's program.
+// Says where a problem has occurred, and where the draft of an issue opens. Nothing here reads a learner's program.
 
 import { build, fragment } from "./address.js";
 
@@ -13,11 +13,17 @@ function details() {
   return [addressLine(), "build " + build, "window " + innerWidth + "x" + innerHeight, "browser " + navigator.userAgent].join("\n");
 }
 
-// Returns false if the build knows no repository. `bundle.mjs` defines ISSUES_URL.
-function openIssue(title, body) {
-  if (!ISSUES_URL) return false;
-  open(ISSUES_URL + "/new?title=" + encodeURIComponent(title) + "&body=" + encodeURIComponent(body), "_blank", "noopener,noreferrer");
-  return true;
+// Returns nothing if the build knows no place for reports. `bundle.mjs` defines ISSUES_URL.
+function issueAddress(title, body) {
+  if (!ISSUES_URL) return undefined;
+  var fields = { title: title, body: body };
+  // GitLab has its own names for the fields, and it can run on any host.
+  if (ISSUES_URL.indexOf("https://github.com/") !== 0) {
+    fields["issue[title]"] = title;
+    fields["issue[description]"] = body;
+  }
+  var query = Object.keys(fields).map(function (name) { return encodeURIComponent(name) + "=" + encodeURIComponent(fields[name]); });
+  return ISSUES_URL + "/new?" + query.join("&");
 }
 
-window.netsplitReport = { details: details, openIssue: openIssue };
+window.netsplitReport = { details: details, issueAddress: issueAddress };

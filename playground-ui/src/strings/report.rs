@@ -3,6 +3,8 @@
 pub const REPORT: &str = "Report a problem";
 pub const SEND_IT_YOURSELF: &str =
     "Copy this draft, complete it, and send it to the person who runs this site. Netsplit sends nothing.";
+pub const OPEN_OR_COPY: &str = "Open an issue with this draft, and complete it there. Or copy the draft, and send it to the person who runs this site.";
+pub const OPEN_ISSUE: &str = "Open an issue";
 pub const COPY: &str = "Copy the draft";
 
 pub fn title(path: &str) -> String {

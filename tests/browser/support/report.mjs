@@ -1,23 +1,24 @@
-// Lets a test choose the repository that the site knows, and see the issues that the page would open there.
+// Lets a test choose the repository that the site knows.
 
 import { execFileSync } from "node:child_process";
 import { temporaryFolder } from "./folders.mjs";
 import { root } from "./paths.mjs";
 
 export const REPORT = "Report a problem";
+export const OPEN_ISSUE = "Open an issue";
 
-/** Gives the page the start script of a site that was built for this repository, which may be empty. */
-export async function buildFor(page, repository) {
+async function buildWith(page, variables) {
   const staging = temporaryFolder();
-  const env = { ...process.env, TRUNK_STAGING_DIR: staging, NETSPLIT_REPOSITORY: repository };
-  execFileSync(process.execPath, ["www/bundle.mjs"], { cwd: root, env });
+  execFileSync(process.execPath, ["www/bundle.mjs"], { cwd: root, env: { ...process.env, TRUNK_STAGING_DIR: staging, ...variables } });
   await page.route(/generated\/boot\.js/, (route) => route.fulfill({ path: `${staging}/generated/boot.js` }));
 }
 
-/** Returns a list that receives the address of each tab that the page asks for. No such tab opens. */
-export async function noteNewTabs(page) {
-  const addresses = [];
-  await page.exposeFunction("noteNewTab", (address) => addresses.push(address));
-  await page.addInitScript(() => (globalThis.open = (address) => void globalThis.noteNewTab(address)));
-  return addresses;
+/** Gives the page the start script of a site that was built for this repository, which may be empty. */
+export const buildFor = (page, repository) => buildWith(page, { NETSPLIT_REPOSITORY: repository });
+
+/** Does the same for a site that a workflow has built in the repository `fork/netsplit` on GitHub. */
+export function buildInWorkflow(page, { hasIssues }) {
+  const folder = temporaryFolder({ "event.json": JSON.stringify({ repository: { has_issues: hasIssues } }) });
+  const workflow = { GITHUB_SERVER_URL: "https://github.com", GITHUB_REPOSITORY: "fork/netsplit", GITHUB_EVENT_PATH: `${folder}/event.json` };
+  return buildWith(page, { NETSPLIT_REPOSITORY: undefined, ...workflow });
 }

@@ -12,7 +12,7 @@ import { fillIn, temporaryFolder } from "../support/folders.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { dist, executable } from "../support/paths.mjs";
 import { netsplit } from "../support/program.mjs";
-import { REPORT, buildFor, noteNewTabs } from "../support/report.mjs";
+import { OPEN_ISSUE, REPORT, buildFor } from "../support/report.mjs";
 import { link, part, playStep, says, settled } from "../support/session.mjs";
 
 const TASK = "tracks/01-mine/double";
@@ -31,7 +31,6 @@ test("serve shows an unfinished task beside ours, and a reload shows each change
     const build = () => page.locator("meta[name=netsplit-build]").getAttribute("content");
     allowOrigin(url);
     await buildFor(page, "https://example.org/netsplit");
-    const newTabs = await noteNewTabs(page);
     await page.goto(`${url}#/course`);
     await expect(page.locator("[data-track^='01-']")).toContainText(["Messages", "WRITE ME"]);
     const before = await build();
@@ -46,7 +45,7 @@ test("serve shows an unfinished task beside ours, and a reload shows each change
     await expect(part(page, "solved")).toBeVisible();
     await fromMenu(page, REPORT);
     await says(page, "report", "address #/01-mine/double");
-    expect(newTabs, "an author's course isn't named in the site's issues").toEqual([]);
+    await expect(link(part(page, "report"), OPEN_ISSUE), "an author's course isn't named in the site's issues").toHaveCount(0);
     await page.keyboard.press("Escape");
     netsplit(cwd, "new", "01-mine/fresh");
     // The page gives the server 5 s to tell its build. On a busy machine, an unoptimised server reads the course for longer.

@@ -7,7 +7,7 @@ use crate::components::controls::more::{InMenu, MenuGroup};
 use crate::hooks::use_course_progress;
 use crate::route::{Route, use_fragment};
 use crate::strings::report as texts;
-use crate::view::{open_issue, problem_details};
+use crate::view::{issue_address, problem_details};
 use tracks::Course;
 use yew::prelude::*;
 
@@ -46,28 +46,28 @@ fn is_ours(course: &Course, route: &Route) -> bool {
     }
 }
 
-/// If no issue can be opened, a dialog has the same draft for copying.
+/// The draft always shows first, because the repository may refuse an issue, or the reader may have no account there.
 #[component]
 fn ReportButton(ReportProps { route, is_third_party }: &ReportProps) -> Html {
     let draft = use_state(|| None::<String>);
-    let title = texts::title(&route.to_path());
-    let may_open_issue = !is_third_party;
     let setter = draft.setter();
-    let onclick = move |_| {
-        let body = texts::body(&problem_details());
-        if !(may_open_issue && open_issue(&title, &body)) {
-            setter.set(Some(body));
-        }
-    };
+    let onclick = move |_| setter.set(Some(texts::body(&problem_details())));
+    let title = texts::title(&route.to_path());
+    let issue = draft.as_ref().filter(|_| !is_third_party).and_then(|body| issue_address(&title, body));
     let setter = draft.setter();
     html! {
         <>
             <InMenu group={MenuGroup::Site}><button type="button" class="button" {onclick}>{ texts::REPORT }</button></InMenu>
             <Dialog title={texts::REPORT} open={draft.is_some()} on_close={move |()| setter.set(None)} test_id="report">
                 if let Some(text) = (*draft).clone() {
-                    <p>{ texts::SEND_IT_YOURSELF }</p>
+                    <p>{ if issue.is_some() { texts::OPEN_OR_COPY } else { texts::SEND_IT_YOURSELF } }</p>
                     <CodeBlock text={text.clone()} />
-                    <p class="dialog-buttons"><CopyButton {text} label={texts::COPY} caption={texts::COPY} /></p>
+                    <p class="dialog-buttons">
+                        <CopyButton {text} label={texts::COPY} caption={texts::COPY} />
+                        if let Some(href) = issue {
+                            <a class="button is-primary" {href} target="_blank" rel="noopener noreferrer">{ texts::OPEN_ISSUE }</a>
+                        }
+                    </p>
                 }
             </Dialog>
         </>
