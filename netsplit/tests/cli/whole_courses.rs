@@ -2,13 +2,15 @@
 
 use crate::{UserFolder, checkout_file};
 use netsplit::course;
+use std::fs::File;
 use std::path::Path;
 use std::process::Command;
 use tracks::demo::{DemoPack, HOME_DEMO, demo_pack_name};
 use tracks::manual::{MANUAL_NAME, Manual};
 use tracks::{FileTree, pack_path};
 
-const RELEASE_1_0: &str = "620b974a9a35a3f5e10fc7039eec2d21114895e4";
+/// The folder `tracks` of that release, without the crate.
+const RELEASE_1_0: &str = "../tests/data/release_1_0/tracks.tar.br";
 /// These entries of `tracks/` belong to the crate and not to the course.
 const NOT_COURSE: [&str; 2] = ["Cargo.toml", "src"];
 
@@ -30,35 +32,18 @@ fn with_site(test: &str) -> UserFolder {
     folder
 }
 
-/// Returns `false` if the test is skipped, because the sources lack that commit.
-fn unpack_release_1_0(folder: &UserFolder, paths: &[&str]) -> bool {
-    if testing::lacks(testing::NeededTool::Git) {
-        return false;
-    }
-    let git = || {
-        let mut git = Command::new("git");
-        git.current_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join(".."));
-        git
-    };
-    if !git().args(["cat-file", "-e", &format!("{RELEASE_1_0}:tracks")]).output().unwrap().status.success() {
-        testing::report_skip("a clone with the history of version 1.0");
-        return false;
-    }
+fn unpack_release_1_0(folder: &UserFolder, path: &str) {
     let archive = folder.0.join("tracks.tar");
+    let mut packed = File::open(Path::new(env!("CARGO_MANIFEST_DIR")).join(RELEASE_1_0)).unwrap();
+    brotli_decompressor::BrotliDecompress(&mut packed, &mut File::create(&archive).unwrap()).unwrap();
     assert!(
-        git()
-            .args(["archive", "--output"])
-            .arg(&archive)
-            .arg(RELEASE_1_0)
-            .args(paths)
+        Command::new("tar")
+            .args(["-xf", "tracks.tar", path])
+            .current_dir(&folder.0)
             .status()
             .unwrap()
             .success()
     );
-    let mut tar = Command::new("tar");
-    tar.args(NOT_COURSE.map(|name| format!("--exclude=tracks/{name}"))).arg("-xf").arg(&archive);
-    assert!(tar.current_dir(&folder.0).status().unwrap().success());
-    true
 }
 
 /// Publishes `./tracks`, and looks for the page of each folder that is a task.
@@ -75,18 +60,16 @@ fn assert_publishes(folder: &UserFolder, task_count_min: usize) {
 #[test]
 fn a_track_of_release_1_0_with_invariants_is_published_with_the_library_of_today() {
     let folder = with_site("track-1-0");
-    if unpack_release_1_0(&folder, &["tracks/06-elections"]) {
-        assert_publishes(&folder, 10);
-    }
+    unpack_release_1_0(&folder, "tracks/06-elections");
+    assert_publishes(&folder, 10);
 }
 
 #[test]
 #[ignore = "slow: ./dev test --all runs it"]
 fn the_whole_course_of_release_1_0_is_published() {
     let folder = with_site("course-1-0");
-    if unpack_release_1_0(&folder, &["tracks"]) {
-        assert_publishes(&folder, 300);
-    }
+    unpack_release_1_0(&folder, "tracks");
+    assert_publishes(&folder, 300);
 }
 
 #[test]
