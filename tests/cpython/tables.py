@@ -45,7 +45,7 @@ LOOSE = r"intersection|keys\(\)|items\(\)\)| & |iand|fspath|tzname|itertools.cou
 # The manual says that a dict replaces an equal key, where CPython keeps the first one.
 LOOSE += r"|(\| |or_\(|ior\(|setitem\(|\.update\().*(: |Dict)"
 
-# Python 3.14 has other results for these than 3.11, which the tests may use.
+# Python 3.14 has other results for these than the version in version.txt.
 CHANGED = r"bisect\w*\((keep\(|a=)?\{|normalize\(|(format|repr|str)\(keep\(OrderedDict|hashlib.new\(1|read_text"
 
 KEYWORDS = ["default", "timeout", "limit", "block", "key", "value"]
@@ -160,11 +160,24 @@ def keyword_calls():
             yield [case(ast.unparse(tree))]
 
 
+def has_late_flag(pattern: str) -> bool:
+    """The manual says that a flag such as `(?i)` works in the middle of a pattern."""
+    try:
+        re.compile(pattern)
+    except re.error as error:
+        return error.msg == "global flags not at the start of the expression"
+    return False
+
+
+def pattern_case(pattern: str) -> dict:
+    return {**case(f"[re.search({pattern!r}, text) for text in {SUBJECTS}]"), "may_work": has_late_flag(pattern)}
+
+
 def patterns():
     rng = random.Random(1)
     short = ["".join(parts) for count in (1, 2) for parts in itertools.product(PATTERN_PARTS, repeat=count)]
     longer = ["".join(rng.choices(PATTERN_PARTS, k=rng.randint(3, 6))) for _ in range(6000)]
-    return [[case(f"[re.search({pattern!r}, text) for text in {SUBJECTS}]")] for pattern in dict.fromkeys(short + longer)]
+    return [[pattern_case(pattern)] for pattern in dict.fromkeys(short + longer)]
 
 
 TABLES = {table.__name__: table for table in [stand_ins, operators, wrong_calls, keyword_calls, patterns]}

@@ -1,6 +1,7 @@
 //! Python can't import the table of error codes, so this compares each excerpt that it has with that table.
 //! Lessons use its names too, so that a learner meets the same word in a lesson and in a verdict.
 
+use std::collections::BTreeSet;
 use trace::error_codes::meaning;
 
 const EXCERPTS: [&str; 4] = [
@@ -13,6 +14,7 @@ const EXCERPTS: [&str; 4] = [
 #[test]
 fn lessons_give_each_of_maelstroms_error_codes_the_name_of_the_table() {
     let course = netsplit::course::built_in_course().scan();
+    let mut checked = BTreeSet::new();
     for task in netsplit::course::tasks(&course) {
         for mention in task.lesson.to_lowercase().replace('*', "").replace('\n', " ").split("error ").skip(1)
         {
@@ -21,6 +23,7 @@ fn lessons_give_each_of_maelstroms_error_codes_the_name_of_the_table() {
             else {
                 continue;
             };
+            checked.insert(code.to_owned());
             // Backticks hold the name that a real system has for the error.
             assert!(
                 rest.starts_with(known.full) || rest.starts_with('`'),
@@ -29,6 +32,10 @@ fn lessons_give_each_of_maelstroms_error_codes_the_name_of_the_table() {
                 known.full
             );
         }
+    }
+    // No course can do without these, so the search has gone blind if it misses one.
+    for code in ["11", "20", "22"] {
+        assert!(checked.contains(code), "no lesson names error {code}, only {checked:?}");
     }
 }
 

@@ -30,6 +30,8 @@ struct Case {
     modules: Vec<String>,
     /// The outcome in CPython.
     expected: String,
+    /// CPython rejects the case, but our manual says that it works.
+    may_work: bool,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -38,6 +40,8 @@ enum TableResult {
     Refused,
     /// CPython raises an error, and we raise another one, or none.
     Lenient,
+    /// We raise no error, as the manual says.
+    Documented,
     /// The function is missing, so the call's arguments don't matter.
     Missing,
     Blamed,
@@ -60,6 +64,7 @@ fn generate(table: &str) -> Vec<Vec<Case>> {
         code: text(case.get("code").unwrap()),
         modules: items(case.get("modules").unwrap()).iter().map(text).collect(),
         expected: text(case.get("outcome").unwrap()),
+        may_work: case.get("may_work") == Some(&Value::Bool(true)),
     };
     let lines = String::from_utf8(output.stdout).unwrap();
     lines.lines().map(|line| items(&Value::from_json(line).unwrap()).iter().map(case).collect()).collect()
@@ -112,6 +117,7 @@ impl TableResults {
                 _ if excused.contains(&&*case.code) => TableResult::Excused,
                 _ if *actual == case.expected => TableResult::Agrees,
                 (true, _) if is_missing(actual) => TableResult::Missing,
+                (true, false) if case.may_work => TableResult::Documented,
                 (true, _) => TableResult::Lenient,
                 (false, true) if refused(&[case]).is_empty() => TableResult::Blamed,
                 (false, true) => TableResult::Refused,
@@ -140,14 +146,14 @@ impl TableResults {
 
 const FAULTS: [TableResult; 3] = [TableResult::Blamed, TableResult::Differs, TableResult::Excused];
 
-fn assert_table_holds(table: &str) {
+fn assert_table_holds(table: &str, forbidden: &[TableResult]) {
     if testing::lacks(testing::NeededTool::Python) {
         return;
     }
     let rows = testing::share_of(generate(table));
     let mut results = TableResults::default();
     results.add(&rows.iter().flatten().collect::<Vec<_>>());
-    results.assert_none(table, &FAULTS);
+    results.assert_none(table, forbidden);
 }
 
 #[test]
@@ -170,20 +176,20 @@ fn a_stand_in_works_wherever_its_base_does() {
 
 #[test]
 fn an_operator_that_cpython_has_works_or_is_a_refusal() {
-    assert_table_holds("operators");
+    assert_table_holds("operators", &FAULTS);
 }
 
 #[test]
 fn a_keyword_that_cpython_has_works_or_is_a_refusal() {
-    assert_table_holds("keyword_calls");
+    assert_table_holds("keyword_calls", &FAULTS);
 }
 
 #[test]
 fn a_call_that_cpython_rejects_is_never_a_refusal() {
-    assert_table_holds("wrong_calls");
+    assert_table_holds("wrong_calls", &FAULTS);
 }
 
 #[test]
-fn a_pattern_is_a_mistake_exactly_if_cpython_rejects_it() {
-    assert_table_holds("patterns");
+fn a_pattern_is_a_mistake_exactly_if_cpython_rejects_it_except_for_a_late_flag() {
+    assert_table_holds("patterns", &[&FAULTS[..], &[TableResult::Lenient, TableResult::Missing]].concat());
 }
