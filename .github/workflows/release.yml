@@ -21,11 +21,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - name: Compare the tag with Cargo.toml and the changelog
-        if: github.event_name == 'push'
-        run: |
-          grep -Fx "version = \"${GITHUB_REF_NAME#v}\"" Cargo.toml
-          grep -Fx "## ${GITHUB_REF_NAME#v}" CHANGELOG.md
+      - run: ./dev gate version
 
   test:
     needs: version
@@ -63,12 +59,12 @@ jobs:
         with:
           name: site
           path: dist
-      - run: NETSPLIT_SITE=dist ./dev package archives
-      - run: tests/archive.sh archives/*.tar.gz dist
+      - run: ./dev gate archive
       - uses: actions/upload-artifact@v6
         with:
           name: archive-${{ matrix.system }}
-          path: archives
+          path: target/release-archives
+          if-no-files-found: error
 
   publish:
     needs: [test, archive]

@@ -1,5 +1,5 @@
-# Runs the quick tier for a change, or with `all` every test. With `site`, it also builds the site for publishing, and
-# runs all browser tests on it. For a push to main, pages.yml calls this workflow.
+# Runs the quick tier for a change. With `site`, it runs the parts of `./dev gate` that build and test the published site:
+# the one for Pages, or with `all` the one for a release. For a push to main, pages.yml calls this workflow.
 name: Test
 
 on:
@@ -35,9 +35,12 @@ jobs:
           path: .git/netsplit-passed
           key: passed-${{ github.run_id }}
           restore-keys: passed-
-      - run: ./dev test ${{ inputs.all && '--all' || '' }}
+      - run: ./dev test
+        if: ${{ !inputs.site && !inputs.all }}
+      - run: ./dev gate full
+        if: inputs.all
       # Only the site for Pages has an address. That of the full tier goes into a release, which people publish elsewhere.
-      - name: Build the published site, and try it in three browsers
+      - name: Test and build the site for Pages
         if: inputs.site && !inputs.all
         env:
           NETSPLIT_URL: ${{ vars.NETSPLIT_URL }}
@@ -45,8 +48,7 @@ jobs:
           host="${GITHUB_REPOSITORY_OWNER,,}.github.io"
           path="${GITHUB_REPOSITORY#*/}/"
           [ "${path,,}" != "$host/" ] || path=
-          NETSPLIT_URL="${NETSPLIT_URL:-https://$host/$path}" ./dev build
-          ./dev journeys
+          NETSPLIT_URL="${NETSPLIT_URL:-https://$host/$path}" ./dev gate pages
       - uses: actions/upload-artifact@v6
         if: inputs.site
         with:
@@ -75,4 +77,4 @@ jobs:
         with:
           name: site
           path: dist
-      - run: NETSPLIT_SAMPLE=all ./dev browser --shard=${{ matrix.shard }}/${{ strategy.job-total }}
+      - run: ./dev gate ${{ matrix.shard }}/8

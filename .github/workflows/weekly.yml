@@ -24,6 +24,9 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+      - uses: actions/setup-python@v6
+        with:
+          python-version-file: tests/cpython/version.txt
       - run: ./dev unit
 
   windows:

@@ -1,16 +1,18 @@
-//! Runs one job of `./dev test`, and counts its results. Every job is a command of `./dev`, so it also runs alone.
+//! Runs one job of `./dev test` or `./dev gate`, and counts its results. Every job is a command of `./dev`, so it also runs alone.
 
 #![expect(clippy::disallowed_types, reason = "the summary shows how long each job took")]
 
 use crate::shell::{DevResult, executable, target_folder};
 use std::ffi::OsString;
-use std::fmt;
 use std::fs::{self, File};
-use std::process::Stdio;
-use std::time::Instant;
+use std::path::Path;
+use std::process::{Child, ExitStatus, Stdio};
+use std::time::{Duration, Instant};
+use std::{fmt, io};
 
 /// These jobs have no tests of their own, and count as one.
-const SINGLE_CHECKS: [&str; 6] = ["build", "clippy", "clippy-wasm", "fmt", "lint", "tidy"];
+const SINGLE_CHECKS: [&str; 7] = ["build", "clippy", "clippy-wasm", "fmt", "lint", "tidy", "version"];
+const FOLLOW_INTERVAL: Duration = Duration::from_millis(100);
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct TestCounts {
@@ -43,30 +45,67 @@ impl JobReport {
 
 impl fmt::Display for JobReport {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{:<12} {:>3}m{:02}s   {}", self.name, self.seconds / 60, self.seconds % 60, self.counts)
+        write!(f, "{:<12} {}   {}", self.name, format_seconds(self.seconds), self.counts)
     }
+}
+
+pub fn format_seconds(seconds: u64) -> String {
+    format!("{:>3}m{:02}s", seconds / 60, seconds % 60)
 }
 
 /// Prints the job's output when it has ended. That is indented, so only the final summary starts with "N passed".
 pub fn run(words: &[&str], environment: &[(String, OsString)]) -> DevResult<JobReport> {
+    let mut log = String::new();
+    let report = execute(words[0], words, environment, |job, path| {
+        let status = job.wait()?;
+        log = read_log(path)?;
+        Ok(status)
+    })?;
+    let indented: String = log.lines().flat_map(|line| ["    ", line, "\n"]).collect();
+    println!("{indented}--- {report}");
+    Ok(report)
+}
+
+/// Prints the output as it comes, which suits a job that runs alone.
+pub fn run_aloud(label: &str, words: &[&str], environment: &[(String, OsString)]) -> DevResult<JobReport> {
+    execute(label, words, environment, |job, path| {
+        let mut log = File::open(path)?;
+        loop {
+            let status = job.try_wait()?;
+            io::copy(&mut log, &mut io::stdout())?;
+            match status {
+                Some(status) => return Ok(status),
+                None => std::thread::sleep(FOLLOW_INTERVAL),
+            }
+        }
+    })
+}
+
+/// The output goes into a file, because a pipe would stay open as long as any process that the job has left behind.
+fn execute(
+    label: &str,
+    words: &[&str],
+    environment: &[(String, OsString)],
+    wait: impl FnOnce(&mut Child, &Path) -> io::Result<ExitStatus>,
+) -> DevResult<JobReport> {
     println!("=== ./dev {}", words.join(" "));
-    let name = words[0];
-    let path = target_folder().join(format!("{name}.log"));
+    let path = target_folder().join(format!("{}.log", label.replace([' ', '/'], "-")));
     let file = File::create(&path)?;
     let start = Instant::now();
     let mut job = executable(std::env::args_os().next().ok_or("this program has no path")?);
     job.arg(".").args(words).envs(environment.iter().cloned());
-    let status = job.stdin(Stdio::null()).stdout(file.try_clone()?).stderr(file).status()?;
-    let log = String::from_utf8_lossy(&fs::read(path)?).into_owned();
-    let report = JobReport {
-        name: name.to_owned(),
-        counts: count(name, &log, status.success()),
+    let status = wait(&mut job.stdin(Stdio::null()).stdout(file.try_clone()?).stderr(file).spawn()?, &path)?;
+    let log = read_log(&path)?;
+    Ok(JobReport {
+        name: label.to_owned(),
+        counts: count(words[0], &log, status.success()),
         skips: skips(&log).map(str::to_owned).collect(),
         seconds: start.elapsed().as_secs(),
-    };
-    let indented: String = log.lines().flat_map(|line| ["    ", line, "\n"]).collect();
-    println!("{indented}--- {report}");
-    Ok(report)
+    })
+}
+
+fn read_log(path: &Path) -> io::Result<String> {
+    Ok(String::from_utf8_lossy(&fs::read(path)?).into_owned())
 }
 
 fn skips(log: &str) -> impl Iterator<Item = &str> {

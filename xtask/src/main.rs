@@ -5,6 +5,7 @@
 mod browser;
 mod cargo;
 mod download;
+mod gate;
 mod history;
 mod jobs;
 mod monty;
@@ -59,6 +60,8 @@ fn execute(caller: &Path, name: &str, arguments: &[&str]) -> DevResult {
         "package" => package::command(caller, arguments),
         "monty" => monty::command(arguments),
         "test" => tiers::command(arguments),
+        "gate" => gate::command(arguments),
+        "version" => gate::check_version(),
         "fmt" => cargo::check_format(),
         "tidy" => tidy::command(Path::new(arguments.first().unwrap_or(&"."))),
         "clippy" => cargo::lint(),
@@ -69,6 +72,7 @@ fn execute(caller: &Path, name: &str, arguments: &[&str]) -> DevResult {
         "solutions" => {
             program::run(Path::new("."), &[&["verify", "--solutions", "--seeds=1"], arguments].concat())
         }
+        "archive" if arguments == ["--release"] => package::test_release(),
         "archive" => package::test_archive(),
         "browser" => browser::test(arguments),
         "journeys" => browser::journeys(arguments),

@@ -31,9 +31,17 @@ pub fn command(caller: &Path, arguments: &[&str]) -> DevResult {
 
 /// Packages the built site with the program that the other tests have built, and tries the archive as a user would.
 pub fn test_archive() -> DevResult {
-    let program = build_with_site(&site::folder(), false)?;
-    let archive =
-        write_archives(&program, &site::folder(), &empty_folder(target_folder().join("archives"))?)?;
+    package_and_try(false, target_folder().join("archives"))
+}
+
+/// Does the same with the program of a release. Bash gets the archive's path, so that has no backslash on Windows.
+pub fn test_release() -> DevResult {
+    package_and_try(true, "target/release-archives/".into())
+}
+
+fn package_and_try(is_release: bool, output: PathBuf) -> DevResult {
+    let program = build_with_site(&site::folder(), is_release)?;
+    let archive = write_archives(&program, &site::folder(), &empty_folder(output)?)?;
     shell::command("bash tests/archive.sh").arg(archive).arg(site::folder()).run()
 }
 

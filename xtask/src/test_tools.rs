@@ -8,6 +8,7 @@ use crate::setup::{HostSystem, host_system, is_at_least};
 use crate::shell::{
     DevResult, RunCommand as _, command, executable, find_program, info, tools_folder, variable,
 };
+use std::env::consts::ARCH;
 use std::ffi::OsString;
 use std::path::PathBuf;
 use std::process::Stdio;
@@ -15,7 +16,11 @@ use std::process::Stdio;
 /// Go has the WASI target since 1.21, and our programs need 1.22.
 const GO_MIN: &str = "1.22";
 const GO_DOWNLOAD: &str = "1.24.4";
-const PYTHON_MIN: &str = "3.11";
+/// The tests compare our Python with this version, because each release of CPython accepts other calls.
+const PYTHON_VERSION: &str = include_str!("../../tests/cpython/version.txt").trim_ascii();
+/// The last number of the version that is downloaded, and the release of python-build-standalone that has it.
+const PYTHON_DOWNLOAD_PATCH: u32 = 7;
+const PYTHON_DOWNLOAD_RELEASE: &str = "20240107";
 
 const CHROMIUM_NAMES: [&str; 5] = [
     "chromium",
@@ -51,8 +56,11 @@ impl TestTool {
         };
         match (self, chosen.as_deref()) {
             (Self::Go, _) => find_program("go").filter(|go| is_recent(go, &["env", "GOVERSION"], GO_MIN)),
-            (Self::Python, name) => find_program(name.unwrap_or("python3"))
-                .filter(|python| is_recent(python, &["--version"], PYTHON_MIN)),
+            // A user can try `sim` on a later Python. The comparisons then look for the pinned one themselves.
+            (Self::Python, Some(name)) => {
+                find_program(name).filter(|python| is_recent(python, &["--version"], PYTHON_VERSION))
+            }
+            (Self::Python, None) => pinned_python(),
             (Self::Chromium | Self::Firefox, Some(path)) => Some(path.into()),
             (Self::Chromium, None) => first_working(&CHROMIUM_NAMES).or_else(downloaded_chromium),
             (Self::Firefox, None) => first_working(&FIREFOX_NAMES),
@@ -66,9 +74,9 @@ impl TestTool {
                 install_somehow(&[&|| from_conda("go", &format!("go-nocgo>={GO_MIN}")), &download_go])
             }
             Self::Python => {
-                install_somehow(&[&|| from_conda("python3", &format!("python>={PYTHON_MIN}")), &|| {
-                    from_apt("python3")
-                }])
+                let name = format!("python{PYTHON_VERSION}");
+                let from_forge = || from_conda(&name, &format!("python={PYTHON_VERSION}"));
+                install_somehow(&[&from_forge, &download_python, &|| from_apt(&name)])
             }
             Self::Chromium => install_somehow(&[
                 &|| from_apt("chromium chromium-headless-shell fonts-dejavu-core fonts-liberation"),
@@ -81,9 +89,9 @@ impl TestTool {
         }
     }
 
-    pub fn advice(self) -> &'static str {
+    pub fn advice(self) -> String {
         use HostSystem::{Debian, Fedora, MacOs, Ubuntu};
-        match (self, host_system()) {
+        let advice = match (self, host_system()) {
             (Self::Chromium, Debian) => "sudo apt install chromium",
             (Self::Chromium, Ubuntu) => "sudo apt install chromium-browser",
             (Self::Chromium, Fedora) => "sudo dnf install chromium",
@@ -99,11 +107,11 @@ impl TestTool {
             (Self::Go, Ubuntu) => "sudo snap install go --classic",
             (Self::Go, MacOs) => "brew install go",
             (Self::Go, _) => "conda install --channel conda-forge go",
-            (Self::Python, Debian | Ubuntu) => "sudo apt install python3",
-            (Self::Python, Fedora) => "sudo dnf install python3",
-            (Self::Python, MacOs) => "brew install python",
-            (Self::Python, _) => "conda install --channel conda-forge python",
-        }
+            (Self::Python, Fedora) => &format!("sudo dnf install python{PYTHON_VERSION}"),
+            (Self::Python, MacOs) => &format!("brew install python@{PYTHON_VERSION}"),
+            (Self::Python, _) => &format!("conda install --channel conda-forge python={PYTHON_VERSION}"),
+        };
+        advice.to_owned()
     }
 }
 
@@ -135,6 +143,24 @@ pub fn provide(tools: &[TestTool]) -> DevResult<Vec<(String, OsString)>> {
     Ok(environment)
 }
 
+/// Works like [`provide`], but fails if a tool is still missing.
+pub fn need_all(tools: &[TestTool]) -> DevResult {
+    provide(tools)?;
+    match tools.iter().find(|tool| tool.find().is_none()) {
+        Some(tool) => {
+            Err(format!("publishing skips no tests, but {tool:?} is missing: {}", tool.advice()).into())
+        }
+        None => Ok(()),
+    }
+}
+
+fn pinned_python() -> Option<PathBuf> {
+    let is_pinned = |version: String| version.starts_with(&format!("Python {PYTHON_VERSION}."));
+    let mut found =
+        [format!("python{PYTHON_VERSION}"), "python3".to_owned()].into_iter().filter_map(find_program);
+    found.find(|python| executable(python).arg("--version").probe().is_some_and(is_pinned))
+}
+
 /// Being on the PATH is not enough: Ubuntu has a `chromium-browser` that only asks to be installed.
 fn first_working(names: &[&str]) -> Option<PathBuf> {
     names.iter().filter_map(find_program).find(|path| executable(path).arg("--version").probe().is_some())
@@ -159,6 +185,16 @@ fn download_go() -> DevResult {
     from_archive(
         &format!("https://dl.google.com/go/go{GO_DOWNLOAD}.{system}-{processor}.tar.gz"),
         "go/bin/go",
+    )
+}
+
+fn download_python() -> DevResult {
+    const RELEASES: &str = "https://github.com/astral-sh/python-build-standalone/releases/download";
+    let system = if host_system() == HostSystem::MacOs { "apple-darwin" } else { "unknown-linux-gnu" };
+    let build = format!("{PYTHON_VERSION}.{PYTHON_DOWNLOAD_PATCH}+{PYTHON_DOWNLOAD_RELEASE}-{ARCH}-{system}");
+    from_archive(
+        &format!("{RELEASES}/{PYTHON_DOWNLOAD_RELEASE}/cpython-{build}-install_only.tar.gz"),
+        &format!("python/bin/python{PYTHON_VERSION}"),
     )
 }
 

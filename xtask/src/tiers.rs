@@ -25,6 +25,11 @@ pub fn command(arguments: &[&str]) -> DevResult {
                     .into(),
             ),
         };
+    run(is_quick).map(drop)
+}
+
+/// Prints the summary, and fails if a test has failed.
+pub fn run(is_quick: bool) -> DevResult<Vec<JobReport>> {
     let mut environment = install_tools()?;
     environment.push(("NETSPLIT_TIER".to_owned(), if is_quick { "quick" } else { "all" }.into()));
     // The site under test goes into the archives, so it must have no address.
@@ -47,9 +52,10 @@ pub fn command(arguments: &[&str]) -> DevResult {
             "not passed, because tests were skipped: {}. The next run tests these changes again",
             incomplete.join(", ")
         ));
-        return Ok(());
+        return Ok(reports);
     }
-    change.as_ref().map_or(Ok(()), TestedChange::record_pass)
+    change.as_ref().map_or(Ok(()), TestedChange::record_pass)?;
+    Ok(reports)
 }
 
 fn quick_tier<'a>(cache: &'a str, change: Option<&'a TestedChange>) -> DevResult<Vec<JobChain<'a>>> {
@@ -125,7 +131,7 @@ fn run_chains(chains: Vec<JobChain<'_>>, environment: &[(String, OsString)]) -> 
     })
 }
 
-fn summarize(reports: &[JobReport]) -> DevResult {
+pub fn summarize(reports: &[JobReport]) -> DevResult {
     reports.iter().flat_map(|report| &report.skips).for_each(|test| println!("skipped: {test}"));
     let mut total = TestCounts::default();
     for report in reports {

@@ -1,4 +1,4 @@
-# Installs what the tests need on Ubuntu's runner, which already has Chrome, Firefox, Python and rustup.
+# Installs what the tests need on Ubuntu's runner, which already has Chrome, Firefox and rustup.
 name: Set up
 description: Installs the tools of the tests, and restores the compiled dependencies
 
@@ -17,6 +17,9 @@ runs:
       with:
         go-version: "1.24"
         cache: false
+    - uses: actions/setup-python@v6
+      with:
+        python-version-file: tests/cpython/version.txt
     - name: Install WebKit and the fonts of the tests
       shell: bash
       run: |

@@ -1,6 +1,6 @@
 //! Runs the seeded random programs of `tests/cpython` in a node, and compares what they print with CPython's output.
 //!
-//! `$NETSPLIT_PROGRAMS` holds the arguments of `generate.py`, and `$PYTHON` names CPython 3.11 or later.
+//! `$NETSPLIT_PROGRAMS` holds the arguments of `generate.py`.
 
 use super::noise::with_noise;
 use crate::common::{first_error, printed, spec};

@@ -46,9 +46,19 @@ pub enum NeededTool {
     RustForWasi,
 }
 
-/// Returns the name of CPython's program.
+/// Each release of CPython accepts other calls, so a comparison with another version would fail falsely.
+const PYTHON_VERSION: &str = include_str!("../../../cpython/version.txt").trim_ascii();
+
+/// Returns the name of the pinned CPython's program. A test first asks [`lacks`].
 pub fn python() -> String {
-    std::env::var("PYTHON").unwrap_or_else(|_| "python3".to_owned())
+    find_python().expect("the test has checked that CPython is installed")
+}
+
+fn find_python() -> Option<String> {
+    let is_pinned = |version: String| version.starts_with(&format!("Python {PYTHON_VERSION}."));
+    let usual = [format!("python{PYTHON_VERSION}"), "python3".to_owned()];
+    let mut names = std::env::var("PYTHON").into_iter().chain(usual);
+    names.find(|name| output(name, &["--version"]).is_some_and(is_pinned))
 }
 
 /// Returns whether the tool is missing. The test is then reported as skipped, and must return.
@@ -58,10 +68,7 @@ pub fn lacks(tool: NeededTool) -> bool {
         // This package came with version 1.22.
         NeededTool::Go => ("Go 1.22", output("go", &["list", "go/version"]).is_some()),
         NeededTool::Node => ("Node", output("node", &["--version"]).is_some()),
-        NeededTool::Python => (
-            "Python 3.11",
-            output(&python(), &["-c", "import sys; sys.exit(sys.version_info < (3, 11))"]).is_some(),
-        ),
+        NeededTool::Python => (&*format!("CPython {PYTHON_VERSION}"), find_python().is_some()),
         NeededTool::RustForWasi => {
             let folder = output("rustc", &["--print=target-libdir", "--target=wasm32-wasip1"]);
             (
