@@ -3,7 +3,9 @@
 //! Architecture Invariant: no warning stops a lecture, and none quotes a comment.
 
 use super::TextSlide;
-use crate::markdown::{Markdown, MarkdownProblem, MarkdownStructure, Placed, line_ranges, pitfalls};
+use crate::markdown::{
+    BlockKind, Markdown, MarkdownProblem, MarkdownStructure, Placed, line_ranges, pitfalls,
+};
 
 /// A longer slide doesn't fit a projector in type that a room can read.
 const SLIDE_CHARS_MAX: usize = 700;
@@ -39,6 +41,7 @@ pub enum SlideProblem {
     MarkOfOtherTool,
     CheckBox,
     ItemAsText,
+    IndentedComment,
     UnclosedComment,
     UnclosedFence,
     NothingToShow,
@@ -55,6 +58,7 @@ impl SlideProblem {
             Self::MarkOfOtherTool => "this looks like a mark of another tool, but the slide shows it as text",
             Self::CheckBox => "the slide shows this check box as brackets, with any x in them",
             Self::ItemAsText => "the slide shows this line as text",
+            Self::IndentedComment => "this comment is indented, so the room will see it as code",
             Self::UnclosedComment => "this comment never ends, so it hides the rest of the file",
             Self::UnclosedFence => "this block of code never ends, so it takes the rest of its slide",
             Self::NothingToShow => "the file has neither a slide nor an item",
@@ -78,6 +82,7 @@ impl SlideProblem {
             Self::MarkOfOtherTool => "delete it, or write --- to begin a slide",
             Self::CheckBox => "write a plain list",
             Self::ItemAsText => "to present an item, write show: in lower case, and then only its name",
+            Self::IndentedComment => "remove the spaces before it to hide it",
             Self::UnclosedComment => "close it with -->",
             Self::UnclosedFence => "close it with a line that has the same fence",
             Self::NothingToShow => "begin a slide with ##",
@@ -91,6 +96,11 @@ pub fn problems_in_file(text: &str, structure: &MarkdownStructure) -> Vec<Placed
     let mut problems = Vec::from_iter(pitfalls(text).into_iter().map(of_markdown));
     let fences = structure.unclosed_fences.iter();
     problems.extend(fences.map(|offset| Placed { offset: *offset, item: SlideProblem::UnclosedFence }));
+    let indented = structure.blocks.iter().filter(|block| block.kind == BlockKind::IndentedCode);
+    let comments = indented.filter(|block| text[block.range.clone()].trim_start().starts_with("<!--"));
+    problems.extend(
+        comments.map(|block| Placed { offset: block.range.start, item: SlideProblem::IndentedComment }),
+    );
     for line in line_ranges(text) {
         let offset = line.end - text[line.clone()].trim_start().len();
         let problem = problem_of_line(text[line].trim()).filter(|_| !structure.is_code(offset));

@@ -164,7 +164,8 @@ fn html_comment_end(text: &str, start: usize) -> Option<usize> {
 
 /// `[//]: # (text)` and `[comment]: <> (text)` define links that nothing uses, which is a common way to write a comment.
 fn link_comment_end(text: &str, start: usize) -> Option<usize> {
-    let before = text[..start].trim_end_matches(' ');
+    let is_mark_of_block = |letter: char| letter.is_ascii_digit() || " \t>-*+.".contains(letter);
+    let before = text[..start].trim_end_matches(is_mark_of_block);
     if !before.is_empty() && !before.ends_with('\n') {
         return None;
     }
