@@ -74,7 +74,9 @@ pub mod versions {
     pub const DELETE_THEM: &str = "Delete them";
     pub const RESTORE: &str = "Restore it";
     pub const REPLACED: &str = "Your earlier code is kept.";
-    pub const BEHIND: &str = "A different version of this program is saved.";
+    pub const BEHIND: &str = "A different version is saved for this program. Both are kept.";
+    pub const DROPPED: &str =
+        "A different version is saved in place of this one. Edit this one to keep both.";
     pub const CHANGED: &str = "The version that passed is kept.";
     pub const NEEDS_RUN: &str = "Its earlier pass may no longer hold.";
     pub const CURRENT: &str = "Current version.";

@@ -57,7 +57,7 @@ for (const [name, replace] of Object.entries(REPLACEMENTS)) {
     await openTask(idle, (route) => idle.goto(site.url + route), ECHO);
     await busy.bringToFront();
     await typeAtEnd(busy, "# typed");
-    await says(idle, "other-versions", "A different version");
+    await says(idle, "other-versions", "saved in place of this one");
     await replace(busy);
     await button(busy, "Restore it").waitFor();
     await idle.evaluate(() => dispatchEvent(new Event("focus")));
@@ -73,7 +73,7 @@ test("a tab that goes on typing in a program leaves the version that another tab
   await setProgram(first, "# mine");
   const second = await openTab(context, site);
   await fromMenu(second, "Reset code");
-  await says(first, "other-versions", "A different version");
+  await says(first, "other-versions", "Both are kept");
   await typeAtEnd(first, " and more");
   await press(second, "Restore it");
   await expectProgram(second, "# mine");

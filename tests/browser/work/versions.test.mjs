@@ -91,7 +91,8 @@ test("a kept version shows its time and only the lines that differ, also after a
   const starter = program(ECHO, "starter");
   await openTask(page, open, ECHO);
   for (const [time, line] of [["09:15", "first = 1"], ["11:40", "second = 2"]]) {
-    await page.clock.setFixedTime(`2027-03-14T${time}:00Z`);
+    // Playwright's own clock gives timers numbers that are too large for the page to cancel them.
+    await page.evaluate((ms) => void (Date.now = () => ms), Date.parse(`2027-03-14T${time}:00Z`));
     await setProgram(page, `${starter}${line}\n`);
     await fromMenu(page, "Reset code");
     await button(page, "Restore it").waitFor();

@@ -4,7 +4,7 @@ use super::version_list::VersionList;
 use crate::editor::EditorHandle;
 use crate::hooks::{ProgramSlot, use_autosave, use_choice_count, use_import_count};
 use crate::state::ProgramVersions;
-use crate::store::Draft;
+use crate::store::{Draft, DraftVersions};
 use crate::strings::saving::versions as texts;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -29,7 +29,10 @@ pub fn SavedVersions(props: &SavedVersionsProps) -> Html {
     }
     let replaced = replaced.filter(|replaced| versions.others.iter().any(|other| replaced == other));
     let is_behind = Draft::load(&props.slot.id).is_some_and(|draft| props.program != draft.text);
+    // Another tab has edited this text, or has deleted it.
+    let is_dropped = || !DraftVersions::load(&props.slot.id).contains(&props.program);
     let notice = match replaced {
+        _ if is_behind && is_dropped() => texts::DROPPED.to_owned(),
         _ if is_behind => texts::BEHIND.to_owned(),
         Some(_) => texts::REPLACED.to_owned(),
         None if versions.other_that_passed(1).is_some() => texts::CHANGED.to_owned(),
