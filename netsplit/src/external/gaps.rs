@@ -90,7 +90,7 @@ impl RealTimeGap {
     }
 }
 
-/// What a run in real time has left out.
+/// The parts of a scenario that a run in real time has left out.
 pub struct MissedParts<'a> {
     pub calls: &'a [ScenarioCall],
     /// Whether a crash had its full effect shows only when the node starts again, so no call tells these gaps.

@@ -17,7 +17,7 @@ const PREFIX: &str = "netsplit:";
 /// This key holds the time at which the user last removed all work.
 const REMOVAL_KEY: &str = "netsplit:removed";
 
-/// What one tab gets from its browser. Other tabs can act between any two calls, and a read can be out of date.
+/// The storage, the clock and the random numbers of one tab. Other tabs can act between any two calls, and a read can be out of date.
 pub(super) trait TabStorage {
     /// Returns the keys that start with `prefix`, in order.
     fn keys(&self, prefix: &str) -> Vec<String>;

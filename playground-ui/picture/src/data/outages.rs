@@ -11,7 +11,7 @@ use trace::{Event, EventKind, ProcessId, Time, Trace, Value, join_with_and};
 /// A note counts the processes if it would have to name more.
 const NAMES_MAX: usize = 4;
 
-/// What one source adds to the pictures of a moment.
+/// The share of one source in the pictures of a moment.
 #[derive(Clone, Copy)]
 pub struct SourcePart<'a> {
     pub source: Option<ProcessId>,
