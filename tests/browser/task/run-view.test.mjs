@@ -1,8 +1,9 @@
 // Tests navigation from a failed check to its events in the diagram and the table, and the saving of drafts.
 
-import { fromMenu, openTask, run, setProgram, showAllResults, showTab, tasks } from "../support/course.mjs";
+import { fromMenu, openTask, run, setProgram, showAllResults, showColumn, showTab, tasks } from "../support/course.mjs";
 import { painted } from "../support/frames.mjs";
 import { expect, test } from "../support/harness.mjs";
+import { PHONE } from "../support/session.mjs";
 
 const task = tasks[0];
 
@@ -57,3 +58,16 @@ test("a draft survives a reload, and reset restores the starter", async ({ page,
   await fromMenu(page, "Reset code");
   await page.getByText("def receive").first().waitFor();
 });
+
+test("on a phone, the timeline's open legend leaves its button free beside a long description", async ({ page, open }) => {
+  await open(`#/${task}`);
+  await page.locator("[data-test=lesson]").waitFor();
+  await run(page);
+  await showColumn(page, "run");
+  await showTab(page, "Timeline");
+  const button = page.locator(".diagram-legend > summary");
+  await button.tap();
+  await page.locator(".timeline-tab .readout").evaluate((readout) => readout.append(" a long description".repeat(8)));
+  await button.tap();
+  await expect(page.locator(".diagram-legend .legend")).toBeHidden();
+}, PHONE);
