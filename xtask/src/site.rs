@@ -90,7 +90,8 @@ pub fn compile() -> DevResult {
             (true, _) => "page",
         };
         let module = target_folder().join(WASM_TARGET).join(profile).join(format!("{name}.wasm"));
-        let bound = bind(&module, if [APP, PLAYER].contains(&name) && is_split { "split" } else { glue })?;
+        let glue = if [APP, PLAYER].contains(&name) && is_split { "split" } else { glue };
+        let bound = bind(&module, glue, is_published)?;
         command("cp -R").arg(bound.join(".")).arg(&staging).run()
     })
 }
@@ -122,7 +123,7 @@ fn compile_modules(profile: &str, is_split: bool) -> DevResult {
 
 /// Runs wasm-bindgen unless its output is newer than its inputs, and returns the folder of that output.
 /// For all modules it takes 17 s on two slow cores, which `./dev serve` would spend on every saved lesson.
-fn bind(module: &Path, glue: &str) -> DevResult<PathBuf> {
+fn bind(module: &Path, glue: &str, is_published: bool) -> DevResult<PathBuf> {
     let bindgen = cargo::output_path("debug", "netsplit-bindgen");
     let output = module.with_extension(glue);
     let modified = |path: &Path| fs::metadata(path).and_then(|metadata| metadata.modified());
@@ -131,14 +132,15 @@ fn bind(module: &Path, glue: &str) -> DevResult<PathBuf> {
         return Ok(output);
     }
     let unfinished = empty_folder(module.with_extension("unfinished"))?;
+    let order = is_published.then_some("--order");
     if glue == "split" {
         let parts = empty_folder(module.with_extension("parts"))?;
         cargo::program("netsplit-splitter")?.arg(module).arg(&parts).run()?;
         let main = parts.join(module.file_name().expect("a module is a file"));
-        executable(bindgen).arg(glue).arg(&main).arg(&parts).run()?;
+        executable(bindgen).arg(glue).arg(&main).arg(&parts).args(order).run()?;
         command("node www/parts.mjs").arg(main.with_extension("js")).arg(&unfinished).run()?;
     } else {
-        executable(bindgen).arg(glue).arg(module).arg(&unfinished).run()?;
+        executable(bindgen).arg(glue).arg(module).arg(&unfinished).args(order).run()?;
     }
     fs::rename(unfinished, empty_folder(output.clone())?)?;
     Ok(output)

@@ -1,12 +1,16 @@
-//! `netsplit-bindgen web|no-modules|split MODULE FOLDER` runs wasm-bindgen. Its own command also has a test runner and a web
-//! server, which take most of the time to build it.
+//! `netsplit-bindgen web|no-modules|split MODULE FOLDER [--order]` runs wasm-bindgen. Its own command also has a test runner
+//! and a web server, which take most of the time to build it. With `--order`, the module then compresses better.
+
+mod order;
 
 use std::error::Error;
+use std::fs;
+use std::path::Path;
 use wasm_bindgen_cli_support::Bindgen;
 
 fn main() -> Result<(), Box<dyn Error>> {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
-    let [glue, module, folder] = &arguments[..] else {
+    let ([glue, module, folder] | [glue, module, folder, _]) = &arguments[..] else {
         return Err("name the glue, a module and a folder".into());
     };
     let mut bindgen = Bindgen::new();
@@ -17,5 +21,10 @@ fn main() -> Result<(), Box<dyn Error>> {
         // The parts of a split app use the linker's exports.
         _ => bindgen.web(true)?.keep_lld_exports(glue == "split"),
     };
-    Ok(bindgen.generate(folder)?)
+    bindgen.generate(folder)?;
+    if arguments.iter().any(|argument| argument == "--order") {
+        let output = Path::new(folder).join(format!("{}_bg.wasm", bindgen.stem()?));
+        fs::write(&output, order::with_similar_functions_together(&fs::read(&output)?)?)?;
+    }
+    Ok(())
 }
