@@ -12,7 +12,7 @@
 use super::local::{self, storage};
 use serde::{Serialize, de::DeserializeOwned};
 use std::cell::RefCell;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 const NAMESPACE: &str = "netsplit:2:";
 
@@ -30,6 +30,7 @@ pub struct StoredEntry<T> {
 }
 
 struct WaitingEntry {
+    key: String,
     text: String,
     /// The keys that are removed once this entry is stored.
     replaces: Vec<String>,
@@ -37,8 +38,8 @@ struct WaitingEntry {
 }
 
 thread_local! {
-    /// The entries that couldn't be stored yet, by their keys.
-    static WAITING: RefCell<BTreeMap<String, WaitingEntry>> = RefCell::default();
+    /// The entries that couldn't be stored yet.
+    static WAITING: RefCell<Vec<WaitingEntry>> = const { RefCell::new(Vec::new()) };
 }
 
 impl RecordName<'_> {
@@ -50,14 +51,14 @@ impl RecordName<'_> {
         let old_key = format!("{}{}:{}", local::NAMESPACE, self.kind, self.task);
         let prefix = self.prefix();
         // A replacement moves from the old key to a new one, so this order can't miss both.
-        let old_keys = storage().keys(&old_key).into_iter().filter(|key| *key == old_key);
-        let mut keys = BTreeSet::from_iter(old_keys);
+        let mut keys = storage().keys(&old_key);
         keys.extend(storage().keys(&prefix));
         WAITING.with_borrow(|waiting| {
-            keys.extend(waiting.keys().filter(|key| key.starts_with(&prefix)).cloned());
-            keys.retain(|key| !waiting.values().any(|entry| entry.replaces.contains(key)));
+            waiting.iter().for_each(|entry| local::insert_sorted(&mut keys, &entry.key));
+            keys.retain(|key| !waiting.iter().any(|entry| entry.replaces.contains(key)));
         });
-        keys.into_iter().filter(|key| *key == old_key || !key[prefix.len()..].contains('#')).collect()
+        keys.retain(|key| *key == old_key || key.strip_prefix(&prefix).is_some_and(|id| !id.contains('#')));
+        keys
     }
 
     /// Returns the entries, oldest first. An unreadable one is left out, so nothing ever replaces or removes it.
@@ -86,40 +87,45 @@ impl RecordName<'_> {
         let number_of = |key: &String| key.strip_prefix(&prefix)?.split_once('-')?.0.parse::<u32>().ok();
         let number = self.keys().iter().filter_map(number_of).max().unwrap_or(0).saturating_add(1);
         let key = format!("{prefix}{number:010}-{:x}", storage().random());
-        WAITING.with_borrow_mut(|waiting| {
-            // An entry that was never stored passes on what it would have replaced.
-            let stored_keys = |key| waiting.remove(&key).map_or_else(|| vec![key], |entry| entry.replaces);
-            let replaces = replaces.into_iter().flat_map(stored_keys).collect();
-            waiting.insert(key, WaitingEntry { text: local::to_json(value), replaces, is_backed_up: false });
-        });
+        let replaces = replaces.into_iter().flat_map(withdraw).collect();
+        let entry = WaitingEntry { key, text: local::to_json(value), replaces, is_backed_up: false };
+        WAITING.with_borrow_mut(|waiting| waiting.push(entry));
         save_waiting();
     }
 
     /// Returns whether all entries will still exist after the page is closed.
     pub fn is_saved(self) -> bool {
         let prefix = self.prefix();
-        WAITING.with_borrow(|waiting| !waiting.keys().any(|key| key.starts_with(&prefix)))
+        WAITING.with_borrow(|waiting| !waiting.iter().any(|entry| entry.key.starts_with(&prefix)))
     }
 }
 
 fn text_of(key: &str) -> Option<String> {
-    WAITING.with_borrow(|waiting| Some(waiting.get(key)?.text.clone())).or_else(|| storage().get(key))
+    let waiting =
+        WAITING.with_borrow(|waiting| Some(waiting.iter().find(|entry| entry.key == key)?.text.clone()));
+    waiting.or_else(|| storage().get(key))
+}
+
+/// Returns the stored keys that go with this entry. One that was never stored stops waiting, and passes on those that it
+/// would have replaced.
+fn withdraw(key: String) -> Vec<String> {
+    WAITING.with_borrow_mut(|waiting| match waiting.iter().position(|entry| entry.key == key) {
+        Some(index) => waiting.remove(index).replaces,
+        None => vec![key],
+    })
 }
 
 /// Removes an entry that the learner has deleted. This needs no room in the storage.
 pub fn remove(key: &str) {
-    match WAITING.with_borrow_mut(|waiting| waiting.remove(key)) {
-        Some(entry) => entry.replaces.iter().for_each(|key| storage().remove(key)),
-        None => storage().remove(key),
-    }
+    withdraw(key.to_owned()).iter().for_each(|key| storage().remove(key));
 }
 
 /// Stores the entries that wait in memory, as far as there is room.
 pub fn save_waiting() {
     let storage = storage();
     WAITING.with_borrow_mut(|waiting| {
-        waiting.retain(|key, entry| {
-            let is_stored = storage.set(key, &entry.text);
+        waiting.retain(|entry| {
+            let is_stored = storage.set(&entry.key, &entry.text);
             if is_stored {
                 entry.replaces.iter().for_each(|key| storage.remove(key));
             }
@@ -136,7 +142,8 @@ fn name_in(key: &str) -> Option<(&str, &str)> {
 
 /// Returns the tasks that have any entry.
 pub fn tasks() -> BTreeSet<String> {
-    let mut keys = WAITING.with_borrow(|waiting| Vec::from_iter(waiting.keys().cloned()));
+    let mut keys =
+        WAITING.with_borrow(|waiting| Vec::from_iter(waiting.iter().map(|entry| entry.key.clone())));
     keys.extend([local::NAMESPACE, NAMESPACE].iter().flat_map(|namespace| storage().keys(namespace)));
     keys.iter().filter_map(|key| name_in(key)).map(|(_, task)| task.to_owned()).collect()
 }
@@ -145,13 +152,13 @@ pub fn tasks() -> BTreeSet<String> {
 pub fn unsaved_tasks(is_wanted: impl Fn(&str) -> bool) -> BTreeSet<String> {
     WAITING.with_borrow(|waiting| {
         let names =
-            waiting.iter().filter(|(_, entry)| !entry.is_backed_up).filter_map(|(key, _)| name_in(key));
+            waiting.iter().filter(|entry| !entry.is_backed_up).filter_map(|entry| name_in(&entry.key));
         names.filter(|(kind, _)| is_wanted(kind)).map(|(_, task)| task.to_owned()).collect()
     })
 }
 
 pub fn mark_backed_up() {
-    WAITING.with_borrow_mut(|waiting| waiting.values_mut().for_each(|entry| entry.is_backed_up = true));
+    WAITING.with_borrow_mut(|waiting| waiting.iter_mut().for_each(|entry| entry.is_backed_up = true));
 }
 
 /// Drops what waits in memory, before all work is removed.

@@ -4,7 +4,6 @@
 
 use serde::{Serialize, de::DeserializeOwned};
 use std::cell::RefCell;
-use std::collections::BTreeSet;
 use std::rc::Rc;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
@@ -33,7 +32,7 @@ pub(super) trait TabStorage {
 thread_local! {
     pub(super) static STORAGE: RefCell<Rc<dyn TabStorage>> = RefCell::new(Rc::new(BrowserStorage));
     /// A page asks for the entries of hundreds of tasks at once. So the keys are listed once, until its script pauses.
-    static LISTED_KEYS: RefCell<Option<BTreeSet<String>>> = const { RefCell::new(None) };
+    static LISTED_KEYS: RefCell<Option<Vec<String>>> = const { RefCell::new(None) };
     static REMOVAL_AT_START: Option<String> = last_removal();
 }
 
@@ -52,14 +51,17 @@ impl TabStorage for BrowserStorage {
                 *listed = Some(keys_of(&storage));
                 spawn_local(async { LISTED_KEYS.set(None) });
             }
-            let later = listed.iter().flat_map(|keys| keys.range(prefix.to_owned()..));
+            let listed = listed.as_deref().unwrap_or_default();
+            let later = listed[listed.partition_point(|key| key.as_str() < prefix)..].iter();
             later.take_while(|key| key.starts_with(prefix)).cloned().collect()
         })
     }
 
     fn get(&self, key: &str) -> Option<String> {
         let text = usable_storage().and_then(|storage| storage.get_item(key).ok()?);
-        if text.is_none() && LISTED_KEYS.with_borrow(|listed| listed.iter().any(|keys| keys.contains(key))) {
+        if text.is_none()
+            && LISTED_KEYS.with_borrow(|listed| listed.iter().any(|keys| place_in(keys, key).is_ok()))
+        {
             LISTED_KEYS.set(None);
         }
         text
@@ -68,14 +70,16 @@ impl TabStorage for BrowserStorage {
     fn set(&self, key: &str, text: &str) -> bool {
         let is_stored = usable_storage().is_some_and(|storage| storage.set_item(key, text).is_ok());
         if is_stored {
-            LISTED_KEYS.with_borrow_mut(|listed| listed.as_mut().map(|keys| keys.insert(key.to_owned())));
+            LISTED_KEYS.with_borrow_mut(|listed| listed.iter_mut().for_each(|keys| insert_sorted(keys, key)));
         }
         is_stored
     }
 
     fn remove(&self, key: &str) {
         if usable_storage().is_some_and(|storage| storage.remove_item(key).is_ok()) {
-            LISTED_KEYS.with_borrow_mut(|listed| listed.as_mut().map(|keys| keys.remove(key)));
+            LISTED_KEYS.with_borrow_mut(|listed| {
+                listed.iter_mut().for_each(|keys| keys.retain(|other| other != key))
+            });
         }
     }
 
@@ -100,10 +104,25 @@ fn browser_storage() -> Option<Storage> {
     storage.ok()?
 }
 
-/// Returns our keys. They are listed in one call, because another tab's write can change the index of a key.
-fn keys_of(storage: &Storage) -> BTreeSet<String> {
-    let keys = js_sys::Object::keys(storage.unchecked_ref::<js_sys::Object>());
-    keys.iter().filter_map(|key| key.as_string()).filter(|key| key.starts_with(PREFIX)).collect()
+/// Returns our keys in order. They are listed in one call, because another tab's write can change the index of a key.
+fn keys_of(storage: &Storage) -> Vec<String> {
+    let all = js_sys::Object::keys(storage.unchecked_ref::<js_sys::Object>());
+    let mut keys = Vec::new();
+    for key in all.iter().filter_map(|key| key.as_string()).filter(|key| key.starts_with(PREFIX)) {
+        insert_sorted(&mut keys, &key);
+    }
+    keys
+}
+
+fn place_in(keys: &[String], key: &str) -> Result<usize, usize> {
+    keys.binary_search_by(|other| other.as_str().cmp(key))
+}
+
+/// A sorted list has much less code than a `BTreeSet`, and every embed downloads this.
+pub(super) fn insert_sorted(keys: &mut Vec<String>, key: &str) {
+    if let Err(place) = place_in(keys, key) {
+        keys.insert(place, key.to_owned());
+    }
 }
 
 fn last_removal() -> Option<String> {
