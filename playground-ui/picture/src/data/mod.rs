@@ -307,7 +307,9 @@ fn draw_framed(
     let body = kind.map_or(0.0, |kind| kind.height_min);
     let spare = height_max - top - MARGIN - body - 10.0;
     let lines_max = if kind.is_some() { 4.0 } else { 12.0 };
-    let shown = if reader.omitted.has_notes() && kind.is_some() { "" } else { &note.label };
+    // Without its note, the picture of processes that are down would pass for the present.
+    let needs_note = kind.is_none() || *field(data, "is_outdated") == Value::Bool(true);
+    let shown = if reader.omitted.has_notes() && !needs_note { "" } else { &note.label };
     let notes = Font::NOTE.wrap(shown, room, (spare / LINE).clamp(1.0, lines_max) as usize);
     let footer = if notes.is_empty() { 0.0 } else { LINE * notes.len() as f64 + 10.0 };
     let bottom = (height_max - MARGIN - footer).max(top + body);

@@ -107,6 +107,7 @@ impl<'a> Outages<'a> {
             *picture = Value::Text(fact);
         } else if fact != *explained {
             set(picture, "note", Value::Text(format!("{fact} This is what {subject} last knew.")));
+            set(picture, "is_outdated", Value::Bool(true));
             *explained = fact;
         }
     }

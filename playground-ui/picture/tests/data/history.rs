@@ -1,7 +1,7 @@
 //! Adds parts to a history, and checks the joined picture at each event.
 
 use super::{json, with_class};
-use picture::{DrawingOptions, PictureHistory, PictureMatch, draw_picture};
+use picture::{DrawingOptions, PictureHistory, PictureMatch, draw_picture, draw_tightly, draw_within};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use trace::{
@@ -76,6 +76,19 @@ fn a_crash_says_nothing_about_the_processes_whose_rows_the_node_drew() {
     assert_eq!(run.text(2), "n2: a (last known)\nn1 is down. This is what it last knew.");
     let drawing = draw_picture(&run.data(2), &DrawingOptions::default());
     assert_eq!(with_class(&drawing, "d-down"), ["a"]);
+}
+
+#[test]
+fn a_tight_picture_drops_an_ordinary_note_but_not_that_it_is_outdated() {
+    let part = r#"{"kind": "cells", "rows": {"a": [1], "b": [2], "c": [3]}, "note": "All is well."}"#;
+    let run = PictureRun::of(&[(1, part), (1, "")]);
+    let options = DrawingOptions { height_max: 110.0, ..DrawingOptions::default() };
+    for (events, notes) in [(1, &[][..]), (2, &["n1 is down. This is what it last knew."])] {
+        let data = run.data(events);
+        for drawing in [draw_tightly(&data, &options, 0.0), draw_within(&data, &options)] {
+            assert_eq!(with_class(&drawing, "d-caption"), notes);
+        }
+    }
 }
 
 #[test]
