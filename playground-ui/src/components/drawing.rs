@@ -29,6 +29,9 @@ pub struct DataDrawingProps {
     /// The picture leaves out text and rows that don't fit, and never becomes smaller.
     #[prop_or_default]
     pub keeps_type: bool,
+    /// A room must read the picture, so it becomes smaller only if leaving out text doesn't save the sentence's subjects.
+    #[prop_or_default]
+    pub is_projected: bool,
     /// A caption or the message of a failed check, whose subjects are folded last.
     #[prop_or_default]
     pub named: Option<String>,
@@ -61,11 +64,15 @@ pub fn DataDrawing(props: &DataDrawingProps) -> Html {
     let has_sentence = options.sentence.is_some() || (emphasis.is_some() && options.named.is_some());
     let shows_names = has_sentence && !props.keeps_type && growth.get() <= 1.0;
     let zoom = if shows_names { zoom_for_names(data, &options) } else { 1.0 / growth.get() };
+    let omits_text =
+        props.is_projected && zoom > 1.0 && draw_within(data, &options).hidden_names().next().is_none();
+    let keeps_type = props.keeps_type || omits_text;
+    let zoom = if omits_text { 1.0 } else { zoom };
     let width = (width * zoom).round();
     let height_max = (height_max * zoom).round();
     let options = DrawingOptions { width, height_max, ..options };
     let mut drawing = match reserve {
-        _ if props.keeps_type && reserve.is_none_or(|reserve| reserve <= 0.0) => draw_within(data, &options),
+        _ if keeps_type && reserve.is_none_or(|reserve| reserve <= 0.0) => draw_within(data, &options),
         Some(reserve) => draw_tightly(data, &options, reserve),
         None => draw_picture(data, &options),
     };

@@ -2,7 +2,7 @@
 
 use netsplit::playthrough::{drawable_sides, play_sides};
 use netsplit::{course, judging};
-use picture::{DrawingOptions, StepSubject, StepView, draw_picture, draw_within, zoom_for_names};
+use picture::{DrawingOptions, DrawnSize, StepSubject, StepView, draw_picture, draw_within, zoom_for_names};
 use std::rc::Rc;
 use tracks::CourseSource;
 use tracks::demo::Demo;
@@ -14,6 +14,8 @@ const PHONE_WIDTH: f64 = 358.0;
 const PHONE_HEIGHT: f64 = 430.0;
 const SIDE_TITLE: f64 = 23.0;
 const CROPPED: f64 = 11.0;
+/// Each side of a pair has this size on a projector of 800 by 600 px.
+const PROJECTED_SIDE: DrawnSize = DrawnSize::new(320.0, 302.0);
 
 /// This must run on a judge's thread.
 fn hidden_names(source: &CourseSource, demo: &Demo) -> Vec<String> {
@@ -40,6 +42,14 @@ fn hidden_names(source: &CourseSource, demo: &Demo) -> Vec<String> {
             let place = format!("{}, step {number}, on a phone", demo.card.slug);
             if !view.shows_cluster {
                 hidden.extend(drawing.hidden_names().map(|name| format!("{place}: {name}")));
+            }
+            let projected =
+                DrawingOptions { width: PROJECTED_SIDE.width, height_max: PROJECTED_SIDE.height, ..on_phone };
+            if is_pair && zoom_for_names(&data, &projected) > 1.0 {
+                let place = format!("{}, step {number}, on a projector", demo.card.slug);
+                hidden.extend(
+                    draw_within(&data, &projected).hidden_names().map(|name| format!("{place}: {name}")),
+                );
             }
             for (width, height_max) in SIZES {
                 let options = DrawingOptions {

@@ -207,7 +207,7 @@ fn RunPicture(
         <div ref={node} class={classes!("cluster-picture", is_crowded.then_some("is-crowded"))} data-test="run-picture">
             if let Some(data) = data.filter(|_| width > 0.0) {
                 <DataDrawing {data} {named} {sentence} {beside} {palette} {emphasis} width={(width / scale).round()} height_max={height_max.round()}
-                    is_centred={snug_in.is_none() && view.is_none()} {growth_max} {keeps_type}
+                    is_centred={snug_in.is_none() && view.is_none()} {growth_max} {keeps_type} {is_projected}
                     reserve={(*keeps_type || PageView::current().is_embed()).then_some(reserve)} />
             } else {
                 <p>{ if is_pending { texts::DRAWING } else { texts::NO_DATA } }</p>
