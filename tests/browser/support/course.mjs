@@ -44,6 +44,14 @@ export function givenCode(task) {
   return givenFiles(task.split("/")[0], `tracks/${task}`).map(file);
 }
 
+// Works like `join` in tracks/src/source.rs: a timer for a replaced function moves to the end, where that function exists.
+function join(solution, changes) {
+  const names = functionNames(changes);
+  const lines = names.reduce(removeFunction, solution).split(/(?<=\n)/);
+  const isMoved = (line) => names.includes(line.match(/^(?:every|after)\(.*,\s*(\w+)\)\s*$/)?.[1]);
+  return [lines.filter((line) => !isMoved(line)).join(""), changes, ...lines.filter(isMoved)].join("\n\n");
+}
+
 // Returns the known mistakes of a task as complete programs: [{ slug, explanation, text }]. A mistake's file contains
 // only the functions that differ from the solution.
 export function mistakes(task) {
@@ -52,8 +60,7 @@ export function mistakes(task) {
   const solution = program(task, "solution");
   return files.map((name) => {
     const text = readFileSync(new URL(name, folder), "utf8");
-    const merged = functionNames(text).reduce(removeFunction, solution) + "\n\n" + text;
-    return { slug: name.slice(0, -3), explanation: text.match(/^# why: (.*)$/m)[1], text: merged };
+    return { slug: name.slice(0, -3), explanation: text.match(/^# why: (.*)$/m)[1], text: join(solution, text) };
   });
 }
 
