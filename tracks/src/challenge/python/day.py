@@ -121,10 +121,19 @@ def report(name: str, wrong: list[Any]) -> None:
     check(name, not wrong, f"{len(wrong)} requests went wrong.", witness=[op.events[0] for op in wrong])
 
 
+def stale_among(reads: list[Any], writes: list[Any]) -> list[Any]:
+    """The check only counts. Each call goes through the whole run, so halving the reads is quicker than one call for each."""
+    count = measure.staleness(writes + reads)["stale"] if reads and writes else 0
+    if count in (0, len(reads)):
+        return reads[:count]
+    middle = len(reads) // 2
+    return stale_among(reads[:middle], writes) + stale_among(reads[middle:], writes)
+
+
 def judge_prices(ops: list[Any]) -> None:
     writes = [op for op in ops if op.request["type"] == "write"]
     reads = [op for op in ops if op.request["type"] == "read" and op.ok]
-    report("stale", [read for read in reads if writes and measure.staleness(writes + [read])["stale"]])
+    report("stale", stale_among(reads, writes))
 
 
 def judge_orders(orders: list[Any], stored: list[int]) -> None:
