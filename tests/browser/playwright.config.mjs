@@ -4,6 +4,18 @@ import { OPTIONS } from "./support/chromium.mjs";
 import { tierPattern } from "./support/tier.mjs";
 import { TEST_MS_MAX, WAIT_MS_MAX } from "./support/waits.mjs";
 
+// Each test starts with an empty cache, and most end before optimised code has paid for its compilation. So V8 optimises only the
+// hottest WebAssembly, and cheaply. The journeys and the benchmarks keep the settings that users have.
+const SHORT_VISITS = [
+  "--wasm-tiering-budget=2000000000",
+  "--no-wasm-inlining",
+  "--no-wasm-loop-peeling",
+  "--no-wasm-loop-unrolling",
+  "--no-wasm-opt",
+  "--no-maglev",
+  "--no-turbofan",
+];
+
 export default {
   // ./dev recipes runs the tests of a folder beside this one.
   testDir: `../${process.env.TEST_FOLDER ?? "browser"}`,
@@ -18,8 +30,7 @@ export default {
   // The tests are plain JavaScript, which Babel needn't translate.
   build: { external: ["**"] },
   use: {
-    // Each test starts with an empty cache, and calls few of a module's functions. Chromium then validates only those.
-    launchOptions: { ...OPTIONS, args: [...OPTIONS.args, "--js-flags=--wasm-lazy-validation"] },
+    launchOptions: { ...OPTIONS, args: [...OPTIONS.args, `--js-flags=${SHORT_VISITS.join(",")}`] },
     actionTimeout: WAIT_MS_MAX,
     navigationTimeout: WAIT_MS_MAX,
     // Painting animations without a GPU is expensive. Tests that watch one use MOVING.
