@@ -62,9 +62,9 @@ pub fn open(task: &Task, address: &RunAddress) -> Result<Vec<AddressedRun>, Stri
     address.programs.iter().map(open_one).collect()
 }
 
-/// Returns the demo that the page derives for a run without a file. This must run on a judge's thread.
-pub fn derived_demo(task: &Task, card: DemoCard, address: RunAddress) -> Result<Demo, String> {
-    let runs = open(task, &address)?;
+/// Returns the demo that the page derives for a run without a file. [`open`] gives the `runs`.
+#[must_use]
+pub fn derived_demo(task: &Task, card: DemoCard, address: RunAddress, runs: &[AddressedRun]) -> Demo {
     let labels = Vec::from_iter(runs.iter().map(|run| run.program.to_string()));
     let sides = runs.iter().zip(&labels).map(|(run, label)| {
         let picture = run.start.picture.as_ref().map(|spec| spec.name.as_str());
@@ -73,7 +73,7 @@ pub fn derived_demo(task: &Task, card: DemoCard, address: RunAddress) -> Result<
     let steps = derive_steps(task, &Vec::from_iter(sides), None);
     let mut demo = Demo { steps, ..Demo::new(card, DemoStart::Run(address)) };
     demo.cast.roles.clone_from(&task.roles);
-    Ok(demo)
+    demo
 }
 
 fn own_program(task: &Task, link: &FailureLink) -> Option<TaskProgram> {

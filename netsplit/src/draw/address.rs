@@ -48,7 +48,9 @@ fn find_demo(source: &CourseSource, path: &str, query: &str, options: &DrawOptio
     }
     if parameter(query, "program").is_some() {
         let address = RunAddress::of_task(&options.course.find_task(path)?.id, query)?;
-        return live_run::derived_demo(&live_run::find_task(source, &address)?, card, address);
+        let task = live_run::find_task(source, &address)?;
+        let runs = live_run::open(&task, &address)?;
+        return Ok(live_run::derived_demo(&task, card, address, &runs));
     }
     let mut demos = source.scan_demos().demos.into_iter().chain(course::built_in_course().scan_demos().demos);
     match demos.find(|demo| demo.card.slug == card.slug) {

@@ -163,12 +163,17 @@ fn all_rules_of_our_tasks_and_projects_apply() {
     assert!(warnings.is_empty(), "{:#?}", Vec::from_iter(warnings.iter().map(ToString::to_string)));
 }
 
+/// `played_course` tests the other demos.
 #[test]
 #[ignore = "slow: ./dev test --all runs it"]
-fn all_rules_and_marks_of_our_demos_apply() {
-    let course = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../tracks").into();
-    let options = VerifyOptions { course, filter: Some("demos".to_owned()), ..VerifyOptions::default() };
-    let report = netsplit::judging::on_judge_thread(|| verify(&options)).unwrap();
-    assert_eq!(report.failed(), 0);
-    assert_eq!(report.warnings, []);
+fn all_rules_of_our_puzzles_apply() {
+    let mut puzzles = netsplit::course::built_in_course().scan_demos().demos;
+    puzzles.retain(|demo| demo.card.is_puzzle());
+    assert!(!puzzles.is_empty());
+    for puzzle in puzzles {
+        let course = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../tracks").into();
+        let filter = Some(format!("demos/{}", puzzle.card.slug));
+        let report = verify(&VerifyOptions { course, filter, ..VerifyOptions::default() }).unwrap();
+        assert_eq!((report.failed(), report.warnings), (0, Vec::new()));
+    }
 }

@@ -14,6 +14,7 @@ mod mutated_links;
 mod named_rows;
 mod offers;
 mod pictures;
+mod played_course;
 mod programs;
 mod puzzles;
 mod replay;

@@ -1,11 +1,7 @@
 //! The picture of a demo folds nothing that the sentence of its step names.
 
-use netsplit::playthrough::{drawable_sides, play_sides};
-use netsplit::{course, judging};
 use picture::{DrawingOptions, DrawnSize, StepSubject, StepView, draw_picture, draw_within, zoom_for_names};
-use std::rc::Rc;
-use tracks::CourseSource;
-use tracks::demo::Demo;
+use proof::DrawableRun;
 
 /// An embed of 680 px gives its picture these sizes beside a cluster and beside a strip. The last one is that of a low frame.
 const SIZES: [(f64, f64); 3] = [(340.0, 250.0), (476.0, 250.0), (358.0, 200.0)];
@@ -17,10 +13,8 @@ const CROPPED: f64 = 11.0;
 /// Each side of a pair has this size on a projector of 800 by 600 px.
 const PROJECTED_SIDE: DrawnSize = DrawnSize::new(320.0, 302.0);
 
-/// This must run on a judge's thread.
-fn hidden_names(source: &CourseSource, demo: &Demo) -> Vec<String> {
+pub fn hidden_names(sides: &[DrawableRun]) -> Vec<String> {
     let mut hidden = Vec::new();
-    let sides = drawable_sides(&play_sides(source, &Rc::new(demo.clone()), false).unwrap());
     let is_pair = sides.len() > 1;
     for run in sides {
         for (number, proof::DrawableMoment { cursor, sentence }) in (1..).zip(&run.moments) {
@@ -39,16 +33,18 @@ fn hidden_names(source: &CourseSource, demo: &Demo) -> Vec<String> {
                 ..DrawingOptions::default()
             };
             let drawing = draw_within(view.only_picture(&data).unwrap_or(&data), &on_phone);
-            let place = format!("{}, step {number}, on a phone", demo.card.slug);
+            let place = format!("step {number}, on a phone");
             if !view.shows_cluster {
-                hidden.extend(drawing.hidden_names().map(|name| format!("{place}: {name}")));
+                hidden.extend(drawing.hidden_names().map(|name| format!("{place}: {name} is folded")));
             }
             let projected =
                 DrawingOptions { width: PROJECTED_SIDE.width, height_max: PROJECTED_SIDE.height, ..on_phone };
             if is_pair && zoom_for_names(&data, &projected) > 1.0 {
-                let place = format!("{}, step {number}, on a projector", demo.card.slug);
+                let place = format!("step {number}, on a projector");
                 hidden.extend(
-                    draw_within(&data, &projected).hidden_names().map(|name| format!("{place}: {name}")),
+                    draw_within(&data, &projected)
+                        .hidden_names()
+                        .map(|name| format!("{place}: {name} is folded")),
                 );
             }
             for (width, height_max) in SIZES {
@@ -61,21 +57,14 @@ fn hidden_names(source: &CourseSource, demo: &Demo) -> Vec<String> {
                 };
                 let zoom = zoom_for_names(&data, &options);
                 let zoomed = DrawingOptions { width: width * zoom, height_max: height_max * zoom, ..options };
-                let place = format!("{}, step {number}, at {width}", demo.card.slug);
+                let place = format!("step {number}, at {width}");
                 hidden.extend(
-                    draw_picture(&data, &zoomed).hidden_names().map(|name| format!("{place}: {name}")),
+                    draw_picture(&data, &zoomed)
+                        .hidden_names()
+                        .map(|name| format!("{place}: {name} is folded")),
                 );
             }
         }
     }
     hidden
-}
-
-#[test]
-#[ignore = "slow: ./dev test --all runs it"]
-fn no_demo_folds_what_a_result_names() {
-    let source = course::built_in_course();
-    let demos = Vec::from_iter(source.scan_demos().demos.into_iter().filter(|demo| demo.card.game.is_none()));
-    let hidden = judging::in_parallel(&demos, |demo| hidden_names(&source, demo)).concat();
-    assert!(!demos.is_empty() && hidden.is_empty(), "\n{}", hidden.join("\n"));
 }

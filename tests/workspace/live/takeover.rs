@@ -229,29 +229,22 @@ fn is_failure(picture: &Value) -> bool {
     picture.as_text() == Some("The picture can't show this state.")
 }
 
-#[test]
-#[ignore = "slow: ./dev test --all runs it"]
-fn the_picture_of_every_task_survives_a_request_and_crashes() {
-    let course = netsplit::course::built_in_course().scan();
-    let mut broken = Vec::new();
-    for task in netsplit::course::tasks(&course).filter(|task| task.picture.is_some()) {
-        let program = task.named_program(&tracks::ProgramName::Solution).unwrap();
-        let first = judge::list(&program.spec).unwrap().remove(0).name;
-        let mut viewer = open(&program, task.showcase(&[]).map_or(&first, |run| run.scenario), Some(task));
-        let trace = viewer.run.trace.clone();
-        let start_ms = trace.events[(trace.events.len() / 2).min(QUICK_EVENTS_MAX)].at.as_ms();
-        let request = scenario_requests(&trace).into_iter().rfind(|request| request.at.as_ms() <= start_ms);
-        let servers = (0..).zip(&trace.processes).filter(|(_, info)| info.kind != trace::ProcessKind::Client);
-        let mut actions = Vec::from_iter(request.map(|request| request.action));
-        actions.extend([LiveAction::Crash(N1), LiveAction::Restart(N1)]);
-        actions.extend(servers.map(|(id, _)| LiveAction::Crash(ProcessId(id))).take(9));
-        for (ms, action) in (start_ms..).step_by(51).zip(actions) {
-            if picture_after(&mut viewer, ms, action.clone()).as_ref().is_some_and(is_failure) {
-                broken.push(format!("{} after {action:?}", task.id));
-            }
+/// Repeats a request and crashes the servers in the middle of a task's run.
+pub fn failures_of_picture(mut viewer: TestViewer) -> Vec<String> {
+    let trace = viewer.run.trace.clone();
+    let start_ms = trace.events[(trace.events.len() / 2).min(QUICK_EVENTS_MAX)].at.as_ms();
+    let request = scenario_requests(&trace).into_iter().rfind(|request| request.at.as_ms() <= start_ms);
+    let servers = (0..).zip(&trace.processes).filter(|(_, info)| info.kind != trace::ProcessKind::Client);
+    let mut actions = Vec::from_iter(request.map(|request| request.action));
+    actions.extend([LiveAction::Crash(N1), LiveAction::Restart(N1)]);
+    actions.extend(servers.map(|(id, _)| LiveAction::Crash(ProcessId(id))).take(9));
+    let mut failures = Vec::new();
+    for (ms, action) in (start_ms..).step_by(51).zip(actions) {
+        if picture_after(&mut viewer, ms, action.clone()).as_ref().is_some_and(is_failure) {
+            failures.push(format!("the picture fails after {action:?}"));
         }
     }
-    assert!(broken.is_empty(), "{broken:#?}");
+    failures
 }
 
 #[test]

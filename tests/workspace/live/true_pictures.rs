@@ -1,6 +1,4 @@
 //! The picture of a task stays true when a viewer cuts a link or crashes a node.
-//!
-//! `NETSPLIT_SAMPLE=10-caches,25-time/lamport-clock` limits the slow test to these tracks and tasks.
 
 use super::takeover::{open, scenario_of};
 use super::viewer::TestViewer;
@@ -11,9 +9,6 @@ use tracks::{CourseScan, ProgramName, Task};
 use worker_api::PictureSpec;
 use worker_api::live::{LiveAction, LiveRun, Place, PlacedAction, ScenarioStart, SessionRecord};
 
-/// Pictures of these tasks once drew lost messages as facts, or moved their past.
-const QUICK_TASKS: &str =
-    "25-time/lamport-clock,26-frontier/chord-lookup,19-scheduling/backfilling,10-caches/ttl-cache";
 const EVENTS_MAX: usize = 600;
 const LINKS_MAX: usize = 3;
 const CHECKER: &str = include_str!("lost_messages.py");
@@ -109,11 +104,7 @@ fn effect_of_loss(start: &ScenarioStart, trace: &Trace, action: &LiveAction) -> 
     pictures(run, until).into_iter().find(|found| *found != Value::Null)
 }
 
-fn untruths(task: &Task) -> Vec<String> {
-    let program = task.named_program(&ProgramName::Solution).unwrap();
-    let first = judge::list(&program.spec).unwrap().remove(0).name;
-    let scenario = task.showcase(&[]).map_or(first.as_str(), |run| run.scenario);
-    let judged = open(&program, scenario, Some(task)).run;
+pub fn untruths(task: &Task, judged: &LiveRun) -> Vec<String> {
     let trace = &judged.trace;
     let mut problems = Vec::new();
     let cuts =
@@ -122,9 +113,9 @@ fn untruths(task: &Task) -> Vec<String> {
     let crashes = Vec::from_iter(first_node(trace).into_iter().chain(receiver).map(LiveAction::Crash));
     let figures = task.figures.iter().map(|figure| figure.picture.as_str());
     for name in std::collections::BTreeSet::from_iter(task.picture.as_deref().into_iter().chain(figures)) {
-        let start = ScenarioStart { picture: task.picture_spec(Some(name)), ..scenario_of(&judged) };
+        let start = ScenarioStart { picture: task.picture_spec(Some(name)), ..scenario_of(judged) };
         let mut report = |action: &LiveAction, problem: String| {
-            problems.push(format!("{}, {name} in {scenario}, after {action:?}: {problem}", task.id));
+            problems.push(format!("{name} in {}, after {action:?}: {problem}", start.name));
         };
         if let Some(action) =
             cuts.iter().take(1).chain(crashes.first()).find(|action| changes_past(&start, trace, action))
@@ -146,26 +137,6 @@ fn course() -> CourseScan {
     let course = tracks::scan_course(&std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../tracks"));
     assert_eq!(course.errors, []);
     course
-}
-
-fn check(sample: &str) {
-    let course = course();
-    let is_chosen = |task: &&Task| sample == "all" || sample.split(',').any(|name| task.id.starts_with(name));
-    let tasks: Vec<_> = netsplit::course::tasks(&course).filter(is_chosen).collect();
-    let problems = netsplit::judging::in_parallel(&tasks, |task| untruths(task)).concat();
-    assert!(!tasks.is_empty() && problems.is_empty(), "\n{}", problems.join("\n"));
-}
-
-#[test]
-#[ignore = "slow: ./dev test --all runs it"]
-fn pictures_stay_true_after_cuts_and_crashes() {
-    check(QUICK_TASKS);
-}
-
-#[test]
-#[ignore = "slow: ./dev test --all runs it"]
-fn the_picture_of_every_task_stays_true_after_cuts_and_crashes() {
-    check(&std::env::var("NETSPLIT_SAMPLE").unwrap_or_else(|_| "all".to_owned()));
 }
 
 #[test]

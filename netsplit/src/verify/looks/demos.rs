@@ -5,7 +5,8 @@ use proof::{LabelledPlay, MarkFate};
 use tracks::demo::{Demo, DemoStep};
 
 /// `played` are the runs of the demo's steps, buttons and slider.
-pub(in crate::verify) fn warnings(demo: &Demo, played: &[LabelledPlay]) -> Vec<FieldWarning> {
+#[must_use]
+pub fn warnings(demo: &Demo, played: &[LabelledPlay]) -> Vec<FieldWarning> {
     let mut looks = LooksUse::new(&demo.cast.looks);
     for LabelledPlay { played: playthrough, .. } in played {
         looks.note_messages(&playthrough.run().trace.events);

@@ -3,7 +3,7 @@
 //! Architecture Invariant: these are warnings, and each says only what was observed. A rule can be meant for a run that `verify`
 //! doesn't play, and the files of earlier releases must stay valid.
 
-pub(super) mod demos;
+pub mod demos;
 pub mod tasks;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -12,7 +12,7 @@ use tracks::{AuthorError, CourseSource, LintRule, lines_of_field};
 
 /// A warning about the value at a path of a TOML file, such as `looks.nodes.0`.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct FieldWarning {
+pub struct FieldWarning {
     pub field: String,
     pub message: String,
     pub fix: String,
