@@ -47,7 +47,7 @@ impl TaskChanges {
     pub(super) fn includes(&self, task: &Task) -> bool {
         match self {
             Self::Files(files) => affects(files, task),
-            Self::Unproved { passes, seed_count } => !passes.has(task, *seed_count),
+            Self::Unproved { passes, seed_count } => !passes.of_task(task, *seed_count).exists(),
             Self::All => true,
         }
     }

@@ -2,9 +2,12 @@
 //! one cluster.
 
 use super::VerifyOptions;
+use super::cache::{CachedProof, ProofCache};
 use super::looks::{self, FieldWarning};
 use super::pictures::is_stored_as;
 use super::results::CourseReport;
+use crate::judging::with_progress;
+use crate::live_run::find_task;
 use crate::playthrough::{at_once, play_sides, runs_of, simulator};
 use crate::text_warnings;
 use proof::{ChallengeProof, DemoPlays, LabelledPlay};
@@ -48,11 +51,15 @@ pub fn selects_only_demos(options: &VerifyOptions) -> bool {
     options.filter.as_ref().is_some_and(|filter| filter.split('/').next() == Some(DEMOS_FOLDER))
 }
 
-/// Plays the selected demos. They are quick, so the first shard takes all. Fails if the filter names a demo
+/// Plays the selected demos, and the first shard takes all. The report has only demos. Fails if the filter names a demo
 /// that doesn't exist.
-pub fn verify(source: &CourseSource, options: &VerifyOptions) -> Result<Vec<DemoReport>, String> {
+pub(super) fn verify(
+    source: &CourseSource,
+    options: &VerifyOptions,
+    cache: Option<&ProofCache>,
+) -> Result<CourseReport, String> {
     if options.solutions && options.filter.is_none() {
-        return Ok(Vec::new());
+        return Ok(CourseReport::default());
     }
     let filter = options.filter.as_deref().unwrap_or(DEMOS_FOLDER);
     let is_selected = |id: &str| filter == id || (filter == DEMOS_FOLDER && options.shard.index == 1);
@@ -67,25 +74,55 @@ pub fn verify(source: &CourseSource, options: &VerifyOptions) -> Result<Vec<Demo
     }
     // A demo has one seed. Other seeds only show its author how much the steps depend on luck.
     let seeds = options.seeds.filter(|_| selects_only_demos(options)).unwrap_or(1);
-    let ids: Vec<String> = demos.iter().map(|demo| format!("{DEMOS_FOLDER}/{}", demo.card.slug)).collect();
-    for (demo, id) in demos.into_iter().zip(ids.clone()) {
-        if is_selected(&id) {
-            let path = demo.path();
-            let DemoFindings { problems, transcript, warnings } = play(source, &Rc::new(demo), seeds);
-            reports.push(DemoReport {
-                transcript: if filter == id { transcript } else { String::new() },
-                id,
-                problems,
-                warnings: looks::in_course(source, &path, warnings)?,
-            });
-        }
-    }
-    if reports.is_empty() && selects_only_demos(options) && filter != DEMOS_FOLDER {
+    let selected = Vec::from_iter(demos.iter().filter(|demo| is_selected(&id_of(demo))));
+    if reports.is_empty() && selected.is_empty() && selects_only_demos(options) && filter != DEMOS_FOLDER {
+        let ids = Vec::from_iter(demos.iter().map(id_of));
         let question =
             crate::course::did_you_mean(filter, ids.iter().map(String::as_str)).unwrap_or_default();
         return Err(format!("There is no demo called {filter:?}. {question}").trim_end().to_owned());
     }
-    Ok(reports)
+    let mut proved_before = 0;
+    let verify_one = |demo: &&Demo| match filter {
+        DEMOS_FOLDER => report_unless_proved(source, demo, seeds, cache),
+        _ => report(source, demo, seeds).map(Some),
+    };
+    for result in with_progress("demos", &selected, verify_one) {
+        match result? {
+            Some(report) => reports.push(report),
+            None => proved_before += 1,
+        }
+    }
+    Ok(CourseReport { demos: reports, proved_before, ..CourseReport::default() })
+}
+
+fn id_of(demo: &Demo) -> String {
+    format!("{DEMOS_FOLDER}/{}", demo.card.slug)
+}
+
+fn report(source: &CourseSource, demo: &Demo, seeds: u32) -> Result<DemoReport, String> {
+    let DemoFindings { problems, transcript, warnings } = play(source, &Rc::new(demo.clone()), seeds);
+    let warnings = looks::in_course(source, &demo.path(), warnings)?;
+    Ok(DemoReport { id: id_of(demo), problems, transcript, warnings })
+}
+
+/// The report has no transcript. A demo with a warning is played every time, so that the warning stays.
+fn report_unless_proved(
+    source: &CourseSource,
+    demo: &Demo,
+    seeds: u32,
+    cache: Option<&ProofCache>,
+) -> Result<Option<DemoReport>, String> {
+    let proof = cache.map(|cache| {
+        cache.of_demo(demo, demo.run().map(|address| find_task(source, address)).as_ref(), seeds)
+    });
+    if proof.as_ref().is_some_and(CachedProof::exists) {
+        return Ok(None);
+    }
+    let report = DemoReport { transcript: String::new(), ..report(source, demo, seeds)? };
+    if let Some(proof) = proof.filter(|_| report.problems.is_empty() && report.warnings.is_empty()) {
+        proof.add()?;
+    }
+    Ok(Some(report))
 }
 
 fn scan(source: &CourseSource, filter: &str) -> DemoScan {

@@ -91,14 +91,14 @@ pub fn verify(options: &VerifyOptions) -> Result<CourseReport, String> {
     let source = options.course.open()?;
     let options = &options.with_full_id(&source)?;
     let scan = scan_for(&source, options.filter.as_deref());
-    let demos = demos::verify(&source, options)?;
+    let cache = options.cache.as_deref().map(|folder| ProofCache::open(folder, options));
+    let CourseReport { demos, proved_before, .. } = demos::verify(&source, options, cache.as_ref())?;
     let mut tasks =
         if demos::selects_only_demos(options) { Vec::new() } else { select_tasks(&scan, options)? };
-    let cache = options.cache.as_deref().map(|folder| ProofCache::open(folder, options));
     let selected = tasks.clone();
     tasks.retain(|task| {
         let has_errors = scan.errors.iter().any(|error| belongs_to(error, &task.id));
-        has_errors || !cache.as_ref().is_some_and(|cache| cache.has(task, options.seed_count()))
+        has_errors || !cache.as_ref().is_some_and(|cache| cache.of_task(task, options.seed_count()).exists())
     });
     let prepared = prepare(&tasks, options)?;
     let mut reports = run_probes(&prepared);
@@ -127,7 +127,7 @@ pub fn verify(options: &VerifyOptions) -> Result<CourseReport, String> {
         warnings,
         tasks: reports,
         demos,
-        proved_before: selected.len() - tasks.len(),
+        proved_before: proved_before + selected.len() - tasks.len(),
     })
 }
 
@@ -143,7 +143,7 @@ fn record_passes(
     reports: &[TaskReport],
 ) -> Result<(), String> {
     let mut valid = prepared.iter().zip(reports).filter(|(_, report)| report.problems.is_empty());
-    valid.try_for_each(|(TaskToVerify { context, .. }, _)| passes.add(context.task, context.seeds))
+    valid.try_for_each(|(TaskToVerify { context, .. }, _)| passes.of_task(context.task, context.seeds).add())
 }
 
 /// Loads the scenarios of the selected tasks.

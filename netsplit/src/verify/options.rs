@@ -48,7 +48,7 @@ pub struct VerifyOptions {
     /// Verify one part of n, for several machines
     #[arg(long, value_name = "i/n", value_parser = Shard::parse, default_value = "1/1")]
     pub shard: Shard,
-    /// Remember valid tasks in DIR, and skip them until their files or the simulator change
+    /// Remember valid tasks and demos in DIR, and skip them until their files or the simulator change
     #[arg(long, value_name = "DIR", conflicts_with_all = ["changed", "json", "table"])]
     pub cache: Option<PathBuf>,
     /// Print the results as JSON, or write them to FILE

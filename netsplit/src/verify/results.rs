@@ -21,7 +21,7 @@ pub struct CourseReport {
     pub warnings: Vec<AuthorError>,
     pub tasks: Vec<TaskReport>,
     pub demos: Vec<DemoReport>,
-    /// The number of valid tasks that `--cache` has skipped. They have no report.
+    /// The number of valid tasks and demos that `--cache` has skipped. They have no report.
     pub proved_before: usize,
 }
 

@@ -60,7 +60,7 @@ fn results_table(report: &CourseReport) -> String {
     let totals = format_totals(report.passed(), report.failed()) + "\n";
     let totals = match report.proved_before {
         0 => totals,
-        count => format!("unchanged tasks that passed before: {count}\n{totals}"),
+        count => format!("unchanged tasks and demos that passed before: {count}\n{totals}"),
     };
     let demos: Vec<&str> = report.demos.iter().map(|demo| demo.id.as_str()).collect();
     let totals = if demos.is_empty() { totals } else { format!("played {}\n{totals}", demos.join(", ")) };

@@ -110,6 +110,24 @@ fn the_cache_skips_only_what_has_passed_unchanged() {
     assert_eq!([is_skipped("", 1), is_skipped("", 1)], [false, false]);
 }
 
+#[test]
+fn the_cache_plays_a_demo_again_if_it_or_its_task_has_changed_or_it_has_a_warning() {
+    let folder = with_finished_task("demo-cache");
+    let is_played = || folder.run("verify demos --cache proofs", 0).contains("played demos/mine");
+    let write_demo = |looks: &str| {
+        let run = "run = '01-mine/double?program=solution'";
+        let text =
+            format!("title = 'A'\nsummary = 'B.'\n{run}\n{looks}\n[[steps]]\nfor_ms = 1\nresult = 'C.'\n");
+        folder.write("tracks/demos/topic/mine.toml", text);
+    };
+    write_demo("");
+    assert_eq!([is_played(), is_played()], [true, false]);
+    folder.write(SOLUTION, folder.read(SOLUTION).replace("2 *", "1 * 2 *"));
+    assert_eq!([is_played(), is_played()], [true, false]);
+    write_demo("looks.messages = [{ when = 'type = absent', color = 'red' }]");
+    assert_eq!([is_played(), is_played()], [true, true]);
+}
+
 /// Commits all files on this day and hour of January.
 fn commit(folder: &UserFolder, time: &str) {
     let script =
