@@ -31,6 +31,9 @@ const PROVER_SOURCES: [&str; 10] = [
     "tracks/src",
 ];
 
+/// No proof runs these parts of those sources. `tests/module_layers.rs` checks that.
+const OUTSIDE_PROOFS: &str = include_str!("outside_proofs.txt");
+
 /// Cargo sets variables with these prefixes for this build. They would select the wrong compiler and flags for
 /// the site.
 const BUILD_VARIABLES: [&str; 9] = [
@@ -86,6 +89,9 @@ fn prover_digest(checkout: &Path) -> EmbedResult<u64> {
 }
 
 fn hash_files(path: &Path, hasher: &mut DefaultHasher) -> EmbedResult<()> {
+    if OUTSIDE_PROOFS.lines().any(|outside| path.ends_with(outside)) {
+        return Ok(());
+    }
     path.file_name().hash(hasher);
     if path.is_file() {
         fs::read(path)?.hash(hasher);

@@ -2,7 +2,7 @@
 //!
 //! [`cli`] lists the commands. Each has a module with its options and a function `command`, which returns whether
 //! its checks passed, or a message if it couldn't run. What several commands need lies in modules below them, and
-//! `tests/workspace/module_layers.rs` has their order.
+//! `tests/module_layers.rs` has their order.
 //!
 //! Architecture Invariant: only `judge` runs programs, so a task behaves the same here and on the page. Wall
 //! time is reported but never decides a result, except for a program that runs as child processes, and the

@@ -4,7 +4,7 @@
 //! interpreter. It sends requests to a worker through the supervisor and shows the responses.
 //!
 //! Dependencies go one way: `pages`, `components`, `hooks`, `state`, then the wrappers of browser APIs.
-//! `tests/workspace/module_layers.rs` lists the full order and checks it.
+//! `tests/module_layers.rs` lists the full order and checks it.
 //!
 //! A page starts in four steps:
 //!

@@ -9,7 +9,6 @@ mod challenges;
 mod error_codes;
 mod failures;
 mod live;
-mod module_layers;
 mod morals;
 mod release_0_1;
 mod swapping;

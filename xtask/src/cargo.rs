@@ -3,6 +3,7 @@
 use crate::shell::{
     DevResult, RunCommand as _, absolute, command, executable, info, target_folder, variable,
 };
+use crate::test_binary;
 use crate::test_tools::{TestTool, provide};
 use crate::toolchain::{WASI_TARGET, WASM_TARGET, has_rustup, need_component, need_target};
 use std::path::{Path, PathBuf};
@@ -90,7 +91,7 @@ pub fn test(arguments: &[&str]) -> DevResult {
     let arguments =
         if matches!(arguments, ["--test", "transcripts" | "hostile"]) { &arguments[1..] } else { arguments };
     let mut test = in_workspace("test --no-fail-fast")?;
-    test.args(arguments).envs(provide(&[TestTool::Go, TestTool::Python])?);
+    test.arg(test_binary::cargo_option()?).args(arguments).envs(provide(&[TestTool::Go, TestTool::Python])?);
     // A slow test runs if the user names it.
     if !arguments.is_empty() && !arguments.contains(&"--") {
         test.args(["--", "--include-ignored"]);

@@ -4,7 +4,8 @@
 
 use crate::shell::{DevResult, RunCommand as _, command, empty_folder, target_folder, variable};
 use changes::Checkout;
-use std::path::Path;
+use std::hash::{DefaultHasher, Hash as _, Hasher as _};
+use std::path::{Path, PathBuf};
 
 /// No file in these folders can change the verdict on a solution.
 const PAGE_FOLDERS: [&str; 6] =
@@ -12,8 +13,16 @@ const PAGE_FOLDERS: [&str; 6] =
 
 pub struct TestedChange {
     pub base: String,
-    /// This is `None` if the user has chosen the base, because the run may then leave out a change that fails.
-    tree: Option<String>,
+    /// If the user has chosen the base, the run may leave out a change that fails.
+    is_base_chosen: bool,
+    files: WorkingTree,
+}
+
+struct WorkingTree {
+    /// The tree that a commit of all files would have.
+    hash: String,
+    /// This covers all files that a test may read: those that aren't Rust, and the Rust programs in `tests/data`.
+    data_digest: u64,
 }
 
 impl TestedChange {
@@ -25,7 +34,7 @@ impl TestedChange {
         if let Some(name) = variable("NETSPLIT_SINCE") {
             let base = command("git merge-base HEAD").arg(&name).probe();
             let base = base.ok_or(format!("NETSPLIT_SINCE is {name}, which is no commit of this history"))?;
-            return Ok(Some(Self { base, tree: None }));
+            return Ok(Some(Self { base, is_base_chosen: true, files: working_tree()? }));
         }
         let base = match checkout().base()? {
             Some(commit) => commit,
@@ -34,7 +43,7 @@ impl TestedChange {
         };
         // The first base of a clone would otherwise move past a failing change with a later commit.
         checkout().record_pass(&checkout().hash(&format!("{base}^{{tree}}"))?)?;
-        Ok(Some(Self { base, tree: Some(working_tree()?) }))
+        Ok(Some(Self { base, is_base_chosen: false, files: working_tree()? }))
     }
 
     pub fn can_change_verdicts(&self) -> DevResult<bool> {
@@ -44,8 +53,19 @@ impl TestedChange {
         Ok(files.iter().any(|path| !is_page(path) && !is_top_level_text(path)))
     }
 
+    /// Returns the folder for the passes of test binaries, and deletes those that belong to other files.
+    pub fn passes_folder(&self) -> DevResult<PathBuf> {
+        let all = target_folder().join("passes");
+        let folder = all.join(format!("{:x}", self.files.data_digest));
+        if !folder.exists() {
+            empty_folder(all)?;
+        }
+        std::fs::create_dir_all(&folder)?;
+        Ok(folder)
+    }
+
     pub fn record_pass(&self) -> DevResult {
-        Ok(self.tree.as_deref().map_or(Ok(()), |tree| checkout().record_pass(tree))?)
+        if self.is_base_chosen { Ok(()) } else { Ok(checkout().record_pass(&self.files.hash)?) }
     }
 }
 
@@ -58,8 +78,8 @@ pub fn has_history(root: &Path) -> bool {
     root.join(".git").exists() && Checkout(root).hash("HEAD").is_ok()
 }
 
-/// Returns the tree that a commit of all files would have. It changes neither the user's index nor the repository.
-fn working_tree() -> DevResult<String> {
+/// Changes neither the user's index nor the repository.
+fn working_tree() -> DevResult<WorkingTree> {
     let scratch = empty_folder(target_folder().join("tested-tree"))?;
     let objects = command("git rev-parse --git-path objects").read()?;
     let git = |line| {
@@ -69,5 +89,8 @@ fn working_tree() -> DevResult<String> {
     };
     git("git read-tree HEAD")?;
     git("git add --all")?;
-    git("git write-tree")
+    let is_data = |entry: &&str| !entry.ends_with(".rs") || entry.contains("\ttests/data/");
+    let mut hasher = DefaultHasher::new();
+    git("git ls-files --stage")?.lines().filter(is_data).for_each(|entry| entry.hash(&mut hasher));
+    Ok(WorkingTree { hash: git("git write-tree")?, data_digest: hasher.finish() })
 }

@@ -27,12 +27,19 @@ impl fmt::Display for TestCounts {
     }
 }
 
+#[derive(Debug, PartialEq, Eq)]
+pub struct TestTime {
+    pub seconds: u64,
+    pub name: String,
+}
+
 #[derive(Debug)]
 pub struct JobReport {
     pub name: String,
     pub counts: TestCounts,
     /// The names of the tests that lack a tool, each with its reason.
     pub skips: Vec<String>,
+    pub times: Vec<TestTime>,
     seconds: u64,
 }
 
@@ -100,6 +107,7 @@ fn execute(
         name: label.to_owned(),
         counts: count(words[0], &log, status.success()),
         skips: skips(&log).map(str::to_owned).collect(),
+        times: log.lines().filter_map(test_time).collect(),
         seconds: start.elapsed().as_secs(),
     })
 }
@@ -110,6 +118,15 @@ fn read_log(path: &Path) -> io::Result<String> {
 
 fn skips(log: &str) -> impl Iterator<Item = &str> {
     log.lines().filter_map(|line| line.strip_prefix("skip "))
+}
+
+/// Reads the line of a passed test, from Rust's runner or from `tests/browser/support/reporter.mjs`.
+fn test_time(line: &str) -> Option<TestTime> {
+    let (name, time) = match line.strip_prefix("test ") {
+        Some(rest) => rest.rsplit_once(" ... ok <")?,
+        None => line.strip_prefix("ok   ")?.rsplit_once(" (")?,
+    };
+    Some(TestTime { seconds: time.split_once('.')?.0.parse().ok()?, name: name.to_owned() })
 }
 
 /// Returns the number before a word, as in `3 passed`.
@@ -157,5 +174,16 @@ mod tests {
         ] {
             assert_eq!(count(name, log, has_succeeded).to_string(), expected);
         }
+    }
+
+    #[test]
+    fn both_runners_give_the_times_of_their_tests() {
+        let time = |seconds, name: &str| Some(TestTime { seconds, name: name.to_owned() });
+        assert_eq!(test_time("test live::a_run ... ok <83.204s>"), time(83, "live::a_run"));
+        assert_eq!(
+            test_time("ok   task/editor: a tab (or two) (5.4 s)"),
+            time(5, "task/editor: a tab (or two)")
+        );
+        assert_eq!(test_time("test result: ok. 3 passed; 0 failed; finished in 0.12s"), None);
     }
 }

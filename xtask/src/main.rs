@@ -14,6 +14,7 @@ mod program;
 mod setup;
 mod shell;
 mod site;
+mod test_binary;
 mod test_tools;
 mod tidy;
 mod tiers;
@@ -68,6 +69,7 @@ fn execute(caller: &Path, name: &str, arguments: &[&str]) -> DevResult {
         "clippy-wasm" => cargo::clippy_for_wasm(),
         "lint" => setup::need_npm().and_then(|()| command("npm run --silent lint --").args(arguments).run()),
         "unit" => cargo::test(arguments),
+        "test-binary" => test_binary::run(arguments),
         "compiler" => cargo::test_compiler(),
         "solutions" => {
             program::run(Path::new("."), &[&["verify", "--solutions", "--seeds=1"], arguments].concat())

@@ -1,9 +1,10 @@
 //! `./dev test`: chooses the jobs of a tier, and runs two at once, because linking and browsers often leave a core idle.
 
 use crate::history::TestedChange;
-use crate::jobs::{self, JobReport, TestCounts};
+use crate::jobs::{self, JobReport, TestCounts, TestTime, format_seconds};
 use crate::setup::need_site_tools;
 use crate::shell::{DevError, DevResult, cache_folder, info};
+use crate::test_binary::PASSES_VARIABLE;
 use crate::test_tools::{TestTool, provide};
 use crate::toolchain::{WASI_TARGET, need_component, need_target};
 use std::ffi::OsString;
@@ -11,6 +12,8 @@ use std::sync::Mutex;
 
 /// Without a history, no Python program counts as changed. The lint then checks this track.
 const LINTED_TRACK: &str = "02-identifiers";
+/// The summary names this many of the slowest tests.
+const SLOWEST_COUNT: usize = 20;
 
 /// Commands that run in turn. If the first one fails, the others can't run.
 type JobChain<'a> = Vec<Vec<&'a str>>;
@@ -38,6 +41,9 @@ pub fn run(is_quick: bool) -> DevResult<Vec<JobReport>> {
     let change = TestedChange::find()?;
     let base = change.as_ref().map(|change| change.base.as_str());
     environment.push(("NETSPLIT_SINCE".to_owned(), base.unwrap_or_default().into()));
+    if let Some(change) = change.as_ref().filter(|_| is_quick) {
+        environment.push((PASSES_VARIABLE.to_owned(), change.passes_folder()?.into()));
+    }
     let chains = if is_quick { quick_tier(&cache, change.as_ref())? } else { full_tier(&cache) };
     let mut reports = run_chains(chains, &environment)?;
     // This job replaces the program that the others use.
@@ -131,7 +137,16 @@ fn run_chains(chains: Vec<JobChain<'_>>, environment: &[(String, OsString)]) -> 
     })
 }
 
+fn print_slowest(reports: &[JobReport]) {
+    let mut tests = Vec::from_iter(reports.iter().flat_map(|report| &report.times));
+    tests.sort_by_key(|test| std::cmp::Reverse(test.seconds));
+    for TestTime { seconds, name } in tests.into_iter().take(SLOWEST_COUNT) {
+        println!("slow:        {}   {name}", format_seconds(*seconds));
+    }
+}
+
 pub fn summarize(reports: &[JobReport]) -> DevResult {
+    print_slowest(reports);
     reports.iter().flat_map(|report| &report.skips).for_each(|test| println!("skipped: {test}"));
     let mut total = TestCounts::default();
     for report in reports {

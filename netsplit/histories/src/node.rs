@@ -34,6 +34,8 @@ pub fn build_in(target: &Path, profile: &str) -> Result<PathBuf, String> {
     build.args(["--target", "wasm32-unknown-unknown", "--profile", profile]);
     // The native flags don't apply to WebAssembly, and would override those in `.cargo/config.toml`.
     build.env_remove("RUSTFLAGS").env_remove("CARGO_ENCODED_RUSTFLAGS");
+    // The tests have this variable, and it would make Cargo compile the macros of the site again.
+    build.env_remove("RUSTC_BOOTSTRAP");
     build.env("CARGO_TARGET_DIR", target).current_dir(CRATE_DIR);
     run_command(&mut build, "")?;
     let folder = if profile == "dev" { "debug" } else { profile };

@@ -1,7 +1,7 @@
 //! Runs Python in a simulation: a learner's program as an engine process, and `scenarios.py` as the director
 //! of a run. Both use the `monty` interpreter, which can access only what its host provides.
 //!
-//! Each folder uses only those below it in this list, and `tests/workspace/module_layers.rs` checks that.
+//! Each folder uses only those below it in this list, and `tests/module_layers.rs` checks that.
 //!
 //! | folder | job |
 //! | --- | --- |

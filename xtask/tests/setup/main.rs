@@ -301,6 +301,45 @@ fn the_solutions_run_unless_only_the_page_or_its_texts_have_changed() {
 }
 
 #[test]
+fn a_test_binary_runs_again_unless_it_has_passed_with_the_same_code_and_data() {
+    if testing::lacks(testing::NeededTool::Git) {
+        return;
+    }
+    let machine = FakeMachine::with_history("test-binaries");
+    let both = r#"./dev test-binary bin/judge-1 && ./dev test-binary bin/module_layers-1"#;
+    machine.install(
+        "cargo",
+        &format!("[ $1 = test ] || exit 0; export CARGO_BIN_EXE_netsplit=bin/program; {both}"),
+    );
+    let install_tests = |name: &str, code: &str| {
+        machine.install(name, &format!("echo {name} has run; echo test result: 1 passed, 0 failed; {code}"));
+    };
+    let runs_judge = || {
+        let output = machine.expect("test", 0, &["module_layers-1 has run", "2 passed, 0 failed, 0 skipped"]);
+        output.contains("judge-1 has run")
+    };
+    install_tests("module_layers-1", "");
+    install_tests("judge-1", "");
+    machine.install("program", "");
+    machine.commit("true");
+    assert_eq!([runs_judge(), runs_judge()], [true, false]);
+    for (change, is_needed) in [
+        ("echo '//! A page.' >page.rs", false),
+        ("echo text >lesson.txt", true),
+        ("echo '//! A guest.' >tests/data/guest.rs; echo '!/tests/' >>.gitignore", true),
+        ("echo '//! Another guest.' >tests/data/guest.rs", true),
+        ("echo '# Another test.' >>bin/judge-1", true),
+        ("echo '# Another program.' >>bin/program", true),
+    ] {
+        machine.shell(change);
+        assert_eq!([runs_judge(), runs_judge()], [is_needed, false], "{change}");
+    }
+    install_tests("judge-1", "exit 1");
+    machine.expect("test", 1, &["judge-1 has run"]);
+    machine.expect("test", 1, &["judge-1 has run"]);
+}
+
+#[test]
 fn sources_inside_another_repository_do_not_use_its_history() {
     if testing::lacks(testing::NeededTool::Git) {
         return;

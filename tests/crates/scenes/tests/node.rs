@@ -29,6 +29,8 @@ fn build_wasm() -> PathBuf {
     build.args(["--target", "wasm32-unknown-unknown", "--profile", "preview"]);
     // The native flags don't apply to WebAssembly, and would override those in `.cargo/config.toml`.
     build.env_remove("RUSTFLAGS").env_remove("CARGO_ENCODED_RUSTFLAGS");
+    // The tests have this variable, and it would make Cargo compile the macros of the site again.
+    build.env_remove("RUSTC_BOOTSTRAP");
     build.env("CARGO_TARGET_DIR", target).current_dir(CRATE_DIR);
     output(&mut build);
     target.join("wasm32-unknown-unknown/preview/scenes.wasm")

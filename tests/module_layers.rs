@@ -1,6 +1,8 @@
 //! Tests that the modules of the page, of `python` and of `netsplit` depend on each other in one direction only. Rust's
 //! visibility can't hide a module from some of its siblings, so this test parses the sources and resolves their paths.
 
+#![cfg(test)]
+
 use proc_macro2::{TokenStream, TokenTree};
 use std::collections::BTreeSet;
 use std::fs;
@@ -191,6 +193,32 @@ fn modules_use_only_lower_layers() {
     assert_layers(PAGE, &PAGE_LAYERS);
     assert_layers(PYTHON, &PYTHON_LAYERS);
     assert_layers(PROGRAM, PROGRAM_LAYERS);
+}
+
+/// `verify --cache` keeps its proofs when one of these sources changes.
+#[test]
+fn no_proof_uses_the_sources_that_its_digest_leaves_out() {
+    // `verify` reads the course anew for each run, and what it has read is part of a proof's name.
+    const NEVER_CACHED: [&str; 4] =
+        ["netsplit/src/cli.rs", "tracks/src/folder", "tracks/src/site.rs", "tracks/src/main.rs"];
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap();
+    let outside = Vec::from_iter(include_str!("../netsplit/outside_proofs.txt").lines());
+    for source in outside.iter().map(|path| root.join(path)) {
+        assert!(source.exists(), "{}", source.display());
+        // A crate without a library has no users.
+        if source.ends_with("src") {
+            assert!(!source.join("lib.rs").exists(), "{}", source.display());
+            continue;
+        }
+        let module = source.file_stem().unwrap().to_str().unwrap();
+        let siblings = fs::read_dir(source.parent().unwrap()).unwrap().map(|entry| entry.unwrap().path());
+        for user in
+            siblings.filter(|user| !outside.iter().chain(&NEVER_CACHED).any(|path| user.ends_with(path)))
+        {
+            let uses_it = UsedPaths::of_files(&[], &user).iter().any(|path| path[0] == module);
+            assert!(!uses_it, "{} uses {module}", user.display());
+        }
+    }
 }
 
 #[test]
