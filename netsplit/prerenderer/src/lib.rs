@@ -142,6 +142,19 @@ fn read_posts(
     Ok(demos)
 }
 
+/// The order of the files depends on the threads.
+fn on_all_cores<J: Sync>(jobs: &[J], render: impl Fn(&J) -> Vec<SiteFile> + Sync) -> Vec<SiteFile> {
+    let next = AtomicUsize::new(0);
+    let cores = std::thread::available_parallelism().map_or(1, usize::from);
+    let work = || -> Vec<SiteFile> {
+        std::iter::from_fn(|| jobs.get(next.fetch_add(1, Ordering::Relaxed))).flat_map(&render).collect()
+    };
+    std::thread::scope(|scope| {
+        let threads = Vec::from_iter((0..cores).map(|_| scope.spawn(work)));
+        Vec::from_iter(threads.into_iter().flat_map(|thread| thread.join().expect("no page panics")))
+    })
+}
+
 pub struct SitePages {
     packs: SitePacks,
     cards: BTreeMap<String, PageCard>,
@@ -201,20 +214,16 @@ impl SitePages {
     /// Returns all pages, the sitemap and the new manifest.
     #[must_use]
     pub fn files(&self) -> Vec<SiteFile> {
-        let paths = Vec::from_iter(self.cards.keys().flat_map(|route| paths_of(route)));
-        let next = AtomicUsize::new(0);
-        let cores = std::thread::available_parallelism().map_or(1, usize::from);
-        let render = || -> Vec<SiteFile> {
-            let own = std::iter::from_fn(|| paths.get(next.fetch_add(1, Ordering::Relaxed)));
-            own.filter_map(|path| Some((path.clone(), self.file(path)?))).collect()
+        // The files of a route come from one rendering, for which a second thread would only wait.
+        let of_route = |route: &&String| {
+            Vec::from_iter(
+                paths_of(route).into_iter().filter_map(|path| Some((path.clone(), self.file(&path)?))),
+            )
         };
-        let files = std::thread::scope(|scope| {
-            let threads = Vec::from_iter((0..cores).map(|_| scope.spawn(render)));
-            Vec::from_iter(threads.into_iter().flat_map(|thread| thread.join().expect("no page panics")))
-        });
+        let files = on_all_cores(&Vec::from_iter(self.cards.keys()), of_route);
         let slugs = self.cards.values().filter_map(|card| Some(card.demo.as_ref()?.slug.as_str()));
         let mut files = sharing::share_second_files(files, slugs, self.manifest.clone());
-        files.extend(self.posts.iter().flat_map(|demo| demo.files(&self.packs, &self.manifest.build)));
+        files.extend(on_all_cores(&self.posts, |demo| demo.files(&self.packs, &self.manifest.build).into()));
         files.sort();
         files
     }
