@@ -17,7 +17,11 @@ pub fn output_path(folder: &str, name: &str) -> PathBuf {
 /// Prepares a command that shares one build with all others: it has the features of the whole workspace, and Clippy
 /// compiles our crates. `cargo clippy` would go through all crates again.
 pub fn in_workspace(subcommand: &str) -> DevResult<Command> {
-    let mut cargo = command(&format!("cargo {subcommand} --workspace"));
+    with_clippy(&format!("{subcommand} --workspace"))
+}
+
+fn with_clippy(words: &str) -> DevResult<Command> {
+    let mut cargo = command(&format!("cargo {words}"));
     // Another Rust may lack Clippy, or have one that doesn't know our settings.
     if has_rustup() {
         need_component("clippy")?;
@@ -73,16 +77,12 @@ pub fn lint() -> DevResult {
     in_workspace("build --keep-going --lib --bins --tests")?.env("CARGO_BUILD_WARNINGS", "deny").run()
 }
 
-fn clippy(selection: &str) -> DevResult {
-    need_component("clippy")?;
-    command(&format!("cargo clippy --quiet --keep-going {selection}"))
-        .env("CARGO_BUILD_WARNINGS", "deny")
-        .run()
-}
-
 pub fn clippy_for_wasm() -> DevResult {
     need_target(WASM_TARGET)?;
-    clippy(&format!("--package netsplit-app --package netsplit-worker --all-features --target {WASM_TARGET}"))
+    need_component("clippy")?;
+    let mut clippy =
+        command("cargo clippy --quiet --keep-going --package netsplit-app --package netsplit-worker");
+    clippy.args(["--all-features", "--target", WASM_TARGET]).env("CARGO_BUILD_WARNINGS", "deny").run()
 }
 
 pub fn test(arguments: &[&str]) -> DevResult {
@@ -102,6 +102,7 @@ pub fn test(arguments: &[&str]) -> DevResult {
 /// Lints and tests the runtime that only releases have.
 pub fn test_compiler() -> DevResult {
     const SELECTION: &str = "--package netsplit-runtimes --features compiler --all-targets";
-    clippy(SELECTION)?;
-    command(&format!("cargo test {SELECTION}")).run()
+    need_component("clippy")?;
+    with_clippy(&format!("build --keep-going {SELECTION}"))?.env("CARGO_BUILD_WARNINGS", "deny").run()?;
+    with_clippy(&format!("test {SELECTION}"))?.run()
 }

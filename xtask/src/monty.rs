@@ -71,7 +71,7 @@ fn check() -> DevResult {
     // These tests are short, so compiling without optimisation is quicker. The frames are then far larger.
     const STACK_BYTES: &str = "268435456";
     let mut test =
-        shell::command("cargo test --package netsplit-judge --test judge --features reference-checks");
+        crate::cargo::in_workspace("test --test judge --features netsplit-judge/reference-checks")?;
     test.args(
         ["monty", "python"].map(|name| format!("--config=profile.dev.package.netsplit-{name}.opt-level=0")),
     );

@@ -64,6 +64,11 @@ pub fn run(is_quick: bool) -> DevResult<Vec<JobReport>> {
     Ok(reports)
 }
 
+/// The browser tests come last, because they can use all cores once the other lane has ended.
+fn site_chain(build: Vec<&str>) -> JobChain<'_> {
+    vec![build, vec!["journeys"], vec!["browser"]]
+}
+
 fn quick_tier<'a>(cache: &'a str, change: Option<&'a TestedChange>) -> DevResult<Vec<JobChain<'a>>> {
     let (lint, verify) = if let Some(base) = change.map(|change| change.base.as_str()) {
         info(&format!("running the fixed tests, and those for the changes since {base}"));
@@ -73,11 +78,11 @@ fn quick_tier<'a>(cache: &'a str, change: Option<&'a TestedChange>) -> DevResult
         (vec!["lint", LINTED_TRACK], vec!["verify", "demos"])
     };
     let mut chains = vec![
+        site_chain(vec!["build", "--quick"]),
         vec![vec!["clippy"]],
         vec![vec!["fmt"]],
         vec![vec!["tidy"]],
         vec![lint],
-        vec![vec!["build", "--quick"], vec!["browser"], vec!["journeys"]],
         vec![vec!["unit"]],
         vec![verify],
     ];
@@ -90,7 +95,7 @@ fn quick_tier<'a>(cache: &'a str, change: Option<&'a TestedChange>) -> DevResult
 fn full_tier(cache: &str) -> Vec<JobChain<'_>> {
     let mut chains = vec![
         vec![vec!["unit", "--", "--include-ignored"]],
-        vec![vec!["build"], vec!["browser"], vec!["journeys"]],
+        site_chain(vec!["build"]),
         vec![vec!["verify", cache]],
         vec![vec!["monty", "check"]],
     ];
