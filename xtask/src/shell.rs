@@ -79,7 +79,7 @@ pub fn executable(path: impl AsRef<OsStr>) -> Command {
     command.env("CARGO_TARGET_DIR", target_folder());
     // These flags would replace those of .cargo/config.toml, and the page would not build.
     command.env_remove("RUSTFLAGS");
-    // With huge pages, Rust's compiler needs a fifth less time. Its allocator warns about this option on other systems.
+    // Huge pages make Rust's compiler faster. Its allocator warns about this option on other systems.
     if cfg!(target_os = "linux") && variable("MALLOC_CONF").is_none() {
         command.env("MALLOC_CONF", "thp:always,metadata_thp:always");
     }
