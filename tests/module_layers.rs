@@ -195,14 +195,40 @@ fn modules_use_only_lower_layers() {
     assert_layers(PROGRAM, PROGRAM_LAYERS);
 }
 
+/// Returns whether a file, or one in a folder, names this module of the crate `tracks`.
+fn uses_from_tracks(path: &Path, module: &str) -> bool {
+    if path.is_dir() {
+        return fs::read_dir(path).unwrap().any(|entry| uses_from_tracks(&entry.unwrap().path(), module));
+    }
+    let text = String::from_utf8_lossy(&fs::read(path).unwrap()).into_owned();
+    text.split("tracks::").skip(1).any(|rest| {
+        let group = rest.strip_prefix('{').and_then(|group| group.split(';').next());
+        let mut words =
+            group.unwrap_or(rest).split(|letter: char| !letter.is_alphanumeric() && letter != '_');
+        if group.is_some() { words.any(|word| word == module) } else { words.next() == Some(module) }
+    })
+}
+
 /// `verify --cache` keeps its proofs when one of these sources changes.
 #[test]
 fn no_proof_uses_the_sources_that_its_digest_leaves_out() {
     // `verify` reads the course anew for each run, and what it has read is part of a proof's name.
-    const NEVER_CACHED: [&str; 4] =
-        ["netsplit/src/cli.rs", "tracks/src/folder", "tracks/src/site.rs", "tracks/src/main.rs"];
+    const NEVER_CACHED: [&str; 6] = [
+        "netsplit/src/cli.rs",
+        "netsplit/src/site",
+        "netsplit/src/text_warnings.rs",
+        "tracks/src/folder",
+        "tracks/src/site.rs",
+        "tracks/src/main.rs",
+    ];
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap();
     let outside = Vec::from_iter(include_str!("../netsplit/outside_proofs.txt").lines());
+    let provers_in = |folder: &Path| {
+        let entries = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
+        Vec::from_iter(
+            entries.filter(|user| !outside.iter().chain(&NEVER_CACHED).any(|path| user.ends_with(path))),
+        )
+    };
     for source in outside.iter().map(|path| root.join(path)) {
         assert!(source.exists(), "{}", source.display());
         // A crate without a library has no users.
@@ -211,12 +237,17 @@ fn no_proof_uses_the_sources_that_its_digest_leaves_out() {
             continue;
         }
         let module = source.file_stem().unwrap().to_str().unwrap();
-        let siblings = fs::read_dir(source.parent().unwrap()).unwrap().map(|entry| entry.unwrap().path());
-        for user in
-            siblings.filter(|user| !outside.iter().chain(&NEVER_CACHED).any(|path| user.ends_with(path)))
-        {
+        for user in provers_in(source.parent().unwrap()) {
             let uses_it = UsedPaths::of_files(&[], &user).iter().any(|path| path[0] == module);
             assert!(!uses_it, "{} uses {module}", user.display());
+        }
+        if source.starts_with(root.join("tracks")) {
+            for user in ["netsplit/src", "playground-ui/proof/src"]
+                .iter()
+                .flat_map(|path| provers_in(&root.join(path)))
+            {
+                assert!(!uses_from_tracks(&user, module), "{} uses tracks::{module}", user.display());
+            }
         }
     }
 }
