@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { assertAccessible } from "../support/accessibility.mjs";
-import { mistakes, openTask, program, run, setProgram, showColumn } from "../support/course.mjs";
+import { fromMenu, mistakes, openTask, program, run, setProgram, showColumn } from "../support/course.mjs";
 import { runPicture } from "../support/drawing.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { PHONE, SMALL_LAPTOP, WHOLE, part } from "../support/session.mjs";
@@ -75,4 +75,16 @@ test("a phone shows the wrong value without scrolling", async ({ page, open }) =
   await failWithWrongWait(page, open);
   await showColumn(page, "run");
   await expect(wrongRow(page)).toBeInViewport(WHOLE);
+}, PHONE);
+
+test("on a phone, the run as text leaves the data its room above the player", async ({ page, open }) => {
+  await failWithWrongWait(page, open);
+  await showColumn(page, "run");
+  await expect(part(page, "evidence")).toBeVisible();
+  for (const name of ["Legend", "As text"]) await fromMenu(page, name);
+  await expect(page.locator(".cluster-text")).toBeVisible();
+  const [evidence, caption] = await Promise.all(["evidence", "caption"].map((name) => part(page, name).boundingBox()));
+  expect(evidence.y + evidence.height).toBeLessThanOrEqual(caption.y);
+  await page.locator(".cluster-text tr").last().scrollIntoViewIfNeeded();
+  await expect(page.locator(".cluster-text tr").last()).toBeInViewport();
 }, PHONE);
