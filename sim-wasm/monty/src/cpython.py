@@ -118,6 +118,7 @@ def samples() -> list[object]:
     containers = [[], (), {}, set(), "", "é", b"", range(0), collections.deque(), {}.values(), {}.items()]
     return [
         *[iter(container) for container in containers],
+        iter(int, 1),
         *[{}.keys(), {}.values(), {}.items(), re.match("", ""), functools.cache(len), sys.stdout],
         *[hashlib.sha256(), hashlib.shake_128(), hashlib.blake2b(), hashlib.blake2s(), csv.reader([]), csv.writer(sys.stdout)],
         *[json.JSONDecodeError("", "", 0), tomllib.TOMLDecodeError("", "", 0), re.PatternError("")],

@@ -147,3 +147,16 @@ print(next(waiting), waiting.send([5]))
 #> closed
 #> AttributeError KeyError [1, None]
 #> None 5
+
+## the iterator of a function or of an indexed instance shows its special methods
+class Letters:
+    def __len__(self):
+        return 2
+    def __getitem__(self, index):
+        return "ab"[index]
+for items in [iter([1, 0].pop, 1), iter(Letters()), reversed(Letters()), reversed(bytearray(b"ab"))]:
+    print(hasattr(items, "__iter__"), hasattr(items, "__next__"), list(items))
+#> True True [0]
+#> True True ['a', 'b']
+#> True True ['b', 'a']
+#> True True [98, 97]
