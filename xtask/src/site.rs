@@ -26,6 +26,8 @@ const MODULES: [(&str, &str); 6] = [
 ];
 /// This variable asks the hook to split the app although it isn't published.
 const SPLIT_VARIABLE: &str = "NETSPLIT_SPLIT";
+/// The browser tests run whole hunts, which repay a longer build of the interpreter. `./dev serve` wouldn't gain from it.
+const FAST_INTERPRETER: &str = "--config=profile.preview.package.netsplit-monty.opt-level=2";
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum SiteKind {
@@ -117,6 +119,9 @@ fn compile_modules(profile: &str, is_split: bool) -> DevResult {
     let mut build = command(&format!("cargo build --package netsplit-worker {selection}"));
     if is_split && profile != "worker" {
         build.arg("--features=split");
+    }
+    if is_split && profile == "preview" {
+        build.arg(FAST_INTERPRETER);
     }
     build.args(["--target", WASM_TARGET, "--profile", profile]).run()
 }
