@@ -26,7 +26,7 @@ const MODULES: [(&str, &str); 6] = [
 ];
 /// This variable asks the hook to split the app although it isn't published.
 const SPLIT_VARIABLE: &str = "NETSPLIT_SPLIT";
-/// The browser tests run whole hunts, which repay a longer build of the interpreter. `./dev serve` wouldn't gain from it.
+/// The browser tests run whole hunts. `./dev serve` goes without this, because it would start later.
 const FAST_INTERPRETER: &str = "--config=profile.preview.package.netsplit-monty.opt-level=2";
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
