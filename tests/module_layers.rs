@@ -10,10 +10,12 @@ use std::path::Path;
 use syn::visit::{self, Visit};
 
 /// A module may use only the modules that come after it.
-const PAGE_LAYERS: [&str; 22] = [
+const PAGE_LAYERS: [&str; 25] = [
+    "play_tests",
     "app",
     "pages",
     "components",
+    "play",
     "hooks",
     "session",
     "animator",
@@ -27,8 +29,9 @@ const PAGE_LAYERS: [&str; 22] = [
     "editor",
     "store",
     "fetch",
-    "route",
-    "view",
+    "host",
+    "address",
+    "browser",
     "prerender",
     "describe",
     "highlight",

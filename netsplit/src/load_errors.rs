@@ -133,7 +133,9 @@ fn load_demo(demo: &Demo) -> Result<(), Box<Diagnostic>> {
         })
     };
     load(&demo.starter, &|line| line + demo.starter_offset)?;
-    demo.puzzle.iter().try_for_each(|puzzle| load(&puzzle.mended_program, &|line| puzzle.written_line(line)))
+    demo.puzzle()
+        .iter()
+        .try_for_each(|puzzle| load(&puzzle.mended_program, &|line| puzzle.written_line(line)))
 }
 
 fn check_top_level(diagnostics: &[Diagnostic]) -> Result<(), Box<Diagnostic>> {

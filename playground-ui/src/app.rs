@@ -1,17 +1,19 @@
 //! The root component, which provides the shared services and the router.
 
+use crate::address::{self, PageVisit, Route};
 use crate::components::UnsavedWins;
 use crate::hooks::{Theme, use_restart_after_removal, use_theme_root, use_unload_warning};
+use crate::host::Host;
 use crate::pages::task::BackgroundHunts;
 use crate::pages::{
     AppPart, DemoPage, FileDemoPage, Home, Lazy, NotFound, NotFoundProps, PartProps, PathDemo, SlugProps,
     TaskOrRunPage, lazy,
 };
-use crate::route::{CurrentFragment, Route};
 use crate::services::AppServices;
 use crate::supervisor::decoder::{DECODER_LOADER, DecoderLoader, ResponseDecoder, decode_response};
-use crate::{store, strings, view};
+use crate::{browser, store, strings};
 use gloo::events::EventListener;
+use std::rc::Rc;
 use yew::prelude::*;
 
 pub fn start_site(loader: lazy::PartLoader) {
@@ -27,9 +29,10 @@ pub fn start_player(loader: lazy::PartLoader, decoder_loader: DecoderLoader) {
 }
 
 fn start(page: Callback<Route, Html>) {
-    yew::set_custom_panic_hook(Box::new(|panic| view::show_crash(&panic.to_string())));
+    yew::set_custom_panic_hook(Box::new(|panic| browser::show_crash(&panic.to_string())));
+    begin_visit();
     store::carried::receive();
-    let root = view::document().and_then(|document| document.get_element_by_id("app"));
+    let root = browser::document().and_then(|document| document.get_element_by_id("app"));
     yew::Renderer::<App>::with_root_and_props(root.expect("every page has this element"), AppProps { page })
         .render();
 }
@@ -38,7 +41,7 @@ fn start(page: Callback<Route, Html>) {
 #[cfg(not(target_arch = "wasm32"))]
 pub fn render_page(
     fragment: &str,
-    source: std::rc::Rc<dyn crate::prerender::PageSource>,
+    source: Rc<dyn crate::prerender::PageSource>,
 ) -> crate::prerender::RenderedPage {
     use crate::prerender::{RenderedPage, StandInOutput, finish, stand_in};
     lazy::LOADER.set(Some(|part| Box::pin(lazy::linked(part))));
@@ -54,11 +57,20 @@ pub fn render_page(
 pub fn record_demo(
     demo: tracks::demo::Demo,
     build: &str,
-    source: std::rc::Rc<dyn crate::prerender::PageSource>,
+    source: Rc<dyn crate::prerender::PageSource>,
 ) -> Option<String> {
     use crate::prerender::{finish, stand_in};
-    let record = || finish(crate::pages::recorder::record(demo, build, AppServices::start()));
+    let record = || {
+        begin_visit();
+        finish(crate::pages::recorder::record(demo, build, AppServices::start()))
+    };
     stand_in("#/demo?view=embed", source, record).result
+}
+
+pub(crate) fn begin_visit() -> Rc<PageVisit> {
+    let visit = PageVisit::begin();
+    Host::of(&visit.address).enter();
+    visit
 }
 
 #[derive(Properties, PartialEq)]
@@ -68,11 +80,11 @@ struct AppProps {
 
 #[component]
 fn App(AppProps { page }: &AppProps) -> Html {
-    let fragment = use_state_eq(|| CurrentFragment(view::fragment().into()));
-    use_memo(fragment.setter(), |setter| {
+    let visit = use_state(begin_visit);
+    use_memo(visit.setter(), |setter| {
         let setter = setter.clone();
-        let follow = move |_: &Event| setter.set(CurrentFragment(view::fragment().into()));
-        view::window().map(|window| EventListener::new(&window, "popstate", follow))
+        let follow = move |_: &Event| setter.set(begin_visit());
+        browser::window().map(|window| EventListener::new(&window, "popstate", follow))
     });
     let services = use_memo((), |()| AppServices::start());
     let theme = use_theme_root();
@@ -81,9 +93,9 @@ fn App(AppProps { page }: &AppProps) -> Html {
     html! {
         <ContextProvider<AppServices> context={(*services).clone()}>
             <ContextProvider<Theme> context={theme}>
-                <ContextProvider<CurrentFragment> context={(*fragment).clone()}>
-                    { page.emit(Route::parse(&fragment.0)) }
-                </ContextProvider<CurrentFragment>>
+                <ContextProvider<Rc<PageVisit>> context={(*visit).clone()}>
+                    { page.emit(visit.address.route.clone()) }
+                </ContextProvider<Rc<PageVisit>>>
             </ContextProvider<Theme>>
         </ContextProvider<AppServices>>
     }
@@ -93,13 +105,13 @@ fn player_page(route: Route) -> Html {
     match route {
         Route::Demo { slug } => html! { <DemoPage key={slug.clone()} slug={slug.clone()} /> },
         Route::SharedDemo => html! { <FileDemoPage key="shared-demo" /> },
-        _ if view::is_player() => {
+        _ if !Host::current().has_site => {
             let props = PartProps::new(yew::props!(NotFoundProps { message: strings::not_found::IN_PLAYER }));
             html! { <Lazy key="not-found" part={AppPart::NotFound} {props} /> }
         }
         // A frame that can't open a new tab follows links itself, and then needs the whole app.
         _ => {
-            view::reload();
+            address::reload();
             Html::default()
         }
     }
@@ -111,7 +123,7 @@ fn site_page(route: Route) -> Html {
 
 fn routed_page(route: Route) -> Html {
     match route {
-        _ if view::is_player() => player_page(route),
+        _ if !Host::current().has_site => player_page(route),
         Route::SharedDemo => player_page(route),
         // An embed loads the files that its prerendered page has asked for, and doesn't need the course.
         Route::Demo { .. } if crate::prerender::IS_ACTIVE => player_page(route),

@@ -71,7 +71,7 @@ impl CourseLoader {
     pub async fn track(&self, slug: &str) -> Result<Rc<Track>, ContentError> {
         let is_listed = self.course().await?.tracks.iter().any(|track| track.slug == slug);
         // A player also has the tracks of its earlier posts, which may be from another course than its index.
-        if !is_listed && !crate::view::is_player() {
+        if !is_listed && crate::host::Host::current().has_site {
             return Err(ContentError::NotFound);
         }
         self.track_in(tracks::pack_name(slug)).await
@@ -84,7 +84,7 @@ impl CourseLoader {
         // A task's page resumes the hunts of its whole track.
         let has_hunt = || course.task_ids().iter().any(|id| store::UnfinishedHunt::load(id).is_some());
         let has_track = self.cache.borrow().tracks.contains_key(&tracks::pack_name(slug));
-        if is_first && !has_track && !crate::view::is_single_file() && !has_hunt() {
+        if is_first && !has_track && !crate::browser::is_single_file() && !has_hunt() {
             return self.track_in(tracks::FIRST_TASK_NAME.to_owned()).await;
         }
         self.track(slug).await

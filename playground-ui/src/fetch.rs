@@ -19,7 +19,7 @@ pub fn simulator_id() -> String {
 }
 
 fn stamped(selector: &str) -> String {
-    let meta = || crate::view::document()?.query_selector(selector).ok().flatten();
+    let meta = || crate::browser::document()?.query_selector(selector).ok().flatten();
     let id = meta().and_then(|meta| meta.get_attribute("content")).unwrap_or_default();
     if id.starts_with('{') { String::new() } else { id }
 }
@@ -102,7 +102,7 @@ pub fn avoid_cache() {
 
 /// Tells `www/browser/keeping.js` that the next notice of an error is about a download, so that an embed keeps its still.
 pub fn report_failure() {
-    if let Some(window) = crate::view::window() {
+    if let Some(window) = crate::browser::window() {
         let event = web_sys::Event::new("netsplit-download-failed").expect("any name makes an event");
         window.dispatch_event(&event).expect("the event is new");
     }
@@ -121,7 +121,7 @@ fn refuse_web_page(name: &str, content: &[u8]) -> Result<(), String> {
 }
 
 async fn response(name: &str, cache: RequestCache) -> Result<Response, String> {
-    let window = crate::view::window().ok_or("no window")?;
+    let window = crate::browser::window().ok_or("no window")?;
     let options = RequestInit::new();
     options.set_cache(cache);
     let result = JsFuture::from(window.fetch_with_str_and_init(&url(name), &options)).await;

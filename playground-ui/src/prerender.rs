@@ -68,6 +68,10 @@ pub fn fragment() -> String {
     INPUT.with_borrow(|input| Some(input.as_ref()?.0.clone())).unwrap_or_default()
 }
 
+pub fn set_fragment(fragment: String) {
+    INPUT.with_borrow_mut(|input| input.as_mut().expect("a stand-in is at work").0 = fragment);
+}
+
 pub fn source() -> Option<Rc<dyn PageSource>> {
     if !IS_ACTIVE {
         return None;

@@ -81,8 +81,7 @@ impl DemoRecording {
 
     /// Fetches the recording of one of the site's demos, if the site has such files and can be reached.
     pub async fn fetch(slug: &str) -> Option<Rc<Self>> {
-        let root = crate::view::document()?.document_element()?;
-        root.has_attribute(embeds::RECORDED_MARK).then_some(())?;
+        crate::browser::site_mark(embeds::RECORDED_MARK)?;
         Self::in_file(&fetch::second_file(slug).await?)
     }
 

@@ -23,18 +23,6 @@ extern "C" {
     /// Returns how many words of the query begin a word of the text.
     #[wasm_bindgen(js_name = countKeywords)]
     pub fn count_keywords(text: &str, query: &str) -> usize;
-
-    #[wasm_bindgen(js_name = textParameter)]
-    fn current_text_parameter(name: &str) -> String;
-
-    /// Like `view::set_parameter`, but for any text, and as often as a visitor types.
-    #[wasm_bindgen(js_name = setTextParameter)]
-    pub fn set_text_parameter(name: &str, text: &str);
-}
-
-/// Returns a parameter of the current address without its escapes. A missing one is empty.
-pub fn text_parameter(name: &str) -> String {
-    if crate::prerender::IS_ACTIVE { String::new() } else { current_text_parameter(name) }
 }
 
 #[derive(PartialEq)]

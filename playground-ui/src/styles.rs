@@ -2,7 +2,7 @@
 
 use crate::content::ContentError;
 use crate::strings::common;
-use crate::{fetch, prerender, view};
+use crate::{browser, fetch, prerender};
 use js_sys::Promise;
 use std::cell::RefCell;
 use wasm_bindgen::JsCast as _;
@@ -17,8 +17,9 @@ thread_local! {
 pub fn load(path: &'static str) -> impl Future<Output = Result<(), ContentError>> {
     prerender::note_file(path);
     // A single file has all styles inside.
-    let is_there =
-        prerender::IS_ACTIVE || view::is_single_file() || LOADED.with_borrow(|loaded| loaded.contains(&path));
+    let is_there = prerender::IS_ACTIVE
+        || browser::is_single_file()
+        || LOADED.with_borrow(|loaded| loaded.contains(&path));
     let download = (!is_there).then(|| JsFuture::from(add_link(path)));
     async move {
         let Some(download) = download else { return Ok(()) };
@@ -32,7 +33,7 @@ pub fn load(path: &'static str) -> impl Future<Output = Result<(), ContentError>
 }
 
 fn add_link(path: &str) -> Promise {
-    let document = view::document().expect("only a browser loads styles");
+    let document = browser::document().expect("only a browser loads styles");
     let link: HtmlElement = document.create_element("link").expect("the tag is valid").unchecked_into();
     link.set_attribute("rel", "stylesheet").expect("the name is valid");
     link.set_attribute("href", &fetch::url(path)).expect("the name is valid");

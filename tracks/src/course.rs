@@ -49,7 +49,7 @@ impl Course {
     /// Counts the demos that are no games.
     #[must_use]
     pub fn plain_demo_count(&self) -> usize {
-        self.demos.iter().filter(|demo| demo.game.is_none()).count()
+        self.demos.iter().filter(|demo| !demo.is_game()).count()
     }
 
     #[must_use]

@@ -80,7 +80,7 @@ pub use parts::{
     PartTrap, fails_like_trap,
 };
 pub use pass::{PassPlan, PassTable, PosterMatch};
-pub use path::{DEMO_MINUTES, LearningPath, PATH_END, PathEnding, PathNotes};
+pub use path::{DEMO_MINUTES, LearningPath, PATH_END, PathEnding, PathNotes, path_name};
 pub use poster::{POSTER_FILE, Poster};
 pub use program_name::{
     MistakePrograms, ProgramName, ScenarioSeed, has_mistakes_pack, mistakes_pack_name, track_pack_names,

@@ -59,7 +59,18 @@ pub struct PathNotes {
     pub invariant: String,
 }
 
+/// Returns the name that addresses have for the path with this slug. They can't hold the empty slug of the short path.
+#[must_use]
+pub const fn path_name(slug: &str) -> &str {
+    if slug.is_empty() { "short" } else { slug }
+}
+
 impl LearningPath {
+    #[must_use]
+    pub fn name(&self) -> &str {
+        path_name(&self.slug)
+    }
+
     /// Returns the title of the chapter that begins with this task.
     #[must_use]
     pub fn chapter_at(&self, id: &str) -> Option<&str> {

@@ -68,8 +68,11 @@ export function fileUrl(name) {
   return forAttempt(root + name + "?v=" + build);
 }
 
-function goTo(target) {
-  if (target !== fragment()) location.hash = target;
+// A frame adds nothing to the history of the page around it.
+function goTo(target, replaces) {
+  if (target === fragment()) return;
+  if (replaces || parent !== window) location.replace(location.href.split("#")[0] + target);
+  else location.hash = target;
 }
 
 function showAddress(fragment) {
@@ -89,9 +92,11 @@ function withParameter(fragment, name, value) {
   return parts[0] + (pairs.length ? "?" : "") + pairs.join("&");
 }
 
-// Changes what a reload or Back will open. The running app doesn't notice.
+// Changes what a reload or Back will open. The running app stays on its page.
 export function setParameter(name, value) {
-  if ((parameter(name) || "") !== value) showAddress(withParameter(fragment(), name, value));
+  if ((parameter(name) || "") === value) return;
+  showAddress(withParameter(fragment(), name, value));
+  dispatchEvent(new Event("netsplit-amended"));
 }
 
 // A link gets its page's address before the visitor can see or copy it.

@@ -59,8 +59,8 @@ function stillRoute() {
 function reveal(level) {
   if (level === "files") return;
   html.setAttribute("data-still", level === "picture" ? "picture" : "exact");
-  // "Start the course" puts a newcomer on the path, where a demo has fewer controls.
-  if (parameter("from") === "start" && !setting("follows-path")) html.setAttribute("data-from-start", "");
+  // On a road, a demo has fewer controls.
+  if (parameter("road")) html.setAttribute("data-on-road", "");
   PANE_SIZES.forEach(function (name) {
     if (setting(name)) html.style.setProperty("--" + name, setting(name) + "px");
   });

@@ -21,7 +21,7 @@ let hasLostDownload = false;
 /** Returns whether a still hides the app, which is then neither heard nor reached by Tab. */
 export const isKept = () => app.inert;
 
-const errorNotices = () => [...app.querySelectorAll(".notice.is-error")];
+const errorNotices = () => [...app.querySelectorAll(".notice:has([data-retry])")];
 
 function setFailure(next) {
   failure = next;
@@ -64,7 +64,7 @@ function notePress(event) {
 // Ends when the app has taken its notices away, or has failed again.
 async function retryInApp() {
   const notices = errorNotices();
-  for (const notice of notices) notice.querySelector("button").click();
+  for (const notice of notices) notice.querySelector("[data-retry]").click();
   const isWaiting = () => !hasLostDownload && notices.some((notice) => notice.isConnected);
   do await new Promise(requestAnimationFrame);
   while (isWaiting());

@@ -3,7 +3,7 @@
 
 import { isEmbed } from "./embedded.js";
 
-const { root, fragment, withParameter } = netsplitAddress;
+const { root, fragment, goTo, withParameter } = netsplitAddress;
 
 const routeOf = (target) => target.split("?")[0];
 
@@ -35,8 +35,7 @@ function follow(event) {
   const stage = stageOf(link);
   if (stage && !(event.ctrlKey || event.metaKey || event.shiftKey)) {
     event.preventDefault();
-    // Unlike a link, this adds no entry to the history of the host.
-    return location.replace(location.href.split("#")[0] + withParameter(withParameter(fragment(), "failure", ""), "stage", stage));
+    return goTo(withParameter(withParameter(fragment(), "failure", ""), "stage", stage), true);
   }
   addProgram(link);
   // If the sandbox forbids a new tab, the link opens in the frame.

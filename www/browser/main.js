@@ -18,6 +18,7 @@ import "./progress.js";
 import "./quiet.js";
 import "./search.js";
 import "./translation.js";
+import "./typing.js";
 import "./waking.js";
 
 // ../start sees from this that the whole file has arrived.

@@ -104,9 +104,9 @@ fn course_cards(
     let mut pages = BTreeMap::new();
     let course: Course = pack(files, INDEX_NAME)?;
     // A path whose file has another name can only be opened by the app.
-    for path in course.paths.into_iter().filter(|path| tracks::is_slug(&path.slug)) {
-        let card = PageCard { summary: Some(path.summary), ..PageCard::default() };
-        pages.insert(format!("course/{}", path.slug), card);
+    for path in course.paths.into_iter().filter(|path| tracks::is_slug(path.name())) {
+        let route = format!("course/{}", path.name());
+        pages.insert(route, PageCard { summary: Some(path.summary), ..PageCard::default() });
     }
     for card in course.tracks {
         let name = pack_name(&card.slug);

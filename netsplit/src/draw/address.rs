@@ -72,7 +72,7 @@ pub fn draw_steps(
     options: &DrawOptions,
 ) -> Result<Vec<NamedDrawing>, String> {
     let number = |name| parameter(query, name).and_then(|text| text.parse::<u64>().ok());
-    if let (false, Some(seed), DemoStart::Cluster(setup)) =
+    if let (false, Some(seed), DemoStart::Cluster(setup) | DemoStart::Puzzle(setup, _)) =
         (demo.has_fixed_moments(), number("seed"), &mut demo.start)
     {
         setup.seed = seed;
@@ -123,7 +123,9 @@ fn early_stop(demo: &Demo, name: &str, played: &Playthrough) -> Option<String> {
 
 fn draw_moment(source: &CourseSource, demo: Demo, link: &str) -> Result<Vec<NamedDrawing>, String> {
     let starts: Vec<(String, RunStart)> = match &demo.start {
-        DemoStart::Cluster(setup) => vec![(demo.card.slug.clone(), setup.clone().into())],
+        DemoStart::Cluster(setup) | DemoStart::Puzzle(setup, _) => {
+            vec![(demo.card.slug.clone(), setup.clone().into())]
+        }
         DemoStart::Challenge(_) => {
             return Err("A challenge has no steps to draw. `netsplit verify` prints its days.".to_owned());
         }

@@ -179,7 +179,7 @@ fn picture_problem(demo: &Demo, is_original: bool, pictures: &[Option<Value>]) -
 }
 
 fn play(source: &CourseSource, demo: &Rc<Demo>, seeds: u32) -> DemoFindings {
-    if demo.puzzle.is_some() {
+    if demo.card.is_puzzle() {
         return super::puzzles::prove(demo).unwrap_or_else(DemoFindings::failed);
     }
     if let Some(challenge) = demo.challenge() {

@@ -29,7 +29,7 @@ impl<'a> PuzzleProof<'a> {
     /// Returns `None` if the demo is no puzzle.
     #[must_use]
     pub fn new(simulator: Simulator<'a>, demo: &'a Demo) -> Option<Self> {
-        Some(Self { demo, puzzle: demo.puzzle.as_ref()?, setup: demo.cluster()?, simulator })
+        Some(Self { demo, puzzle: demo.puzzle()?, setup: demo.cluster()?, simulator })
     }
 
     /// Returns a sentence about what was tried. Fails with the first problem.

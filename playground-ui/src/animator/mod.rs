@@ -172,10 +172,10 @@ impl Animator {
         });
     }
 
-    /// Returns whether the clock plays to a change that isn't known yet.
-    pub fn lacks_change(&self) -> bool {
+    /// Returns the time after which the clock looks for a change, as long as none is known.
+    pub fn lacks_change_after(&self) -> Option<Time> {
         let playback = self.playback();
-        playback.awaits_change_after.is_some() && playback.awaited_change().is_none()
+        playback.awaits_change_after.filter(|_| playback.awaited_change().is_none())
     }
 
     pub fn pause(&self) {

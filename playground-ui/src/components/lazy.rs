@@ -118,7 +118,7 @@ impl AppPart {
 pub struct DemoProps {
     pub demo: Rc<Demo>,
     /// The page that opens the links to this demo.
-    pub route: crate::route::Route,
+    pub route: crate::address::Route,
     #[prop_or_default]
     pub footer: Html,
 }

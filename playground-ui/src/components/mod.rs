@@ -9,6 +9,7 @@ pub mod drawing;
 mod editor;
 mod embed;
 mod failures;
+pub mod frame;
 mod header;
 pub mod lazy;
 mod lesson;

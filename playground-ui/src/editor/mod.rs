@@ -144,7 +144,7 @@ pub fn load_bundle(on_done: Callback<bool>) {
     } else if is_loaded() {
         return on_done.emit(true);
     }
-    let document = crate::view::document();
+    let document = crate::browser::document();
     let script = document.as_ref().and_then(|document| document.create_element("script").ok());
     let Some(script) = script.and_then(|script| script.dyn_into::<HtmlScriptElement>().ok()) else {
         return on_done.emit(false);

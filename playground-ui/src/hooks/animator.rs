@@ -1,9 +1,9 @@
 //! Connects an [`Animator`] to components and to the browser's frames.
 
 use super::use_latest;
-use super::view::use_exclusive_playback;
 use super::visibility::use_is_on_screen;
 use crate::animator::Animator;
+use gloo::events::EventListener;
 use gloo::render::{AnimationFrame, request_animation_frame};
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
@@ -72,6 +72,20 @@ pub fn use_clock(animator: &Animator, node: &NodeRef) {
     );
 }
 
+/// Pauses the other embeds of the host page when this animator starts, and this animator when one of them starts.
+/// `www/browser/embedded.js` exchanges the messages with that page.
+#[hook]
+fn use_exclusive_playback(animator: &Animator, is_playing: bool) {
+    use_effect_with(is_playing.then(|| animator.clone()), |playing| {
+        let listener = playing.clone().zip(crate::browser::window()).map(|(animator, window)| {
+            // If this fails, the others still stop when they leave the screen.
+            let _ = Event::new("netsplit-playing").and_then(|event| window.dispatch_event(&event));
+            EventListener::new(&window, "netsplit-pause", move |_| animator.pause())
+        });
+        move || drop(listener)
+    });
+}
+
 /// While `is_active`, calls `on_frame` before each frame with the milliseconds since the previous one.
 #[hook]
 pub fn use_frames(is_active: bool, on_frame: Callback<f64>) {
@@ -99,5 +113,5 @@ fn request_frames(
 }
 
 pub fn prefers_reduced_motion() -> bool {
-    crate::view::media_query("(prefers-reduced-motion: reduce)").is_some_and(|query| query.matches())
+    crate::browser::media_query("(prefers-reduced-motion: reduce)").is_some_and(|query| query.matches())
 }

@@ -52,11 +52,11 @@ pub fn use_carried_program(slot: Rc<ProgramSlot>) {
             };
             let parameters = event.unchecked_ref::<MessageEvent>().data();
             let value = carried::encode(&slot.id, &draft.text);
-            Reflect::set(&parameters, &carried::PARAMETER.into(), &value.into())
+            Reflect::set(&parameters, &crate::address::Parameter::Draft.name().into(), &value.into())
                 .expect("the event has an object");
         };
         let listener =
-            crate::view::window().map(|window| EventListener::new(&window, "netsplit-leaving", respond));
+            crate::browser::window().map(|window| EventListener::new(&window, "netsplit-leaving", respond));
         move || drop(listener)
     });
 }
@@ -106,7 +106,7 @@ pub fn use_autosave(
 fn use_leaving(on_leave: Callback<()>) {
     use_effect_with((), move |()| {
         let on_hide = on_leave.clone();
-        let listener = crate::view::window()
+        let listener = crate::browser::window()
             .map(|window| EventListener::new(&window, "pagehide", move |_| on_hide.emit(())));
         move || {
             drop(listener);

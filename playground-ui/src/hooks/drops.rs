@@ -21,7 +21,7 @@ pub fn use_file_drops(on_drop: Callback<FileList>, has_editor: bool) -> bool {
         let listeners = changes.map(|(kind, change)| {
             let (on_drop, is_dragging) = dependencies.clone();
             let depth = depth.clone();
-            let window = crate::view::window()?;
+            let window = crate::browser::window()?;
             Some(EventListener::new_with_options(&window, kind, options, move |event| {
                 let Some(files) = dragged_files(event) else { return };
                 depth.set(depth.get().saturating_add_signed(change));

@@ -33,6 +33,16 @@ impl<T> FetchState<T> {
     }
 }
 
+impl<T> From<Result<Rc<T>, ContentError>> for FetchState<T> {
+    fn from(result: Result<Rc<T>, ContentError>) -> Self {
+        match result {
+            Ok(content) => Self::Ready(content),
+            Err(ContentError::NotFound) => Self::NotFound,
+            Err(ContentError::FetchFailed(reason)) => Self::Failed(reason),
+        }
+    }
+}
+
 impl<T> Clone for FetchState<T> {
     fn clone(&self) -> Self {
         match self {
@@ -63,13 +73,9 @@ where
         let future = fetch(key.clone());
         let result = Rc::clone(&state);
         let load = async move {
-            result.replace(match future.await {
-                Ok(content) => FetchState::Ready(content),
-                Err(ContentError::NotFound) => FetchState::NotFound,
-                Err(ContentError::FetchFailed(reason)) => FetchState::Failed(reason),
-            });
+            result.replace(future.await.into());
         };
-        finish_now_or_later(Box::pin(load), update);
+        finish_now_or_later(Box::pin(load), Callback::from(move |()| update.force_update()));
         state
     });
     let current = state.borrow().clone();
@@ -77,11 +83,11 @@ where
 }
 
 /// Content that has arrived already is part of the first render.
-fn finish_now_or_later(mut load: Pin<Box<dyn Future<Output = ()>>>, update: UseForceUpdateHandle) {
+pub fn finish_now_or_later(mut load: Pin<Box<dyn Future<Output = ()>>>, on_late: Callback<()>) {
     if load.as_mut().poll(&mut Context::from_waker(Waker::noop())).is_pending() {
         wasm_bindgen_futures::spawn_local(async move {
             load.await;
-            update.force_update();
+            on_late.emit(());
         });
     }
 }

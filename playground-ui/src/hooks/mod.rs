@@ -16,7 +16,6 @@ mod session;
 mod size;
 mod storage;
 mod theme;
-mod view;
 mod visibility;
 
 pub use animator::{prefers_reduced_motion, use_animator, use_clock, use_frames, use_scene_effect};
@@ -28,17 +27,16 @@ pub use freshness::use_freshness;
 pub use job::{ExtraWorker, use_job};
 pub use latest::use_latest;
 pub use load::{
-    FetchState, Fetched, use_course_progress, use_demo, use_demo_list, use_finished_run, use_graded_tasks,
-    use_load, use_pack, use_search, use_track,
+    FetchState, Fetched, finish_now_or_later, use_course_progress, use_demo, use_demo_list, use_finished_run,
+    use_graded_tasks, use_load, use_pack, use_search, use_track,
 };
 pub use module::{ModuleInput, ModuleStatus, use_module_check};
 pub use page::{HEADING_ID, has_navigated, use_page};
 pub use session::{use_new_session, use_session, use_trace_copies};
 pub use size::{AssumedSize, measured_text_scale, use_media_query, use_size, use_width, with_assumed_size};
 pub use storage::{
-    announce_change, announce_choice, announce_import, save_win, use_choice_count, use_import_count,
-    use_navigation_count, use_restart_after_removal, use_storage_revision, use_unload_warning,
+    announce_change, announce_choice, announce_import, restart, save_win, use_choice_count, use_event_count,
+    use_import_count, use_restart_after_removal, use_storage_revision, use_unload_warning,
 };
 pub use theme::{Theme, ThemeChoice, use_theme_root};
-pub use view::use_view;
 pub use visibility::{use_is_on_screen, use_was_seen};

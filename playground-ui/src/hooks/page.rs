@@ -1,8 +1,9 @@
 //! Updates the document title and the focus after client-side navigation, so that screen readers and the Tab
 //! key start at the new heading.
 
+use crate::address::history_entry;
+use crate::browser::may_take_focus;
 use crate::strings;
-use crate::view::{PageView, history_entry, may_take_focus};
 use std::cell::RefCell;
 use wasm_bindgen::JsCast as _;
 use web_sys::HtmlElement;
@@ -30,12 +31,11 @@ pub fn has_navigated() -> bool {
 pub fn use_page(title: &str) {
     crate::prerender::note_title(title);
     use_effect_with(title.to_owned(), |title| {
-        let Some(document) = crate::view::document() else { return };
+        let Some(document) = crate::browser::document() else { return };
         document.set_title(&format!("{title}, {}", strings::NAME));
         let heading =
             document.get_element_by_id(HEADING_ID).and_then(|heading| heading.dyn_into::<HtmlElement>().ok());
         if has_navigated()
-            && !PageView::current().is_embed()
             && may_take_focus()
             && let Some(heading) = heading
         {

@@ -1,7 +1,7 @@
 //! Tracks the size of an element with a `ResizeObserver`, and that of the screen with a media query.
 
 use super::resize::ResizeListener;
-use crate::view::text_scale;
+use crate::browser::text_scale;
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use picture::DrawnSize;
@@ -74,7 +74,7 @@ pub fn measured_text_scale() -> f64 {
 
 #[hook]
 pub fn use_media_query(query: &'static str) -> bool {
-    let list = use_memo(query, |query| crate::view::media_query(query));
+    let list = use_memo(query, |query| crate::browser::media_query(query));
     let render = use_force_update();
     use_effect_with((*list).clone(), move |list| {
         let listener =

@@ -1,7 +1,7 @@
 //! Tells components when the stored work may have changed, and warns before unsaved work is lost.
 
-use crate::store::{self, TaskProgress};
-use crate::view::PageView;
+use crate::address::{self, Address, Route};
+use crate::store::{self, StoragePlace, TaskProgress};
 use gloo::events::{EventListener, EventListenerOptions};
 use worker_api::SEEDS_PER_RUN;
 use yew::prelude::*;
@@ -32,7 +32,7 @@ pub fn save_win(id: &str) {
 }
 
 fn announce(event: &str) {
-    if let (Some(window), Ok(event)) = (crate::view::window(), Event::new(event)) {
+    if let (Some(window), Ok(event)) = (crate::browser::window(), Event::new(event)) {
         // If this fails, the change appears after the next navigation.
         let _ = window.dispatch_event(&event);
     }
@@ -53,35 +53,36 @@ pub fn use_import_count() -> u32 {
     use_event_count(&[IMPORT_EVENT])
 }
 
-/// Counts links, Back and Forward. Unlike `use_fragment`, it also notices a link to the address with which the page
-/// was opened, after the page has added parameters to it.
-#[hook]
-pub fn use_navigation_count() -> u32 {
-    use_event_count(&["popstate"])
-}
-
 #[hook]
 pub fn use_choice_count() -> u32 {
     use_event_count(&[CHOICE_EVENT])
+}
+
+/// Loads the site again at its home page, because an address can hold a program. An embed keeps its address.
+pub fn restart() {
+    if store::place() != StoragePlace::Frame {
+        Address::from(Route::Home).open();
+    }
+    address::reload();
 }
 
 /// Starts the page afresh when the work was removed from this browser, so that no tab still shows it.
 #[hook]
 pub fn use_restart_after_removal() {
     use_effect_with((), |()| {
-        let restart = |_: &Event| {
+        let follow = |_: &Event| {
             if store::was_removed() {
-                crate::view::restart();
+                restart();
             }
         };
-        let listen = |event| Some(EventListener::new(&crate::view::window()?.into(), event, restart));
+        let listen = |event| Some(EventListener::new(&crate::browser::window()?.into(), event, follow));
         let listeners = ["storage", "pageshow"].map(listen);
         move || drop(listeners)
     });
 }
 
 #[hook]
-pub(super) fn use_event_count(events: &'static [&'static str]) -> u32 {
+pub fn use_event_count(events: &'static [&'static str]) -> u32 {
     let count = use_mut_ref(|| 0);
     let render = use_force_update();
     let current = *count.borrow();
@@ -89,7 +90,7 @@ pub(super) fn use_event_count(events: &'static [&'static str]) -> u32 {
         let listen = |event: &&'static str| {
             let count = count.clone();
             let render = render.clone();
-            let window = crate::view::window()?;
+            let window = crate::browser::window()?;
             Some(EventListener::new(&window, *event, move |_| {
                 *count.borrow_mut() += 1;
                 render.force_update();
@@ -107,10 +108,10 @@ pub(super) fn use_event_count(events: &'static [&'static str]) -> u32 {
 pub fn use_unload_warning() {
     use_effect_with((), |()| {
         let options = EventListenerOptions::enable_prevent_default();
-        let listener = crate::view::window().map(|window| {
+        let listener = crate::browser::window().map(|window| {
             EventListener::new_with_options(&window, "beforeunload", options, |event| {
                 store::save_waiting();
-                if store::has_unsaved_work() && !PageView::current().is_embed() {
+                if store::has_unsaved_work() && store::place() != StoragePlace::Frame {
                     event.prevent_default();
                     // Before version 119, Chrome asks only if this is set.
                     let _ = js_sys::Reflect::set(event, &"returnValue".into(), &true.into());

@@ -2,8 +2,8 @@
 //! theme.
 
 use super::use_media_query;
+use crate::address::{Address, Parameter};
 use crate::store;
-use crate::view::{PageView, fragment, parameter};
 use gloo::events::EventListener;
 use wasm_bindgen::JsCast as _;
 use web_sys::MessageEvent;
@@ -50,13 +50,15 @@ pub struct Theme {
 #[hook]
 fn use_choice() -> UseStateHandle<ThemeChoice> {
     let choice = use_state_eq(|| {
-        let saved = store::read_text(STORAGE_KEY).filter(|_| !PageView::current().is_embed());
-        ThemeChoice::from_slug(parameter(&fragment(), "theme").or(saved.as_deref()).unwrap_or_default())
+        let saved = store::read_setting(STORAGE_KEY);
+        ThemeChoice::from_slug(
+            Address::current().get(Parameter::Theme).or(saved.as_deref()).unwrap_or_default(),
+        )
     });
     let setter = choice.setter();
     // An effect could come too late for the host's first message.
     use_memo((), |()| {
-        let window = crate::view::window()?;
+        let window = crate::browser::window()?;
         Some(EventListener::new(&window, "netsplit-theme", move |event| {
             let slug = event.unchecked_ref::<MessageEvent>().data().as_string();
             setter.set(ThemeChoice::from_slug(&slug.unwrap_or_default()));
@@ -76,7 +78,7 @@ pub fn use_theme_root() -> Theme {
         ThemeChoice::Dark => true,
     };
     use_effect_with(dark, |dark| {
-        let root = || crate::view::document()?.document_element();
+        let root = || crate::browser::document()?.document_element();
         if let Some(root) = root() {
             // If this fails, the page keeps the light theme.
             let _ = root.set_attribute("data-theme", if *dark { "dark" } else { "light" });
@@ -86,7 +88,7 @@ pub fn use_theme_root() -> Theme {
         let choice = choice.clone();
         Callback::from(move |new_choice: ThemeChoice| {
             // If storage is unavailable, the choice applies until the page is reloaded.
-            store::write_text(STORAGE_KEY, new_choice.slug());
+            store::write_setting(STORAGE_KEY, new_choice.slug());
             choice.set(new_choice);
         })
     };

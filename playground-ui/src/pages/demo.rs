@@ -9,26 +9,28 @@ pub use crate::components::lazy::DemoProps;
 use super::demo_list::DemoListProps;
 use super::frame::SlugProps;
 use super::glossary::with_glossary;
+use super::kinds::files_of;
 use super::{AppPart, Lazy};
+use crate::address::{Parameter, Route, use_address, use_visit};
+use crate::components::frame::OnSite;
 use crate::components::lazy::lazy;
 use crate::components::{
-    BesideRun, DemoOnPath, GuidePanel, Notice, NoticeLevel, SessionProps, SessionView, TextWithTerms,
-    load_failure, player_header, third_party_tag,
+    BesideRun, DemoOnPath, GuidePanel, Notice, NoticeLevel, SessionView, TextWithTerms, load_failure,
+    player_header, third_party_tag,
 };
+use crate::content::ContentError;
 use crate::hooks::{
-    FetchState, Fetched, HEADING_ID, use_demo, use_new_session, use_page, use_session, use_view,
+    FetchState, Fetched, HEADING_ID, prefers_reduced_motion, use_demo, use_load, use_new_session, use_page,
 };
-use crate::route::{Route, use_fragment};
+use crate::host::{Host, HostChrome};
+use crate::recording::DemoRecording;
 use crate::services::use_services;
 use crate::session::{LiveSession, SessionOptions};
+use crate::store;
 use crate::strings::session::demos as texts;
 use crate::strings::{authoring, common};
-use crate::view::{
-    PageView, fragment, go_to, is_framed, is_player, is_published_file, parameter, set_parameter,
-};
-use crate::{prerender, store};
 use std::rc::Rc;
-use tracks::demo::{Demo, DemoGame, DemoText};
+use tracks::demo::{Demo, DemoText};
 use yew::prelude::*;
 
 #[component]
@@ -51,16 +53,23 @@ pub fn DemoPage(SlugProps { slug }: &SlugProps) -> Html {
 /// owner can have published it.
 #[component]
 pub fn FileDemoPage() -> Html {
-    let link = parameter(&use_fragment(), "file").map(str::to_owned);
-    let services = use_services();
-    let recorded = use_memo((link, services.recording), |(link, recording)| {
-        let demo = &recording.as_ref()?.demo;
-        let text = read_text(link.as_deref()?).ok()?;
-        (demo.card.slug == DemoText::slug(&text)).then(|| published(demo.clone()))
+    let link = use_address().get(Parameter::File).unwrap_or_default().to_owned();
+    let loaded = use_services().recording;
+    let recorded = use_load(link, move |link| {
+        let loaded = loaded.clone();
+        async move {
+            let slug = DemoText::slug(&read_text(&link).or(Err(ContentError::NotFound))?);
+            let recording = match loaded.filter(|recording| recording.demo.card.slug == slug) {
+                None if Host::current().may_have_recorded(&slug) => DemoRecording::fetch(&slug).await,
+                loaded => loaded,
+            };
+            Ok(Rc::new(recording.ok_or(ContentError::NotFound)?.demo.clone()))
+        }
     });
-    match (*recorded).clone() {
-        Some(demo) => html! { <RecordedFilePage {demo} route={Route::SharedDemo} /> },
-        None => html! { <Lazy part={AppPart::SharedDemo} /> },
+    match recorded.state {
+        FetchState::Ready(demo) => html! { <RecordedFilePage {demo} route={Route::SharedDemo} /> },
+        FetchState::Loading => session_page(loading()),
+        FetchState::NotFound | FetchState::Failed(_) => html! { <Lazy part={AppPart::SharedDemo} /> },
     }
 }
 
@@ -72,19 +81,18 @@ fn RecordedFilePage(props: &DemoProps) -> Html {
 
 #[component]
 pub fn SharedDemoPage() -> Html {
-    let link = parameter(&use_fragment(), "file").map(str::to_owned);
+    let link = use_address().get(Parameter::File).map(str::to_owned);
     let file = use_memo(link, |link| read_link(link.as_deref().unwrap_or_default()));
-    let view = use_view();
     use_page((*file).as_ref().map_or(texts::TITLE, |linked| &linked.demo.card.title));
     session_page(match (*file).clone() {
         Err(reason) => html! {
             <Notice level={NoticeLevel::Error} title={authoring::UNREADABLE} test_id="bad-demo"><p>{ reason }</p></Notice>
         },
         Ok(LinkedDemo { demo, text }) => {
-            let onclick = move |_| go_to(&store::demos::add(&text));
+            let onclick = move |_| store::demos::add(&text).open();
             let footer = html! {
-                if !is_player() && !view.is_embed() {
-                    <p class="session-verdict">{ common::THIRD_PARTY_TITLE }{ " " }<button type="button" class="link" {onclick}>{ authoring::COPY }</button></p>
+                if !Host::current().is_embed() {
+                    <OnSite><p class="session-verdict">{ common::THIRD_PARTY_TITLE }{ " " }<button type="button" class="link" {onclick}>{ authoring::COPY }</button></p></OnSite>
                 }
             };
             any_demo(DemoProps { demo, route: Route::SharedDemo, footer })
@@ -92,20 +100,23 @@ pub fn SharedDemoPage() -> Html {
     })
 }
 
-pub fn game_part(demo: &Demo) -> Option<AppPart> {
-    demo.card
-        .game
-        .as_ref()
-        .map(|game| if matches!(game, DemoGame::Puzzle(_)) { AppPart::Puzzle } else { AppPart::Challenge })
+fn any_demo(props: DemoProps) -> Html {
+    html! { <AnyDemo ..props /> }
 }
 
-fn any_demo(props: DemoProps) -> Html {
-    let text =
-        (!PageView::current().is_embed() && !props.demo.text.is_empty()).then(|| Rc::clone(&props.demo));
+/// Each visit opens the demo anew, so a link and Back always show the place that their address names.
+#[component]
+fn AnyDemo(props: &DemoProps) -> Html {
+    let visit = use_visit().number;
+    let demo = Rc::clone(&props.demo);
+    let content = match files_of(&demo.card.kind).part {
+        Some(part) => lazy(part, props.clone()),
+        None => html! { <ClusterDemo ..props.clone() /> },
+    };
     html! {
-        <>
-            if let Some(part) = game_part(&props.demo) { { lazy(part, props) } } else if props.demo.run().is_some() { { lazy(AppPart::DirectedRun, props) } } else { <ClusterDemo ..props /> }
-            if let Some(demo) = text { { lazy(AppPart::DemoText, DemoExplanationProps { demo }) } }
+        <key={visit}>
+            { content }
+            if !Host::current().is_embed() && !demo.text.is_empty() { { lazy(AppPart::DemoText, DemoExplanationProps { demo }) } }
         </>
     }
 }
@@ -130,47 +141,26 @@ struct LinkedDemo {
 
 fn read_link(link: &str) -> Result<LinkedDemo, String> {
     let text = read_text(link)?;
-    let demo = Demo::from_text(&text).map_err(|error| error.to_string())?;
-    let is_published = prerender::IS_ACTIVE || is_published_file();
-    Ok(LinkedDemo { demo: if is_published { published(demo) } else { Rc::new(demo) }, text })
+    let mut demo = Demo::from_text(&text).map_err(|error| error.to_string())?;
+    demo.card.is_linked = !Host::current().vouches_for_file();
+    Ok(LinkedDemo { demo: Rc::new(demo), text })
 }
 
-fn published(mut demo: Demo) -> Rc<Demo> {
-    demo.card.is_published = true;
-    Rc::new(demo)
-}
-
+/// The page of the demo editor has a heading of its own.
 pub fn demo_heading(Demo { card, .. }: &Demo) -> Html {
-    // A small figure in an article has no title, and the article's own address says who has made it.
-    let is_figure = PageView::current().figure_control().is_some() && (prerender::IS_ACTIVE || is_framed());
-    html! { <h1 id={HEADING_ID} tabindex="-1"><span>{ &card.title }</span>{ third_party_tag(card.is_third_party && !card.is_published && !is_figure) }</h1> }
+    html! {
+        if Host::current().chrome != HostChrome::Editor {
+            <h1 id={HEADING_ID} tabindex="-1"><span>{ &card.title }</span>{ third_party_tag(card.is_linked) }</h1>
+        }
+    }
 }
 
 pub fn demo_view(session: &Rc<LiveSession>, beside: Option<BesideRun>, props: &DemoProps) -> Html {
     let DemoProps { demo, route, footer } = props.clone();
     html! {
-        <>
-            <SessionView key={Rc::as_ptr(session).addr()} {session} {beside} {route} view={PageView::current()}
-                heading={demo_heading(&demo)} {footer} panel={html! { <GuidePanel {session} /> }} />
-            <StepInAddress {session} />
-        </>
+        <SessionView key={Rc::as_ptr(session).addr()} {session} {beside} {route} heading={demo_heading(&demo)} {footer}
+            panel={html! { <GuidePanel {session} /> }} />
     }
-}
-
-/// Lets Back and a reload open the same step. A link to a session has its own moment.
-#[component]
-pub fn StepInAddress(SessionProps { session }: &SessionProps) -> Html {
-    use_session(session, true);
-    let route = Route::parse(&use_fragment());
-    use_effect_with(session.state().open_step(), move |step| {
-        let is_own_address = Route::parse(&fragment()) == route && SessionOptions::current().link.is_none();
-        if let Some(index) = step.filter(|_| is_own_address) {
-            let number = if index == 0 { String::new() } else { (index + 1).to_string() };
-            // If this fails, a reload opens an earlier step.
-            _ = set_parameter("step", &number);
-        }
-    });
-    Html::default()
 }
 
 #[derive(Properties, PartialEq)]
@@ -182,12 +172,19 @@ pub struct DemoExplanationProps {
 pub fn DemoExplanation(DemoExplanationProps { demo }: &DemoExplanationProps) -> Html {
     let text = html! { <article class="prose demo-text" data-test="demo-text"><TextWithTerms markdown={demo.text.clone()} /></article> };
     // A copy of the site for one demo has no glossary.
-    if is_player() { text } else { with_glossary(&format!("demo/{}", demo.card.slug), text) }
+    if !Host::current().has_site { text } else { with_glossary(&format!("demo/{}", demo.card.slug), text) }
 }
 
 #[hook]
 pub fn use_session_options() -> SessionOptions {
-    SessionOptions::parse(&use_fragment())
+    SessionOptions::of(&use_address())
+}
+
+/// A link opens at its own moment, and an embed or a slide waits for its reader.
+pub fn may_play_at_once() -> bool {
+    Host::current().chrome == HostChrome::Site
+        && SessionOptions::current().link.is_none()
+        && !prefers_reduced_motion()
 }
 
 pub fn session_page(content: Html) -> Html {

@@ -2,13 +2,13 @@
 
 use super::demo::{loading, session_heading};
 use super::outdated::UnlessOutdated;
-use crate::components::{DataDrawing, Footer, Header, Notice, NoticeLevel, load_failure, third_party_tag};
+use crate::address::{Link, Route};
+use crate::browser::is_single_file;
+use crate::components::{DataDrawing, Footer, Header, Notice, NoticeLevel, load_failure};
 use crate::hooks::{FetchState, Fetched, use_demo_list, use_page};
-use crate::route::{Link, Route};
 use crate::strings::posts::{POSTS, SitePost};
 use crate::strings::session::{demos as texts, sandbox};
 use crate::strings::{authoring, challenge, linearizable, puzzle};
-use crate::view::is_single_file;
 use picture::DrawingOptions;
 use std::rc::Rc;
 use tracks::demo::DemoCard;
@@ -62,13 +62,13 @@ pub fn DemoList(props: &DemoListProps) -> Html {
 /// The topics stand in the order of their first demos.
 fn groups(demos: &[DemoCard]) -> Html {
     let mut topics = Vec::new();
-    for demo in demos.iter().filter(|demo| demo.game.is_none()) {
+    for demo in demos.iter().filter(|demo| !demo.is_game()) {
         if !topics.contains(&&demo.topic) {
             topics.push(&demo.topic);
         }
     }
     let of_topic = |topic: &String| {
-        let cards = demos.iter().filter(|demo| demo.topic == *topic && demo.game.is_none());
+        let cards = demos.iter().filter(|demo| demo.topic == *topic && !demo.is_game());
         let cards = cards.map(demo_card);
         let exercise = (topic == THEORY_TOPIC)
             .then(|| card(Route::Linearizable, linearizable::TITLE, linearizable::LEAD, None));
@@ -109,7 +109,7 @@ fn card(to: Route, title: &str, summary: &str, demo: Option<&DemoCard>) -> Html 
         <li>
             <Link {to} classes="demo-card">
                 { demo.and_then(thumbnail) }
-                <h3>{ title }{ third_party_tag(demo.is_some_and(|demo| demo.is_third_party)) }</h3><p>{ summary }</p>
+                <h3>{ title }</h3><p>{ summary }</p>
             </Link>
         </li>
     }

@@ -3,18 +3,18 @@
 use super::demo::{loading, session_heading};
 use super::game_page::caption;
 use super::sketch::sketch;
-use crate::components::{Footer, Header, Icon, IconKind, load_failure, third_party_tag};
+use crate::address::{Link, Route, use_address};
+use crate::components::{Footer, Header, Icon, IconKind, load_failure};
 use crate::hooks::{FetchState, Fetched, use_course_progress, use_page};
-use crate::route::{Link, Route, use_fragment};
 use crate::state::CourseProgress;
 use crate::strings::{challenge, home, puzzle};
-use tracks::demo::{DemoCard, DemoGame};
+use tracks::demo::{DemoCard, DemoKind};
 use yew::prelude::*;
 
 #[component]
 pub fn GameList() -> Html {
     let Fetched { state: progress, retry } = use_course_progress();
-    let route = Route::parse(&use_fragment());
+    let route = use_address().route;
     let has_puzzles = route == Route::Puzzles;
     let (title, lead) =
         if has_puzzles { (puzzle::TITLE, puzzle::LEAD) } else { (challenge::TITLE, challenge::LEAD) };
@@ -63,8 +63,8 @@ fn cards(
 fn card(progress: &CourseProgress, number: usize, game: &DemoCard) -> Html {
     let is_solved = progress.has_solved_demo(&game.slug);
     let mark = if game.is_puzzle() { puzzle::SOLVED } else { challenge::WON };
-    let (picture, text) = match &game.game {
-        Some(DemoGame::Puzzle(sketch)) => {
+    let (picture, text) = match &game.kind {
+        DemoKind::Puzzle(sketch) => {
             let promise = html! { <><b>{ puzzle::BREAK }</b>{ " " }{ caption(&sketch.promise) }</> };
             (Some(super::puzzle::sketch(sketch)), promise)
         }
@@ -74,7 +74,7 @@ fn card(progress: &CourseProgress, number: usize, game: &DemoCard) -> Html {
         <li>
             <Link to={Route::demo(&game.slug)} classes={classes!("demo-card", "puzzle-card", is_solved.then_some("is-done"))}>
                 { picture }
-                <h2><span class="chapter-disc">{ number }</span>{ " " }{ &game.title }{ third_party_tag(game.is_third_party) }</h2>
+                <h2><span class="chapter-disc">{ number }</span>{ " " }{ &game.title }</h2>
                 <p>{ text }</p>
                 if is_solved { <p class="puzzle-solved"><Icon icon={IconKind::Pass} />{ mark }</p> }
             </Link>

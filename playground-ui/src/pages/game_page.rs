@@ -1,74 +1,76 @@
-//! The pages of a puzzle and of a challenge share these parts: the recording, the tools, and the way to the next game.
+//! Loads a puzzle or a challenge, and opens it in a frame.
 
-use super::demo::DemoProps;
-use crate::components::{CopyButton, EmbedMenu, EmbedStart, InMenu, MenuGroup, markdown};
-use crate::hooks::use_load;
+use super::demo::{DemoProps, loading};
+use super::kinds::files_of;
+use crate::address::{Address, Route, use_address};
+use crate::components::frame::use_frame;
+use crate::components::{load_failure, markdown};
+use crate::hooks::{FetchState, Fetched, use_load};
+use crate::play::{GameHandle, PlayFrame, Playable};
 use crate::recording::DemoRecording;
-use crate::route::{Destination, Route};
 use crate::services::{AppServices, use_services};
-use crate::strings::{embed, presenter, session::menu};
-use crate::view::{go_to, kept_parameters};
+use crate::strings::session::demos;
+use crate::styles;
 use std::rc::Rc;
+use tracks::demo::Demo;
 use yew::prelude::*;
-
-/// The context that names the puzzle or the challenge after the open one.
-#[derive(Clone, PartialEq)]
-pub struct NextGame(pub Option<Destination>);
 
 pub fn caption(text: &str) -> Html {
     markdown::render_caption(text, &|range| html! { { &text[range] } })
 }
 
-/// Fetches the recording of one of the site's games, unless the embed has loaded it already.
+/// Shows the game once its styles apply. One of the site's own games also gets its recording, unless the embed has loaded it.
 #[hook]
-pub fn use_recorded_services(props: &DemoProps) -> Option<Rc<AppServices>> {
+pub fn use_loaded_game(props: &DemoProps, game: Html) -> Html {
     let known = use_services();
     let is_of_site = matches!(props.route, Route::Demo { .. });
-    let services = use_load(props.demo.card.slug.clone(), move |slug| {
+    let path = files_of(&props.demo.card.kind).styles.expect("each game has styles of its own");
+    let Fetched { state: services, retry } = use_load(props.demo.card.slug.clone(), move |slug| {
+        let styles = styles::load(path);
         let mut services = known.clone();
         async move {
             if is_of_site && services.recording.is_none() {
                 services.recording = DemoRecording::fetch(&slug).await;
             }
-            Ok(Rc::new(services))
+            styles.await.map(|()| Rc::new(services))
         }
     });
-    services.state.ready()
-}
-
-/// Returns the parameters that open the game, without a separator before the first one. `state` is empty or `&name=value`.
-fn query(state: &str) -> String {
-    (kept_parameters() + state).trim_start_matches('&').to_owned()
-}
-
-/// Returns the callback that leaves presenter mode, and keeps the `state` of the game.
-pub fn exit_to(route: &Route, state: &str) -> Callback<()> {
-    let exit = format!("#{}?{}", route.to_path(), query(state));
-    Callback::from(move |()| go_to(&exit))
-}
-
-/// Returns the address of the game at its start, so that the room can try it.
-pub fn join_address(route: &Route) -> Option<AttrValue> {
-    (!crate::prerender::IS_ACTIVE).then(|| route.url(format!("?{}", query("")).trim_end_matches('?')).into())
-}
-
-pub fn game_tools(route: &Route, title: &str, state: &str) -> Html {
-    let query = query(state);
-    let link = if crate::prerender::IS_ACTIVE {
-        String::new()
-    } else {
-        route.url(format!("?{query}").trim_end_matches('?'))
-    };
-    let on_open = |()| vec![EmbedStart { label: embed::AT_START.to_owned(), parameters: kept_parameters() }];
-    html! {
-        <div class="session-tools">
-            <InMenu group={MenuGroup::Task}>
-                <code class="visually-hidden" aria-hidden="true">{ &link }</code><CopyButton text={link} label={menu::COPY_LINK} caption={menu::COPY_LINK} />
-            </InMenu>
-            <EmbedMenu route={route.clone()} title={title.to_owned()} {on_open} />
-            <InMenu group={MenuGroup::Task}>
-                <a class="button is-quiet is-small" href={format!("#{}?view=present&{query}", route.to_path())}>{ presenter::PRESENT }</a>
-            </InMenu>
-        </div>
+    match services {
+        FetchState::Ready(services) => {
+            html! { <ContextProvider<AppServices> context={(*services).clone()}>{ game }</ContextProvider<AppServices>> }
+        }
+        FetchState::Failed(reason) => load_failure(demos::FAILED, &reason, &retry),
+        FetchState::Loading | FetchState::NotFound => loading(),
     }
+}
+
+pub struct FramedGame<T> {
+    pub game: GameHandle<T>,
+    pub frame: Rc<PlayFrame>,
+}
+
+/// Opens a game at the place that an address names.
+pub type GameOpener<T> = fn(&Rc<Demo>, &Address, AppServices, Callback<()>) -> GameHandle<T>;
+
+#[hook]
+pub fn use_game<T>(props: &DemoProps, open: GameOpener<T>) -> FramedGame<T>
+where
+    T: Clone + 'static,
+    GameHandle<T>: Playable,
+{
+    let services = use_services();
+    let address = use_address();
+    let update = use_force_update();
+    // A change during the opening is part of this render.
+    let is_open = use_mut_ref(|| false);
+    let has_opened = Rc::clone(&is_open);
+    let on_change = Callback::from(move |()| {
+        if *has_opened.borrow() {
+            update.force_update();
+        }
+    });
+    let opened = use_memo((), |()| open(&props.demo, &address, services, on_change));
+    is_open.replace(true);
+    let frame = use_frame(Rc::<GameHandle<T>>::clone(&opened), &props.route);
+    FramedGame { game: opened.latest(), frame }
 }

@@ -1,10 +1,11 @@
 //! The glossary: its page, and the dialog that explains one term of a lesson.
 
 use super::frame::{page_frame, when_loaded};
+use crate::address::Parameter;
 use crate::components::form::labelled;
 use crate::components::{Dialog, GlossaryContext, render_code_spans};
 use crate::hooks::{use_course_progress, use_pack, use_page};
-use crate::search::{has_keywords, text_parameter};
+use crate::search::has_keywords;
 use crate::state::CourseProgress;
 use crate::strings::glossary as texts;
 use tracks::glossary::{GLOSSARY_NAME, Glossary, GlossaryTerm, TERMS_NAME};
@@ -15,7 +16,7 @@ use yew::prelude::*;
 pub fn GlossaryPage() -> Html {
     let fetched = use_pack::<Glossary>(GLOSSARY_NAME);
     let progress = use_course_progress().state.ready();
-    let query = use_state_eq(|| text_parameter("term"));
+    let query = use_state_eq(|| Parameter::Term.text());
     let oninput = use_callback(query.setter(), |event: InputEvent, query| {
         query.set(event.target_unchecked_into::<HtmlInputElement>().value())
     });

@@ -3,9 +3,9 @@
 //! Each frame of a picture is a paused live session.
 
 use super::demo::loading;
+use crate::address::{Link, Route};
 use crate::components::{ClusterStill, SessionView, load_failure, render_code_spans};
 use crate::hooks::{FetchState, Fetched, use_demo, use_new_session, use_session};
-use crate::route::{Link, Route};
 use crate::session::{LiveSession, SessionOptions, StepMode};
 use crate::strings::session::demos;
 use crate::strings::track;

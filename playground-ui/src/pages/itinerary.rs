@@ -1,17 +1,22 @@
 //! The links of a task or a demo along a track, a path, an assignment or the stages.
+//!
+//! Architecture Invariant: the address names the road, and nothing that is stored chooses one.
 
 use super::step_menu::StepMenu;
+use crate::address::{Address, Destination, Link, Parameter, Route, use_address};
+use crate::components::frame::roads_through;
 use crate::components::{Icon, IconKind};
 use crate::hooks::use_course_progress;
-use crate::route::{Destination, Route};
 use crate::state::{CourseProgress, CourseTask};
-use crate::store;
+use crate::store::{self, RoadMark};
 use crate::strings::{classroom, course, project, task as texts};
-use crate::view::{PageView, fragment, parameter};
 use links::Assignment;
 use std::ops::Range;
-use tracks::{LearningPath, PATH_END, PathNotes, Task, TrackCard, stage_id};
+use tracks::{LearningPath, PATH_END, PathNotes, Task, TrackCard, split_stage, stage_id};
 use yew::prelude::*;
+
+/// The name of the road through the tasks of the learner's assignment.
+pub const ASSIGNMENT_ROAD: &str = "assignment";
 
 /// The place of a task in the list that the learner follows, or of a stage in its project. All links to other tasks
 /// and stages come from here.
@@ -19,6 +24,8 @@ pub struct Itinerary {
     /// The track, a path, the projects, or an assignment.
     list: Destination,
     pub title: String,
+    /// The value of the parameter that keeps the learner on this list. It is empty for a track or a project.
+    road: String,
     /// The IDs of the list's tasks, demos or stages.
     steps: Vec<String>,
     position: usize,
@@ -33,6 +40,8 @@ pub struct Itinerary {
     /// The projects that follow the last task of a track.
     pub projects: Vec<Destination>,
     pub notes: PathNotes,
+    /// Off the roads, these lead to the same step on each road that has it.
+    roads: Vec<Destination>,
 }
 
 impl Itinerary {
@@ -80,46 +89,95 @@ impl PathMilestones {
     }
 }
 
-/// Returns whether the step was still open when the learner came to it.
-#[hook]
-pub fn use_was_open(progress: Option<&CourseProgress>, id: &str) -> bool {
-    let is_open =
-        |progress: &CourseProgress| progress.find_on_path(id).is_some_and(|step| !step.progress.is_solved());
-    *use_memo((id.to_owned(), progress.is_some()), |_| progress.is_some_and(is_open))
-}
-
 /// The neighbours of a task are missing until the course has loaded.
 #[hook]
 pub fn use_itinerary(track: &TrackCard, task: &Task, stage: Option<usize>) -> Itinerary {
     let progress = use_course_progress().state.ready();
     let id = stage.map_or_else(|| task.id.clone(), |number| stage_id(&task.id, number));
-    use_memo(progress.is_some(), |_| progress.as_deref().map(enter_course));
-    let was_open = use_was_open(progress.as_deref(), &id);
+    let road = use_address().get(Parameter::Road).unwrap_or_default().to_owned();
+    let stop = use_road_stop(progress.as_deref(), &id);
     let usual = stage
         .map_or_else(|| along_tasks(track, task, progress.as_deref()), |number| along_stages(task, number));
-    let Some(progress) = progress else { return usual };
-    match store::assignment::with_task(&task.id) {
-        Some(assignment) => along_assignment(&assignment, &progress, &id, usual),
-        None => along_path(&progress, &id, &usual.title, was_open).unwrap_or(usual),
+    let Some(progress) = &progress else { return usual };
+    let assignment = store::assignment::with_task(&task.id);
+    match (stop, assignment) {
+        (Some(stop), _) if stop.step == id || usual.next.is_none() => {
+            along_path(progress, &stop, &usual.title)
+        }
+        // A whole project is one step of its road, which goes on after the last stage.
+        (Some(stop), _) => {
+            let on_path = along_path(progress, &stop, &usual.title);
+            let notes = PathNotes { after: String::new(), ..on_path.notes };
+            Itinerary {
+                next: usual.next,
+                next_label: usual.next_label,
+                milestones: PathMilestones::default(),
+                notes,
+                ..on_path
+            }
+        }
+        (None, Some(assignment)) if road == ASSIGNMENT_ROAD => {
+            along_assignment(&assignment, progress, &id, usual)
+        }
+        (None, assignment) => {
+            let to = Address::on_road(&id, ASSIGNMENT_ROAD);
+            let assigned = assignment.map(|assignment| Destination::new(to, &assignment.title));
+            Itinerary { roads: assigned.into_iter().chain(roads_with(progress, &id)).collect(), ..usual }
+        }
     }
 }
 
-/// A newcomer can press "Start the course" before the app has loaded, and that click can't choose the path.
-/// So its address says where it comes from.
-pub fn enter_course(progress: &CourseProgress) {
-    let is_newcomer = parameter(&fragment(), "from") == Some("start") && !store::has_chosen_list();
-    if let Some(path) = progress.course.paths.first()
-        && is_newcomer
-    {
-        store::follow_path(Some(&path.slug));
-    }
+/// The place of the open page on the road that its address names.
+pub struct RoadStop {
+    path: usize,
+    position: usize,
+    /// The ID under which the road lists the page.
+    step: String,
+    /// The step was still open when the learner came to it.
+    was_open: bool,
 }
 
-/// Returns `None` unless the learner follows a path that lists this ID.
-pub fn along_path(progress: &CourseProgress, id: &str, title: &str, was_open: bool) -> Option<Itinerary> {
-    let path = progress.path(&store::followed_path()?).filter(|_| !PageView::current().is_embed())?;
-    let position = path.tasks.iter().position(|other| other == id)?;
-    let step = |index: usize| progress.find_on_path(path.tasks.get(index)?).as_ref().map(destination_of);
+/// A stage that a path doesn't list belongs to the step of its whole project.
+fn position_on(path: &LearningPath, id: &str) -> Option<usize> {
+    let position = |id: &str| path.tasks.iter().position(|other| other == id);
+    position(id).or_else(|| position(split_stage(id).task))
+}
+
+/// Also makes this the place to which Continue leads.
+#[hook]
+pub fn use_road_stop(progress: Option<&CourseProgress>, id: &str) -> Option<RoadStop> {
+    let address = use_address();
+    let found = progress.and_then(|progress| {
+        let path = progress.road(address.get(Parameter::Road)?)?;
+        Some((path, position_on(path, id)?))
+    });
+    let mark = found
+        .map(|(path, position)| RoadMark { path: path.slug.clone(), step: path.tasks[position].clone() });
+    let was_open = *use_memo(mark.clone(), |mark| {
+        let step = progress.zip(mark.as_ref()).and_then(|(progress, mark)| progress.find_on_path(&mark.step));
+        step.is_some_and(|step| !step.progress.is_solved())
+    });
+    use_effect_with(mark.clone(), |mark| mark.iter().for_each(RoadMark::save));
+    let mark = mark?;
+    let path = progress?.course.paths.iter().position(|path| path.slug == mark.path)?;
+    Some(RoadStop { path, position: found?.1, step: mark.step, was_open })
+}
+
+fn road_title(path: &LearningPath) -> &str {
+    if path.slug.is_empty() { course::PATH_NAME } else { &path.title }
+}
+
+/// Returns the links to a step on each road that has it.
+pub fn roads_with(progress: &CourseProgress, id: &str) -> Vec<Destination> {
+    let paths = progress.course.paths.iter().filter(|path| position_on(path, id).is_some());
+    paths.map(|path| Destination::new(Address::on_road(id, &path.slug), road_title(path))).collect()
+}
+
+pub fn along_path(progress: &CourseProgress, stop: &RoadStop, title: &str) -> Itinerary {
+    let path = &progress.course.paths[stop.path];
+    let RoadStop { position, was_open, step: ref id, .. } = *stop;
+    let step =
+        |index: usize| Some(destination_on(&progress.find_on_path(path.tasks.get(index)?)?, path.name()));
     let open = progress.open_steps_after(path, id);
     let milestones = PathMilestones::of(path, position, &open, was_open);
     let following = step(position + 1);
@@ -130,9 +188,10 @@ pub fn along_path(progress: &CourseProgress, id: &str, title: &str, was_open: bo
     } else if following.is_none() && !open.is_empty() {
         notes.after = format!("{}\n\n{}", notes.after, course::still_open(open.len()));
     }
-    let name = if path.slug.is_empty() { course::PATH_NAME } else { &path.title };
-    Some(Itinerary {
-        list: Destination::new(&Route::path(&path.slug), name),
+    Itinerary {
+        list: Destination::new(Route::path(&path.slug), road_title(path)),
+        road: path.name().to_owned(),
+        roads: Vec::new(),
         title: title.to_owned(),
         position,
         steps: path.tasks.clone(),
@@ -149,20 +208,25 @@ pub fn along_path(progress: &CourseProgress, id: &str, title: &str, was_open: bo
         next_label: texts::NEXT,
         projects: Vec::new(),
         notes,
-    })
+    }
 }
 
 /// Returns the path's last page, or else the one thing to do after it.
 pub fn after_path(progress: &CourseProgress, path: &LearningPath) -> Option<Destination> {
-    let ending = path.ending.as_ref().map(|ending| Destination {
-        href: super::sandbox::ending_href(&path.slug).into(),
-        title: ending.title.clone().into(),
-    });
+    let ending = path
+        .ending
+        .as_ref()
+        .map(|ending| Destination::new(super::sandbox::ending_address(path), &ending.title));
     ending.or_else(|| progress.find_on_path(path.next.as_ref()?).as_ref().map(destination_of))
 }
 
 pub fn destination_of(task: &CourseTask) -> Destination {
-    Destination { href: format!("#/{}", task.id).into(), title: task.card.title.clone().into() }
+    destination_on(task, "")
+}
+
+/// An empty name stands for no road.
+pub fn destination_on(task: &CourseTask, road: &str) -> Destination {
+    Destination::new(Address::parse(&task.id).with(Parameter::Road, road), &task.card.title)
 }
 
 /// A stage that the assignment doesn't list keeps its neighbours, because it leads up to one that is listed.
@@ -172,18 +236,17 @@ fn along_assignment(
     id: &str,
     usual: Itinerary,
 ) -> Itinerary {
-    let list = Destination {
-        href: Route::Assignment.with_assignment(assignment).into(),
-        title: assignment.title.clone().into(),
-    };
+    let list = Destination::new(Address::of_assignment(Route::Assignment, assignment), &assignment.title);
+    let road = ASSIGNMENT_ROAD.to_owned();
     let tasks = progress.find_all(&assignment.tasks);
     let Some(position) = tasks.iter().position(|task| task.id == id) else {
-        return Itinerary { list, ..usual };
+        return Itinerary { list, road, ..usual };
     };
-    let destination = |index: usize| tasks.get(index).map(destination_of);
+    let destination = |index: usize| tasks.get(index).map(|task| destination_on(task, ASSIGNMENT_ROAD));
     let hand_in = Destination { title: classroom::assignment::HAND_IN.into(), ..list.clone() };
     Itinerary {
         list,
+        road,
         position,
         steps: tasks.iter().map(|task| task.id.clone()).collect(),
         previous: position.checked_sub(1).and_then(destination),
@@ -204,7 +267,9 @@ fn along_tasks(track: &TrackCard, task: &Task, progress: Option<&CourseProgress>
     let position = track.tasks.iter().position(|card| card.slug == task.card.slug).unwrap_or_default();
     let finished = progress.filter(|_| position + 1 == track.tasks.len());
     Itinerary {
-        list: Destination::new(&Route::track(&track.slug), &track.title),
+        list: Destination::new(Route::track(&track.slug), &track.title),
+        road: String::new(),
+        roads: Vec::new(),
         title: task.card.title.clone(),
         position,
         steps: track.tasks.iter().map(|card| format!("{}/{}", track.slug, card.slug)).collect(),
@@ -225,9 +290,11 @@ fn along_tasks(track: &TrackCard, task: &Task, progress: Option<&CourseProgress>
 
 fn along_stages(task: &Task, number: usize) -> Itinerary {
     let title = |number: usize| Some(task.stages().get(number.checked_sub(1)?)?.title.as_str());
-    let destination = |number| Some(Destination::stage(&task.id, number, title(number)?));
+    let destination = |number| Some(Destination::new(Address::of_stage(&task.id, number), title(number)?));
     Itinerary {
-        list: Destination::new(&Route::Projects, project::TITLE),
+        list: Destination::new(Route::Projects, project::TITLE),
+        road: String::new(),
+        roads: Vec::new(),
         title: format!("{}: {}", task.card.title, title(number).unwrap_or_default()),
         position: number - 1,
         steps: (1..=task.stages().len()).map(|number| stage_id(&task.id, number)).collect(),
@@ -244,37 +311,38 @@ fn along_stages(task: &Task, number: usize) -> Itinerary {
 
 /// Links to the previous and the next task, and opens the list of all. An arrow without a target keeps its place.
 pub fn breadcrumbs(itinerary: &Itinerary) -> Html {
-    let Itinerary { list, title, steps, position, chapters, previous, following, next, .. } = itinerary;
+    let Itinerary { list, road, title, steps, position, chapters, previous, following, next, .. } = itinerary;
     let neighbour = |destination: &Option<Destination>, name: &'static str, icon| match destination.clone() {
-        Some(Destination { href, title }) => {
+        Some(Destination { to, title }) => {
             let label = format!("{name}: {title}");
-            html! { <a {href} class="neighbour" aria-label={label.clone()} title={label}><Icon {icon} /></a> }
+            html! { <a href={to.to_string()} class="neighbour" aria-label={label.clone()} title={label}><Icon {icon} /></a> }
         }
         None => html! { <span class="neighbour" /> },
     };
     html! {
         <nav class="crumbs" aria-label={&list.title}>
             { neighbour(previous, texts::PREVIOUS, IconKind::Left) }
-            <StepMenu list={list.clone()} title={title.clone()} steps={steps.clone()} position={*position} chapters={chapters.clone()} />
+            <StepMenu list={list.clone()} road={road.clone()} title={title.clone()} steps={steps.clone()} position={*position} chapters={chapters.clone()} />
             { neighbour(if following.is_some() { following } else { next }, texts::NEXT, IconKind::Right) }
         </nav>
     }
 }
 
 /// The links at the end of the lesson.
-pub fn next_links(Itinerary { next, next_label, projects, .. }: &Itinerary) -> Option<Html> {
-    let link = |label: &str, Destination { href, title }: &Destination| {
+pub fn next_links(Itinerary { next, next_label, projects, roads, .. }: &Itinerary) -> Option<Html> {
+    let link = |label: &str, Destination { to, title }: &Destination| {
         html! {
-            <a {href} class="next-link">
+            <Link to={to.clone()} classes="next-link">
                 <span class="quiet">{ label }</span><span>{ title }</span><Icon icon={IconKind::Right} />
-            </a>
+            </Link>
         }
     };
-    (next.is_some() || !projects.is_empty()).then(|| {
+    (next.is_some() || !projects.is_empty() || !roads.is_empty()).then(|| {
         html! {
             <nav class="lesson-next" aria-label={*next_label}>
                 { for next.iter().map(|next| link(next_label, next)) }
                 { for projects.iter().map(|next| link(project::PROJECT, next)) }
+                { roads_through(roads) }
             </nav>
         }
     })

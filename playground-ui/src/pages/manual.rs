@@ -4,11 +4,10 @@ use super::NotFound;
 use super::frame::{SlugProps, when_loaded};
 use super::search_query::{SearchForm, use_page_search};
 use super::search_results::SearchResultList;
+use crate::address::{Parameter, use_address};
 use crate::components::{Footer, Header, dom, markdown, render_code_spans};
 use crate::hooks::{HEADING_ID, has_navigated, use_pack, use_page};
-use crate::route::use_fragment;
 use crate::strings::{manual as texts, search};
-use crate::view::parameter;
 use tracks::manual::{Chapter, ChapterSection, MANUAL_NAME, Manual, manual_href};
 use tracks::search::EntryKind;
 use yew::prelude::*;
@@ -57,7 +56,7 @@ pub fn ManualPage(SlugProps { slug }: &SlugProps) -> Html {
 /// Moves to the section that the address names, or else to the top of the chapter.
 #[hook]
 fn use_anchor(root: &NodeRef, shown_chapter: Option<String>) {
-    let anchor = parameter(&use_fragment(), "at").map(str::to_owned);
+    let anchor = use_address().get(Parameter::At).map(str::to_owned);
     use_effect_with((root.clone(), anchor, shown_chapter), |(root, anchor, _)| {
         let heading =
             anchor.as_ref().and_then(|anchor| dom::find(root, &format!("[data-anchor='{anchor}']")));

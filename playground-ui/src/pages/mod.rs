@@ -1,7 +1,7 @@
 //! The pages, one for each route.
 
 mod asking;
-mod challenge;
+pub mod challenge;
 mod classroom;
 mod course;
 mod demo;
@@ -14,6 +14,7 @@ mod glossary;
 mod home;
 mod inline_demo;
 mod itinerary;
+mod kinds;
 pub mod lazy;
 mod lecture;
 mod linearizable;
@@ -22,7 +23,7 @@ mod manual;
 mod not_found;
 mod outdated;
 mod path_demo;
-mod puzzle;
+pub mod puzzle;
 pub mod recorder;
 mod roads;
 mod run_list;

@@ -2,15 +2,15 @@
 
 use super::frame::{loading_note, status_page};
 use super::outdated::{outdated_notice, unless_outdated};
+use crate::address::{Address, Link, Route, use_visit};
+use crate::components::frame::OnSite;
 use crate::components::{CodeBlock, CopyButton, Header, lost_task_links, version_title};
 use crate::fetch::Freshness;
 use crate::hooks::{HEADING_ID, use_course_progress, use_freshness, use_page};
-use crate::route::{Link, Route, use_fragment};
 use crate::state::{CourseProgress, ProgramVersions};
 use crate::store::{self, Draft};
 use crate::strings::saving::versions;
 use crate::strings::{not_found as texts, widgets};
-use crate::view;
 use tracks::Course;
 use yew::prelude::*;
 
@@ -24,8 +24,8 @@ pub struct NotFoundProps {
 
 #[component]
 pub fn NotFound(props: &NotFoundProps) -> Html {
-    let fragment = use_fragment();
-    let freshness = use_freshness(fragment);
+    let visit = use_visit();
+    let freshness = use_freshness(visit);
     let title = match freshness {
         None => widgets::LOADING,
         Some(Freshness::Outdated) => texts::OUTDATED_TITLE,
@@ -43,7 +43,7 @@ pub fn NotFound(props: &NotFoundProps) -> Html {
                     { heading }
                     { unless_outdated(freshness, html! { <p>{ props.message.clone() }</p> }) }
                     { props.children.clone() }
-                    <p hidden={view::is_player()}><Link to={Route::Course} classes="button is-primary">{ texts::HOME }</Link></p>
+                    <OnSite><p><Link to={Route::Course} classes="button is-primary">{ texts::HOME }</Link></p></OnSite>
                 </main>
             </>
         },
@@ -60,7 +60,9 @@ pub struct NotInCourseProps {
 pub fn NotInCourse(NotInCourseProps { id }: &NotInCourseProps) -> Html {
     let progress = use_course_progress().state.ready();
     let new_id = progress.as_ref().and_then(|progress| renumbered(id, &progress.course));
-    use_effect_with(new_id.clone(), |new_id| new_id.iter().for_each(|id| view::redirect(id)));
+    use_effect_with(new_id.clone(), |new_id| {
+        new_id.iter().for_each(|id| Address::current().at(Route::parse(id)).replace())
+    });
     if new_id.is_some() {
         return status_page(loading_note(widgets::LOADING));
     }

@@ -1,58 +1,61 @@
-//! A demo on the site, where it can be part of the path that the learner follows. There it begins to play at
+//! A demo on the site, where it can be part of the road that its address names. There it begins to play at
 //! once, and the page's menu takes the controls that its steps don't need.
 
-use super::demo::DemoPage;
+use super::demo::{DemoPage, may_play_at_once};
 use super::frame::SlugProps;
-use super::game_page::NextGame;
-use super::itinerary::{along_path, breadcrumbs, enter_course, use_was_open};
+use super::itinerary::{along_path, breadcrumbs, roads_with, use_road_stop};
+use super::kinds::section_of;
+use crate::address::{Destination, Route};
+use crate::browser::window;
 use crate::components::dom::find_in_page;
+use crate::components::frame::DemoOnward;
 use crate::components::{
     DemoOnPath, DemoSection, Header, InMenu, MenuGroup, StepMarksProps, markdown, with_menu,
 };
-use crate::hooks::{prefers_reduced_motion, save_win, use_course_progress};
-use crate::route::{Destination, Route};
-use crate::session::{LiveSession, SessionCommand, SessionOptions, StepPhase};
-use crate::store;
+use crate::hooks::use_course_progress;
+use crate::session::{LiveSession, SessionCommand, StepPhase};
 use crate::strings::session::guide as texts;
-use crate::view::{PageView, window};
+use crate::strings::{challenge, puzzle, task::NEXT};
 use gloo::events::EventListener;
+use std::mem::discriminant;
 use std::rc::Rc;
 use tracks::Course;
-use tracks::demo::DemoGame;
 use yew::prelude::*;
 
 #[component]
 pub fn PathDemo(SlugProps { slug }: &SlugProps) -> Html {
     let id = format!("demo/{slug}");
     let progress = use_course_progress().state.ready();
-    use_memo(progress.is_some(), |_| progress.as_deref().map(enter_course));
-    let next = NextGame(progress.as_ref().and_then(|progress| next_game(&progress.course, slug)));
-    let card =
-        progress.as_ref().and_then(|progress| progress.course.demos.iter().find(|demo| demo.slug == *slug));
-    let section = DemoSection(match card.and_then(|card| card.game.as_ref()) {
-        Some(DemoGame::Puzzle(_) | DemoGame::Challenge(_)) => Route::Challenges,
-        Some(DemoGame::FreePlay) => Route::Sandbox,
-        None => Route::Demos,
-    });
+    let progress = progress.as_deref();
+    let card = progress.and_then(|progress| progress.course.demos.iter().find(|demo| demo.slug == *slug));
+    let section = DemoSection(card.map_or(Route::Demos, |card| section_of(&card.kind)));
     let menu = use_node_ref();
     let marks = use_callback((), |props, ()| html! { <StepMarks ..props /> });
-    let was_open = use_was_open(progress.as_deref(), &id);
-    let itinerary = progress.and_then(|progress| along_path(&progress, &id, "", was_open));
-    use_effect_with(itinerary.is_some().then(|| id.clone()), |id| {
-        id.as_ref().inspect(|id| _ = store::write_text(store::LAST_TASK_KEY, id));
-    });
-    let context = itinerary.map(|itinerary| DemoOnPath {
-        header: html! { <Header menu={menu.clone()}>{ breadcrumbs(&itinerary) }</Header> },
+    let stop = use_road_stop(progress, &id);
+    let itinerary = progress.zip(stop).map(|(progress, stop)| along_path(progress, &stop, ""));
+    let context = itinerary.as_ref().map(|itinerary| DemoOnPath {
+        header: html! { <Header menu={menu.clone()}>{ breadcrumbs(itinerary) }</Header> },
         marks,
-        ending: html! { <DemoEnding {id} note={itinerary.notes.after} /> },
-        next: itinerary.next,
     });
+    let onward = match (itinerary, progress) {
+        (Some(itinerary), _) => DemoOnward {
+            next: itinerary.next.map(|next| Destination::new(next.to, &format!("{NEXT}: {}", next.title))),
+            note: markdown::render(&itinerary.notes.after),
+            roads: Vec::new(),
+        },
+        (None, Some(progress)) => DemoOnward {
+            next: next_game(&progress.course, slug),
+            roads: roads_with(progress, &id),
+            ..DemoOnward::default()
+        },
+        (None, None) => DemoOnward::default(),
+    };
     let page = with_menu(context.as_ref().map(|_| &menu), html! { <DemoPage slug={slug.clone()} /> });
     html! {
         <ContextProvider<Option<DemoOnPath>> {context}>
-            <ContextProvider<NextGame> context={next}>
+            <ContextProvider<DemoOnward> context={onward}>
                 <ContextProvider<DemoSection> context={section}>{ page }</ContextProvider<DemoSection>>
-            </ContextProvider<NextGame>>
+            </ContextProvider<DemoOnward>>
         </ContextProvider<Option<DemoOnPath>>>
     }
 }
@@ -97,12 +100,11 @@ fn use_first_step(session: &Rc<LiveSession>) {
     });
 }
 
-/// A step with a question waits for the prediction, and a link to a session stays at its moment.
+/// A step with a question waits for the prediction.
 fn play_first_step(session: &LiveSession) {
     let card = session.state().step_card();
     let is_due = card.index == 0 && card.phase == StepPhase::Ready && card.question.is_empty();
-    let is_plain_visit = PageView::current() == PageView::Site && SessionOptions::current().link.is_none();
-    if is_due && is_plain_visit && !prefers_reduced_motion() {
+    if is_due && may_play_at_once() {
         session.send(SessionCommand::Proceed);
     }
 }
@@ -110,20 +112,8 @@ fn play_first_step(session: &LiveSession) {
 /// Returns the puzzle or the challenge after this one.
 fn next_game(course: &Course, slug: &str) -> Option<Destination> {
     let mut later = course.demos.iter().skip_while(|demo| demo.slug != slug);
-    let is_puzzle = later.next()?.is_puzzle();
-    let next = later.find(|demo| if is_puzzle { demo.is_puzzle() } else { demo.is_challenge() })?;
-    Some(Destination::new(&Route::demo(&next.slug), &next.title))
-}
-
-#[derive(Properties, PartialEq)]
-struct DemoEndingProps {
-    id: String,
-    note: String,
-}
-
-/// A demo counts as passed once the learner has seen its ending.
-#[component]
-fn DemoEnding(DemoEndingProps { id, note }: &DemoEndingProps) -> Html {
-    use_effect_with(id.clone(), |id| save_win(id));
-    markdown::render(note)
+    let own = later.next().filter(|demo| demo.is_puzzle() || demo.is_challenge())?;
+    let next = later.find(|demo| discriminant(&demo.kind) == discriminant(&own.kind))?;
+    let label = if next.is_puzzle() { puzzle::next(&next.title) } else { challenge::NEXT.to_owned() };
+    Some(Destination::new(Route::demo(&next.slug), &label))
 }

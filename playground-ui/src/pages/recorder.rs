@@ -74,7 +74,7 @@ fn raise_tops(session: &LiveSession, tops: &mut ChartTops) {
 
 /// Plays every single move and every part of the solution, and each win on the mended program too.
 async fn record_moves(demo: &Demo, services: &AppServices) -> Option<()> {
-    let puzzle = demo.puzzle.as_ref()?;
+    let puzzle = demo.puzzle()?;
     let mut sets = vec![PuzzleMoves::new()];
     for (name, kind) in &puzzle.solution {
         let larger = sets.iter().map(|set| set.clone().into_iter().chain([(name.clone(), *kind)]).collect());

@@ -6,7 +6,6 @@ use super::DemoList;
 use super::frame::when_loaded;
 use super::search_query::{PageSearch, SearchForm, use_page_search};
 use super::search_results::SearchResultList;
-use crate::components::third_party_tag;
 use crate::hooks::use_course_progress;
 use crate::state::CourseTask;
 use crate::strings::run_list as texts;
@@ -58,7 +57,7 @@ fn by_track(mut tasks: Vec<&CourseTask>) -> Html {
 
 fn track(tasks: &[&CourseTask]) -> Html {
     let item = |CourseTask { id, card, .. }: &CourseTask| {
-        html! { <li><a href={format!("#/{id}?program=solution")}>{ &card.title }</a>{ third_party_tag(card.is_third_party) }</li> }
+        html! { <li><a href={format!("#/{id}?program=solution")}>{ &card.title }</a></li> }
     };
     html! {
         <details>

@@ -1,10 +1,8 @@
 //! The query of the site's search, and its field. The query lives in the address, so that Back, a reload and a link show the
 //! same list.
 
+use crate::address::{Parameter, amend, use_visit};
 use crate::components::form::labelled;
-use crate::hooks::use_navigation_count;
-use crate::route::use_fragment;
-use crate::search::{set_text_parameter, text_parameter};
 use crate::strings::{course, search as texts};
 use std::cell::RefCell;
 use tracks::TaskCard;
@@ -15,14 +13,9 @@ use yew::prelude::*;
 const QUERY_CHARS_MAX: usize = 2_000;
 const ROWS_PER_PAGE: usize = 10;
 
-const TEXT_PARAMETER: &str = "q";
-const MINUTES_PARAMETER: &str = "minutes";
-const LEVEL_PARAMETER: &str = "level";
-const ROWS_PARAMETER: &str = "rows";
-
 /// Returns whether the address asks for a search.
 pub fn is_in_address() -> bool {
-    [TEXT_PARAMETER, MINUTES_PARAMETER, LEVEL_PARAMETER].iter().any(|name| !text_parameter(name).is_empty())
+    [Parameter::Query, Parameter::Minutes, Parameter::Level].iter().any(|name| !name.text().is_empty())
 }
 
 /// A limit of 0 accepts every task. With any other limit, only tasks are results.
@@ -40,13 +33,13 @@ impl TaskLimits {
 
     /// Ignores a limit that the form doesn't offer, because the visitor could neither see nor remove it.
     fn from_address() -> Self {
-        let limit = |name, offered: &[(u16, &str)]| {
-            let text = text_parameter(name);
+        let limit = |name: Parameter, offered: &[(u16, &str)]| {
+            let text = name.text();
             offered.iter().map(|(value, _)| *value).find(|value| value.to_string() == text).unwrap_or(0)
         };
         Self {
-            minutes: limit(MINUTES_PARAMETER, &course::TIMES),
-            level: limit(LEVEL_PARAMETER, &course::LEVELS),
+            minutes: limit(Parameter::Minutes, &course::TIMES),
+            level: limit(Parameter::Level, &course::LEVELS),
         }
     }
 }
@@ -79,20 +72,19 @@ impl SearchQuery {
             SearchForm::Text => TaskLimits::default(),
             SearchForm::TextAndLimits => TaskLimits::from_address(),
         };
-        let rows =
-            text_parameter(ROWS_PARAMETER).parse().map_or(ROWS_PER_PAGE, |rows| ROWS_PER_PAGE.max(rows));
-        Self { rows, ..Self::new(&text_parameter(TEXT_PARAMETER), limits) }
+        let rows = Parameter::Rows.text().parse().map_or(ROWS_PER_PAGE, |rows| ROWS_PER_PAGE.max(rows));
+        Self { rows, ..Self::new(&Parameter::Query.text(), limits) }
     }
 
     /// The address leaves out what is as usual.
     fn write_to_address(&self) {
         let set_number = |name, number: usize, usual: usize| {
-            set_text_parameter(name, &if number == usual { String::new() } else { number.to_string() });
+            amend(name, &if number == usual { String::new() } else { number.to_string() });
         };
-        set_text_parameter(TEXT_PARAMETER, &self.text);
-        set_number(MINUTES_PARAMETER, self.limits.minutes.into(), 0);
-        set_number(LEVEL_PARAMETER, self.limits.level.into(), 0);
-        set_number(ROWS_PARAMETER, self.rows, ROWS_PER_PAGE);
+        amend(Parameter::Query, &self.text);
+        set_number(Parameter::Minutes, self.limits.minutes.into(), 0);
+        set_number(Parameter::Level, self.limits.level.into(), 0);
+        set_number(Parameter::Rows, self.rows, ROWS_PER_PAGE);
     }
 }
 
@@ -136,9 +128,8 @@ impl PageSearch {
 /// Reads the query after each link, Back and Forward. A change replaces the address, so it adds nothing to the history.
 #[hook]
 pub fn use_page_search(form: SearchForm) -> PageSearch {
-    let fragment = use_fragment();
-    let navigations = use_navigation_count();
-    let current = use_memo((fragment, navigations), |_| RefCell::new(SearchQuery::from_address(form)));
+    let visit = use_visit();
+    let current = use_memo(visit, |_| RefCell::new(SearchQuery::from_address(form)));
     let update = use_force_update();
     let query = current.borrow().clone();
     let on_change = Callback::from(move |query: SearchQuery| {

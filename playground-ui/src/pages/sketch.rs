@@ -2,7 +2,7 @@
 
 use crate::components::drawing::{shapes, translation};
 use tracks::challenge::{SketchedTier, TierTrouble};
-use tracks::demo::{DemoCard, DemoGame};
+use tracks::demo::{DemoCard, DemoKind};
 use yew::prelude::*;
 
 const WIDTH: f64 = 320.0;
@@ -13,7 +13,7 @@ const BOLT: &str = "M-34-22l-7 15 9 10-8 19";
 
 /// Other demos have no such picture.
 pub fn sketch(card: &DemoCard) -> Option<Html> {
-    let Some(DemoGame::Challenge(tiers)) = &card.game else { return None };
+    let DemoKind::Challenge(tiers) = &card.kind else { return None };
     let pitch = WIDTH / tiers.len() as f64;
     let middle = HEIGHT / 2.0 + 4.0;
     let tier = |(position, tier): (usize, &SketchedTier)| {

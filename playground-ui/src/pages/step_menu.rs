@@ -1,17 +1,19 @@
 //! The title in the header of a task, which opens the list of all steps of its path, track, project or assignment.
 
-use super::itinerary::destination_of;
+use super::itinerary::destination_on;
+use crate::address::Destination;
 use crate::components::{Icon, IconKind, dom, standing_icon, use_popup};
 use crate::hooks::use_course_progress;
-use crate::route::Destination;
+use crate::host::Host;
 use crate::strings::task as texts;
-use crate::view::PageView;
 use web_sys::Element;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq, Clone)]
 pub struct StepMenuProps {
     pub list: Destination,
+    /// The name of the road that the links stay on.
+    pub road: String,
     pub title: String,
     pub steps: Vec<String>,
     pub position: usize,
@@ -24,7 +26,7 @@ pub fn StepMenu(props: &StepMenuProps) -> Html {
     let node = use_node_ref();
     let state = use_popup(&node, Some("a"));
     let is_open = *state;
-    if PageView::current().is_embed() {
+    if Host::current().is_embed() {
         return html! { <span class="crumb-title">{ &props.title }</span> };
     }
     html! {
@@ -40,7 +42,7 @@ pub fn StepMenu(props: &StepMenuProps) -> Html {
 }
 
 #[component]
-fn StepList(StepMenuProps { list, steps, position, chapters, .. }: &StepMenuProps) -> Html {
+fn StepList(StepMenuProps { list, road, steps, position, chapters, .. }: &StepMenuProps) -> Html {
     let progress = use_course_progress().state.ready();
     let current = use_node_ref();
     use_effect_with((current.clone(), progress.is_some()), |(current, _)| {
@@ -48,13 +50,13 @@ fn StepList(StepMenuProps { list, steps, position, chapters, .. }: &StepMenuProp
     });
     let step = |(index, id): (usize, &String)| {
         let task = progress.as_ref()?.find_on_path(id)?;
-        let Destination { href, title } = destination_of(&task);
+        let Destination { to, title } = destination_on(&task, road);
         let is_current = index == *position;
         let chapter = chapters.iter().find(|(start, _)| *start == index);
         Some(html! {
             <li>
                 if let Some((_, title)) = chapter { <p class="step-chapter">{ title }</p> }
-                <a {href} ref={if is_current { current.clone() } else { NodeRef::default() }} aria-current={is_current.then_some("step")}>
+                <a href={to.to_string()} ref={if is_current { current.clone() } else { NodeRef::default() }} aria-current={is_current.then_some("step")}>
                     <span class="numeric">{ index + 1 }</span>{ " " }<span>{ title }</span>{ standing_icon(task.standing()) }
                 </a>
             </li>
@@ -62,7 +64,7 @@ fn StepList(StepMenuProps { list, steps, position, chapters, .. }: &StepMenuProp
     };
     html! {
         <div class="step-list" data-test="step-list">
-            <a class="crumb-track" href={&list.href}>{ &list.title }</a>
+            <a class="crumb-track" href={list.to.to_string()}>{ &list.title }</a>
             <ol>{ for steps.iter().enumerate().filter_map(step) }</ol>
         </div>
     }

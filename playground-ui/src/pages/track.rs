@@ -4,12 +4,12 @@
 use super::NotInCourse;
 use super::course::cases::track_cases;
 use super::course::projects::track_projects;
-use super::course::tasks::{choose_list, link, link_row, start_row, task_row};
+use super::course::tasks::{link, link_row, start_row, task_row};
 use super::frame::{SlugProps, loading_note, status_page};
 use super::inline_demo::{DemoPictures, InlineDemo};
+use crate::address::{Link, Route};
 use crate::components::{Header, SourceList, achievement, load_failure};
 use crate::hooks::{FetchState, Fetched, HEADING_ID, use_course_progress, use_page, use_track};
-use crate::route::{Link, Route};
 use crate::state::CourseProgress;
 use crate::strings::{home, task, track as texts};
 use std::rc::Rc;
@@ -72,7 +72,7 @@ fn tasks_and_demo(track: &Track, progress: &CourseProgress) -> Html {
     let more_demos = course.demos.iter().filter(|demo| track.demos.contains(&demo.slug)).skip(1);
     let more_demos = more_demos.map(|demo| link(Route::demo(&demo.slug), "", &demo.title));
     html! {
-        <div class="track-columns" onclick={choose_list(None)}>
+        <div class="track-columns">
             <div class="track-start">{ start_row(&tasks, texts::START) }{ link_row(texts::BUILDS_ON, earlier.collect()) }</div>
             <div class="track-tasks">
                 <ol class="tasks" data-test="track-tasks">{ for tasks.iter().map(|task| task_row(task, "")) }</ol>

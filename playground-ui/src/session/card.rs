@@ -43,17 +43,6 @@ pub struct StepCard {
 }
 
 impl StepCard {
-    /// Returns whether no step of `total` is left to play in this direction.
-    pub fn is_at_edge(&self, forward: bool, total: usize) -> bool {
-        match self.phase {
-            _ if self.is_experiment => false,
-            StepPhase::Ready => !forward && self.index == 0,
-            StepPhase::Reached(_) | StepPhase::Missed => forward && self.index + 1 == total,
-            StepPhase::Finished => forward,
-            StepPhase::Running | StepPhase::OffScript | StepPhase::Slider(_) => false,
-        }
-    }
-
     /// Returns the sentence whose things the scene emphasises.
     pub fn sentence(&self) -> Sentence {
         let text = match &self.phase {
@@ -73,13 +62,6 @@ impl StepCard {
 
     pub fn is_prediction_right(&self) -> Option<bool> {
         Some(self.prediction? == self.answer?)
-    }
-
-    /// Going back leads to the start of this step, and from there to the step before it.
-    pub fn previous_index(&self) -> usize {
-        let is_at_start =
-            self.phase == StepPhase::Finished || (self.phase == StepPhase::Ready && !self.is_experiment);
-        self.index.saturating_sub(is_at_start.into())
     }
 }
 

@@ -2,8 +2,8 @@
 //! is undone. In between it shows no verdict, because the checks don't expect the viewer's faults.
 
 use super::state::SessionState;
+use crate::address::Route;
 use crate::animator::{KeyMoment, MomentTone, PictureBox};
-use crate::route::Route;
 use crate::state::{SharedReport, failure_event};
 use crate::strings::{cluster, live_run as texts};
 use picture::RunCursor;

@@ -31,13 +31,13 @@ pub use steps::StepMode;
 pub use still_addresses::{FIGURE_SHOWS, StillAddresses, ranges_with_button};
 pub use touches::Touch;
 
+use crate::address::{Address, Route};
 use crate::animator::{Animator, AnimatorSubscription, PictureBox};
 use crate::recording::DemoRecording;
 use crate::services::AppServices;
 use picture::ChartTops;
 use std::cell::{Cell, Ref, RefCell};
 use std::rc::{Rc, Weak};
-use tracks::RunAddress;
 use tracks::demo::Demo;
 use yew::Callback;
 
@@ -129,11 +129,11 @@ impl LiveSession {
         self.revision.get()
     }
 
-    /// Returns the parameters that say whose session this is, or `None` if they are too long for a link.
-    pub fn parameters(&self) -> Option<String> {
+    /// Returns the address at which this session begins, or `None` if its program is too long for a link.
+    pub fn address(&self, route: &Route) -> Option<Address> {
         match self.state().judged.as_ref().filter(|judged| !judged.is_directed) {
-            Some(judged) => judged.source.as_ref()?.address.as_ref().map(RunAddress::parameters),
-            None => Some(crate::view::kept_parameters()),
+            Some(judged) => judged.source.as_ref()?.address.as_ref().map(Address::from),
+            None => Some(Address::current().content_at(route)),
         }
     }
 

@@ -168,7 +168,7 @@ impl SessionState {
             Some(SeekGoal::Place(place) | SeekGoal::Link(place, _)) => place.at,
             Some(SeekGoal::AfterSteps(_) | SeekGoal::Scene) => self.run.known_until(),
             Some(SeekGoal::Start) => Time::ZERO,
-            None if self.animator.lacks_change() => {
+            None if self.animator.lacks_change_after().is_some() => {
                 self.run.known_until().min(self.animator.cursor().at + CHANGE_LOOKAHEAD)
             }
             Some(SeekGoal::AfterLastAction) | None => self.animator.cursor().at,
@@ -234,6 +234,12 @@ impl SessionState {
             self.perform(command);
         }
         self.animator.set_span(self.horizon());
+    }
+
+    /// Returns whether the run has ended, or the search for its next change has found none.
+    pub fn has_fallen_quiet(&self) -> bool {
+        let is_searched = |after: Time| self.has_end() || self.run.known_until() >= after + CHANGE_LOOKAHEAD;
+        self.animator.playback().has_ended() || self.animator.lacks_change_after().is_some_and(is_searched)
     }
 
     /// Returns whether the worker has nothing more to simulate for now.

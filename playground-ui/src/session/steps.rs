@@ -99,6 +99,16 @@ impl SessionState {
         self.is_settled().then_some(self.steps.open.index)
     }
 
+    /// Returns whether the page shows the steps, and stops at each of them.
+    pub fn is_guided(&self) -> bool {
+        self.steps.is_guided()
+    }
+
+    /// Returns whether the open step stands at its end.
+    pub const fn shows_result(&self) -> bool {
+        matches!(self.steps.open.phase, StepPhase::Reached(_) | StepPhase::Missed)
+    }
+
     /// Returns whether the viewer has yet to finish the steps.
     pub fn has_open_step(&self) -> bool {
         self.steps.open.index < self.demo.steps.len()

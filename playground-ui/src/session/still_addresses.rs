@@ -6,15 +6,13 @@
 //! Architecture Invariant: a condition has only the usual spellings. An address such as `steps=2 - 3` gets no still, because a
 //! wrong one would be worse.
 
-use super::SessionOptions;
-use crate::route::Route;
-use crate::view::{FigureControl, PageView, parameter};
+use crate::address::{Address, EmbedControls, FigureControl, Parameter, Route};
 use std::ops::RangeInclusive;
 
 /// A figure with a longer range of steps has no still. Without a limit, the stills would grow with the square of the steps.
 const RANGE_STEPS_MAX: usize = 30;
 /// With any of these parameters, a page shows something else than it does at first.
-const NOTHING_OPENED: &str = "failure= moves= design= session= term= q= minutes= level=";
+const NOTHING_OPENED: &str = "failure= moves= design= result= session= term= q= minutes= level=";
 /// The still of a figure has a scene for each of these values of `show`.
 pub const FIGURE_SHOWS: [&str; 4] = ["", "both", "cluster", "picture"];
 
@@ -36,18 +34,17 @@ impl StillAddresses {
     /// `fragment` is the address at which the still was rendered.
     #[must_use]
     pub fn of(fragment: &str) -> Self {
-        let route = Route::parse(fragment);
-        let view = PageView::parse(fragment);
-        let step = SessionOptions::parse(fragment).step + 1;
-        let addresses = match (view.figure_control(), parameter(fragment, "stage")) {
-            _ if !view.is_embed() => Self::of_page(&route),
-            _ if parameter(fragment, "program").is_some() => Self::of_poster(),
-            (Some(FigureControl::Slider), _) => Self::of_slider(step),
-            (Some(_), _) => Self::of_figure(step),
-            (None, Some(stage)) => Self::of_stage(stage.parse().expect("a stage is rendered by its number")),
-            (None, None) => Self::of_step(step),
+        let address = Address::parse(fragment);
+        let step = address.step() + 1;
+        let addresses = match (address.embed_controls(), address.number(Parameter::Stage)) {
+            (None, _) => Self::of_page(&address.route),
+            _ if address.has(Parameter::Program) => Self::of_poster(),
+            (Some(EmbedControls::Figure(FigureControl::Slider)), _) => Self::of_slider(step),
+            (Some(EmbedControls::Figure(_)), _) => Self::of_figure(step),
+            (_, Some(stage)) => Self::of_stage(stage as usize),
+            (_, None) => Self::of_step(step),
         };
-        Self { route: route.to_path().trim_matches('/').to_owned(), ..addresses }
+        Self { route: address.route.to_path().trim_matches('/').to_owned(), ..addresses }
     }
 
     /// Returns the name and the value of each attribute.
@@ -105,7 +102,8 @@ impl StillAddresses {
         let step = format!("view=embed step={}", position(number));
         let usual_run = format!("{step} seed= {NOTHING_OPENED}");
         // Every run of a demo begins with the same nodes. The moves of a puzzle and the design of a challenge change that.
-        let same_nodes = if number == 1 { format!("{step} moves= design=") } else { usual_run.clone() };
+        let same_nodes =
+            if number == 1 { format!("{step} moves= design= result=") } else { usual_run.clone() };
         Self {
             usable: vec![format!("{usual_run} controls=|steps show=")],
             exact: vec![format!("{usual_run} controls=|steps|full")],

@@ -1,12 +1,13 @@
 //! The course together with the learner's progress, which decides what to offer next.
 
 use super::Standing;
-use crate::store::{HuntRecord, TaskProgress};
+use crate::address::Address;
+use crate::store::{HuntRecord, RoadMark, TaskProgress};
 use std::rc::Rc;
 use tracks::demo::DemoCard;
 use tracks::{
     Course, DEMO_MINUTES, LearningPath, PROJECTS, StageAddress, TaskCard, TrackCard, is_lesson_track,
-    split_stage, stage_id,
+    path_name, split_stage, stage_id,
 };
 
 #[derive(Debug, PartialEq)]
@@ -74,6 +75,8 @@ pub fn stages_passed(id: &str, card: &TaskCard, progress_of: impl Fn(&str) -> Op
 
 pub struct ResumedTask {
     pub task: CourseTask,
+    /// It stays on the road, if there is one.
+    pub address: Address,
     /// Whether the learner has begun the course.
     pub has_begun: bool,
 }
@@ -161,6 +164,15 @@ impl CourseProgress {
         self.course.paths.iter().find(|path| path.slug == slug)
     }
 
+    /// Returns the path with this name in an address. In a course without a short path, the first one takes its place.
+    pub fn road(&self, name: &str) -> Option<&LearningPath> {
+        let paths = &self.course.paths;
+        paths
+            .iter()
+            .find(|path| path.name() == name)
+            .or_else(|| paths.first().filter(|_| name == path_name("")))
+    }
+
     /// Returns the positions of the steps that will still be open once the step `passed` has passed.
     pub fn open_steps_after(&self, path: &LearningPath, passed: &str) -> Vec<usize> {
         let StageAddress { task: whole, stage } = split_stage(passed);
@@ -180,16 +192,24 @@ impl CourseProgress {
         with_bug.min_by_key(|task| Some(task.id.as_str()) != last_opened)
     }
 
-    /// Returns the first task that isn't passed, from the last opened one on. In a browser that only has a backup, the
-    /// furthest tried task counts as the last opened one. A learner who follows a path stays on it, and one who works
-    /// on a project returns to it.
-    pub fn resume(&self, last_opened: Option<&str>, path: Option<&str>) -> Option<ResumedTask> {
+    /// Returns the next step of the road that the learner last used. Without one, it is the first task that isn't passed, from
+    /// the last opened one on. In a browser that only has a backup, the furthest tried task counts as the last opened one.
+    pub fn resume(&self, last_opened: Option<&str>, mark: Option<&RoadMark>) -> Option<ResumedTask> {
         let is_last = |task: &CourseTask| Some(task.id.as_str()) == last_opened;
         let is_open = |task: &&CourseTask| !task.progress.is_solved();
-        let on_path = path.zip(last_opened).and_then(|(slug, id)| self.resume_path(self.path(slug)?, id));
-        if let Some(task) = on_path.or_else(|| self.all().filter(|task| is_last(task)).find(is_open).cloned())
-        {
-            return Some(ResumedTask { task, has_begun: true });
+        let off_road =
+            |task: CourseTask, has_begun| ResumedTask { address: Address::parse(&task.id), task, has_begun };
+        let on_road = |path: &LearningPath, has_begun| {
+            let task = self.next_step(path, mark)?;
+            Some(ResumedTask { address: Address::on_road(&task.id, &path.slug), task, has_begun })
+        };
+        let path = mark.and_then(|mark| self.path(&mark.path));
+        if let Some(resumed) = path.and_then(|path| on_road(path, true)) {
+            return Some(resumed);
+        }
+        let after_path = path.and_then(|path| self.find_on_path(path.next.as_ref()?));
+        if let Some(task) = self.all().filter(|task| is_last(task)).chain(&after_path).find(is_open) {
+            return Some(off_road(task.clone(), true));
         }
         let start = self
             .tasks
@@ -197,21 +217,25 @@ impl CourseProgress {
             .position(is_last)
             .or_else(|| self.tasks.iter().rposition(|task| task.progress.tried));
         if start.is_none()
-            && let Some(first) = self.course.paths.first().and_then(|path| path.tasks.first())
+            && let Some(resumed) = self.course.paths.first().and_then(|path| on_road(path, false))
         {
-            return Some(ResumedTask { task: self.find_on_path(first)?, has_begun: false });
+            return Some(resumed);
         }
         let (earlier, later) = self.tasks.split_at(start.unwrap_or_default());
-        let task = later.iter().chain(earlier).find(is_open)?.clone();
-        Some(ResumedTask { task, has_begun: start.is_some() })
+        Some(off_road(later.iter().chain(earlier).find(is_open)?.clone(), start.is_some()))
     }
 
-    /// After the end of a path come the tasks that the learner has skipped, and then the path's next step.
-    pub fn resume_path(&self, path: &LearningPath, last_opened: &str) -> Option<CourseTask> {
-        let position = path.tasks.iter().position(|id| split_stage(id).task == last_opened)?;
-        let (earlier, later) = path.tasks.split_at(position);
-        let ids = later.iter().chain(earlier).chain(&path.next);
-        ids.filter_map(|id| self.find_on_path(id)).find(|task| !task.progress.is_solved())
+    /// Returns the first open step from the marked one on. After the end of a path come the steps that the learner has skipped.
+    pub fn next_step(&self, path: &LearningPath, mark: Option<&RoadMark>) -> Option<CourseTask> {
+        let step = mark.filter(|mark| mark.path == path.slug).map(|mark| mark.step.as_str());
+        // Up to format 8, the mark of a stage named its project.
+        let position = path.tasks.iter().position(|id| [id, split_stage(id).task].map(Some).contains(&step));
+        let (earlier, later) = path.tasks.split_at(position.unwrap_or(0));
+        later
+            .iter()
+            .chain(earlier)
+            .filter_map(|id| self.find_on_path(id))
+            .find(|task| !task.progress.is_solved())
     }
 }
 

@@ -1,7 +1,9 @@
 //! A JSON file with all programs and progress. Importing it only adds to what the browser has.
 
 use super::record::TaskRecord as _;
-use super::{BestResults, DraftVersions, HuntRecord, Passes, TaskProgress, Verdicts, entries, moves};
+use super::{
+    BestResults, DraftVersions, HuntRecord, Passes, RoadMark, TaskProgress, Verdicts, entries, moves,
+};
 use grading::{BACKUP_FORMAT as FORMAT, BACKUP_VERSION as VERSION};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -29,6 +31,9 @@ pub struct Backup {
     /// For each task, the times of its program's versions in their order, in milliseconds since 1970.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     saved_ms: BTreeMap<String, Vec<Option<u64>>>,
+    /// Earlier releases skip this field, so it needs no higher version.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    road: Option<RoadMark>,
 }
 
 /// The fields that every version of the format has.
@@ -126,7 +131,7 @@ impl Backup {
         let tasks = entries::tasks().into_iter().map(|task| (task.clone(), TaskBackup::load(&task)));
         let tasks: BTreeMap<_, _> = tasks.filter(|(_, backup)| *backup != TaskBackup::default()).collect();
         let version = tasks.values().map(TaskBackup::version).fold(VERSION_WITHOUT_BEST, u32::max);
-        Self::to_json(version, String::new(), &[], tasks)
+        Self { road: RoadMark::load(), ..Self::new(version, tasks) }.to_json()
     }
 
     /// Returns the text of a file that has only the current programs of these tasks and stages.
@@ -137,28 +142,22 @@ impl Backup {
         };
         let entry =
             |task: &str| (task.to_owned(), TaskBackup { program: program(task), ..TaskBackup::default() });
-        Self::to_json(
-            VERSION_WITHOUT_BEST,
-            student,
-            ids,
-            ids.iter().map(|id| entry(split_stage(id).task)).collect(),
-        )
+        let tasks = ids.iter().map(|id| entry(split_stage(id).task)).collect();
+        Self { student, assigned: ids.to_vec(), ..Self::new(VERSION_WITHOUT_BEST, tasks) }.to_json()
     }
 
-    fn to_json(
-        version: u32,
-        student: String,
-        assigned: &[String],
-        tasks: BTreeMap<String, TaskBackup>,
-    ) -> String {
+    fn new(version: u32, tasks: BTreeMap<String, TaskBackup>) -> Self {
         let times = |program: &DraftVersions| {
             program.iter().map(|text| program.saved_ms.get(text).copied()).collect()
         };
         let timed = tasks.iter().filter(|(_, backup)| !backup.program.saved_ms.is_empty());
         let saved_ms = timed.map(|(task, backup)| (task.clone(), times(&backup.program))).collect();
-        let assigned = assigned.to_vec();
-        let backup = Self { format: FORMAT.to_owned(), version, student, assigned, tasks, saved_ms };
-        serde_json::to_string_pretty(&backup).expect("all keys of a backup are strings") + "\n"
+        let format = FORMAT.to_owned();
+        Self { format, version, student: String::new(), assigned: Vec::new(), tasks, saved_ms, road: None }
+    }
+
+    fn to_json(&self) -> String {
+        serde_json::to_string_pretty(self).expect("all keys of a backup are strings") + "\n"
     }
 
     pub fn parse(text: &str) -> Result<Self, BackupError> {
@@ -201,6 +200,7 @@ impl Backup {
             }
         }
         moves::copy_work();
+        self.road.iter().for_each(RoadMark::save);
         ImportSummary { changed: changed.len(), conflicts, unused }
     }
 }

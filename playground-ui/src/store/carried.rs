@@ -2,9 +2,7 @@
 //! has the form `draft=TASK:PROGRAM`. Anyone can write such an address, so the program never replaces a stored one.
 
 use super::{DraftVersions, local};
-use crate::view::{fragment, parameter, set_parameter};
-
-pub const PARAMETER: &str = "draft";
+use crate::address::{Address, Parameter, amend};
 
 pub fn encode(task: &str, program: &str) -> String {
     format!("{task}:{}", links::encode_bytes(program.as_bytes()))
@@ -24,9 +22,9 @@ fn decode(value: &str) -> Option<CarriedProgram<'_>> {
 
 /// Moves the program from the address into the storage. As with other parameters, a damaged one is ignored.
 pub fn receive() {
-    if let Some(CarriedProgram { task, program }) = parameter(&fragment(), PARAMETER).and_then(decode) {
+    if let Some(CarriedProgram { task, program }) = Address::current().get(Parameter::Draft).and_then(decode)
+    {
         DraftVersions::keep(task, &program, Some(local::storage().now_ms()));
-        // If this fails, a reload adds the same version again.
-        _ = set_parameter(PARAMETER, "");
+        amend(Parameter::Draft, "");
     }
 }

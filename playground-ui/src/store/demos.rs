@@ -1,6 +1,7 @@
 //! The demos that the user is writing. Each is saved like the program of a task, under the name of what it started from.
 
 use super::{Draft, DraftVersions, entries};
+use crate::address::Address;
 use tracks::demo::DemoText;
 
 const PREFIX: &str = "make?from=";
@@ -25,8 +26,8 @@ pub fn drafts() -> Vec<StoredDemo> {
 }
 
 /// Saves a file as a draft of its own, and returns that draft's address. Earlier edits of the same file become another version.
-pub fn add(text: &str) -> String {
+pub fn add(text: &str) -> Address {
     let id = draft_id(&DemoText::slug(text));
     DraftVersions::select(&id, text);
-    format!("#/{id}")
+    Address::parse(&id)
 }

@@ -2,6 +2,7 @@
 //!
 //! The last write of a setting or a note wins, and one that fails is dropped. So a learner's work belongs in `entries`.
 
+use super::place::{StoragePlace, is_in_tab, place};
 use serde::{Serialize, de::DeserializeOwned};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -98,9 +99,8 @@ fn usable_storage() -> Option<Storage> {
 }
 
 fn browser_storage() -> Option<Storage> {
-    let window = crate::view::window()?;
-    let storage =
-        if crate::view::has_tab_storage() { window.session_storage() } else { window.local_storage() };
+    let window = crate::browser::window()?;
+    let storage = if is_in_tab() { window.session_storage() } else { window.local_storage() };
     storage.ok()?
 }
 
@@ -187,7 +187,7 @@ extern "C" {
 /// Asks the browser to keep the storage when the disk gets full. Firefox passes the question on, so this asks only once.
 pub fn ask_to_persist() {
     const ASKED_KEY: &str = "asked-to-persist";
-    if crate::view::has_tab_storage() || read_text(ASKED_KEY).is_some() {
+    if place() != StoragePlace::Browser || read_text(ASKED_KEY).is_some() {
         return;
     }
     write_text(ASKED_KEY, "true");

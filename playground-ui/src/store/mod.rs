@@ -17,15 +17,17 @@ mod entries;
 mod hunts;
 mod local;
 #[cfg(test)]
-mod model;
+pub mod model;
 pub mod module;
 pub mod moves;
 mod open_program;
+pub mod own_moves;
 mod parts;
 mod passes;
-mod path;
+mod place;
 mod progress;
 mod record;
+mod road;
 pub mod tabs;
 mod unfinished_hunt;
 mod verdicts;
@@ -40,8 +42,9 @@ pub use local::{ask_to_persist, is_available, read_text, was_removed, write_text
 pub use open_program::OpenProgram;
 pub use parts::{LessonPlace, PartAnswer};
 pub use passes::{PassedProgram, Passes, Survival};
-pub use path::{follow_path, followed_path, has_chosen_list};
+pub use place::{StoragePlace, place, read_setting, write_setting};
 pub use progress::TaskProgress;
+pub use road::RoadMark;
 pub use unfinished_hunt::UnfinishedHunt;
 pub use verdicts::{ProgramOutcome, Verdicts};
 pub use versions::{Draft, DraftVersions};
@@ -53,6 +56,7 @@ pub const LAST_TASK_KEY: &str = "last-task";
 pub async fn remove_all() -> Result<(), wasm_bindgen::JsValue> {
     let modules = module::remove_all().await;
     entries::forget_waiting();
+    own_moves::forget();
     local::remove_all()?;
     modules.map(drop)
 }

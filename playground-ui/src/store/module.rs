@@ -1,8 +1,8 @@
 //! The WASI module that runs in place of a program. Local storage names it, and `www/browser/module-files.js` has its bytes.
 //! A backup leaves it out, because the learner has its source.
 
+use super::place::is_in_tab;
 use super::{read_text, write_text};
-use crate::view::has_tab_storage;
 use js_sys::Uint8Array;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -53,7 +53,7 @@ pub fn chosen(slot: &str) -> Option<ExternalFile> {
 
 /// Returns whether the choice outlasts a reload.
 pub async fn choose(slot: &str, file: Option<&ExternalFile>) -> bool {
-    let has_bytes = !has_tab_storage() && keep(slot, file.map(|file| file.digest.as_str())).await.is_ok();
+    let has_bytes = !is_in_tab() && keep(slot, file.map(|file| file.digest.as_str())).await.is_ok();
     let text = file.filter(|_| has_bytes).map(ExternalFile::text).unwrap_or_default();
     let is_stored = write_text(&key(slot), &text) && has_bytes;
     UNSTORED.with_borrow_mut(|files| match file.filter(|_| !is_stored) {

@@ -56,7 +56,7 @@ pub fn step(index: usize, moment: Option<String>) -> String {
 }
 
 pub mod publishing {
-    use tracks::demo::DemoGame;
+    use tracks::demo::DemoKind;
 
     pub const SAVE: &str = "Save the file";
     pub const BUTTON: &str = "Publish";
@@ -81,23 +81,23 @@ pub mod publishing {
     pub const EXAMPLE_HEAD: &str = "<!doctype html>\n<meta charset=\"utf-8\">\n\
         <meta name=\"viewport\" content=\"width=device-width\">\n<title>A post with a demo</title>";
 
-    pub const fn proving(game: Option<&DemoGame>) -> &'static str {
-        match game {
-            Some(DemoGame::Puzzle(_)) => "Trying all sets of moves…",
-            Some(DemoGame::Challenge(_)) => "Playing the day with every setting, which can take a minute…",
-            Some(DemoGame::FreePlay) => "Playing every pair of options, which can take a minute…",
-            None => "Playing all steps…",
+    pub const fn proving(kind: &DemoKind) -> &'static str {
+        match kind {
+            DemoKind::Puzzle(_) => "Trying all sets of moves…",
+            DemoKind::Challenge(_) => "Playing the day with every setting, which can take a minute…",
+            DemoKind::FreePlay => "Playing every pair of options, which can take a minute…",
+            DemoKind::Cluster | DemoKind::Run => "Playing all steps…",
         }
     }
 
-    pub const fn proved(game: Option<&DemoGame>) -> &'static str {
-        match game {
-            Some(DemoGame::Puzzle(_)) => {
+    pub const fn proved(kind: &DemoKind) -> &'static str {
+        match kind {
+            DemoKind::Puzzle(_) => {
                 "Your solution wins, no shorter one does, and the mend holds against as many moves."
             }
-            Some(DemoGame::Challenge(_)) => "Few settings win, every slot matters, and three seeds agree.",
-            Some(DemoGame::FreePlay) => "Every pair of options runs.",
-            None => "Every step reaches its goal.",
+            DemoKind::Challenge(_) => "Few settings win, every slot matters, and three seeds agree.",
+            DemoKind::FreePlay => "Every pair of options runs.",
+            DemoKind::Cluster | DemoKind::Run => "Every step reaches its goal.",
         }
     }
 

@@ -75,6 +75,9 @@ pub fn module_in(module: &str, tier: &str) -> String {
     format!("{module}, in the tier {tier}")
 }
 
+pub const BORROWED_TITLE: &str = "No answer was wrong. This design wins.";
+pub const UNCOUNTED: &str =
+    "It came with a link or a presentation, so it doesn't count. Find a win from the start to earn the tick.";
 pub const WIN_TITLE: &str = "No answer was wrong. You win!";
 
 pub fn all_right(answers: usize) -> String {
@@ -106,8 +109,7 @@ pub fn goals_met(met: usize, goals: usize) -> String {
 
 pub const SHOW_TEMPTING: &str = "Try the obvious cure";
 pub const SHOW_WIN: &str = "Show a design that wins";
-pub const KEYS: [(&str, &str); 2] =
-    [(". or Space", "Run the day, or skip it"), ("1 to 9", "Swap the module of a slot")];
+pub const KEYS: [(&str, &str); 1] = [("1 to 9", "Swap the module of a slot")];
 
 pub fn goal_result(goal: &str, value: &str, is_met: bool) -> String {
     format!("{goal}: {value}, {}.", if is_met { "met" } else { "missed" })

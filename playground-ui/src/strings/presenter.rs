@@ -19,27 +19,22 @@ pub const NO_QUESTIONS: &str = ", no questions";
 pub const AT_START: &str = "Page Down plays to the next key moment. A number crashes that node.";
 pub const WAY_BACK: &str = "Page Up returns to the prepared steps.";
 pub const JOIN: &str = "QR code for the room (J)";
-/// Every kind of page has these keys.
-pub const KEYS: [(&str, &str); 7] = [
-    ("Page Down, →", "Next"),
-    ("Page Up, ←", "Back"),
-    ("Home", START),
+pub const PREVIOUS: &str = "Back";
+pub const DONE: &str = "The end";
+pub const TOGGLE_PLAY: &str = "Play or pause";
+pub const STEP: &str = "Previous or next event";
+pub const SPEED: &str = "Faster or slower";
+pub const SLIDE: &str = "Move the slider";
+pub const QUIET: &str = "Nothing more changes in the next 20 s.";
+/// These keys act on the screen, whatever it shows.
+pub const KEYS: [(&str, &str); 4] = [
     ("J", "QR code for the room"),
-    ("B", BLACK_SCREEN),
+    ("B or .", BLACK_SCREEN),
     ("F", "Full screen"),
     ("Escape", "Leave presenter mode"),
 ];
-pub const CLUSTER_KEYS: [(&str, &str); 9] = [
-    (". or Space", "Play or pause"),
-    ("Shift ← →", "Previous or next event"),
-    ("+ −", "Faster or slower"),
-    ("V", VIEWS),
-    ("T", "Timeline"),
-    ("1 to 9", "Crash or restart a node"),
-    ("Shift ↑ ↓", "Move a demo's slider"),
-    ("Q", QUESTIONS),
-    ("A, U", "All actions, undo"),
-];
+pub const CLUSTER_KEYS: [(&str, &str); 3] =
+    [("1 to 9", "Crash or restart a node"), ("T", "Timeline"), ("A, U", "All actions, undo")];
 
 pub fn now_shows(process: &str, words: &str) -> String {
     format!("{process} now shows: {words}.")

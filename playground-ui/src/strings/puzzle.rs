@@ -15,7 +15,8 @@ pub const DIAGRAM: &str = "The run, from top to bottom";
 pub const KINDS: &str = "What a tap does";
 pub const HOLDS: &str = "The promise holds.";
 pub const STILL_HOLDS: &str = "The promise still holds.";
-pub const TRY_IT: &str = "Start again to try it yourself.";
+pub const UNCOUNTED: &str =
+    "These moves came with a link or a presentation, so they don't count. Start again to try it yourself.";
 pub const MEND_HOLDS: &str = "The mended program holds against these moves.";
 pub const MEND_BROKEN: &str = "These moves break the mended program too.";
 pub const LOADING: &str = "Loading the simulator…";
@@ -72,10 +73,6 @@ pub fn shortest(least: usize) -> String {
 
 pub fn won(made: usize) -> String {
     format!("You broke it with {}.", pluralize(made, "move"))
-}
-
-pub fn won_by_another(made: usize) -> String {
-    format!("Another player broke it with {}.", pluralize(made, "move"))
 }
 
 pub fn broken(made: usize) -> String {

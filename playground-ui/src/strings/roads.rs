@@ -85,3 +85,7 @@ pub fn incidents(count: usize) -> String {
 pub fn bugs(count: usize) -> String {
     format!("{} to find", pluralize(count, "bug"))
 }
+
+pub const fn through(roads: usize) -> &'static str {
+    if roads == 1 { "This is a step of the road:" } else { "This is a step of the roads:" }
+}

@@ -98,6 +98,8 @@ pub mod guide {
         always go back in time and try something else.";
     pub const BUILD: &str = "Build it yourself in the course";
     pub const MORE: &str = "Choose another demo";
+    pub const UNCOUNTED: &str =
+        "A link or a presentation has led here, so the demo has no tick yet. Play its last step to earn one.";
 
     pub fn step(index: usize, total: usize) -> String {
         format!("Step {} of {total}", index + 1)

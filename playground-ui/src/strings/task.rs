@@ -105,14 +105,8 @@ pub mod editor {
     pub const NOT_SAVED: &str = "Couldn't save your code, because this browser's storage is full or blocked. \
         Copy your code before you close the page.";
 
-    /// WebKit keeps the storage of a frame on another site only until the browser quits.
-    pub const fn saved(is_embed: bool) -> &'static str {
-        if is_embed {
-            "Saved, but some browsers delete it when they quit"
-        } else {
-            "Saved in this browser only"
-        }
-    }
+    pub const SAVED: &str = "Saved in this browser only";
+    pub const SAVED_IN_FRAME: &str = "Saved, but some browsers delete it when they quit";
 
     pub fn given_label(file: &str) -> String {
         format!("{file}, given code. Press Escape and then Tab to leave the editor.")

@@ -116,10 +116,10 @@ test("a link carries the design, but wins nothing for its reader", async ({ page
   await swap(page, "cache", "Cleared on write");
   await says(page, "note", "You win!");
   await expect(page).toHaveURL(/design=two.cleared.single/);
-  await page.evaluate(() => localStorage.clear());
+  await page.evaluate(() => [localStorage, sessionStorage].forEach((storage) => storage.clear()));
   await page.reload();
-  await runDay(page);
-  await says(page, "note", "You win!");
+  await says(page, "note", "This design wins.");
+  await says(page, "uncounted", "it doesn't count");
   await open("#/challenges");
   await expect(page.locator(".demo-card:not(.is-done)")).toHaveCount(challenges.length);
   await page.goBack();
@@ -149,7 +149,7 @@ test("a backup keeps the wins", async ({ page, open }) => {
 
 test("on a projector, a clicker runs the day, a digit swaps a module, and Escape keeps it", async ({ page, open }) => {
   await open(FIRST);
-  await link(page, "Present").click();
+  await button(page, "Present").click();
   await expect(part(page, "presenter")).toBeVisible();
   await page.keyboard.press("PageDown");
   await says(page, "note", "wasn't served");
@@ -158,7 +158,7 @@ test("on a projector, a clicker runs the day, a digit swaps a module, and Escape
   await expect(part(page, "story")).toBeInViewport(WHOLE);
   await assertAccessible(page);
   await page.keyboard.press("Escape");
-  await expect(link(page, "Present")).toBeVisible();
+  await expect(button(page, "Present")).toBeVisible();
   await expect(slotButton(page, "cache")).toContainText("In each server");
 }, { viewport: { width: 1024, height: 768 } });
 

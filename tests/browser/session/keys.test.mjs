@@ -9,7 +9,7 @@ test("keys work under Russian and French layouts", async ({ page, open }) => {
   await openSession({ page, open }, PRESENTED);
   const devtools = await page.context().newCDPSession(page);
   const press = (key, code) => devtools.send("Input.dispatchKeyEvent", { type: "keyDown", key, code });
-  const cases = [["и", "KeyB", ".is-black", "b"], ["ф", "KeyA", "[role=menu]", "Escape"], [":", "Period", "[data-playing=true]", "."]];
+  const cases = [["и", "KeyB", ".is-black", "b"], ["ф", "KeyA", "[role=menu]", "Escape"], [":", "Period", ".is-black", "."]];
   for (const [key, code, effect, undo] of cases) {
     await press(key, code);
     await expect(page.locator(effect)).toBeVisible();

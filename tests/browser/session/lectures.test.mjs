@@ -72,7 +72,7 @@ test.always("a link presents steps, a puzzle and a challenge in turn, and a relo
   await page.reload();
   await expect(part(page, "puzzle-verdict")).toHaveText(verdict, { useInnerText: true });
   await pressUntilPart(page, "PageDown", 3);
-  for (const loss of ["wasn't served", "saw an old price", "You win!"]) {
+  for (const loss of ["wasn't served", "saw an old price", "This design wins."]) {
     await press(page, "PageDown");
     await says(page, "note", loss);
   }

@@ -90,14 +90,15 @@ test("keys crash nodes, pause, blank the screen, open menus and lead back to the
   await playing(page, false);
   await press(page, "4").then(() => node(page, "n4", "[data-status=crashed]").waitFor());
   await press(page, "9", "4").then(() => node(page, "n4", "[data-status=running]").waitFor());
-  await press(page, ".").then(() => playing(page, false));
-  await press(page, ".", "b").then(() => playing(page, false));
+  await press(page, "Space").then(() => playing(page, false));
+  await press(page, "Space", ".").then(() => playing(page, false));
   await expect.poll(() => page.locator(".is-black").boundingBox()).toEqual({ x: 0, y: 0, ...SVGA.viewport });
   await press(page, "PageDown").then(() => says(page, "caption", "n4 restarted"));
   await press(page, "f").then(() => page.locator(":fullscreen .arena").waitFor());
   await press(page, "a", "Escape", "s", "Enter").then(() => page.locator(".presenter .arena-wall-name").waitFor());
   await press(page, "s", "Escape").then(() => part(page, "action-dialog").waitFor({ state: "detached" }));
-  await press(page, "F5").then(() => page.locator(":fullscreen").waitFor({ state: "detached" }));
+  await press(page, "F5").then(() => page.locator(":fullscreen").waitFor());
+  await press(page, "f").then(() => page.locator(":fullscreen").waitFor({ state: "detached" }));
   await press(page, "?").then(() => assertAccessible(page));
   const shown = await digest(page);
   await press(page, "Escape", "+", "Escape");

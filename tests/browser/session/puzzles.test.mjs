@@ -131,13 +131,13 @@ test("a link carries the moves, but solves nothing for its reader", async ({ pag
   const address = page.url();
   await page.reload();
   await says(page, "puzzle-verdict", "You broke it with 3 moves.");
-  await page.evaluate(() => localStorage.clear());
+  await page.evaluate(() => [localStorage, sessionStorage].forEach((storage) => storage.clear()));
   await page.reload();
-  await says(page, "puzzle-verdict", "Another player broke it with 3 moves. Start again to try it yourself.");
+  await says(page, "puzzle-verdict", "Broken with 3 moves. These moves came with a link or a presentation, so they don't count.");
   await open("#/puzzles");
   await expect(page.locator(".puzzle-card:not(.is-done)")).toHaveCount(puzzles.length);
   await page.goBack();
-  await says(page, "puzzle-verdict", "Another player broke it");
+  await says(page, "puzzle-verdict", "they don't count");
   await page.goto(address.slice(0, -5));
   await says(page, "puzzle-verdict", "The moves in this link are damaged");
 }, LAPTOP);
@@ -175,7 +175,7 @@ test("a backup keeps the solved puzzles", async ({ page, open }) => {
 
 test("on a projector, a number and Enter make a move, and Escape keeps it", async ({ page, open }) => {
   await open("#/demo/figure-8");
-  await link(page, "Present").click();
+  await button(page, "Present").click();
   await says(page, "puzzle-verdict", "The promise holds");
   await expect(part(page, "presenter")).toBeVisible();
   await page.keyboard.type("12");
@@ -184,7 +184,7 @@ test("on a projector, a number and Enter make a move, and Escape keeps it", asyn
   await expect(message(page, 12)).toBeFocused();
   await assertAccessible(page);
   await page.keyboard.press("Escape");
-  await expect(link(page, "Present")).toBeVisible();
+  await expect(button(page, "Present")).toBeVisible();
   await expect(message(page, 12)).toHaveAttribute("aria-pressed", "true");
 }, LAPTOP);
 

@@ -2,7 +2,7 @@
 
 import { assertAccessible } from "../support/accessibility.mjs";
 import { visibleControls } from "../support/controls.mjs";
-import { fromMenu, openTask, program, run, setProgram, showAllResults, showColumn, tasks, toml } from "../support/course.mjs";
+import { fromMenu, openAsOnePage, openTask, program, readAsOnePage, run, setProgram, showAllResults, showColumn, tasks, toml } from "../support/course.mjs";
 import { holdDownloads } from "../support/delays.mjs";
 import { MOVING } from "../support/frames.mjs";
 import { expect, test } from "../support/harness.mjs";
@@ -21,9 +21,11 @@ const DEMO_CONTROLS_MAX = 10;
 
 const solvedExcept = (...open) => Object.fromEntries(path.tasks.filter((id) => !open.includes(id)).map((id) => [`progress:${id}`, { seeds: 3, tried: true }]));
 
-async function follow({ page, open }, records = {}) {
+const onRoad = (id) => `${id}?road=short`;
+
+async function storeProgress({ page, open }, records) {
   await open("#/glossary");
-  await storeRecords(page, { "follows-path": true, ...records });
+  await storeRecords(page, records);
 }
 
 async function finishDemo(page) {
@@ -42,6 +44,7 @@ test("on a phone, one link after another leads through the whole path, and then 
     await expect(page.locator(".crumb-task .numeric")).toHaveText(`Short path, ${index + 1} of ${path.tasks.length}`);
     if (puzzles.includes(id.replace("demo/", ""))) await solveByHints(page).then(() => button(page, "Mend it").click());
     else if (id.startsWith("demo/")) await finishDemo(page);
+    else await readAsOnePage(page);
     await page.locator(".next-link, [data-test=proceed]").tap();
   }
   const firstOpen = path.tasks.findIndex((id) => !id.startsWith("demo/"));
@@ -57,7 +60,7 @@ test(`the first step plays at once, and the demos of the path open with at most 
   await says(page, "step-result", "The start is slow");
   await expect(page.getByText("Each circle is a computer")).toBeVisible();
   for (const id of path.tasks.filter((id) => id.startsWith("demo/") && !puzzles.includes(id.replace("demo/", "")))) {
-    await open(`#/${id}`);
+    await open(`#/${onRoad(id)}`);
     await expect(page.locator("#page-title")).toBeVisible();
     await page.locator("[data-step='1'][data-phase=reached]").waitFor();
     const controls = await page.evaluate(visibleControls);
@@ -89,7 +92,7 @@ test("with reduced motion the first step waits, and the menu has the other contr
 
 test("the still of the first step has the shape of the page that replaces it", async ({ page, site }) => {
   const release = await holdDownloads(page, /\.wasm/);
-  await page.goto(`${site.url}demo/gossip/#?from=start`, { waitUntil: "commit" });
+  await page.goto(`${site.url}demo/gossip/#?road=short`, { waitUntil: "commit" });
   const boxes = (root) => Promise.all([".cluster-frame", ".guide", ".transport"].map((name) => page.locator(`${root} ${name}`).boundingBox()));
   await page.locator("#still .transport").waitFor();
   await page.evaluate(() => document.fonts.ready.then(() => {}));
@@ -100,17 +103,15 @@ test("the still of the first step has the shape of the page that replaces it", a
 }, { ...SMALL_LAPTOP, stills: true });
 
 test("a first step with a question waits for the prediction", async ({ page, open }) => {
-  await follow({ page, open });
-  await page.evaluate(() => localStorage.setItem("netsplit:1:follows-path", "system-design"));
-  await open("#/demo/cap");
+  await open("#/demo/cap?road=system-design");
   await page.locator(".on-path [data-settled=true] .guide-choice").first().click();
   await expect(part(page, "guide")).toHaveAttribute("data-phase", "ready");
 }, MOVING);
 
 test(`after a failed Run, every task of the path shows at most ${CONTROLS_MAX} controls around its lesson`, async ({ page, open }) => {
-  await follow({ page, open });
   for (const task of lessons) {
-    await open(`#/${task}`);
+    await open(`#/${onRoad(task)}`);
+    await readAsOnePage(page);
     await expect(page.locator("#page-title")).toHaveText(toml(`${task}/task`).title);
     await setProgram(page, `${program(task, "starter")}\n# Mine.\n`);
     await run(page);
@@ -121,8 +122,7 @@ test(`after a failed Run, every task of the path shows at most ${CONTROLS_MAX} c
 }, SMALL_LAPTOP);
 
 test("a learner states one leader per term, and the starter breaks it", async ({ page, open }) => {
-  await follow({ page, open });
-  await openTask(page, open, "06-elections/request-vote");
+  await openAsOnePage(page, open, onRoad("06-elections/request-vote"));
   await button(page, "Add an invariant").click();
   await expect(part(page, "editor").locator(".cm-content")).toBeFocused();
   for (let count = 0; count < "assert True".length; count += 1) await page.keyboard.press("Delete");
@@ -136,8 +136,8 @@ test("a learner states one leader per term, and the starter breaks it", async ({
 test("the path ends with the learner's own Raft, which a link carries to another browser", async ({ page, open }) => {
   const last = lessons.at(-1);
   const records = (task) => [[`draft:${task}`, { text: program(task, "solution") }], [`progress:${task}`, { seeds: 3, tried: true }]];
-  await follow({ page, open }, { ...solvedExcept(last), ...Object.fromEntries(lessons.slice(0, -1).flatMap(records)) });
-  await openTask(page, open, last);
+  await storeProgress({ page, open }, { ...solvedExcept(last), ...Object.fromEntries(lessons.slice(0, -1).flatMap(records)) });
+  await openTask(page, open, onRoad(last));
   await setProgram(page, program(last, "solution"));
   await run(page);
   await says(page, "verdict", "You have finished the path");
@@ -186,9 +186,9 @@ test("a chapter and the path are done with their last open step, whichever that 
   const first = "07-consensus/append-entries";
   const second = "07-consensus/log-matching";
   const last = lessons.at(-1);
-  await follow({ page, open }, solvedExcept(early, first, second, last, "08-store/client-sessions"));
+  await storeProgress({ page, open }, solvedExcept(early, first, second, last, "08-store/client-sessions"));
   const pass = async (task) => {
-    await openTask(page, open, task);
+    await openTask(page, open, onRoad(task));
     await setProgram(page, program(task, "solution"));
     await run(page);
     return link(part(page, "verdict"), /^Next/);
@@ -198,7 +198,7 @@ test("a chapter and the path are done with their last open step, whichever that 
   await pass(first);
   await says(page, "verdict", "Chapter 5 is done");
   await says(page, "path-note", "You have built a replicated log");
-  await expect(await pass(last)).toHaveAttribute("href", `#/${early}`);
+  await expect(await pass(last)).toHaveAttribute("href", `#/${onRoad(early)}`);
   await says(page, "path-note", "you still have 2 earlier steps");
   await expect(page.locator("main")).not.toContainText(/finished the path|You have built Raft/);
   await storeRecords(page, solvedExcept(early));
@@ -208,8 +208,8 @@ test("a chapter and the path are done with their last open step, whichever that 
 
 test("the end of a chapter offers its whole task, and the last of those leads to the project", async ({ page, open }) => {
   const last = "06-elections/pre-vote";
-  await follow({ page, open }, solvedExcept(last, lessons.at(-1)));
-  await openTask(page, open, last);
+  await storeProgress({ page, open }, solvedExcept(last, lessons.at(-1)));
+  await openTask(page, open, onRoad(last));
   await setProgram(page, program(last, "solution"));
   await run(page);
   await link(part(page, "path-note"), "write the whole election").click();

@@ -93,7 +93,7 @@ test("an input method composes in the field, and a held key leaves the whole que
       count += 1;
       replaceState(...values);
     };
-    for (let length = 1; length <= 300; length += 1) netsplitSearch.setTextParameter("q", "z".repeat(length));
+    for (let length = 1; length <= 300; length += 1) netsplitTyping.setTextParameter("q", "z".repeat(length));
     return count;
   });
   expect(changes, "Safari refuses more").toBeLessThan(100);

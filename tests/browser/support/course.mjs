@@ -79,6 +79,19 @@ export async function openTask(page, open, task) {
   await page.locator("[data-test=editor][data-state=ready]").waitFor();
 }
 
+// In parts, a guided task shows our first try before any Run, and judges only the open part. Other tasks have no such switch.
+export async function readAsOnePage(page) {
+  await page.locator("#app [data-test=lesson]").waitFor({ state: "attached" });
+  const toOnePage = page.locator("#app [data-test=parts-switch]", { hasText: "Read as one page" });
+  await toOnePage.evaluateAll((switches) => switches.forEach((one) => one.click()));
+  await rendered(page);
+}
+
+export async function openAsOnePage(page, open, task) {
+  await openTask(page, open, task);
+  await readAsOnePage(page);
+}
+
 export async function setProgram(page, text) {
   // The editor reports that it is ready just before it opens CodeMirror, and ignores a new text until then.
   await page.locator("[data-test=editor] .cm-content").waitFor({ state: "attached" });

@@ -6,7 +6,6 @@
 import { expect, test as base } from "@playwright/test";
 import { openArticle } from "./host.mjs";
 import { SHORT_HUNT_EVENTS, shortenHunts } from "./hunts.mjs";
-import { openAsOnePage } from "./parts.mjs";
 import { dist } from "./paths.mjs";
 import { Problems, reportWorkerViolations } from "./problems.mjs";
 import { serve } from "./serve.mjs";
@@ -34,8 +33,6 @@ const withFixtures = base.extend({
   stills: [false, { option: true }],
   // The budget of each hunt that the task page starts. A test whose subject is the hunt has WHOLE_HUNT.
   huntEvents: [SHORT_HUNT_EVENTS, { option: true }],
-  // Whether a guided task opens in parts, as it does for a learner. Otherwise it is one page, and works like any other task.
-  parts: [false, { option: true }],
 
   // oxlint-disable-next-line no-empty-pattern -- Playwright reads a fixture's dependencies from this pattern.
   async problems({}, use) {
@@ -44,13 +41,12 @@ const withFixtures = base.extend({
     expect(problems.unexpected()).toEqual([]);
   },
 
-  async context({ context, problems, offlineCopy, stills, huntEvents, parts }, use) {
+  async context({ context, problems, offlineCopy, stills, huntEvents }, use) {
     await problems.watch(context);
     await addWorkerScript(context, reportWorkerViolations);
     if (!offlineCopy) await withoutOfflineCopy(context);
     if (!stills) await context.addInitScript(emptyStills);
     if (huntEvents) await context.addInitScript(shortenHunts, huntEvents);
-    if (!parts) await context.addInitScript(openAsOnePage);
     await use(context);
   },
 

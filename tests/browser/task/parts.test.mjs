@@ -8,7 +8,6 @@ import { CLIPBOARD, PHONE, SMALL_LAPTOP, WHOLE, button, clock, keys, part, says,
 import { ECHO, openAssignment, saveBackup, storeRecords } from "../support/work.mjs";
 
 const COMMIT = "07-consensus/commit-index";
-const IN_PARTS = { ...SMALL_LAPTOP, parts: true };
 const WAITS = "The run waits here for your answer.";
 
 // The program that a learner is likely to have when this part is done.
@@ -41,7 +40,7 @@ test.always("a right program passes at once and ticks every part, and the task t
   await page.reload();
   await says(page, "lesson", "They never stop");
   await expect(part(page, "parts-switch")).toHaveText("Read in parts");
-}, IN_PARTS);
+}, SMALL_LAPTOP);
 
 test("the likely programs go from trap to trap, and no box moves on the way", async ({ page, open }) => {
   await openTask(page, open, COMMIT);
@@ -64,7 +63,7 @@ test("the likely programs go from trap to trap, and no box moves on the way", as
     expect(await boxes(), `part ${number}`).toEqual(opened);
     if (number < 5) await part(page, "next-part").click();
   }
-}, IN_PARTS);
+}, SMALL_LAPTOP);
 
 test("nothing gives the answer away while a question waits, not even another Run", async ({ page, open }) => {
   await reachQuestion({ page, open });
@@ -84,7 +83,7 @@ test("nothing gives the answer away while a question waits, not even another Run
   await says(page, "verdict-sentence", "in_reply_to null");
   await expect(telling).toHaveCount(5);
   await assertAccessible(page);
-}, { ...IN_PARTS, colorScheme: "dark" });
+}, { ...SMALL_LAPTOP, colorScheme: "dark" });
 
 test("the nudges of a part are its mistake, the fix, its rule, and then all the steps", async ({ page, open }) => {
   await reachQuestion({ page, open });
@@ -99,7 +98,7 @@ test("the nudges of a part are its mistake, the fix, its rule, and then all the 
   await button(page, "Copy as text").click();
   await says(page, "failure-text", "as its `in_reply_to`");
   await expect(part(page, "failure-text"), "the next part's rule").not.toContainText("ignore all others");
-}, IN_PARTS);
+}, SMALL_LAPTOP);
 
 test("a program that fails in another way gets our first try, and its own evidence", async ({ page, open }) => {
   await openTask(page, open, ECHO);
@@ -114,7 +113,7 @@ test("a program that fails in another way gets our first try, and its own eviden
   await expect(origin(page)).toHaveText("Your code");
   await says(page, "verdict-sentence", "with in_reply_to 1 (expected");
   await expect(part(page, "nudge")).toBeVisible();
-}, IN_PARTS);
+}, SMALL_LAPTOP);
 
 test("an edit that breaks an earlier part names that part, and turns no page", async ({ page, open }) => {
   await reachQuestion({ page, open });
@@ -125,7 +124,7 @@ test("an edit that breaks an earlier part names that part, and turns no page", a
   await button(page, "Back to part 1").click();
   await expectPart(page, 1);
   await expect(part(page, "nudge")).toBeVisible();
-}, IN_PARTS);
+}, SMALL_LAPTOP);
 
 test("a part's run has a story with a link, a debugger and a page of its own", async ({ page, open, context }) => {
   await reachQuestion({ page, open });
@@ -144,7 +143,7 @@ test("a part's run has a story with a link, a debugger and a page of its own", a
   await other.goto(runLink);
   await settled(other);
   await expect(other.locator("main")).toContainText("c1 sends two requests without waiting");
-}, { ...IN_PARTS, ...CLIPBOARD });
+}, { ...SMALL_LAPTOP, ...CLIPBOARD });
 
 test("Back brings the ticks back, and a reload keeps the open part and its answer", async ({ page, open }) => {
   await reachQuestion({ page, open });
@@ -161,7 +160,7 @@ test("Back brings the ticks back, and a reload keeps the open part and its answe
   await part(page, "parts-switch").click();
   await page.reload();
   await says(page, "lesson", "They never stop");
-}, IN_PARTS);
+}, SMALL_LAPTOP);
 
 test("an old draft finds its part with one Run, and its parts count for no progress", async ({ page, open }) => {
   await open("#/");
@@ -173,7 +172,7 @@ test("an old draft finds its part with one Run, and its parts count for no progr
   await expectPart(page, 3);
   const { version, tasks } = await saveBackup(page);
   expect([version, Object.keys(tasks[ECHO]), tasks[ECHO].progress]).toEqual([1, ["program", "progress"], { seeds: 0, tried: true }]);
-}, IN_PARTS);
+}, SMALL_LAPTOP);
 
 test("an assignment and an embed have the one page with its rules, and no goals", async ({ page, open }) => {
   async function expectOnePage(route) {
@@ -188,7 +187,7 @@ test("an assignment and an embed have the one page with its rules, and no goals"
   await page.goto("about:blank");
   await openAssignment(page, open);
   await expectOnePage(ECHO);
-}, IN_PARTS);
+}, SMALL_LAPTOP);
 
 test("on a phone, the question and its answer stand under the run", async ({ page, open }) => {
   await open(`#/${COMMIT}`);
@@ -201,7 +200,7 @@ test("on a phone, the question and its answer stand under the run", async ({ pag
   await button(dock, "Read on").tap();
   await expect(part(page, "lesson")).toContainText("How many copies");
   await expect(part(page, "verdict")).toBeInViewport(WHOLE);
-}, { ...PHONE, parts: true });
+}, PHONE);
 
 test("an answer that comes before the simulator plays when the run arrives", async ({ page, open }) => {
   const release = await holdDownloads(page, /netsplit-worker.*\.wasm/);
@@ -210,7 +209,7 @@ test("an answer that comes before the simulator plays when the run arrives", asy
   await guess(page);
   release();
   await expect.poll(() => clock(page)).toBeGreaterThan(75);
-}, IN_PARTS);
+}, SMALL_LAPTOP);
 
 test("a learner who turns the page during a Run gets the question of the new part", async ({ page, open }) => {
   const delays = await workerDelays(page);
@@ -224,7 +223,7 @@ test("a learner who turns the page during a Run gets the question of the new par
   await says(page, "caption", WAITS);
   await expect(origin(page)).toHaveText("Your code");
   await expect(label(page)).toHaveText("Part 1 is done.");
-}, IN_PARTS);
+}, SMALL_LAPTOP);
 
 test("the prerendered one page becomes the first part, unless its reader has scrolled", async ({ context, site }) => {
   for (const [top, offer] of [[0, "Read as one page"], [300, "Read in parts"]]) {
@@ -239,4 +238,4 @@ test("the prerendered one page becomes the first part, unless its reader has scr
     await expect(page.locator(".lesson-column")).toHaveJSProperty("scrollTop", top);
     await page.close();
   }
-}, { ...IN_PARTS, stills: true });
+}, { ...SMALL_LAPTOP, stills: true });

@@ -138,12 +138,12 @@ test("on a phone, a step of a story has one short sentence until a tap plays it"
 
 test("the header leads to the neighbours, and lists the path with the passed steps", async ({ page, open }) => {
   await open("#/glossary");
-  await storeRecords(page, { "follows-path": true, [`progress:${ECHO}`]: { seeds: 3, tried: true } });
-  await openTask(page, open, "01-messages/init");
-  await expect(link(page, /^Previous: /)).toHaveAttribute("href", `#/${ECHO}`);
+  await storeRecords(page, { [`progress:${ECHO}`]: { seeds: 3, tried: true } });
+  await openTask(page, open, "01-messages/init?road=short");
+  await expect(link(page, /^Previous: /)).toHaveAttribute("href", `#/${ECHO}?road=short`);
   await part(page, "steps-button").press("Enter");
   const list = part(page, "step-list");
-  await expect(list.locator("a:has([data-standing=passed])")).toHaveAttribute("href", `#/${ECHO}`);
+  await expect(list.locator("a:has([data-standing=passed])")).toHaveAttribute("href", `#/${ECHO}?road=short`);
   await expect(list.locator("[aria-current]")).toHaveAttribute("href", "#/01-messages/init");
   await assertAccessible(page);
   await list.locator(`a[href="#/${COMMIT}"]`).click();

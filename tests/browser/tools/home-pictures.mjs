@@ -2,9 +2,8 @@
 
 import { writeFileSync } from "node:fs";
 import UPNG from "upng-js";
-import { mistakes, run, setProgram, showColumn } from "../support/course.mjs";
+import { mistakes, readAsOnePage, run, setProgram, showColumn } from "../support/course.mjs";
 import { frameOf } from "../support/host.mjs";
-import { openAsOnePage } from "../support/parts.mjs";
 import { root } from "../support/paths.mjs";
 import { openSession } from "../support/session.mjs";
 
@@ -14,9 +13,9 @@ const SETTLE_MS = 1_500;
 
 async function learn({ page, open }) {
   const task = "07-consensus/commit-index";
-  await page.addInitScript(openAsOnePage);
   await open(`#/${task}`);
   await page.locator("#still").waitFor({ state: "detached" });
+  await readAsOnePage(page);
   await showColumn(page, "code");
   await setProgram(page, mistakes(task).find(({ text }) => text.includes("fails: needs-majority")).text);
   await run(page);

@@ -1,5 +1,6 @@
 // Chooses the walker's next move. A move is one step or a few, such as opening the menu and pressing Reset code.
 
+import { leaveAndGoBack, openSecondTab, pressClicker, reload } from "./place-moves.mjs";
 import { loadBackup, openLink, paste, pressEditorKey, reset, restore, run, takeSolution, type } from "./program-moves.mjs";
 
 const PAGE_KEYS = ["Escape", "F2", "F6"];
@@ -88,7 +89,6 @@ export async function wait(walker) {
 
 const pressPageKey = (walker) => walker.press(walker.random.pick(PAGE_KEYS));
 const pressLarger = (walker) => walker.click(walker.random.pick(walker.reachable.filter(({ name }) => LARGER.test(name))));
-const reload = (walker) => walker.load("reload", () => walker.page.reload());
 const goBack = (walker) => walker.load("go back", () => walker.page.goBack());
 const stopLongJob = (walker) => walker.follow(STOP_LONG_JOB);
 
@@ -103,7 +103,7 @@ function weightedMoves(walker) {
   const isAtPlace = view.address.includes(place.route.split("?")[0]);
   // "Break it by hand" takes a project's program to the sandbox.
   if (!isAtPlace && !view.address.includes("sandbox")) return [[returnToPlace, 1, true]];
-  const canEdit = isAtPlace && !view.hasModal;
+  const canEdit = isAtPlace && !view.hasModal && place.programs.length > 0;
   const hasProgram = canEdit && view.program !== undefined;
   return [
     [useControl, 600, walker.reachable.length > 0],
@@ -116,7 +116,10 @@ function weightedMoves(walker) {
     [pressLarger, 20, Boolean(walker.find(LARGER))],
     [dragSplitter, 20, view.splitters.length > 0],
     [goBack, 5, view.canGoBack],
-    [reload, 1, true],
+    [reload, 6, true],
+    [leaveAndGoBack, 8, !view.isFullScreen],
+    [openSecondTab, 4, true],
+    [pressClicker, 800, view.isPresenting],
     [returnToPlace, isAtPlace ? 2 : 100, true],
     [paste, 18, canEdit],
     [type, 15, hasProgram],

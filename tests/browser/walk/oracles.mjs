@@ -1,6 +1,7 @@
 // The rules that hold after every step of a walk. Each oracle returns a sentence for each violation.
 //
-// Three more rules belong to a move: waiting ends (`Walker.settle`), it changes no box (`wait`), and a kept program comes back (`restore`).
+// More rules belong to a move: waiting ends (`Walker.settle`), it changes no box (`wait`), a kept program comes back (`restore`),
+// and the address holds the place (place-moves.mjs).
 
 import { holds, marksOf, recordsOf, storedTexts } from "./ledger.mjs";
 
@@ -23,7 +24,8 @@ function unearnedProgress({ view, ledger, place }) {
     const lastStage = task.startsWith("projects/") ? Infinity : 1;
     return task === place.slot && Number(stage ?? lastStage) <= ledger.stageMax;
   }
-  const solved = recordsOf(view, "progress").filter(({ value }) => value.seeds > 0);
+  // A demo needs no program. The moves in place-moves.mjs check its tick.
+  const solved = recordsOf(view, "progress").filter(({ id, value }) => value.seeds > 0 && !id.startsWith("demo/"));
   return solved.filter(({ id }) => !isEarned(id)).map(({ id }) => `${id} counts as solved without a passing program.`);
 }
 

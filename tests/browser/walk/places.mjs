@@ -57,7 +57,9 @@ function taskPlace(task, query = "") {
   return { route: task + query, slot: task, programs: [solution, ...known, ...BROKEN] };
 }
 
-const demoPlace = (slug) => ({ route: `demo/${slug}`, slot: `demos/${slug}`, programs: LIVE_PROGRAMS });
+const demoPlace = (slug, query = "") => ({ route: `demo/${slug}${query}`, slot: `demos/${slug}`, programs: LIVE_PROGRAMS });
+// A game and a lecture have no editor.
+const playPlace = (route) => ({ route, slot: "", programs: [] });
 
 export const PLACES = {
   task: taskPlace(ECHO),
@@ -68,5 +70,10 @@ export const PLACES = {
   slider: demoPlace("quorums"),
   live: taskPlace("08-store/mvcc", "?program=starter&beside=mistake-half-a-commit"),
   pair: taskPlace("06-elections/persistent-vote", "?program=starter&beside=solution"),
+  road: taskPlace("06-elections/request-vote", "?road=short"),
+  "road-demo": demoPlace("gossip", "?road=short"),
+  puzzle: playPlace("demo/charged-twice"),
+  challenge: playPlace("demo/big-sale?road=system-design"),
+  lecture: playPlace("lecture?items=raft-log:1-2,lost-booking,big-sale"),
   sandbox: { route: "sandbox?start=own", slot: "demos/sandbox", programs: LIVE_PROGRAMS },
 };

@@ -108,6 +108,23 @@ function frameSizes() {
   return boxes.map((box) => `${box.offsetWidth}x${box.offsetHeight}`).join(" ");
 }
 
+// These say where the viewer is. A step that plays is on its way from its start to its result.
+function shownPlace() {
+  const texts = (selector) => all(selector).map((element) => element.textContent).join("|");
+  const phases = { running: "ready", playing: "idle", paused: "idle", waiting: "idle" };
+  const phaseOf = (element) => element && (phases[element.dataset.phase] ?? element.dataset.phase);
+  const guide = document.querySelector("#app .guide[data-step]");
+  return {
+    road: texts("#app .crumb-position"),
+    next: document.querySelector("#app a.neighbour[aria-label^=Next]")?.ariaLabel,
+    part: document.querySelector("#app .lecture")?.dataset.part,
+    step: guide && `${guide.dataset.step} ${phaseOf(guide)}`,
+    moves: all("#app .puzzle-message[aria-pressed=true]").map(nameOf).join("|") + texts("#app .puzzle-promise"),
+    design: texts("#app [data-slot] > button"),
+    day: phaseOf(document.querySelector("#app [data-test=challenge]")),
+  };
+}
+
 function view() {
   const modal = all(":modal").at(-1);
   const shows = (selector) => all(selector, modal).some(isShown);
@@ -115,6 +132,11 @@ function view() {
   return {
     controls: listed.map(describe),
     address: location.href,
+    place: JSON.stringify(shownPlace()),
+    // The address follows the viewer's own actions only while the clock stands, and never holds an edited program.
+    isPlaceInAddress: all("[data-playing=true], [data-test=edited-nodes]").length === 0,
+    isPresenting: all(".presenter").length > 0,
+    entry: navigation.currentEntry.key,
     size: `${innerWidth}x${innerHeight}`,
     frame: frameSizes(),
     splitters: all(".splitter", modal).filter(isShown).map((splitter) => ({ name: nameOf(splitter), box: boxOf(splitter) })),

@@ -31,7 +31,24 @@ export class Walker {
   }
 
   async start() {
-    const { page } = this;
+    await this.#prepare(this.page);
+    await this.load("open the place", () => this.page.goto(this.address));
+  }
+
+  /** Opens the present address in another tab, in which `look` runs. */
+  async inSecondTab(look) {
+    const first = this.page;
+    this.page = await first.context().newPage();
+    await this.page.setViewportSize(first.viewportSize());
+    await this.#prepare(this.page);
+    await this.load("open a second tab", () => this.page.goto(first.url()));
+    await look();
+    await this.page.close();
+    this.page = first;
+    await this.#look(0);
+  }
+
+  async #prepare(page) {
     page.on("dialog", (dialog) => dialog.accept());
     // With a listener, the browser opens no window to choose a file.
     page.on("filechooser", () => {});
@@ -39,7 +56,6 @@ export class Walker {
     await page.addInitScript({ path: fileURLToPath(new URL("probe.js", import.meta.url)) });
     // A run then plays one frame per step on every machine.
     await page.addInitScript(takeOverFrames);
-    await this.load("open the place", () => page.goto(this.address));
   }
 
   get address() {

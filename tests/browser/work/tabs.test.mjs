@@ -95,7 +95,7 @@ test("two tabs keep each other's answers", async ({ context, site }) => {
     await expect(part(third, "lesson")).toHaveAttribute("data-part", String(number));
     await says(third, "answer", "You said");
   }
-}, { ...LAPTOP, parts: true });
+}, LAPTOP);
 
 // Commit 390a15e2d wrote this storage and this backup. Echo has passed and has two other versions, and another task has an answer.
 const FORMAT_8 = JSON.parse(readFileSync(new URL("format-8.json", import.meta.url), "utf8"));
@@ -116,5 +116,5 @@ for (const source of ["storage", "backup"]) {
     await page.reload();
     const edited = { current: `${before.program.current}# more`, others: ["# second attempt\n"] };
     expect((await saveBackup(page)).tasks[ECHO]).toEqual({ ...before, program: edited });
-  }, { ...LAPTOP, parts: true });
+  }, LAPTOP);
 }

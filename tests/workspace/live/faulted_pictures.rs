@@ -162,7 +162,7 @@ fn untruths(source: &CourseSource, FaultedDemo { demo, runs_starter }: &FaultedD
 fn the_picture_of_a_demo_agrees_with_its_cluster_after_each_fault() {
     let source = course::built_in_course();
     let mut cases = Vec::new();
-    for demo in source.scan_demos().demos.into_iter().filter(|demo| demo.card.game.is_none()) {
+    for demo in source.scan_demos().demos.into_iter().filter(|demo| !demo.card.is_game()) {
         let ready = ReadyCluster::of(&demo.card.slug).and_then(|ready| ready.build(&demo));
         cases.extend(ready.map(|demo| FaultedDemo { demo, runs_starter: false }));
         if demo.card.has_code() && demo.cluster().is_some_and(|setup| setup.nodes_with_module().count() > 0) {

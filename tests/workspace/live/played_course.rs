@@ -34,7 +34,7 @@ fn within(place: &str, problems: Vec<String>) -> Vec<String> {
 
 fn problems_of_sides(demo: &Demo, sides: &[LabelledPlay]) -> Vec<String> {
     let drawable = drawable_sides(sides);
-    let hidden = if demo.card.game.is_none() { hidden_names(&drawable) } else { Vec::new() };
+    let hidden = if !demo.card.is_game() { hidden_names(&drawable) } else { Vec::new() };
     [illegible_steps(&drawable), guesses_in(sides, &drawable), hidden].concat()
 }
 
@@ -53,7 +53,7 @@ fn check_demos(is_chosen: impl Fn(&Demo) -> bool, checks_looks: bool) {
     let demos = Vec::from_iter(source.scan_demos().demos.into_iter().filter(is_chosen));
     let problems = judging::in_parallel(&demos, |demo| {
         let demo = Rc::new(demo.clone());
-        let problems = if checks_looks && demo.card.game.is_none() {
+        let problems = if checks_looks && !demo.card.is_game() {
             problems_with_looks(&source, &demo)
         } else {
             problems_of_sides(&demo, &play_sides(&source, &demo, false).unwrap())

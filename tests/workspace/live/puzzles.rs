@@ -85,9 +85,8 @@ fn a_rule_of_a_puzzle_that_never_applies_gets_a_warning() {
 #[test]
 fn the_programs_of_the_puzzles_fit_beside_their_diagrams() {
     let demos = tracks::scan_demos(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../tracks")).demos;
-    let programs = Vec::from_iter(
-        demos.iter().filter_map(|demo| Some([&demo.starter, &demo.puzzle.as_ref()?.mended_program])),
-    );
+    let programs =
+        Vec::from_iter(demos.iter().filter_map(|demo| Some([&demo.starter, &demo.puzzle()?.mended_program])));
     assert_eq!(programs.len(), 13);
     assert_eq!(
         programs.iter().flatten().flat_map(|program| program.lines()).find(|line| line.len() > 70),

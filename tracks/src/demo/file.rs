@@ -3,7 +3,7 @@
 use crate::challenge::Challenge;
 use crate::demo::slider::{self, SliderTable};
 use crate::demo::{
-    Demo, DemoButton, DemoCaption, DemoCard, DemoCast, DemoGame, DemoPicture, DemoStart, DemoStep,
+    Demo, DemoButton, DemoCaption, DemoCard, DemoCast, DemoKind, DemoPicture, DemoStart, DemoStep,
     PuzzleTable, Selector, tables,
 };
 use crate::number_ranges::plain_message;
@@ -169,13 +169,15 @@ impl DemoFile {
         let cast = self.cast();
         let puzzle = self.checked_puzzle(&start, text).map_err(|rule| rule.in_text(text))?;
         let starter_offset = self.starter_offset(text);
-        let card = DemoCard {
-            is_run: self.run.is_some(),
-            game: puzzle.as_ref().map(|puzzle| DemoGame::Puzzle(puzzle.sketch.clone())),
-            ..card
+        let (kind, start) = match (start, puzzle) {
+            (DemoStart::Cluster(setup), Some(puzzle)) => {
+                (DemoKind::Puzzle(puzzle.sketch.clone()), DemoStart::Puzzle(setup, Box::new(puzzle)))
+            }
+            (run @ DemoStart::Run(_), _) => (DemoKind::Run, run),
+            (cluster, _) => (DemoKind::Cluster, cluster),
         };
         Ok(Demo {
-            card: DemoCard { title: self.title, summary: self.summary, ..card },
+            card: DemoCard { title: self.title, summary: self.summary, kind, ..card },
             task: self.task,
             text: self.text,
             start,
@@ -195,17 +197,16 @@ impl DemoFile {
             slider: self.slider.into_iter().filter_map(SliderTable::into_position).collect(),
             pictures: self.pictures,
             thumbnail_step: self.thumbnail,
-            puzzle,
         })
     }
 
     fn into_challenge(self, challenge: &Challenge, card: DemoCard) -> Demo {
-        let game = if challenge.free_play {
-            DemoGame::FreePlay
+        let kind = if challenge.free_play {
+            DemoKind::FreePlay
         } else {
-            DemoGame::Challenge(challenge.sketched_tiers())
+            DemoKind::Challenge(challenge.sketched_tiers())
         };
-        let card = DemoCard { title: self.title, summary: self.summary, game: Some(game), ..card };
+        let card = DemoCard { title: self.title, summary: self.summary, kind, ..card };
         let mut demo = Demo::new(card, DemoStart::Challenge(challenge.pack()));
         demo.task = self.task;
         demo.text = self.text;

@@ -29,7 +29,7 @@ mod text;
 
 pub use action::{DemoAction, MessageSelector, NumberedMessage};
 pub use caption::{DemoCaption, FilledCaption};
-pub use card::{DemoCard, DemoGame};
+pub use card::{DemoCard, DemoKind};
 pub use condition::StepCondition;
 pub use derived::{CaptionedMoment, ProgramRun, derive_steps};
 pub use editing::{EditedStep, SettingsEditor, settings_of_run, settings_of_setup};
@@ -82,6 +82,8 @@ pub enum DemoStart {
     Cluster(LiveSetup),
     /// The run of a task, or two side by side.
     Run(RunAddress),
+    /// A cluster whose messages the player spoils.
+    Puzzle(LiveSetup, Box<Puzzle>),
     /// The day of whichever design the player chooses.
     Challenge(PackedChallenge),
 }
@@ -119,7 +121,6 @@ pub struct Demo {
     pub pictures: Vec<DemoPicture>,
     /// The step that ends at the demo's key moment, counted from 1.
     pub thumbnail_step: Option<usize>,
-    pub puzzle: Option<Puzzle>,
 }
 
 /// How the processes appear on the arena.
@@ -185,14 +186,13 @@ impl Demo {
             live_slider: None,
             pictures: Vec::new(),
             thumbnail_step: None,
-            puzzle: None,
         }
     }
 
     #[must_use]
     pub const fn cluster(&self) -> Option<&LiveSetup> {
         match &self.start {
-            DemoStart::Cluster(setup) => Some(setup),
+            DemoStart::Cluster(setup) | DemoStart::Puzzle(setup, _) => Some(setup),
             DemoStart::Run(_) | DemoStart::Challenge(_) => None,
         }
     }
@@ -205,25 +205,24 @@ impl Demo {
 
     /// Puts a program on the nodes of a cluster that `is_edited` accepts.
     pub fn set_program(&mut self, source: &str, is_edited: impl Fn(&str) -> bool) {
-        if let DemoStart::Cluster(setup) = &mut self.start {
+        if let DemoStart::Cluster(setup) | DemoStart::Puzzle(setup, _) = &mut self.start {
             *setup = setup.with_program(source, is_edited);
         }
     }
 
     #[must_use]
     pub const fn run(&self) -> Option<&RunAddress> {
-        match &self.start {
-            DemoStart::Cluster(_) | DemoStart::Challenge(_) => None,
-            DemoStart::Run(address) => Some(address),
-        }
+        if let DemoStart::Run(address) = &self.start { Some(address) } else { None }
+    }
+
+    #[must_use]
+    pub fn puzzle(&self) -> Option<&Puzzle> {
+        if let DemoStart::Puzzle(_, puzzle) = &self.start { Some(puzzle) } else { None }
     }
 
     #[must_use]
     pub fn challenge(&self) -> Option<Challenge> {
-        match &self.start {
-            DemoStart::Cluster(_) | DemoStart::Run(_) => None,
-            DemoStart::Challenge(packed) => Some(packed.unpack()),
-        }
+        if let DemoStart::Challenge(packed) = &self.start { Some(packed.unpack()) } else { None }
     }
 
     /// Returns the program that the nodes run until the viewer edits it, or `None` if they run a module or a task's program.

@@ -66,7 +66,7 @@ impl PuzzleRun {
     /// # Errors
     /// Returns a sentence if the program has failed, or the run is too long.
     pub fn read(demo: &Demo, attempt: &PuzzleAttempt, slice: LiveSlice) -> Result<Self, String> {
-        let (puzzle, setup) = demo.puzzle.as_ref().zip(demo.cluster()).expect("only a puzzle has such a run");
+        let (puzzle, setup) = demo.puzzle().zip(demo.cluster()).expect("only a puzzle has such a run");
         if let Some(error) = slice.diagnostics.iter().find(|found| found.severity != Severity::Note) {
             return Err(error.message.clone());
         }

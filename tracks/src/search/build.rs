@@ -2,7 +2,7 @@
 
 use super::messages::{PHRASE_WORDS, words};
 use super::{EntryKind, FailureIndex, SearchEntry, SearchField, SearchIndex};
-use crate::demo::{Demo, DemoGame};
+use crate::demo::{Demo, DemoKind};
 use crate::glossary::GlossaryTerm;
 use crate::{CourseScan, LearningPath, Task, Track};
 use std::collections::{BTreeMap, BTreeSet};
@@ -65,11 +65,11 @@ fn lesson_words(task: &Task) -> BTreeSet<String> {
 
 fn demo_entry(demo: &Demo) -> SearchEntry {
     SearchEntry {
-        kind: match demo.card.game {
-            Some(DemoGame::Puzzle(_)) => EntryKind::Puzzle,
-            Some(DemoGame::Challenge(_)) => EntryKind::Challenge,
-            Some(DemoGame::FreePlay) => EntryKind::Page,
-            None => EntryKind::Demo,
+        kind: match demo.card.kind {
+            DemoKind::Puzzle(_) => EntryKind::Puzzle,
+            DemoKind::Challenge(_) => EntryKind::Challenge,
+            DemoKind::FreePlay => EntryKind::Page,
+            DemoKind::Cluster | DemoKind::Run => EntryKind::Demo,
         },
         address: format!("demo/{}", demo.card.slug),
         title: demo.card.title.clone(),

@@ -44,6 +44,8 @@ pub enum StyleRule {
     WorkMarker,
     /// Styles work in the oldest browsers that the README names.
     NewCss,
+    /// One file of the page reads and writes the browser's address.
+    AddressOwner,
     /// In Rust, and in other new and changed code, a statement binds only one new value.
     PackedStatement,
 }
@@ -104,6 +106,13 @@ mod tests {
             assert_eq!(rules("a.css", &format!("/* A. */\n{style}")), [(StyleRule::NewCss, 2)]);
         }
         assert_eq!(rules("a.css", "/* A. */\na { float: left; margin-inline-start: 0 }"), []);
+    }
+
+    #[test]
+    fn only_one_file_of_the_page_reaches_the_address() {
+        let text = "//! A.\nlet hash = window.location().hash();\n";
+        assert_eq!(rules("playground-ui/src/pages/demo.rs", text), [(StyleRule::AddressOwner, 2)]);
+        assert_eq!(rules("playground-ui/src/address/bar.rs", text), []);
     }
 
     #[test]

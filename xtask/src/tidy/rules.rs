@@ -32,6 +32,20 @@ const WORK_MARKERS: [(&str, &str); 2] = [("TO", "DO"), ("FIX", "ME")];
 const NEW_CSS: [&str; 4] =
     ["float:inline-start", "float:inline-end", "clear:inline-start", "clear:inline-end"];
 
+const PAGE_SOURCES: &str = "playground-ui/";
+const ADDRESS_OWNER: &str = "playground-ui/src/address/bar.rs";
+/// These lead to the browser's address or its history. The simulator's histories have methods of the same name.
+const ADDRESS_ACCESS: [&str; 8] = [
+    ".location()",
+    "window.history()",
+    "()?.history()",
+    ".document_uri()",
+    "js_namespace = netsplitAddress)",
+    "netsplitTyping",
+    "netsplitHistoryEntry",
+    "prerender::fragment()",
+];
+
 impl RepositoryFile<'_> {
     pub fn extension(&self) -> &str {
         let name = self.path.rsplit('/').next().unwrap_or(self.path);
@@ -64,6 +78,7 @@ pub fn check(source: &RepositoryFile<'_>) -> Vec<StyleViolation> {
         violations.extend(check_machine_path(source, number, line));
         violations.extend(check_work_marker(source, number, line));
         violations.extend(check_new_css(source, number, line));
+        violations.extend(check_address_owner(source, number, line));
     }
     violations
 }
@@ -125,4 +140,13 @@ fn check_new_css(source: &RepositoryFile<'_>, number: usize, line: &str) -> Opti
     let declaration = NEW_CSS.iter().find(|declaration| compact.contains(**declaration))?;
     let message = format!("Chrome 108 ignores {declaration}; use left or right");
     Some(source.violation(number, StyleRule::NewCss, message))
+}
+
+fn check_address_owner(source: &RepositoryFile<'_>, number: usize, line: &str) -> Option<StyleViolation> {
+    if !source.path.starts_with(PAGE_SOURCES) || source.path == ADDRESS_OWNER {
+        return None;
+    }
+    let access = ADDRESS_ACCESS.iter().find(|access| line.contains(**access))?;
+    let message = format!("{access} reaches the browser's address; use `Address`, `amend` or `use_address`");
+    Some(source.violation(number, StyleRule::AddressOwner, message))
 }

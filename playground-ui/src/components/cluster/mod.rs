@@ -23,21 +23,18 @@ pub use still::ClusterStill;
 pub use switch::{NARROW, SceneSwitch, named_view};
 pub use text::{ClusterText, process_facts};
 
-use super::controls::dom::{has_modifier, targets};
 use crate::animator::Animator;
-use crate::components::controls::keys::shortcut;
 use crate::components::controls::popup::use_popup;
 use crate::components::lazy::{AppPart, lazy};
 use crate::components::{Icon, IconKind, InMenu, MenuGroup};
 use crate::hooks::{use_animator, use_clock};
 use crate::session::RunPreview;
 use crate::strings::cluster as texts;
-use crate::view::{PageView, is_framed};
 use caption::ClusterCaption;
 use picture::ClusterTarget;
 use std::rc::Rc;
 use switch::StepViewSwitch;
-use trace::{EventId, ProcessId, Time};
+use trace::{EventId, ProcessId};
 use transport::TransportBar;
 use yew::prelude::*;
 
@@ -89,8 +86,7 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
     use_clock(animator, &node);
     let is_playing = use_animator(animator, Animator::is_playing);
     html! {
-        <div ref={node} class="cluster" data-test="cluster" data-playing={is_playing.to_string()}
-            onkeydown={animator.callback(handle_key)}>
+        <div ref={node} class="cluster" data-test="cluster" data-playing={is_playing.to_string()}>
             <div class="cluster-frame">
                 if let Some(scene) = &props.scene { { scene.emit(props.clone()) } } else { <ClusterScene ..props.clone() /> }
                 { props.overlay.clone() }
@@ -115,8 +111,7 @@ fn ClusterFooter(props: &ClusterViewProps) -> Html {
     let has_legend = use_state(|| false);
     let has_text = use_state(|| false);
     // Beside the switch of a narrow embed, these two have room only in a menu.
-    let has_menu =
-        use_animator(animator, |animator| animator.step_view().is_some()) && PageView::current().is_embed();
+    let has_menu = use_animator(animator, |animator| animator.step_view().is_some());
     let menu = use_node_ref();
     let is_menu_open = use_popup(&menu, Some(".cluster-more > div > button"));
     let toggle = |label: &'static str, is_open: UseStateHandle<bool>| {
@@ -146,30 +141,4 @@ fn ClusterFooter(props: &ClusterViewProps) -> Html {
             if *has_text { { lazy(AppPart::ClusterText, props.clone()) } }
         </>
     }
-}
-
-/// The full stop, Page Up and Page Down are what a presenter's remote control sends.
-fn handle_key(animator: &Animator, event: KeyboardEvent) {
-    let is_in = |selector| targets(&event, selector);
-    let has_own_keys =
-        is_in(".dialog, select, textarea, [role=menu], input:not(.scrubber-input, [type=checkbox])");
-    if has_own_keys || event.default_prevented() || has_modifier(&event) {
-        return;
-    }
-    match shortcut(&event).as_str() {
-        " " if is_in("button, summary, [type=checkbox]") => return,
-        " " | "." => animator.toggle(),
-        key @ ("ArrowLeft" | "ArrowRight") => animator.step(key == "ArrowRight"),
-        "PageUp" | "PageDown" if is_in(".session:has(.guide[data-step])") => return,
-        // In a frame, these keys must lead back to the slides, and a live session has no last moment.
-        "PageUp" | "PageDown" if is_framed() && is_in(".session") => return,
-        key @ ("PageUp" | "PageDown") if is_framed() && animator.is_at_edge(key == "PageDown") => return,
-        key @ ("PageUp" | "PageDown") => animator.jump(key == "PageDown"),
-        key @ ("Home" | "End") => {
-            animator.seek(if key == "End" { Time(u64::MAX) } else { Time::ZERO });
-            animator.pause();
-        }
-        _ => return,
-    }
-    event.prevent_default();
 }

@@ -4,15 +4,16 @@ use super::arena::ClusterArena;
 use super::still_cases::still_cases;
 use super::switch::{NARROW, WITHOUT_SHOW, named_view, shown_picture};
 use super::{AnimatorProps, ClusterViewProps};
+use crate::address::{PageVisit, Parameter};
 use crate::animator::Animator;
 use crate::components::DataDrawing;
 use crate::hooks::{
     AssumedSize, measured_text_scale, use_animator, use_media_query, use_size, with_assumed_size,
 };
+use crate::host::Host;
 use crate::prerender;
 use crate::session::RunPreview;
 use crate::strings::{cluster as texts, live_run};
-use crate::view::{PageView, fragment, parameter};
 use picture::{DrawingOptions, DrawnSize, Sentence, StepView, draw_picture};
 use std::rc::Rc;
 use trace::{ProcessKind, Value};
@@ -58,7 +59,7 @@ pub fn ClusterScene(props: &ClusterViewProps) -> Html {
         (animator.clone(), props.preview.as_ref().map(|preview| preview.cursor)),
         |(animator, cursor)| animator.set_preview(*cursor),
     );
-    let is_embed = *use_memo((), |()| PageView::current().is_embed());
+    let is_embed = Host::current().is_embed();
     let is_narrow = use_media_query(NARROW);
     let view = use_animator(animator, Animator::step_view);
     // The arena stands in for a picture that has no data yet.
@@ -193,7 +194,7 @@ fn RunPicture(
     let text_scale = measured_text_scale();
     // The height of a snug picture follows its scale, so it must not decide that scale.
     let room = DrawnSize::new(width, snug_in.unwrap_or(height));
-    let scale_min = if *keeps_type || PageView::current().is_embed() { 1.0 } else { SCALE_MIN };
+    let scale_min = if *keeps_type || Host::current().is_embed() { 1.0 } else { SCALE_MIN };
     let scale = for_large_text(picture_scale(size, *is_projected, scale_min), text_scale, room);
     // A measured height is rounded, and half a pixel too much would make the picture scroll.
     let rounding = if view.is_some() { 1.0 } else { 0.0 };
@@ -208,7 +209,7 @@ fn RunPicture(
             if let Some(data) = data.filter(|_| width > 0.0) {
                 <DataDrawing {data} {named} {sentence} {beside} {palette} {emphasis} width={(width / scale).round()} height_max={height_max.round()}
                     is_centred={snug_in.is_none() && view.is_none()} {growth_max} {keeps_type} {is_projected}
-                    reserve={(*keeps_type || PageView::current().is_embed()).then_some(reserve)} />
+                    reserve={(*keeps_type || Host::current().is_embed()).then_some(reserve)} />
             } else {
                 <p>{ if is_pending { texts::DRAWING } else { texts::NO_DATA } }</p>
             }
@@ -225,7 +226,7 @@ fn chosen_part(data: Rc<Value>, view: Option<&StepView>) -> Rc<Value> {
     let Value::List(pictures) = &*data else {
         return data;
     };
-    let Some(index) = parameter(&fragment(), "show").and_then(shown_picture) else {
+    let Some(index) = PageVisit::current().address.get(Parameter::Show).and_then(shown_picture) else {
         return data;
     };
     pictures.get(index).cloned().map_or_else(|| Rc::clone(&data), Rc::new)

@@ -1,11 +1,12 @@
 //! The buttons that switch a scene between its cluster and its data.
 
 use super::AnimatorProps;
+use crate::address::{PageVisit, Parameter};
 use crate::hooks::use_animator;
+use crate::host::Host;
 use crate::prerender;
 use crate::session::FIGURE_SHOWS;
 use crate::strings::cluster as texts;
-use crate::view::{PageView, fragment, parameter};
 use picture::StepView;
 use yew::prelude::*;
 
@@ -19,7 +20,7 @@ const VIEWS: [(&str, &str); 3] =
 
 /// Returns the index in [`VIEWS`] that the address asks for.
 pub fn named_view() -> Option<usize> {
-    parameter(&fragment(), "show").and_then(view_of)
+    PageVisit::current().address.get(Parameter::Show).and_then(view_of)
 }
 
 fn view_of(show: &str) -> Option<usize> {
@@ -44,7 +45,7 @@ pub fn SceneSwitch(props: &AnimatorProps) -> Html {
     let has_one_view = use_animator(&props.animator, |animator| animator.step_view().is_some());
     let chosen = use_state(named_view);
     let usual = if is_alone { 2 } else { 0 };
-    if prerender::IS_ACTIVE && has_picture && PageView::current().figure_control().is_some() {
+    if prerender::IS_ACTIVE && has_picture && Host::current().figure_control().is_some() {
         // `www/boot/fits.js` keeps the mark that fits the address, and `still.css` shows its scene.
         let mark = |show: &str| {
             let (shown, _) = VIEWS[view_of(show).unwrap_or(usual)];

@@ -1,6 +1,6 @@
 //! Finds, focuses and scrolls to elements by CSS selectors.
 
-use crate::view::may_take_focus;
+use crate::browser::may_take_focus;
 use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlElement, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
@@ -23,7 +23,7 @@ pub fn find(parent: &NodeRef, selector: &str) -> Option<Element> {
 }
 
 pub fn find_in_page(selector: &str) -> Option<Element> {
-    crate::view::document()?.query_selector(selector).ok()?
+    crate::browser::document()?.query_selector(selector).ok()?
 }
 
 /// Something that arrives late must then leave the focus and the editor's file alone.
@@ -49,7 +49,7 @@ pub fn reveal(parent: &NodeRef, selector: &str) {
 /// Returns whether at least half of the element's height is in the window.
 pub fn is_mostly_visible(element: &Element) -> bool {
     let area = element.get_bounding_client_rect();
-    let root = crate::view::document().and_then(|document| document.document_element());
+    let root = crate::browser::document().and_then(|document| document.document_element());
     root.is_some_and(|root| {
         (0.0..f64::from(root.client_height())).contains(&(area.top() + area.height() / 2.0))
     })
@@ -67,8 +67,8 @@ pub fn go_to(selector: &str) {
 
 /// Brings an element to the top, below the header. Unlike `scrollIntoView`, this leaves the page around a frame alone.
 pub fn scroll_window_to(element: &Element) {
-    let Some(window) = crate::view::window() else { return };
-    let margin = crate::view::computed_style(element, "scroll-margin-top");
+    let Some(window) = crate::browser::window() else { return };
+    let margin = crate::browser::computed_style(element, "scroll-margin-top");
     let margin = margin.map_or(0.0, |text| js_sys::parse_float(&text));
     window.scroll_by_with_x_and_y(0.0, element.get_bounding_client_rect().top() - margin);
 }

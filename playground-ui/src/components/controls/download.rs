@@ -1,7 +1,7 @@
 //! Hands a file to the browser's downloads.
 
 use crate::strings::saving;
-use crate::{fetch, view};
+use crate::{browser, fetch};
 use gloo::timers::callback::Timeout;
 use wasm_bindgen::{JsCast as _, JsValue};
 use web_sys::{Blob, BlobPropertyBag, HtmlElement, Url};
@@ -16,7 +16,7 @@ pub fn save_file(name: &str, content: &Blob) -> Result<(), String> {
 
 fn start_download(name: &str, content: &Blob) -> Result<(), JsValue> {
     let url = Url::create_object_url_with_blob(content)?;
-    let link = view::document().ok_or("no document")?.create_element("a")?;
+    let link = browser::document().ok_or("no document")?.create_element("a")?;
     link.set_attribute("href", &url)?;
     link.set_attribute("download", name)?;
     link.unchecked_into::<HtmlElement>().click();
@@ -37,7 +37,7 @@ pub fn save_bytes(name: &str, content: &[u8]) -> Result<(), String> {
 pub fn save_or_alert(name: &str, content: &[u8]) -> bool {
     let Err(message) = save_bytes(name, content) else { return true };
     // A frame that forbids alerts leaves no way to tell the user.
-    _ = view::window().map(|window| window.alert_with_message(&message));
+    _ = browser::window().map(|window| window.alert_with_message(&message));
     false
 }
 

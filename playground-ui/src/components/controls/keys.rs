@@ -16,7 +16,7 @@ pub fn shortcut(event: &KeyboardEvent) -> String {
 
 /// Gives the shortcuts in a text the names that they have on the viewer's keyboard.
 pub fn for_this_keyboard(text: &str) -> String {
-    let platform = crate::view::window().and_then(|window| window.navigator().platform().ok());
+    let platform = crate::browser::window().and_then(|window| window.navigator().platform().ok());
     let is_apple = platform.is_some_and(|name| name.starts_with("Mac") || name.starts_with("iP"));
     let names = if is_apple { &APPLE_NAMES[..] } else { &[] };
     names.iter().fold(text.to_owned(), |text, (usual, apple)| text.replace(usual, apple))

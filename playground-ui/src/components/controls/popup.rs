@@ -35,7 +35,7 @@ pub fn use_popup(root: &NodeRef, commands: Option<&'static str>) -> UseStateHand
         }
     };
     use_effect_with(*is_open, move |is_open| {
-        let listeners = crate::view::window().filter(|_| *is_open).map(|window| {
+        let listeners = crate::browser::window().filter(|_| *is_open).map(|window| {
             let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
             ["pointerdown", "focusin", "keydown", "click"]
                 .map(|name| EventListener::new_with_options(&window, name, options, on_event.clone()))

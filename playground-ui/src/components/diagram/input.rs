@@ -1,10 +1,10 @@
 //! Translates keyboard, wheel and pointer input on the diagram into actions.
 
 use super::scene::GUTTER_WIDTH;
+use crate::browser::{is_framed, text_scale};
 use crate::components::controls::dom::has_modifier;
 use crate::components::controls::keys::shortcut;
 use crate::state::{RunViewAction, RunViewState, ViewportChange};
-use crate::view::{is_framed, text_scale};
 use gloo::events::{EventListener, EventListenerOptions};
 use picture::{DrawnPoint, Scene};
 use std::cell::RefCell;

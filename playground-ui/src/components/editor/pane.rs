@@ -8,9 +8,9 @@ use crate::components::{InMenu, MenuGroup, PlainGroup};
 use crate::editor::{EditorEvent, EditorHandle, EditorMark, FunctionTag, TracedLine};
 use crate::hooks::ProgramSlot;
 use crate::state::{LineJump, TaskAction};
+use crate::store::{self, StoragePlace};
 use crate::strings::external;
 use crate::strings::task::editor as texts;
-use crate::view::{PageView, has_tab_storage};
 use std::rc::Rc;
 use tracks::{Task, source};
 use web_sys::HtmlSelectElement;
@@ -161,7 +161,7 @@ pub fn EditorFooter(props: &EditorPaneProps) -> Html {
         on_action.emit(TaskAction::ShowFile(None));
     });
     let message = status_message(props);
-    let is_routine = message == texts::saved(false);
+    let is_routine = message == texts::SAVED;
     html! {
         <>
             <SavedVersions slot={ProgramSlot::new(&task.id, &task.starter)} {program} editor={editor.clone()}
@@ -189,9 +189,15 @@ fn status_message(props: &EditorPaneProps) -> &'static str {
         texts::GIVEN_TITLE
     } else if props.was_reset && props.program == props.task.starter {
         texts::RESET_DONE
-    } else if has_tab_storage() {
-        texts::SAVED_IN_TAB
     } else {
-        texts::saved(PageView::current().is_embed())
+        saved_note()
+    }
+}
+
+pub fn saved_note() -> &'static str {
+    match store::place() {
+        StoragePlace::Browser => texts::SAVED,
+        StoragePlace::Frame => texts::SAVED_IN_FRAME,
+        StoragePlace::Tab => texts::SAVED_IN_TAB,
     }
 }

@@ -1,25 +1,26 @@
 //! Turns the run on screen into a draft for the demo editor.
 
 use super::EmbedFormProps;
-use crate::route::Route;
+use crate::address::{Address, Parameter, Route};
 use crate::session::LiveSession;
 use crate::store::demos;
 use crate::strings::embed as texts;
-use crate::view::{fragment, parameter};
 use tracks::RunAddress;
 use tracks::demo::{
     DemoText, RESULT_PROMPT, StepMoment, record_sentence, settings_of_run, settings_of_setup,
 };
 
-/// Returns the address at which the editor has this run. `start` has the parameters that the dialog has chosen.
-pub fn editor_address(props: &EmbedFormProps, start: &str) -> Result<String, &'static str> {
+/// Returns the address at which the editor has this run. `start` is the place that the dialog has chosen.
+pub fn editor_address(props: &EmbedFormProps, start: Option<&Address>) -> Result<Address, &'static str> {
     let text = match (&props.route, &props.session) {
-        (Route::Demo { slug }, _) => return Ok(format!("#/{}", demos::draft_id(slug))),
+        (Route::Demo { slug }, _) => return Ok(Address::parse(&demos::draft_id(slug))),
         (Route::SharedDemo, _) => shared_file().ok_or(texts::NO_DRAFT)?,
         (_, Some(session)) => of_session(session)?,
-        (route, None) => {
-            let program = if parameter(start, "program").is_some() { "" } else { "&program=solution" };
-            let address = RunAddress::parse(&format!("{}?{program}{start}", route.to_path()));
+        (_, None) => {
+            let start = start.expect("a task can always be embedded");
+            let run =
+                start.clone().with(Parameter::Program, start.get(Parameter::Program).unwrap_or("solution"));
+            let address = RunAddress::parse(&run.to_string());
             settings_of_run(&props.title, &address.expect("the address names a task and a program"))
         }
     };
@@ -28,7 +29,7 @@ pub fn editor_address(props: &EmbedFormProps, start: &str) -> Result<String, &'s
 }
 
 fn shared_file() -> Option<String> {
-    DemoText::decode(&links::decode_bytes(parameter(&fragment(), "file")?).ok()?).ok()
+    DemoText::decode(&links::decode_bytes(Address::current().get(Parameter::File)?).ok()?).ok()
 }
 
 /// The viewer's actions become the first step.

@@ -5,10 +5,11 @@ use super::picture::PictureButtons;
 use super::snippet::EmbedSnippet;
 use super::starts::session_starts;
 use super::{EmbedFormProps, EmbedStart, snippet_box};
+use crate::address::{Address, Parameter, Route};
 use crate::components::controls::form::{FormValues, labelled, select_field, select_option};
-use crate::route::Route;
+use crate::components::frame::OnSite;
 use crate::strings::embed as texts;
-use crate::view::{go_to, is_player, parameter};
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// The light theme's `--accent`.
@@ -17,47 +18,62 @@ const DEFAULT_ACCENT: &str = "#1b4f94";
 #[component]
 pub fn EmbedForm(props: &EmbedFormProps) -> Html {
     let EmbedFormProps { route, title, starts, session } = props;
-    let starts = use_memo((), |()| {
-        session.as_ref().map_or_else(|| starts.clone(), |session| session_starts(session).into())
+    // A game has neither steps to write nor a cluster to draw, and always has all its controls.
+    let is_game = session.is_none() && starts.is_empty();
+    let starts = use_memo((), |()| match session {
+        Some(session) => session_starts(session, route).into(),
+        None if is_game => {
+            Rc::from([EmbedStart { label: String::new(), address: Address::current().content_at(route) }])
+        }
+        None => Rc::clone(starts),
     });
     let starts = &**starts;
     let form = use_node_ref();
     let update = use_force_update();
     let refusal = use_state(|| "");
-    let page = route.embed_url();
     let values = FormValues::read(&form);
     let drafted = props.clone();
     let start = chosen_start(starts, values.as_ref());
     let set_refusal = refusal.setter();
-    let on_edit = move |_| match editor_address(&drafted, start.as_deref().unwrap_or_default()) {
-        Ok(address) => go_to(&address),
+    let controls = start.as_ref().filter(|_| !is_game).map(offered_controls);
+    let snippet = result(start.clone(), title, values.as_ref());
+    let on_edit = move |_| match editor_address(&drafted, start.as_ref()) {
+        Ok(address) => address.open(),
         Err(reason) => set_refusal.set(reason),
     };
     html! {
         <>
-            <form ref={&form} class="form" oninput={move |_| update.force_update()}>{ fields(route, starts, values.as_ref()) }</form>
-            { result(&page, title, starts, values.as_ref()) }
-            if !is_player() {
-                <div class="embed-picture">
+            <form ref={&form} class="form" oninput={move |_| update.force_update()}>{ fields(starts, controls) }</form>
+            { snippet }
+            if !is_game {
+                <OnSite><div class="embed-picture">
                     <p class={if refusal.is_empty() { "quiet" } else { "form-error" }} role="status">
                         { if refusal.is_empty() { texts::OWN_STEPS } else { *refusal } }
                     </p>
                     <button type="button" class="button" onclick={on_edit}>{ texts::WRITE_STEPS }</button>
-                </div>
+                </div></OnSite>
+                <PictureButtons slug={route.to_path().rsplit('/').next().unwrap_or_default().to_owned()} {title} session={session.clone()} />
             }
-            <PictureButtons slug={page.rsplit('/').next().unwrap_or_default().to_owned()} {title} session={session.clone()} />
         </>
     }
 }
 
 /// There are no `values` during the first render of the form.
-fn chosen_start(starts: &[EmbedStart], values: Option<&FormValues>) -> Option<String> {
+fn chosen_start(starts: &[EmbedStart], values: Option<&FormValues>) -> Option<Address> {
     let chosen = values.and_then(|values| values.text(texts::START));
-    chosen.or_else(|| starts.first().map(|start| start.parameters.clone()))
+    chosen.map(|text| Address::parse(&text)).or_else(|| starts.first().map(|start| start.address.clone()))
 }
 
-fn fields(route: &Route, starts: &[EmbedStart], values: Option<&FormValues>) -> Html {
-    let is_run = chosen_start(starts, values).is_some_and(|start| parameter(&start, "program").is_some());
+fn offered_controls(start: &Address) -> &'static [(&'static str, &'static str)] {
+    match start.route {
+        _ if start.has(Parameter::Program) => &texts::RUN_CONTROLS,
+        Route::Task { .. } => &texts::TASK_CONTROLS,
+        Route::Sandbox => &texts::SESSION_CONTROLS[..3],
+        _ => &texts::SESSION_CONTROLS,
+    }
+}
+
+fn fields(starts: &[EmbedStart], controls: Option<&[(&str, &str)]>) -> Html {
     let select = |label, options: &[(&str, &str)]| {
         let numbered = options.iter().enumerate();
         select_field(
@@ -65,42 +81,40 @@ fn fields(route: &Route, starts: &[EmbedStart], values: Option<&FormValues>) -> 
             numbered.map(|(index, (value, text))| select_option(value, text, index == 0)).collect(),
         )
     };
-    let starts: Vec<_> =
-        starts.iter().map(|start| (start.parameters.as_str(), start.label.as_str())).collect();
-    let controls: &[_] = match route {
-        _ if is_run => &texts::RUN_CONTROLS,
-        Route::Task { .. } => &texts::TASK_CONTROLS,
-        Route::Sandbox => &texts::SESSION_CONTROLS[..3],
-        _ => &texts::SESSION_CONTROLS,
-    };
+    let addresses = Vec::from_iter(starts.iter().map(|start| start.address.to_string()));
+    let starts = Vec::from_iter(
+        addresses.iter().zip(starts).map(|(address, start)| (address.as_str(), start.label.as_str())),
+    );
     let accent =
         html! { <input class="field" type="color" name={texts::ACCENT} ~defaultValue={DEFAULT_ACCENT} /> };
     Html::from_iter([
         select(texts::FORMAT, &texts::FORMATS),
-        select(texts::CONTROLS, controls),
+        controls.map(|controls| select(texts::CONTROLS, controls)).unwrap_or_default(),
         select(texts::THEME, &texts::THEMES),
         labelled(texts::ACCENT, accent),
         if starts.len() > 1 { select(texts::START, &starts) } else { Html::default() },
     ])
 }
 
-fn result(page: &str, title: &str, starts: &[EmbedStart], values: Option<&FormValues>) -> Html {
-    let Some(mut parameters) = chosen_start(starts, values) else {
+fn result(start: Option<Address>, title: &str, values: Option<&FormValues>) -> Html {
+    let Some(mut address) = start else {
         return html! { <p class="form-error">{ texts::NO_START }</p> };
     };
     let value = |name| values?.text(name).filter(|value| value != DEFAULT_ACCENT);
-    for (name, field) in
-        [("&controls=", texts::CONTROLS), ("&theme=", texts::THEME), ("&accent=", texts::ACCENT)]
-    {
-        if let Some(value) = value(field) {
-            parameters.extend([name, value.trim_start_matches('#')]);
-        }
+    for (parameter, field) in [
+        (Parameter::Controls, texts::CONTROLS),
+        (Parameter::Theme, texts::THEME),
+        (Parameter::Accent, texts::ACCENT),
+    ] {
+        address = address.with(parameter, value(field).unwrap_or_default().trim_start_matches('#'));
     }
-    let snippet = EmbedSnippet { page, title, parameters: &parameters };
+    let url = address.frame_url();
+    let (start_page, _) = url.split_once("#/").expect("the address of a frame has its route in the fragment");
+    let snippet = EmbedSnippet { start_page, title, address: &address };
     let text = AttrValue::from(match value(texts::FORMAT).as_deref() {
         Some("script") => snippet.element(),
-        Some(_) => snippet.address(),
+        Some(_) => snippet.url(),
         None => snippet.iframe(),
     });
-    snippet_box(text, texts::COPY, &snippet.address())
+    snippet_box(text, texts::COPY, &snippet.url())
 }

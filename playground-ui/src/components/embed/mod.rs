@@ -15,8 +15,8 @@ pub use form::EmbedForm;
 use super::controls::copy::CopyButton;
 use super::controls::dialog::Dialog;
 use super::lazy::{AppPart, lazy};
+use crate::address::{Address, Route};
 use crate::components::{InMenu, MenuGroup};
-use crate::route::Route;
 use crate::session::LiveSession;
 use crate::strings::embed as texts;
 use std::rc::Rc;
@@ -26,15 +26,14 @@ use yew::prelude::*;
 #[derive(PartialEq)]
 pub struct EmbedStart {
     pub label: String,
-    /// Each parameter has the form `&name=value`.
-    pub parameters: String,
+    pub address: Address,
 }
 
 #[derive(Properties, PartialEq)]
 pub struct EmbedMenuProps {
     pub route: Route,
     pub title: AttrValue,
-    /// Returns the places to choose from. The first one is the default. For a session, the dialog finds them itself.
+    /// Returns the places to choose from. The first one is the default. For a demo, the dialog finds them itself.
     #[prop_or_default]
     pub on_open: Option<Callback<(), Vec<EmbedStart>>>,
     /// The page of a task has no session of its own.
@@ -54,7 +53,7 @@ pub struct EmbedFormProps {
 pub fn EmbedMenu(EmbedMenuProps { route, title, on_open, session }: &EmbedMenuProps) -> Html {
     let starts = use_state(|| None::<Rc<[EmbedStart]>>);
     // Other sites can't load a page that was opened from a file.
-    if !route.embed_url().starts_with("http") {
+    if !Address::from(route.clone()).frame_url().starts_with("http") {
         return Html::default();
     }
     let on_open = on_open.clone();

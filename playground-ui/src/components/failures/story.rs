@@ -3,6 +3,7 @@
 use super::comparison::comparison_view;
 use super::story_keys::{move_between_steps, use_opening_step};
 use super::{InvariantButton, OperationBars, ToolContext, value_table};
+use crate::address::{Address, Parameter};
 use crate::components::controls::copy::CopyButton;
 use crate::components::controls::dom;
 use crate::components::controls::icon::{Icon, IconKind};
@@ -262,7 +263,7 @@ fn size_view(shrunk: &ShrinkProgress) -> Html {
 }
 
 fn link_view(StoryLink { text, has_program }: &StoryLink, context: &ToolContext) -> Html {
-    let url = context.route.url(&format!("?failure={text}"));
+    let url = Address::from(context.route.clone()).with(Parameter::Failure, &text).url();
     html! {
         <details class="story-fold" data-test="story-link">
             <summary>{ texts::LINK }</summary>

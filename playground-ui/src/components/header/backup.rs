@@ -7,7 +7,9 @@ use crate::components::controls::file_button::FileButton;
 use crate::components::controls::more::{InMenu, MenuGroup};
 use crate::components::controls::notice::{Notice, NoticeLevel};
 use crate::components::lazy::{AppPart, Lazy};
+use crate::hooks::use_course_progress;
 use crate::hooks::{announce_change, announce_choice, announce_import};
+use crate::state::CourseProgress;
 use crate::store::{self, Backup, BackupError, ImportSummary};
 use crate::strings::saving::backup as texts;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
@@ -49,6 +51,7 @@ pub fn BackupLink() -> Html {
 #[component]
 pub fn BackupForm() -> Html {
     let result = use_state(|| None);
+    let course = use_course_progress().state.ready();
     let on_files = use_callback(result.setter(), |files: FileList, result| {
         let Some(file) = files.get(0) else { return };
         let result = result.clone();
@@ -67,7 +70,7 @@ pub fn BackupForm() -> Html {
                 <button type="button" class="button is-primary" onclick={|_| download()}>{ texts::SAVE }</button>
                 <FileButton label={texts::LOAD} accept=".json,application/json" {on_files} />
             </p>
-            { for result.iter().map(|result| result_notice(result, &on_use)) }
+            { for result.iter().map(|result| result_notice(result, &on_use, course.as_deref())) }
             { lost_task_links(&store::moves::lost_tasks()) }
             <Removal />
         </>
@@ -87,7 +90,7 @@ fn Removal() -> Html {
         let has_failed = has_failed.clone();
         spawn_local(async move {
             match store::remove_all().await {
-                Ok(()) => crate::view::restart(),
+                Ok(()) => crate::hooks::restart(),
                 Err(_) => has_failed.set(true),
             }
         });
@@ -122,9 +125,13 @@ async fn import(file: &File) -> ImportResult {
     Ok(summary)
 }
 
-fn result_notice(result: &ImportResult, on_use: &Callback<ImportSummary>) -> Html {
+fn result_notice(
+    result: &ImportResult,
+    on_use: &Callback<ImportSummary>,
+    course: Option<&CourseProgress>,
+) -> Html {
     let reason = match result {
-        Ok(summary) => return summary_notice(summary, on_use),
+        Ok(summary) => return summary_notice(summary, on_use, course),
         Err(BackupError::Unreadable) => texts::UNREADABLE.to_owned(),
         Err(BackupError::WrongFormat) => texts::WRONG_FORMAT.to_owned(),
         Err(BackupError::NewerVersion) => texts::NEWER_VERSION.to_owned(),
@@ -141,7 +148,16 @@ fn program_address(id: &str) -> String {
     }
 }
 
-fn summary_notice(summary: &ImportSummary, on_use: &Callback<ImportSummary>) -> Html {
+fn summary_notice(
+    summary: &ImportSummary,
+    on_use: &Callback<ImportSummary>,
+    course: Option<&CourseProgress>,
+) -> Html {
+    // The file can be from a site with other tasks.
+    let title = |id: &String| {
+        let step = course.and_then(|course| course.find_on_path(&id.replacen("demos/", "demo/", 1)));
+        step.map_or_else(|| id.clone(), |step| step.card.title)
+    };
     let chosen = summary.clone();
     let is_unsaved = store::has_unsaved_work();
     let level = if is_unsaved { NoticeLevel::Warning } else { NoticeLevel::Info };
@@ -150,7 +166,7 @@ fn summary_notice(summary: &ImportSummary, on_use: &Callback<ImportSummary>) -> 
             if !summary.conflicts.is_empty() {
                 <p>{ texts::CONFLICTS }</p>
                 <ul>{ for summary.conflicts.iter().map(|task| html! {
-                    <li><a href={program_address(task)}>{ task.clone() }</a></li>
+                    <li><a href={program_address(task)}>{ title(task) }</a></li>
                 }) }</ul>
             }
             if !summary.unused.is_empty() {

@@ -1,8 +1,8 @@
 //! The header's button for the hunts that go on in the background. Its list opens only on request, so it covers nothing.
 
+use crate::address::Destination;
 use crate::components::controls::popup::use_popup;
 use crate::components::{Icon, IconKind, icon_button};
-use crate::route::Destination;
 use crate::strings::common;
 use crate::strings::failures::hunt::{STOP, background as texts};
 use std::rc::Rc;
@@ -70,7 +70,7 @@ fn row(HuntEntry { news, task, on_remove }: &HuntEntry) -> Html {
     let on_open = (!is_running).then(|| on_remove.clone());
     html! {
         <p>
-            <span>{ news.text() }{ texts::IN }<a href={&task.href} onclick={on_open}>{ &task.title }</a></span>
+            <span>{ news.text() }{ texts::IN }<a href={task.to.to_string()} onclick={on_open}>{ &task.title }</a></span>
             { icon_button(icon, label, on_remove.clone()) }
         </p>
     }

@@ -10,13 +10,13 @@ pub mod unsaved;
 use super::controls::dom::{find_in_page, focus, targets};
 use super::controls::icon::{Icon, IconKind, MAGNIFIER};
 use super::controls::more::{InMenu, MenuGroup, MoreMenu, with_menu};
+use crate::address::{Address, Link, Route, use_address, use_visit};
 use crate::components::controls::keys::shortcut;
 use crate::components::lazy::{AppPart, lazy};
-use crate::hooks::{HEADING_ID, Theme, ThemeChoice, use_view};
-use crate::route::{Link, Route, use_fragment};
+use crate::hooks::{HEADING_ID, Theme, ThemeChoice, use_event_count};
+use crate::host::Host;
 use crate::strings::session::{demos, sandbox};
 use crate::strings::{self, common};
-use crate::view::{fragment, is_player, on_site};
 use backup::BackupMenu;
 use gloo::events::EventListener;
 use help::Help;
@@ -46,12 +46,13 @@ pub fn Header(props: &HeaderProps) -> Html {
     let help = use_state(|| false);
     let set_help = use_callback(help.setter(), |is_open, help| help.set(is_open));
     use_help_shortcut(&help);
-    let view = use_view();
+    use_visit();
+    let host = Host::current();
     let own_menu = use_node_ref();
     let menu = props.menu.as_ref().unwrap_or(&own_menu);
-    if view.is_embed() {
+    if host.is_embed() {
         return embed_bar(html! { <>{ props.children.clone() }<HuntMenu />{ props.tools.clone() }</> });
-    } else if is_player() {
+    } else if !host.has_site {
         return html! { <header class="bar"><span class="bar-home"><Logo />{ strings::NAME }</span><div class="bar-middle" /><ThemeSwitch /></header> };
     }
     let bar = html! {
@@ -90,7 +91,7 @@ fn skip_link(props: &HeaderProps) -> Html {
     let to_heading = Callback::from(|()| focus(find_in_page(&format!("#{HEADING_ID}"))));
     let (label, skip) = props.skip.clone().unwrap_or((common::SKIP, to_heading));
     let onclick = skip.reform(|event: MouseEvent| event.prevent_default());
-    html! { <a class="skip-link" href={fragment()} {onclick}>{ label }</a> }
+    html! { <a class="skip-link" href={Address::current().to_string()} {onclick}>{ label }</a> }
 }
 
 /// Shows the header of a page that the player has too. An embed then needs none of the site's menus.
@@ -100,20 +101,23 @@ pub fn player_header(content: Option<Html>) -> Html {
 
 #[component]
 fn PlayerHeader(HeaderProps { children, .. }: &HeaderProps) -> Html {
-    let view = use_view();
-    if view.is_embed() {
+    use_visit();
+    let host = Host::current();
+    if host.is_embed() {
         return embed_bar(children.iter().collect());
     }
     lazy(AppPart::SiteHeader, yew::props!(HeaderProps { children: children.clone() }))
 }
 
 fn embed_bar(content: Html) -> Html {
-    html! {
-        <header class="bar">
-            { content }
-            <a class="bar-home" href={on_site(&fragment())}><Logo /><span>{ strings::embed::OPEN }</span></a>
-        </header>
-    }
+    html! { <header class="bar">{ content }<SiteLink /></header> }
+}
+
+/// It follows all that the reader does.
+#[component]
+fn SiteLink() -> Html {
+    use_event_count(&["netsplit-amended", "popstate"]);
+    html! { <Link to={Address::current().on_site()} classes="bar-home"><Logo /><span>{ strings::embed::OPEN }</span></Link> }
 }
 
 /// As a link, the search works before the app has started. Its page puts the focus into the field.
@@ -133,7 +137,7 @@ pub struct DemoSection(pub Route);
 #[component]
 fn SectionLinks() -> Html {
     let of_demo = use_context::<DemoSection>().map_or(Route::Demos, |section| section.0);
-    let section = match Route::parse(&use_fragment()) {
+    let section = match use_address().route {
         Route::Demo { .. } | Route::MakeDemo => of_demo,
         Route::Puzzles => Route::Challenges,
         Route::Assign | Route::Grade | Route::Lecture => Route::Teach,
@@ -163,7 +167,7 @@ fn SectionLinks() -> Html {
 fn use_help_shortcut(help: &UseStateHandle<bool>) {
     let help = help.clone();
     use_effect_with((), move |()| {
-        let document = crate::view::document();
+        let document = crate::browser::document();
         let listener = document.map(|document| {
             EventListener::new(&document, "keydown", move |event| {
                 let is_help_key =

@@ -1,19 +1,19 @@
 //! The menu's entry "Report a problem". It writes a draft, and leaves it to the reader to send that.
 
+use crate::address::{Route, use_address};
+use crate::browser::{issue_address, problem_details};
 use crate::components::controls::code::CodeBlock;
 use crate::components::controls::copy::CopyButton;
 use crate::components::controls::dialog::Dialog;
 use crate::components::controls::more::{InMenu, MenuGroup};
 use crate::hooks::use_course_progress;
-use crate::route::{Route, use_fragment};
 use crate::strings::report as texts;
-use crate::view::{issue_address, problem_details};
 use tracks::Course;
 use yew::prelude::*;
 
 #[component]
 pub fn ReportMenu() -> Html {
-    match Route::parse(&use_fragment()) {
+    match use_address().route {
         route @ (Route::Task { .. } | Route::Demo { .. }) => html! { <CourseReport {route} /> },
         route @ (Route::Manual | Route::Chapter { .. }) => html! { <ReportButton {route} /> },
         _ => Html::default(),

@@ -2,22 +2,19 @@
 
 use super::backup::BackupLink;
 use crate::components::{Notice, NoticeLevel};
-use crate::hooks::{use_storage_revision, use_view};
+use crate::hooks::use_storage_revision;
 use crate::store::TaskProgress;
 use crate::strings::common;
 use crate::strings::saving::unsaved as texts;
-use crate::view::PageView;
 use std::collections::BTreeSet;
 use yew::prelude::*;
 
-/// An embed shows no ticks, and a lecture's room has no use for this.
 #[component]
 pub fn UnsavedWins() -> Html {
     use_storage_revision();
-    let view = use_view();
     let known = use_state(BTreeSet::new);
     let wins = TaskProgress::unsaved_wins();
-    if wins.is_subset(&known) || view != PageView::Site {
+    if wins.is_subset(&known) {
         return Html::default();
     }
     let close = move |_| known.set(wins.clone());

@@ -71,7 +71,7 @@ fn meta_line(LessonProps { task, stages, stage, .. }: &LessonProps) -> Html {
     html! {
         <p key="meta" class="lesson-meta">
             <span>{ home::level_short(task.card.level) }</span>
-            <span>{ duration(task.card.minutes) }</span>{ super::third_party_tag(task.card.is_third_party) }
+            <span>{ duration(task.card.minutes) }</span>
             { super::elective_tag(task.card.is_elective) }
             if stage.is_none() { { standing_label(Standing::of_whole(stages)) } }
         </p>

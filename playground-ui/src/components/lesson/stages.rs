@@ -1,8 +1,8 @@
 //! The parts of a project's lesson: the links to its stages, and the brief of one stage.
 
 use super::terms::TextWithTerms;
+use crate::address::Address;
 use crate::components::{markdown, standing_icon};
-use crate::route::Destination;
 use crate::state::Standing;
 use crate::strings::project as texts;
 use tracks::{Stage, Task};
@@ -16,7 +16,7 @@ pub fn stepper(project: &Task, current: usize, stages: &[Standing]) -> Html {
         let is_current = number == current;
         html! {
             <li data-passed={is_passed.to_string()}>
-                <a href={Destination::stage(&project.id, number, &stage.title).href}
+                <a href={Address::of_stage(&project.id, number).to_string()}
                     title={texts::stage(number, &stage.title)} aria-current={is_current.then_some("step")}>
                     <span class="step-number">{ number }</span>{ " " }
                     <span class={(is_passed && !is_current).then_some("visually-hidden")}>{ &stage.title }</span>

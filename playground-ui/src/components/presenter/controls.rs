@@ -1,47 +1,19 @@
-//! The keys of presenter mode. Remote controls send Page Up and Page Down or the arrows, the full stop or B, and F5.
+//! The keys of presenter mode. Besides those of the frame, a clicker sends the full stop or B for a black screen, and F5 and
+//! Escape in turn from its start button.
 
+use super::FailureKeys;
+use super::screen::{is_full_screen, set_full_screen};
+use crate::browser::{may_take_focus, window};
 use crate::components::controls::dom::{find, focus, has_modifier, targets};
 use crate::components::controls::keys::shortcut;
 use crate::hooks::use_latest;
-use crate::view::may_take_focus;
+use crate::play::{PlayAction, PlayFrame};
 use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
-use wasm_bindgen::prelude::*;
-use wasm_bindgen_futures::{JsFuture, spawn_local};
-use web_sys::HtmlDialogElement;
+use wasm_bindgen::JsCast as _;
+use web_sys::{HtmlDialogElement, HtmlElement};
 use yew::prelude::*;
-
-#[wasm_bindgen]
-extern "C" {
-    type FullScreenElement;
-
-    /// The binding in web-sys drops the promise, so a refusal would be an uncaught error.
-    #[wasm_bindgen(method, catch, js_name = requestFullscreen)]
-    fn request_full_screen(this: &FullScreenElement) -> Result<js_sys::Promise, JsValue>;
-}
-
-/// An input whose meaning depends on the page.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum PresenterMove {
-    Next,
-    Back,
-    Start,
-    TogglePlay,
-    Pause,
-    Step {
-        forward: bool,
-    },
-    Speed {
-        is_slower: bool,
-    },
-    SwitchView,
-    /// A digit names a node, a slot or a message.
-    Number(usize),
-    ToggleQuestions,
-    /// Moves a demo's slider by this many positions.
-    Slide(isize),
-}
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ScreenCover {
@@ -78,35 +50,36 @@ pub fn use_remote(remote: &PresenterRemote, controls: &PresenterControls) {
 pub struct PresenterControls {
     pub dialog: NodeRef,
     pub cover: Rc<Cell<Option<ScreenCover>>>,
-    has_join: bool,
-    is_in_lecture: bool,
-    on_move: Callback<PresenterMove>,
+    frame: Rc<PlayFrame>,
+    failure: Rc<FailureKeys>,
+    on_digit: Callback<usize>,
     update: UseForceUpdateHandle,
 }
 
 #[hook]
-pub fn use_presenter_controls(
-    on_move: &Callback<PresenterMove>,
-    has_join: bool,
-    is_in_lecture: bool,
-) -> PresenterControls {
+pub fn use_presenter_controls(frame: &Rc<PlayFrame>, on_digit: &Callback<usize>) -> PresenterControls {
     let dialog = use_node_ref();
     let cover = use_memo((), |()| Cell::default());
+    let failure = use_memo((), |()| FailureKeys::default());
+    let on_digit = use_latest(on_digit.clone());
     let update = use_force_update();
-    let on_move = use_latest(on_move.clone());
     use_effect_with(dialog.clone(), |dialog| {
         dialog.cast().iter().for_each(open);
         focus_content(dialog);
     });
-    let controls = PresenterControls { dialog, cover, has_join, is_in_lecture, on_move, update };
+    let controls = PresenterControls { dialog, cover, frame: Rc::clone(frame), failure, on_digit, update };
     let listening = controls.clone();
     // The window gets each key before the page, wherever the focus is.
-    use_effect_with(has_join, move |_| {
+    use_effect_with(Rc::clone(frame), move |_| {
         let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
-        let handle = move |event: &Event| listening.handle_key(event.unchecked_ref());
-        let listener = crate::view::window()
-            .map(|window| EventListener::new_with_options(&window, "keydown", options, handle));
-        move || drop(listener)
+        let handle = move |event: &Event| {
+            event.dyn_ref().map_or_else(|| listening.raise(), |key| listening.handle_key(key))
+        };
+        let listeners = window().map(|window| {
+            ["keydown", "fullscreenchange"]
+                .map(|name| EventListener::new_with_options(&window, name, options, handle.clone()))
+        });
+        move || drop(listeners)
     });
     controls
 }
@@ -133,23 +106,19 @@ pub fn use_present_again(is_presenting: bool, follows_presenting: bool, on_prese
         let handle = move |event: &Event| match event.dyn_ref::<KeyboardEvent>() {
             Some(key) if key.key() == "F5" && has_presented.get() && !has_modifier(key) => {
                 event.prevent_default();
+                set_full_screen(true);
                 on_present.emit(());
             }
             Some(_) => {}
             None => has_presented.set(false),
         };
         let options = EventListenerOptions::enable_prevent_default();
-        let listeners = crate::view::window().filter(|_| !is_presenting).map(|window| {
+        let listeners = window().filter(|_| !is_presenting).map(|window| {
             ["keydown", "pointerdown"]
                 .map(|name| EventListener::new_with_options(&window, name, options, handle.clone()))
         });
         move || drop(listeners)
     });
-}
-
-/// There is no full screen on iPhones, or in a frame without that permission.
-pub fn has_full_screen() -> bool {
-    crate::view::document().is_some_and(|document| document.fullscreen_enabled())
 }
 
 impl PresenterControls {
@@ -182,75 +151,44 @@ impl PresenterControls {
 
     /// Returns whether the key has a meaning.
     fn press(&self, key: &str, has_shift: bool) -> bool {
+        let action = PlayAction::of_key(key, has_shift, true);
         match key {
             _ if self.cover.get().is_some() => self.set_cover(None),
-            "ArrowLeft" | "ArrowRight" if has_shift => {
-                self.on_move.emit(PresenterMove::Step { forward: key == "ArrowRight" })
-            }
-            "ArrowUp" if has_shift => self.on_move.emit(PresenterMove::Slide(1)),
-            "ArrowDown" if has_shift => self.on_move.emit(PresenterMove::Slide(-1)),
-            "PageDown" | "ArrowRight" | "ArrowDown" => self.on_move.emit(PresenterMove::Next),
-            "PageUp" | "ArrowLeft" | "ArrowUp" => self.on_move.emit(PresenterMove::Back),
-            "Home" => self.on_move.emit(PresenterMove::Start),
-            "q" | "Q" => self.on_move.emit(PresenterMove::ToggleQuestions),
-            "." | " " => self.on_move.emit(PresenterMove::TogglePlay),
-            "+" | "=" | "-" => self.on_move.emit(PresenterMove::Speed { is_slower: key == "-" }),
-            "b" | "B" => self.set_cover(Some(ScreenCover::Black)),
-            "v" | "V" => self.on_move.emit(PresenterMove::SwitchView),
-            "j" | "J" if self.has_join => self.set_cover(Some(ScreenCover::Join)),
+            "b" | "B" | "." => self.set_cover(Some(ScreenCover::Black)),
+            "j" | "J" if self.frame.start().is_some() => self.set_cover(Some(ScreenCover::Join)),
             "?" => self.set_cover(Some(ScreenCover::Keys)),
-            "f" | "F" | "F5" => _ = self.toggle_full_screen(),
-            "Escape" => self.exit(),
-            _ => {
-                let Ok(digit) = key.parse::<usize>() else { return false };
-                self.on_move.emit(PresenterMove::Number(digit));
+            "f" | "F" => set_full_screen(!is_full_screen()),
+            "F5" => set_full_screen(true),
+            "Escape" => {
+                set_full_screen(false);
+                self.dialog.cast().iter().for_each(HtmlDialogElement::close);
             }
+            _ if self.failure.follow(action, self.frame.lecture.as_ref()) => {}
+            _ if action == Some(PlayAction::SwitchView) => {
+                find(&self.dialog, ".scene-switch")
+                    .inspect(|switch| switch.unchecked_ref::<HtmlElement>().click());
+            }
+            _ if let Some(number @ PlayAction::Number(digit)) = action
+                && !self.frame.offers(number) =>
+            {
+                self.on_digit.emit(digit)
+            }
+            _ => return action.is_some_and(|action| self.frame.perform(action)),
         }
         true
     }
 
     fn set_cover(&self, cover: Option<ScreenCover>) {
-        self.on_move.emit(PresenterMove::Pause);
+        self.frame.perform(PlayAction::Pause);
         self.cover.set(cover);
         self.update.force_update();
     }
 
-    fn exit(&self) {
-        if let Some(document) =
-            crate::view::document().filter(|document| document.fullscreen_element().is_some())
-        {
-            document.exit_fullscreen();
-        }
-        self.dialog.cast().iter().for_each(HtmlDialogElement::close);
-    }
-
-    /// Each part of a lecture has a dialog of its own, so there the whole document fills the screen.
-    fn toggle_full_screen(&self) -> Option<()> {
-        let document = crate::view::document().filter(web_sys::Document::fullscreen_enabled)?;
-        if document.fullscreen_element().is_some() {
-            document.exit_fullscreen();
-            return Some(());
-        }
-        let screen = if self.is_in_lecture {
-            document.document_element()
-        } else {
-            find(&self.dialog, ".presenter-screen")
-        };
-        let request =
-            JsFuture::from(screen?.unchecked_into::<FullScreenElement>().request_full_screen().ok()?);
-        let controls = self.clone();
-        spawn_local(async move {
-            // After a refusal, the presentation still fills the window.
-            if request.await.is_ok() && controls.is_in_lecture {
-                controls.raise();
-            }
-        });
-        Some(())
-    }
-
     /// The element that has entered the top layer last lies above the others.
     fn raise(&self) {
-        if let Some(dialog) = self.dialog.cast::<HtmlDialogElement>().filter(HtmlDialogElement::open) {
+        if let Some(dialog) =
+            self.dialog.cast::<HtmlDialogElement>().filter(|dialog| dialog.open() && is_full_screen())
+        {
             dialog.close();
             open(&dialog);
             focus_content(&self.dialog);

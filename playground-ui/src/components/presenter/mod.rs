@@ -3,47 +3,60 @@
 //!
 //! Architecture Invariant: every kind of page has the same frame, so a key means the same in all of them.
 
-mod cluster;
 mod controls;
-mod edges;
+mod failure;
 mod join;
+mod screen;
 
-pub use cluster::{ClusterPresenter, move_by_moments};
-pub use controls::{PresenterMove, PresenterRemote, use_present_again};
-pub use edges::{DeckEdges, LectureSeat, use_deck_edges};
+pub use controls::{PresenterRemote, use_present_again};
+pub use failure::FailureKeys;
 pub use join::JoinCode;
 
 use super::controls::icon::{IconKind, icon_button};
 use super::header::help::shortcut_list;
 use super::lazy::{AppPart, lazy};
+use crate::play::{PlayAction, PlayFrame};
 use crate::strings::presenter as texts;
-use controls::{PresenterControls, ScreenCover, has_full_screen};
+use controls::{PresenterControls, ScreenCover};
 use join::JoinCodeProps;
+use screen::{has_full_screen, use_wake_lock};
+use std::rc::Rc;
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
-#[derive(Properties, PartialEq, Clone)]
+/// The list of keys has each of these if the content offers it.
+const ACTION_KEYS: [(PlayAction, (&str, &str)); 9] = [
+    (PlayAction::NEXT, ("Page Down, →", texts::NEXT)),
+    (PlayAction::BACK, ("Page Up, ←", texts::PREVIOUS)),
+    (PlayAction::Restart, ("Home", texts::START)),
+    (PlayAction::TogglePlay, ("Space", texts::TOGGLE_PLAY)),
+    (PlayAction::Step { forward: true }, ("Shift ← →", texts::STEP)),
+    (PlayAction::Speed { is_slower: true }, ("+ −", texts::SPEED)),
+    (PlayAction::Slide { forward: true }, ("Shift ↑ ↓", texts::SLIDE)),
+    (PlayAction::SwitchView, ("V", texts::VIEWS)),
+    (PlayAction::ToggleQuestions, ("Q", texts::QUESTIONS)),
+];
+
+#[derive(Properties, PartialEq)]
 pub struct PresenterProps {
-    pub title: AttrValue,
+    pub frame: Rc<PlayFrame>,
+    /// Says what the next press does. It is `None` at the end of the script.
+    pub next: Option<String>,
     #[prop_or_default]
     pub progress: AttrValue,
-    /// Says what the next press does.
-    pub next: AttrValue,
     /// The keys that only this kind of page has.
     #[prop_or_default]
     pub keys: &'static [(&'static str, &'static str)],
+    /// Gets the digits, if they only select something on the screen.
+    #[prop_or_default]
+    pub on_digit: Callback<usize>,
     /// The footer has these before the progress, and after the button Next.
     #[prop_or_default]
     pub slider: Html,
     #[prop_or_default]
     pub tools: Html,
-    /// The address at which the room can try the page itself.
-    #[prop_or_default]
-    pub join: Option<AttrValue>,
     #[prop_or_default]
     pub remote: PresenterRemote,
-    pub on_move: Callback<PresenterMove>,
-    pub on_exit: Callback<()>,
     /// Places the footer. Without this, the footer stands under the children.
     #[prop_or_default]
     pub layout: Option<Callback<Html, Html>>,
@@ -53,28 +66,28 @@ pub struct PresenterProps {
 
 #[component]
 pub fn Presenter(props: &PresenterProps) -> Html {
-    let lecture = use_context::<LectureSeat>();
-    let controls = controls::use_presenter_controls(&props.on_move, props.join.is_some(), lecture.is_some());
+    let frame = Rc::clone(&props.frame);
+    let controls = controls::use_presenter_controls(&frame, &props.on_digit);
+    use_wake_lock();
     controls::use_remote(&props.remote, &controls);
     let cover = controls.cover.get().map(|cover| {
         let (class, content) = match cover {
             ScreenCover::Black => ("is-black", html! { <p class="visually-hidden">{ texts::BLACK }</p> }),
             ScreenCover::Keys => ("is-keys", key_list(props)),
-            ScreenCover::Join => ("is-join", lazy(AppPart::JoinCode, JoinCodeProps { address: props.join.clone().unwrap_or_default() })),
+            ScreenCover::Join => ("is-join", lazy(AppPart::JoinCode, JoinCodeProps { address: frame.start().expect("only then is there such a key").url().into() })),
         };
         html! { <div class={classes!("presenter-cover", class)} role="alert" onclick={controls.on_click("")}>{ content }</div> }
     });
-    let footer = footer(props, &controls, lecture.as_ref());
-    let on_exit = lecture.map_or_else(|| props.on_exit.clone(), |lecture| lecture.on_exit);
+    let footer = footer(props, &controls);
+    let title = frame.content.card().title;
     // A dialog that was only raised above the full screen is open again by now.
     let onclose = move |event: Event| {
         if !event.target_unchecked_into::<HtmlDialogElement>().open() {
-            on_exit.emit(());
+            frame.present(false);
         }
     };
     html! {
-        <dialog ref={&controls.dialog} class="presenter" aria-label={&props.title} data-test="presenter" {onclose}>
-            // A dialog itself can't enter full screen.
+        <dialog ref={&controls.dialog} class="presenter" aria-label={title} data-test="presenter" {onclose}>
             <div class="presenter-screen">
                 if let Some(layout) = &props.layout {
                     { layout.emit(footer) }
@@ -91,23 +104,30 @@ pub fn Presenter(props: &PresenterProps) -> Html {
 }
 
 fn key_list(props: &PresenterProps) -> Html {
-    let mut keys = [&texts::KEYS, props.keys].concat();
-    keys.retain(|(key, _)| (*key != "F" || has_full_screen()) && (*key != "J" || props.join.is_some()));
-    shortcut_list(&keys)
+    let offered =
+        ACTION_KEYS.into_iter().filter(|(action, _)| props.frame.offers(*action)).map(|(_, row)| row);
+    let is_usable = |(key, _): &(&str, _)| {
+        (*key != "F" || has_full_screen()) && (*key != "J" || props.frame.start().is_some())
+    };
+    shortcut_list(&Vec::from_iter(
+        offered.chain(props.keys.iter().copied()).chain(texts::KEYS.into_iter().filter(is_usable)),
+    ))
 }
 
-fn footer(props: &PresenterProps, controls: &PresenterControls, lecture: Option<&LectureSeat>) -> Html {
+fn footer(props: &PresenterProps, controls: &PresenterControls) -> Html {
+    let frame = &props.frame;
+    let at_end = if frame.lecture.is_some() { texts::NEXT } else { texts::DONE };
     let button = |key, icon: IconKind, label: &'static str| icon_button(icon, label, controls.on_click(key));
     html! {
         <>
             { props.slider.clone() }
             <p class="numeric" data-test="progress">{ &props.progress }</p>
-            if let Some(lecture) = lecture { <p class="numeric lecture-place" data-test="lecture-place">{ &lecture.place }</p> }
+            if let Some(lecture) = &frame.lecture { <p class="numeric lecture-place" data-test="lecture-place">{ &lecture.place }</p> }
             { button("PageUp", IconKind::Left, texts::BACK) }
             <button type="button" class="button is-primary presenter-next" title={texts::NEXT_KEY}
-                onclick={controls.on_click("PageDown")}>{ &props.next }</button>
+                onclick={controls.on_click("PageDown")}>{ props.next.as_deref().unwrap_or(at_end) }</button>
             { props.tools.clone() }
-            if props.join.is_some() { { button("J", IconKind::Join, texts::JOIN) } }
+            if frame.start().is_some() { { button("J", IconKind::Join, texts::JOIN) } }
             <span class="presenter-help">{ button("?", IconKind::Help, texts::HELP) }</span>
             if has_full_screen() { { button("F", IconKind::FullScreen, texts::FULL_SCREEN) } }
             { button("Escape", IconKind::Close, texts::EXIT) }

@@ -1,8 +1,8 @@
 //! Lets the learner's solutions of earlier tasks run in place of ours, and names the one that fails.
 
 use super::ResultsProps;
+use crate::address::{Link, Route};
 use crate::hooks::use_job;
-use crate::route::{Link, Route};
 use crate::state::{CulpritSearch, RunConfig, RunKind, RunResults, RunStatus, SharedReport, TaskAction};
 use crate::store;
 use crate::strings::earlier as texts;

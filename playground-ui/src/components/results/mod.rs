@@ -19,8 +19,8 @@ pub mod verdict;
 
 use super::controls::dom::scroll_to_top;
 use super::controls::markdown::render_code_spans;
+use crate::address::Destination;
 use crate::editor::EditorHandle;
-use crate::route::Destination;
 use crate::state::{RunResults, RunStatus, ScenarioResult, Standing, TaskAction};
 use crate::store::BestResults;
 use crate::strings::project;

@@ -120,7 +120,7 @@ pub fn OutcomeNotice(props: &OutcomeNoticeProps) -> Html {
                 <BugReport cause={outcomes::bug_details(message, props.seed)} />
             }
             if props.outcome == JobOutcome::Outdated {
-                <button type="button" class="button is-small" onclick={|_| crate::view::reload()}>{ common::RELOAD }</button>
+                <button type="button" class="button is-small" onclick={|_| crate::address::reload()}>{ common::RELOAD }</button>
             }
         </Notice>
     }

@@ -20,7 +20,7 @@ pub fn passed_notice(props: &ResultsProps) -> Html {
             <p class="notice-buttons">
                 if is_whole && stage.is_some() { { break_link(task, "button") } }
                 { for props.projects.iter().map(|next| html! {
-                    <a href={&next.href} class="button">{ format!("{}: {}", project::PROJECT, next.title) }</a>
+                    <a href={next.to.to_string()} class="button">{ format!("{}: {}", project::PROJECT, next.title) }</a>
                 }) }
                 { props.search.clone() }
                 if is_whole { { props.folder.clone() } }

@@ -86,7 +86,7 @@ pub fn SeedField(props: &SeedFieldProps) -> Html {
 /// Returns at most six digits, so that seeds are easy to share but rarely repeat.
 fn random_seed() -> u64 {
     let mut bytes = [0_u8; 4];
-    let crypto = crate::view::window().and_then(|window| window.crypto().ok());
+    let crypto = crate::browser::window().and_then(|window| window.crypto().ok());
     let is_filled = crypto.is_some_and(|crypto| crypto.get_random_values_with_u8_array(&mut bytes).is_ok());
     if is_filled {
         u64::from(u32::from_le_bytes(bytes) % 1_000_000)

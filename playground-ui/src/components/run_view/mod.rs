@@ -20,18 +20,17 @@ use super::session::{
     SessionControls, ViewerIntent, prevent_ghost_click, run_cluster, status_bar, use_session_controls,
 };
 use super::{ClusterPick, InMenu, MenuGroup};
+use crate::address::Route;
 use crate::animator::Animator;
 use crate::components::{PlainGroup, protect_code};
 use crate::hooks::use_trace_copies;
-use crate::route::Route;
 use crate::session::{LiveSession, RunSource, SessionCommand};
 use crate::state::{IndexedRun, RunViewAction, RunViewState, RunViewTab, SharedReport, WitnessCursor};
 use crate::strings::presenter::PRESENT;
 use crate::strings::task::view as texts;
-use crate::view::PageView;
 use details::EventDetailsProps;
 use picture::ClusterTarget;
-use run_animator::use_run_session;
+use run_animator::{use_run_position, use_run_session};
 use statistics::StatisticsLine;
 use std::rc::Rc;
 use trace::{DiskCrash, EventId, Outcome};
@@ -84,7 +83,8 @@ fn OpenRun(props: &OpenRunProps) -> Html {
     let RunViewProps { on_action, tools, source, .. } = view;
     let session = use_run_session(judged, view);
     let route = source.as_ref().map_or(Route::FinishedRun, |source| source.route.clone());
-    let controls = use_session_controls(&session, &route, PageView::current());
+    let controls = use_session_controls(&session, &route);
+    use_run_position(&session, judged, view, controls.is_presenting());
     use_trace_copies(&session, on_action);
     let body = use_body(props, &controls);
     let is_held = view.run_view.pause.is_some_and(|pause| pause.is_held);
@@ -122,7 +122,7 @@ fn use_body(props: &OpenRunProps, controls: &Rc<SessionControls>) -> Html {
         .as_ref()
         .map(|cursor| witness_bar(cursor, props, &session.animator))
         .unwrap_or_default();
-    let is_cluster = run_view.tab == RunViewTab::Cluster || controls.is_presenting.get();
+    let is_cluster = run_view.tab == RunViewTab::Cluster || controls.is_presenting();
     let evidence = evidence::evidence(&props.judged, view, session).filter(|_| is_cluster);
     let details = html! { <>
         { evidence }
@@ -157,7 +157,7 @@ fn present_button(controls: &Rc<SessionControls>) -> Html {
         if controls.session.state().shows_report() {
             controls.session.send(SessionCommand::GoToStep(0));
         }
-        controls.follow(ViewerIntent::Present(true));
+        controls.follow(ViewerIntent::Present);
     });
     html! { <InMenu group={MenuGroup::Run}>{ icon_button(IconKind::Present, PRESENT, onclick) }</InMenu> }
 }

@@ -6,7 +6,6 @@ use crate::hooks::{prefers_reduced_motion, use_session};
 use crate::services::use_services;
 use crate::session::{JudgedStart, LiveSession, SessionCommand, SessionOptions};
 use crate::state::{RunKind, RunPause, RunViewAction, RunViewTab, SharedReport};
-use crate::view::PageView;
 use picture::RunCursor;
 use std::rc::Rc;
 use trace::Time;
@@ -29,14 +28,24 @@ pub fn use_run_session(report: &SharedReport, view: &RunViewProps) -> Rc<LiveSes
     use_effect_with((Rc::clone(&*session), opened), |(session, opened)| {
         session.send(SessionCommand::OpenCheck(opened.clone()))
     });
-    use_shared_selection(&session, view);
-    use_pause(&session, report, view.run_view.pause);
-    use_pass(&session, view);
     Rc::clone(&*session)
 }
 
+/// Moves the clock to the selected event, to a question or to the moment of a pass.
 #[hook]
-fn use_shared_selection(session: &LiveSession, view: &RunViewProps) {
+pub fn use_run_position(
+    session: &Rc<LiveSession>,
+    report: &SharedReport,
+    view: &RunViewProps,
+    is_presenting: bool,
+) {
+    use_shared_selection(session, view, is_presenting);
+    use_pause(session, report, view.run_view.pause);
+    use_pass(session, view, is_presenting);
+}
+
+#[hook]
+fn use_shared_selection(session: &LiveSession, view: &RunViewProps, is_presenting: bool) {
     let animator = &session.animator;
     let RunViewProps { run_view, on_action, .. } = view;
     use_effect_with((animator.clone(), on_action.clone()), |(animator, on_action)| {
@@ -57,7 +66,7 @@ fn use_shared_selection(session: &LiveSession, view: &RunViewProps) {
     let has_pause = run_view.pause.is_some();
     use_effect_with((animator.clone(), run_view.seeks), move |(animator, seeks)| {
         // A presentation waits at the start, a pass until its moment is known, and a question at its pause.
-        if *seeks == 0 && (awaits_pass || has_pause || PageView::current() == PageView::Presenter) {
+        if *seeks == 0 && (awaits_pass || has_pause || is_presenting) {
             return;
         }
         if let Some(event) = selected.filter(|_| *seeks > 0) {
@@ -101,7 +110,7 @@ fn use_pause(session: &Rc<LiveSession>, report: &SharedReport, pause: Option<Run
 
 /// Reports the sentence of a pass. Goes to its moment, unless the viewer has used the run since it opened.
 #[hook]
-fn use_pass(session: &Rc<LiveSession>, view: &RunViewProps) {
+fn use_pass(session: &Rc<LiveSession>, view: &RunViewProps, is_presenting: bool) {
     use_session(session, false);
     let pass = session.state().judged.as_ref().and_then(|judged| judged.pass.clone());
     let moment = pass.as_ref().map(|pass| pass.cursor);
@@ -112,8 +121,7 @@ fn use_pass(session: &Rc<LiveSession>, view: &RunViewProps) {
         if let Some(pass) = pass {
             on_pass.emit(pass.text);
         }
-        let Some(moment) = moment.filter(|_| is_untouched && PageView::current() != PageView::Presenter)
-        else {
+        let Some(moment) = moment.filter(|_| is_untouched && !is_presenting) else {
             return;
         };
         if is_shown && !prefers_reduced_motion() {

@@ -5,7 +5,7 @@ use super::SessionProps;
 use crate::components::cluster::{latest_moment, timed_sentence};
 use crate::components::protect_code;
 use crate::describe::caption::caption;
-use crate::hooks::use_animator;
+use crate::hooks::{use_animator, use_session};
 use crate::strings::presenter as texts;
 use picture::{ClusterIndex, NodeLook, RunCursor};
 use trace::{Time, Trace};
@@ -24,6 +24,7 @@ struct RunNews {
 
 #[component]
 pub fn Aftermath(SessionProps { session }: &SessionProps) -> Html {
+    use_session(session, false);
     let animator = &session.animator;
     let acted_at = session.state().actions_by_hand().last().map(|action| action.place.at).unwrap_or_default();
     let news = use_animator(animator, move |animator| {
@@ -37,6 +38,7 @@ pub fn Aftermath(SessionProps { session }: &SessionProps) -> Html {
         })
     });
     let (moment, news) = news;
+    let is_quiet = session.state().has_fallen_quiet() && !animator.playback().has_ended();
     let before = animator.playback().moment_at(moment).filter(|_| moment.at >= acted_at);
     html! {
         <>
@@ -46,6 +48,7 @@ pub fn Aftermath(SessionProps { session }: &SessionProps) -> Html {
             } else {
                 { latest_moment(animator) }
             }
+            if is_quiet { <strong>{ " " }{ texts::QUIET }</strong> }
             if !session.demo.steps.is_empty() { <small class="slide-context slide-way-back">{ " " }{ texts::WAY_BACK }</small> }
         </>
     }

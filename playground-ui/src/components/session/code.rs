@@ -9,6 +9,7 @@ use crate::components::controls::icon::{IconKind, icon_button};
 use crate::components::controls::notice::{Notice, NoticeLevel};
 use crate::components::editor::Editor;
 use crate::components::editor::module::{ModuleButtons, module_card};
+use crate::components::editor::pane::saved_note;
 use crate::components::editor::versions::SavedVersions;
 use crate::components::lazy::{AppPart, lazy};
 use crate::components::results::diagnostics::Diagnostics;
@@ -21,7 +22,6 @@ use crate::session::{LiveSession, SessionCommand};
 use crate::strings::external;
 use crate::strings::session::code as texts;
 use crate::strings::task::editor as editor_texts;
-use crate::view::PageView;
 use std::rc::Rc;
 use trace::EventKind;
 use web_sys::HtmlSelectElement;
@@ -108,8 +108,7 @@ pub fn SessionEditor(SessionEditorProps { panel: props, editor }: &SessionEditor
 }
 
 fn status_line(is_saved: bool, has_module: bool) -> Html {
-    let saved =
-        if has_module { external::PRIVATE } else { editor_texts::saved(PageView::current().is_embed()) };
+    let saved = if has_module { external::PRIVATE } else { saved_note() };
     html! {
         <p class={classes!("editor-status", (!is_saved).then_some("is-unsaved"))}>
             <span role="status">{ if is_saved { saved } else { editor_texts::NOT_SAVED } }</span>

@@ -3,19 +3,20 @@
 
 use super::code::CodePanelState;
 use super::dialogs::DialogKind;
-use super::guide::follow_remote;
 use super::items::{self, MenuKind};
+use crate::address::{Address, Parameter, Route};
 use crate::components::cluster::ClusterPick;
 use crate::components::controls::copy::copy;
 use crate::components::controls::dom::{find, focus, has_modifier, is_inside, targets};
 use crate::components::controls::keys::shortcut;
-use crate::components::presenter::{PresenterRemote, use_present_again};
+use crate::components::frame::{follow_key, use_frame};
+use crate::components::presenter::PresenterRemote;
 use crate::editor::TracedLine;
-use crate::hooks::{use_latest, use_session};
-use crate::route::Route;
-use crate::session::{LiveSession, SessionCommand, SessionOptions};
+use crate::hooks::use_session;
+use crate::host::HostChrome;
+use crate::play::{ClusterPlay, PlayAction, PlayFrame};
+use crate::session::{LiveSession, SessionCommand};
 use crate::strings::session::{problems, status};
-use crate::view::{PageView, go_to};
 use links::{EncodedSession, LINK_BYTES_MAX, LinkError, SessionLink};
 use picture::DrawnPoint;
 use std::cell::{Cell, RefCell};
@@ -39,13 +40,10 @@ pub enum ViewerIntent {
     OpenPage,
     ToggleTimeline,
     ToggleDebugger,
-    /// Enters or leaves presenter mode.
-    Present(bool),
+    Present,
     /// Does what this key does in presenter mode.
     PresenterKey(&'static str),
-    /// Goes to the next event, or with `false` to the previous one.
-    Step(bool),
-    Reload,
+    Play(PlayAction),
 }
 
 impl From<SessionCommand> for ViewerIntent {
@@ -64,7 +62,8 @@ pub struct SessionControls {
     pub session: Rc<LiveSession>,
     pub root: NodeRef,
     pub can_edit: Cell<bool>,
-    pub is_presenting: Rc<Cell<bool>>,
+    pub play: Rc<ClusterPlay>,
+    pub frame: Rc<PlayFrame>,
     pub remote: PresenterRemote,
     /// The session is one pane of a task's page, which has its own tabs and its own list of keys.
     pub is_pane: Cell<bool>,
@@ -78,7 +77,6 @@ pub struct SessionControls {
     pub dialog: RefCell<Option<DialogKind>>,
     /// This is `None` until the viewer opens the editor, so that a demo doesn't download it.
     pub editor: RefCell<Option<CodePanelState>>,
-    route: Route,
     was_playing: Cell<bool>,
     /// The element that had the focus when the viewer began the current intent.
     opener: Cell<Option<Element>>,
@@ -93,32 +91,34 @@ impl PartialEq for SessionControls {
 
 /// Renders the component again when the session or its controls change.
 #[hook]
-pub fn use_session_controls(session: &Rc<LiveSession>, route: &Route, view: PageView) -> Rc<SessionControls> {
+pub fn use_session_controls(session: &Rc<LiveSession>, route: &Route) -> Rc<SessionControls> {
     let update = use_force_update();
     let root = use_node_ref();
-    let is_presenting = use_memo((), |()| Cell::default());
-    use_memo(view, |view| is_presenting.set(*view == PageView::Presenter));
-    let controls = use_memo(Rc::clone(session), |session| SessionControls {
+    let play = use_memo(Rc::clone(session), ClusterPlay::new);
+    let frame = use_frame(Rc::<ClusterPlay>::clone(&play), route);
+    use_session(session, frame.is_presenting());
+    let controls = use_memo(frame, |frame| SessionControls {
         root,
-        is_presenting,
-        ..SessionControls::new(session, route, update)
+        ..SessionControls::new(session, play, frame, update)
     });
-    use_session(session, controls.is_presenting.get());
-    let on_present = controls.callback(|controls, ()| controls.follow(ViewerIntent::Present(true)));
-    let on_present = use_latest(on_present);
-    use_present_again(controls.is_presenting.get(), false, on_present);
     let rendered = Rc::clone(&controls);
     use_effect(move || rendered.restore_focus());
     controls
 }
 
 impl SessionControls {
-    fn new(session: &Rc<LiveSession>, route: &Route, update: UseForceUpdateHandle) -> Self {
+    fn new(
+        session: &Rc<LiveSession>,
+        play: Rc<ClusterPlay>,
+        frame: &Rc<PlayFrame>,
+        update: UseForceUpdateHandle,
+    ) -> Self {
         Self {
             session: Rc::clone(session),
             root: NodeRef::default(),
             can_edit: Cell::default(),
-            is_presenting: Rc::default(),
+            play,
+            frame: Rc::clone(frame),
             remote: PresenterRemote::default(),
             is_pane: Cell::default(),
             shows_timeline: Cell::default(),
@@ -128,11 +128,14 @@ impl SessionControls {
             anchor: Cell::default(),
             dialog: RefCell::default(),
             editor: RefCell::default(),
-            route: route.clone(),
             was_playing: Cell::default(),
             opener: Cell::default(),
             update,
         }
+    }
+
+    pub fn is_presenting(&self) -> bool {
+        self.frame.is_presenting()
     }
 
     pub fn callback<T: 'static>(self: &Rc<Self>, handle: fn(&Rc<Self>, T)) -> Callback<T> {
@@ -168,7 +171,7 @@ impl SessionControls {
             ViewerIntent::CloseEditor => {
                 self.editor.borrow_mut().iter_mut().for_each(|editor| editor.is_open = false)
             }
-            ViewerIntent::CopyLink if self.route == Route::MakeDemo => {
+            ViewerIntent::CopyLink if self.frame.host.chrome == HostChrome::Editor => {
                 self.session.send(SessionCommand::Confirm(status::PUBLISH_FIRST))
             }
             ViewerIntent::CopyLink => self.copy_link(),
@@ -178,13 +181,9 @@ impl SessionControls {
                 self.session.animator.pause();
                 self.is_debugging.update(|is_open| !is_open);
             }
-            ViewerIntent::Present(is_presenting) => {
-                self.session.animator.pause();
-                self.is_presenting.set(is_presenting);
-            }
+            ViewerIntent::Present => self.frame.present(true),
             ViewerIntent::PresenterKey(key) => self.remote.press(key),
-            ViewerIntent::Step(forward) => self.session.animator.step(forward),
-            ViewerIntent::Reload => crate::view::reload(),
+            ViewerIntent::Play(action) => _ = self.frame.perform(action),
         }
         self.update.force_update();
     }
@@ -195,7 +194,7 @@ impl SessionControls {
         let had_popup = self.has_popup();
         if !had_popup {
             self.was_playing.set(animator.is_playing());
-            self.opener.set(crate::view::document().and_then(|document| document.active_element()));
+            self.opener.set(crate::browser::document().and_then(|document| document.active_element()));
             self.anchor.set(None);
         }
         if self.menu.take().is_some() {
@@ -235,18 +234,24 @@ impl SessionControls {
     }
 
     pub fn handle_key(self: &Rc<Self>, event: KeyboardEvent) {
-        if has_modifier(&event)
-            || event.repeat()
-            || event.default_prevented()
-            || targets(&event, ".dialog, form, select, .session-code, .debugger")
-        {
+        let has_own_keys = targets(&event, ".dialog, form, select, .session-code, .debugger");
+        if has_modifier(&event) || event.default_prevented() || has_own_keys {
             return;
         }
-        if let Some(intent) = items::intent_of_key(self, &shortcut(&event).to_ascii_uppercase()) {
+        let key = shortcut(&event).to_ascii_uppercase();
+        let has_menus = !event.repeat() && !self.frame.host.is_bare();
+        if let Some(intent) = has_menus.then(|| items::intent_of_key(self, &key)).flatten() {
             event.prevent_default();
-            self.follow(intent);
-        } else if !self.has_popup() && find(&self.root, ".guide[data-step]").is_some() {
-            follow_remote(&self.session, &event);
+            return self.follow(intent);
+        }
+        if matches!(PlayAction::of_key(&event.key(), false, false), Some(PlayAction::Advance { .. })) {
+            // The focus may be on a choice, which the next step removes.
+            let guide =
+                event.target_unchecked_into::<Element>().closest(".guide").expect("the selector is valid");
+            focus(guide.and_then(|guide| guide.last_element_child()));
+        }
+        if !self.has_popup() {
+            follow_key(&self.frame, &event);
         }
     }
 
@@ -255,8 +260,8 @@ impl SessionControls {
         self.update.force_update();
     }
 
-    /// Returns the query that opens this moment, or the command that says why there is none.
-    fn link_query(&self) -> Result<String, SessionCommand> {
+    /// Returns the address that opens this moment, or the command that says why there is none.
+    fn link(&self) -> Result<Address, SessionCommand> {
         let session = &self.session;
         let state = self.session.state();
         let warn = |text: &str| SessionCommand::Warn(Some(text.to_owned()));
@@ -267,29 +272,30 @@ impl SessionControls {
             SessionLink::new(&state.run, state.place()).encode().map_err(|error| warn(&error.to_string()))?;
         // A project and an author's demo have no module that could run in the program's place.
         let needs_program = session.demo.starter.is_empty() || session.demo.own_program().is_some();
-        let parameters = session
-            .parameters()
+        let start = self
+            .frame
+            .start()
             .filter(|_| !(omits_program && needs_program))
             .ok_or_else(|| warn(problems::PROGRAM_TOO_LONG))?;
-        if state.judged.is_some() && link.len() + parameters.len() > LINK_BYTES_MAX {
+        if state.judged.is_some() && link.len() + start.to_string().len() > LINK_BYTES_MAX {
             return Err(warn(&LinkError::TooLong.to_string()));
         }
         drop(state);
         session.send(SessionCommand::Warn(omits_program.then(|| problems::PROGRAM_OMITTED.to_owned())));
-        let slowdown = (!session.animator.hurries()).then(|| session.animator.slowdown());
-        Ok(SessionOptions::link_query(slowdown, &link) + &parameters)
+        let slowdown = (!session.animator.hurries()).then(|| session.animator.slowdown().into());
+        Ok(start.with_number(Parameter::Speed, slowdown).with(Parameter::Session, &link))
     }
 
     fn open_page(&self) {
-        match self.link_query() {
-            Ok(query) => go_to(&format!("#{}{query}", self.route.to_path())),
+        match self.link() {
+            Ok(link) => link.open(),
             Err(refusal) => self.session.send(refusal),
         }
     }
 
     fn copy_link(self: &Rc<Self>) {
-        let (address, controls) = match self.link_query() {
-            Ok(query) => (self.route.url(&query), Rc::clone(self)),
+        let (address, controls) = match self.link() {
+            Ok(link) => (link.url(), Rc::clone(self)),
             Err(refusal) => return self.session.send(refusal),
         };
         wasm_bindgen_futures::spawn_local(async move {

@@ -225,7 +225,7 @@ fn request_fields(controls: &SessionControls, chosen: ProcessId, last_body: Opti
         )
     };
     let examples = example_requests(&session.demo, last_body.as_deref());
-    let body = if controls.is_presenting.get() {
+    let body = if controls.is_presenting() {
         html! { <PlainRequest {examples} /> }
     } else {
         let text = last_body.unwrap_or_else(|| first_request(&session.demo));

@@ -5,6 +5,7 @@ use super::deed::latest_deed;
 use super::guide::{preview, use_card};
 use super::looping::{FigureLoop, use_loop};
 use super::slider::slider;
+use crate::address::{Address, FigureControl};
 use crate::components::cluster::{latest_moment, marked_text};
 use crate::hooks::use_scene_effect;
 use crate::prerender;
@@ -12,7 +13,6 @@ use crate::session::{LiveSession, SessionCommand, SessionOptions, StepCard, Step
 use crate::strings::cluster::{PAUSE, PLAY};
 use crate::strings::embed::figure as texts;
 use crate::strings::session::guide;
-use crate::view::FigureControl;
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
@@ -126,7 +126,8 @@ pub fn sentence(session: &LiveSession, card: &StepCard) -> Option<Html> {
 fn still_buttons(session: &Rc<LiveSession>, card: &StepCard) -> Html {
     let mut ranges_by_label = BTreeMap::<String, Vec<String>>::new();
     for range in ranges_with_button(card.index + 1) {
-        let options = SessionOptions::parse(&format!("?view=embed&controls=play&steps={range}"));
+        let options =
+            SessionOptions::of(&Address::parse(&format!("?view=embed&controls=play&steps={range}")));
         let label = play_action(session, card, shown_steps(session, &options)).label;
         ranges_by_label.entry(label).or_default().push(range);
     }

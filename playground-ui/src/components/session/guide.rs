@@ -3,18 +3,16 @@
 use super::SessionProps;
 use super::deed::latest_deed;
 use super::slider::slider_at;
+use crate::address::Destination;
 use crate::components::cluster::{latest_moment, marked_text};
-use crate::components::controls::dom::{focus, has_modifier, targets};
 use crate::components::controls::icon::{Icon, IconKind};
-use crate::components::controls::keys::shortcut;
 use crate::components::controls::markdown::render_caption;
+use crate::components::frame::{DemoOnward, OnSite, WaysOn};
 use crate::hooks::{use_scene_effect, use_session};
-use crate::route::{Destination, Link, Route};
+use crate::play::{GuideButton, PlayFrame, WinCredit, main_button, script_button};
 use crate::session::{LiveSession, SessionCommand, StepCard, StepPhase};
 use crate::strings::live_run;
 use crate::strings::session::guide as texts;
-use crate::strings::task::NEXT;
-use crate::view::{go_to, is_framed, return_keys};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -24,10 +22,6 @@ pub struct DemoOnPath {
     pub header: Html,
     /// These take the place of the buttons for the steps.
     pub marks: Callback<StepMarksProps, Html>,
-    /// This takes the place of the links to other pages.
-    pub ending: Html,
-    /// After the last step, the main button leads here.
-    pub next: Option<Destination>,
 }
 
 #[derive(Properties, PartialEq)]
@@ -41,6 +35,7 @@ pub struct StepMarksProps {
 pub fn GuidePanel(SessionProps { session }: &SessionProps) -> Html {
     let shown = use_card(session);
     let path = use_context::<Option<DemoOnPath>>().flatten();
+    let onward = use_context::<DemoOnward>().unwrap_or_default();
     if session.demo.steps.is_empty() {
         return html! { <section class="guide"><div class="guide-body"><GuideEnding {session} /></div></section> };
     }
@@ -50,14 +45,12 @@ pub fn GuidePanel(SessionProps { session }: &SessionProps) -> Html {
     let marks = path
         .as_ref()
         .map(|path| path.marks.emit(StepMarksProps { session: Rc::clone(session), open: card.index }));
-    let next = path.and_then(|path| path.next).filter(|_| card.phase == StepPhase::Finished);
+    let next = onward.next.filter(|_| card.phase == StepPhase::Finished);
     let is_primary = next.is_some()
         || card.is_experiment
         || !matches!(card.phase, StepPhase::Running | StepPhase::Finished | StepPhase::Slider(_));
     let (label, onclick) = match next {
-        Some(Destination { href, title }) => {
-            (format!("{NEXT}: {title}"), Callback::from(move |_| go_to(&href)))
-        }
+        Some(Destination { to, title }) => (title.to_string(), Callback::from(move |_| to.open())),
         None => (label.to_owned(), on_click(session, command)),
     };
     let is_brief = session.demo.slider.is_empty()
@@ -65,7 +58,7 @@ pub fn GuidePanel(SessionProps { session }: &SessionProps) -> Html {
         && session.demo.steps.iter().all(|step| step.question.is_none());
     html! {
         <section class={classes!("guide", is_brief.then_some("is-brief"))} aria-label={texts::TITLE} data-test="guide" data-phase={phase}
-            data-step={(card.index + 1).to_string()} data-steps={session.demo.steps.len().to_string()} onkeydown={on_key(session)}>
+            data-step={(card.index + 1).to_string()} data-steps={session.demo.steps.len().to_string()}>
             { progress(session, card, marks) }
             <div class="guide-body" aria-live="polite" tabindex="0">{ body(session, card) }{ way_back(session, card) }</div>
             { slider_at(session, card.index) }
@@ -110,33 +103,6 @@ pub const fn phase_name(phase: &StepPhase) -> &'static str {
     }
 }
 
-pub struct GuideButton<'a> {
-    pub label: &'a str,
-    pub command: SessionCommand,
-}
-
-pub fn main_button(card: &StepCard, total: usize) -> GuideButton<'_> {
-    if card.is_experiment {
-        GuideButton { label: texts::PLAY_ON, command: SessionCommand::PlayToChange }
-    } else {
-        script_button(card, total)
-    }
-}
-
-/// Like [`main_button`], but the button leads on through the steps even after the viewer has acted.
-fn script_button(card: &StepCard, total: usize) -> GuideButton<'_> {
-    let next = if card.index + 1 == total { texts::FINISH } else { texts::NEXT };
-    let button = |label, command| GuideButton { label, command };
-    match card.phase {
-        StepPhase::Ready => button(card.button.as_str(), SessionCommand::Proceed),
-        StepPhase::OffScript => button(texts::RETURN, SessionCommand::ReturnToScript(card.index)),
-        StepPhase::Running => button(texts::SKIP, SessionCommand::Proceed),
-        StepPhase::Reached(_) | StepPhase::Missed => button(next, SessionCommand::Proceed),
-        StepPhase::Finished => button(texts::AGAIN, SessionCommand::GoToStep(0)),
-        StepPhase::Slider(_) => button(texts::LEAVE_SLIDER, SessionCommand::GoToStep(card.index)),
-    }
-}
-
 /// During an experiment, the steps are the second choice.
 fn way_back(session: &Rc<LiveSession>, card: &StepCard) -> Option<Html> {
     let GuideButton { label, command } = script_button(card, session.demo.steps.len());
@@ -146,40 +112,6 @@ fn way_back(session: &Rc<LiveSession>, card: &StepCard) -> Option<Html> {
 fn on_click(session: &Rc<LiveSession>, command: SessionCommand) -> Callback<MouseEvent> {
     let session = Rc::clone(session);
     Callback::from(move |_| session.send(command.clone()))
-}
-
-fn on_key(session: &Rc<LiveSession>) -> Callback<KeyboardEvent> {
-    let session = Rc::clone(session);
-    Callback::from(move |event: KeyboardEvent| {
-        if !has_modifier(&event) && follow_remote(&session, &event) {
-            // The focus may be on a choice, which the next step removes.
-            let guide = event.target_unchecked_into::<web_sys::Element>().closest(".guide");
-            focus(guide.ok().flatten().and_then(|guide| guide.last_element_child()));
-        }
-    })
-}
-
-/// Handles what a presenter's remote control sends, and Space. Returns whether the guide has used the key, and wants the next one.
-pub fn follow_remote(session: &Rc<LiveSession>, event: &KeyboardEvent) -> bool {
-    let is_free_space = event.key() == " " && !targets(event, "button, summary, [type=checkbox]");
-    let key = if is_free_space { ".".to_owned() } else { shortcut(event) };
-    if !matches!(key.as_str(), "PageDown" | "PageUp" | ".") || event.default_prevented() {
-        return false;
-    }
-    event.prevent_default();
-    let card = session.state().step_card();
-    let total = session.demo.steps.len();
-    let leaves = key != "." && is_framed() && card.is_at_edge(key == "PageDown", total);
-    match key.as_str() {
-        "." => session.animator.toggle(),
-        "PageUp" => session.send(SessionCommand::GoToStep(card.previous_index())),
-        _ if leaves && card.phase == StepPhase::Finished => {}
-        _ => session.send(main_button(&card, total).command),
-    }
-    if leaves {
-        return_keys();
-    }
-    !leaves
 }
 
 fn progress(session: &Rc<LiveSession>, card: &StepCard, marks: Option<Html>) -> Html {
@@ -292,19 +224,19 @@ fn choice(session: &Rc<LiveSession>, card: &StepCard, index: usize) -> Html {
 
 #[component]
 fn GuideEnding(SessionProps { session }: &SessionProps) -> Html {
-    let path = use_context::<Option<DemoOnPath>>().flatten();
-    let link = |to: Route, label: &str| html! { <Link {to}>{ label }</Link> };
-    let task = session.demo.task.as_ref().and_then(|id| id.split_once('/'));
+    let is_on_path = use_context::<Option<DemoOnPath>>().flatten().is_some();
+    let onward = use_context::<DemoOnward>().unwrap_or_default();
+    let is_uncounted =
+        use_context::<Rc<PlayFrame>>().is_some_and(|frame| frame.credit() == WinCredit::Uncounted);
     let card = &session.demo.card;
     html! {
         <>
             if !card.summary.is_empty() { { paragraph("guide-result", &card.summary) } }
-            if path.is_none() { { paragraph("", texts::YOUR_TURN) } }
-            if let Some(path) = path {
-                { path.ending }
-            } else if !crate::view::is_player() {
-                { problem_link(session) }
-                { task.map(|(track, task)| link(Route::task(track, task), texts::BUILD)) }{ link(Route::Demos, texts::MORE) }
+            if is_uncounted { <p class="quiet" data-test="uncounted">{ texts::UNCOUNTED }</p> }
+            if !is_on_path {
+                { paragraph("", texts::YOUR_TURN) }<OnSite>{ problem_link(session) }</OnSite><WaysOn demo={&session.demo} />
+            } else if !is_uncounted {
+                { onward.note }
             }
         </>
     }

@@ -2,12 +2,11 @@
 
 use super::controls::{SessionControls, ViewerIntent, prevent_ghost_click, use_session_controls};
 use super::{plain_cluster, presented};
+use crate::address::Route;
 use crate::animator::PictureBox;
 use crate::hooks::{prefers_reduced_motion, use_animator, use_new_session, use_session};
-use crate::route::Route;
 use crate::session::{DemoButtonState, LiveSession, SessionCommand, SessionOptions, StepMode};
 use crate::strings::home::hero as texts;
-use crate::view::PageView;
 use std::rc::Rc;
 use trace::{ProcessId, Time};
 use tracks::demo::{Demo, DemoCast};
@@ -39,7 +38,7 @@ pub fn HeroSession(HeroSessionProps { demo }: &HeroSessionProps) -> Html {
     };
     let session = use_new_session(Some(demo), options).expect("there is a demo");
     use_memo(Rc::clone(&session), |session| session.animator.set_picture_box(PictureBox::Hidden));
-    let controls = use_session_controls(&session, &Route::demo(&session.demo.card.slug), PageView::Site);
+    let controls = use_session_controls(&session, &Route::demo(&session.demo.card.slug));
     use_session(&session, true);
     use_autoplay(&session);
     use_restarts(&session);

@@ -1,20 +1,20 @@
 //! Lets the page around an embed set its step, and follow it. `docs/embedding.md` lists the messages.
 
+use crate::address::use_address;
+use crate::browser::{tell_step, window};
 use crate::session::{LiveSession, SessionCommand, SessionOptions, StepPhase};
-use crate::view::{PageView, tell_step, window};
 use gloo::events::EventListener;
 use std::rc::Rc;
 use yew::prelude::*;
 
 /// The component must render again when the session changes.
 #[hook]
-pub fn use_host_steps(session: &Rc<LiveSession>) {
-    let opened_at = crate::route::use_fragment();
-    let is_embed = PageView::parse(&opened_at).is_embed();
+pub fn use_host_steps(session: &Rc<LiveSession>, is_embed: bool) {
+    let opened_at = use_address().step();
     use_effect_with(is_embed.then(|| Rc::clone(session)), move |session| {
         let listener = session.clone().zip(window()).map(|(session, window)| {
             // The host may have chosen another step while the run was loading.
-            if SessionOptions::current().step != SessionOptions::parse(&opened_at).step {
+            if SessionOptions::current().step != opened_at {
                 follow_address(&session);
             }
             EventListener::new(&window, "netsplit-step", move |_| follow_address(&session))

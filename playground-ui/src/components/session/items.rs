@@ -3,10 +3,10 @@
 use super::controls::{SessionControls, ViewerIntent};
 use super::dialogs::DialogKind;
 use crate::describe::cluster::flight_label;
+use crate::play::PlayAction;
 use crate::session::{DemoButtonState, LiveSession, SessionCommand};
 use crate::strings::session::{menu as texts, status};
 use crate::strings::{cluster, live_run, presenter};
-use crate::view::PageView;
 use picture::{ClusterState, ClusterTarget, DowntimeReason, Flight, MessageCopy, ProcessPicture};
 use trace::{MessageRef, ProcessId, ProcessKind, Trace};
 use worker_api::live::LiveAction;
@@ -75,7 +75,7 @@ impl MenuKind {
         let processes = numbered(&cluster);
         let flights = session.animator.in_flight();
         match self {
-            Self::All if controls.is_presenting.get() => presenter_items(controls),
+            Self::All if controls.is_presenting() => presenter_items(controls),
             Self::All => main_items(controls),
             Self::Processes => {
                 processes.map(|(index, one)| choice(index, ClusterTarget::Process(one.id))).collect()
@@ -111,7 +111,7 @@ pub fn intent_of_key(controls: &SessionControls, key: &str) -> Option<ViewerInte
         (Some(_), "ESCAPE" | "TAB") => Some(ViewerIntent::Close),
         (Some(kind), _) => search(kind),
         (None, "T") => timeline_item(controls)?.intent,
-        (None, "A") if controls.is_presenting.get() => Some(ViewerIntent::Menu(MenuKind::All)),
+        (None, "A") if controls.is_presenting() => Some(ViewerIntent::Menu(MenuKind::All)),
         (None, _) if !controls.session.state().can_act() => None,
         (None, "A") => Some(ViewerIntent::Menu(MenuKind::All)),
         (None, "U") => Some(SessionCommand::Undo.into()),
@@ -143,7 +143,6 @@ fn demo_items(session: &LiveSession) -> Vec<MenuItem> {
 fn presenter_items(controls: &SessionControls) -> Vec<MenuItem> {
     let session = &controls.session;
     let key = |key, label| item(key, label, ViewerIntent::PresenterKey(key));
-    let has_questions = session.demo.steps.iter().any(|step| step.question.is_some());
     let mut items = Vec::new();
     if session.state().can_act() {
         items.extend(target_items());
@@ -155,8 +154,8 @@ fn presenter_items(controls: &SessionControls) -> Vec<MenuItem> {
         items.push(item("Y", texts::COPY_LINK, ViewerIntent::CopyLink));
     }
     items.extend([
-        item("", cluster::STEP_BACK, ViewerIntent::Step(false)),
-        item("", cluster::STEP_FORWARD, ViewerIntent::Step(true)),
+        item("", cluster::STEP_BACK, ViewerIntent::Play(PlayAction::Step { forward: false })),
+        item("", cluster::STEP_FORWARD, ViewerIntent::Play(PlayAction::Step { forward: true })),
         key("-", presenter::SLOWER),
         key("+", presenter::FASTER),
         // In a menu, Home goes to the first item.
@@ -164,8 +163,8 @@ fn presenter_items(controls: &SessionControls) -> Vec<MenuItem> {
     ]);
     items.extend(timeline_item(controls));
     items.push(item("", cluster::AS_TEXT, ViewerIntent::Dialog(DialogKind::Text)));
-    items.extend(session.animator.has_picture_box().then(|| key("V", presenter::VIEWS)));
-    items.extend(has_questions.then(|| key("Q", presenter::QUESTIONS)));
+    items.extend(controls.frame.offers(PlayAction::SwitchView).then(|| key("V", presenter::VIEWS)));
+    items.extend(controls.frame.offers(PlayAction::ToggleQuestions).then(|| key("Q", presenter::QUESTIONS)));
     items.extend([key("B", presenter::BLACK_SCREEN), key("?", texts::KEYS)]);
     items
 }
@@ -184,7 +183,7 @@ fn main_items(controls: &SessionControls) -> Vec<MenuItem> {
     items.push(item("Y", texts::COPY_LINK, ViewerIntent::CopyLink));
     if !controls.is_pane.get() {
         items.push(item("?", texts::KEYS, ViewerIntent::Dialog(DialogKind::Keys)));
-    } else if !PageView::current().is_embed() {
+    } else if !controls.frame.host.is_embed() {
         items.push(item("", live_run::OPEN_PAGE, ViewerIntent::OpenPage));
     }
     items
@@ -244,7 +243,7 @@ fn process_items(controls: &SessionControls, process: &ProcessPicture) -> Vec<Me
         items.push(item("E", texts::EDIT_NODE, ViewerIntent::Edit(Some(process.name.clone()))));
     }
     // A task's page and most embeds have no button for this menu.
-    if controls.is_pane.get() || PageView::current().is_embed() {
+    if controls.is_pane.get() || controls.frame.host.is_embed() {
         items.push(item("A", texts::ALL, ViewerIntent::Menu(MenuKind::All)));
     }
     items

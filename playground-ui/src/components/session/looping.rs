@@ -31,7 +31,7 @@ pub fn use_loop(
     let rested_ms = use_mut_ref(|| None::<f64>);
     use_effect_with(state.setter(), |setter| {
         let setter = setter.clone();
-        let listener = crate::view::window()
+        let listener = crate::browser::window()
             .map(|window| EventListener::new(&window, "netsplit-pause", move |_| setter.set(false)));
         move || drop(listener)
     });

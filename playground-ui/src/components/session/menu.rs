@@ -61,7 +61,7 @@ pub fn button(controls: &Rc<SessionControls>, label: Html, title: Option<&'stati
     let controls = Rc::clone(controls);
     let onclick = move |event: MouseEvent| {
         // The menu gives the focus back, and Space must then still lead through the presentation.
-        if controls.is_presenting.get() && event.detail() > 0 {
+        if controls.is_presenting() && event.detail() > 0 {
             focus(find(&controls.root, ".arena"));
         }
         controls.anchor.set(None);
@@ -109,7 +109,7 @@ fn place(node: &NodeRef, anchor: Option<DrawnPoint>) -> Option<()> {
 }
 
 fn close_on_outside_press(controls: Rc<SessionControls>) -> Option<EventListener> {
-    let window = crate::view::window()?;
+    let window = crate::browser::window()?;
     Some(EventListener::new(&window, "pointerdown", move |event| {
         if !targets(event, ".menu, [aria-haspopup=menu]") {
             // The controls of the clock must do what they showed when the viewer aimed at them.

@@ -45,15 +45,15 @@ use super::cluster::{ClusterView, ClusterViewProps};
 use super::controls::dom::{find, is_mostly_visible, reveal};
 use super::lazy::{AppPart, Lazy, PartProps, awaited, lazy};
 use super::{ClusterPick, EmbedMenu, Icon, IconKind, InMenu, MenuGroup, PlainGroup, with_menu};
+use crate::address::{FigureControl, Route};
 use crate::editor::TracedLine;
 use crate::hooks::{ProgramSlot, use_carried_program, use_session};
-use crate::route::Route;
+use crate::play::PlayFrame;
 use crate::session::{DemoButtonState, LiveSession, SessionCommand};
 use crate::strings::cluster::WHILE_PLAYING;
 use crate::strings::presenter::{AT_START, MENU, PRESENT};
 use crate::strings::session::{demos, menu as texts};
 use crate::strings::{debugger, live_run};
-use crate::view::{FigureControl, PageView};
 use code::{CodePanel, CodePanelState};
 use dialogs::{ActionDialogProps, DialogKind};
 use items::MenuKind;
@@ -90,8 +90,6 @@ pub struct SessionViewProps {
     #[prop_or_default]
     pub is_guided: bool,
     #[prop_or_default]
-    pub view: PageView,
-    #[prop_or_default]
     pub beside: Option<BesideRun>,
 }
 
@@ -103,26 +101,27 @@ pub struct SessionProps {
 #[component]
 pub fn SessionView(props: &SessionViewProps) -> Html {
     let session = &props.session;
-    let controls = use_session_controls(session, &props.route, props.view);
+    let controls = use_session_controls(session, &props.route);
     use_memo((), |()| {
         controls.editor.replace(props.opens_editor.then_some(CodePanelState { node: None, is_open: true }))
     });
     use_session(session, true);
     use_arena_in_view(&controls);
-    host::use_host_steps(session);
-    step_view::use_step_view(session, props.beside.is_some(), controls.is_presenting.get());
+    let host = controls.frame.host;
+    host::use_host_steps(session, host.is_embed());
+    step_view::use_step_view(session, props.beside.is_some(), controls.is_presenting());
     let on_pointer = hover::use_resting_pointer(session);
     use_carried_program(ProgramSlot::of_demo(&session.demo));
     let state = session.state();
     let editor = controls.editor.borrow().clone();
     let is_editing = editor.as_ref().is_some_and(|editor| editor.is_open);
     let digest = (!session.animator.is_playing()).then(|| state.run.digest(state.place()).to_string());
-    let view = props.view;
-    let has_tools = props.panel.is_some() && props.view.has_tools();
-    controls.can_edit.set(has_tools && !session.demo.editable.is_empty() && !controls.is_presenting.get());
-    let layout = if view.is_embed() { Some("is-embedded") } else { has_tools.then_some("has-panel") };
+    let has_tools = props.panel.is_some() && host.has_tools();
+    controls.can_edit.set(has_tools && !session.demo.editable.is_empty() && !controls.is_presenting());
+    let layout =
+        if host.controls().is_some() { Some("is-embedded") } else { has_tools.then_some("has-panel") };
     let class = classes!("session", layout, is_editing.then_some("is-editing"));
-    let on_key = (!view.is_bare()).then(|| controls.callback(SessionControls::handle_key));
+    let on_key = controls.callback(SessionControls::handle_key);
     html! {
         <PlainGroup>
             <div ref={&controls.root} {class} data-test="session" data-third-party={session.demo.card.is_third_party.then_some("")}
@@ -130,11 +129,15 @@ pub fn SessionView(props: &SessionViewProps) -> Html {
                 data-digest={digest} data-events={session.animator.cursor().events.to_string()}
                 onkeydown={on_key} ontouchend={prevent_ghost_click} onpointerover={&on_pointer} onpointerout={&on_pointer}>
                 { props.heading.clone() }
-                if let Some(panel) = panel(&controls, props) { <div class="session-panel" hidden={is_editing}>{ panel }</div> }
+                if let Some(panel) = panel(&controls, props) {
+                    <div class="session-panel" hidden={is_editing}>
+                        <ContextProvider<Rc<PlayFrame>> context={&controls.frame}>{ panel }</ContextProvider<Rc<PlayFrame>>>
+                    </div>
+                 }
                 if let Some(editor) = editor { <CodePanel controls={&controls} {editor} traced={traced_lines(&controls)} /> }
                 <div class="session-card">
                     { status_bar(&controls) }{ cluster(&controls, props) }{ debugger_panel(&controls) }
-                    if !view.is_bare() { { props.footer.clone() } }
+                    if !host.is_bare() { { props.footer.clone() } }
                 </div>
                 if has_tools { { tools(&controls, props) } }
             </div>
@@ -144,19 +147,20 @@ pub fn SessionView(props: &SessionViewProps) -> Html {
 
 fn panel(
     controls: &SessionControls,
-    SessionViewProps { session, panel, view, .. }: &SessionViewProps,
+    SessionViewProps { session, panel, .. }: &SessionViewProps,
 ) -> Option<Html> {
-    if view.figure_control() == Some(FigureControl::Live) {
+    let host = controls.frame.host;
+    if host.figure_control() == Some(FigureControl::Live) {
         let props =
             yew::props!(LiveFigureProps { session, root: &controls.root, has_popup: controls.has_popup() });
         return Some(awaited(AppPart::LiveFigure, PartProps::new(props), "figure-bar session-busy"));
     }
-    if let Some(control) = view.figure_control() {
+    if let Some(control) = host.figure_control() {
         return Some(
             html! { <figure::FigureBar {session} {control} root={&controls.root} has_popup={controls.has_popup()} /> },
         );
     }
-    panel.clone().filter(|_| !view.is_embed() || !(view.is_bare() || session.demo.steps.is_empty()))
+    panel.clone().filter(|_| host.controls().is_none() || !(host.is_bare() || session.demo.steps.is_empty()))
 }
 
 /// On a low screen, the button that starts a step can be far from the cluster.
@@ -173,24 +177,21 @@ fn use_arena_in_view(controls: &SessionControls) {
 }
 
 /// While the viewer predicts, the summary, the last key moment or the picture's note could give the answer.
-fn is_asking(SessionViewProps { session, panel, view, .. }: &SessionViewProps) -> bool {
+fn is_asking(SessionViewProps { session, panel, .. }: &SessionViewProps) -> bool {
     let asks_later =
         session.state().is_waiting() && session.demo.steps.iter().any(|step| step.question.is_some());
-    panel.is_some()
-        && !view.is_bare()
-        && view.figure_control().is_none()
-        && (asks_later || session.state().awaits_prediction())
+    panel.is_some() && session.state().is_guided() && (asks_later || session.state().awaits_prediction())
 }
 
 /// Returns what replaces the caption of the run.
-fn caption(props: &SessionViewProps) -> Option<Html> {
+fn caption(props: &SessionViewProps, is_bare: bool) -> Option<Html> {
     let session = &props.session;
     let is_waiting = props.session.state().is_waiting();
     if is_asking(props) {
         return Some(html! { <p class="quiet">{ WHILE_PLAYING }</p> });
     }
     // Without its panel, the run of a task has only the caption for its steps.
-    if props.view.is_bare() && session.demo.has_fixed_moments() && !session.state().has_left_fixed_run() {
+    if is_bare && session.demo.has_fixed_moments() && !session.state().has_left_fixed_run() {
         return Some(html! { <figure::StepSentence {session} /> });
     }
     let invitation = if props.has_start_button { demos::INVITATION } else { "" };
@@ -217,14 +218,14 @@ fn plain_cluster(controls: &Rc<SessionControls>, beside: Option<&BesideRun>) -> 
 
 fn cluster(controls: &Rc<SessionControls>, props: &SessionViewProps) -> Html {
     let mut cluster = plain_cluster(controls, props.beside.as_ref());
-    let is_bare = props.view.is_bare();
+    let is_bare = controls.frame.host.is_bare();
     let plays_steps = is_bare && !controls.session.demo.steps.is_empty();
     let start = if plays_steps { SessionCommand::Proceed } else { SessionCommand::Start };
     let has_button = (props.has_start_button || is_bare) && controls.session.state().is_waiting();
     let button =
         has_button.then(|| controls.button("is-primary session-start", demos::START, Some(start.into())));
     cluster.overlay = html! { <>{ button }{ cluster.overlay }</> };
-    cluster.caption = cluster.caption.or_else(|| caption(props));
+    cluster.caption = cluster.caption.or_else(|| caption(props, is_bare));
     if is_bare {
         cluster.on_pick = None;
         cluster.on_split = None;
@@ -245,7 +246,7 @@ pub fn run_cluster(
     on_pick: Callback<ClusterPick>,
 ) -> Html {
     let session = &controls.session;
-    let is_pane = !controls.is_presenting.get();
+    let is_pane = !controls.is_presenting();
     controls.is_pane.set(is_pane);
     let mut cluster = ClusterViewProps { actions, ..plain_cluster(controls, None) };
     if is_pane {
@@ -269,28 +270,27 @@ fn in_menu(group: MenuGroup, stays: bool, controls: Html) -> Html {
 fn title_slide(controls: &SessionControls) -> Option<Html> {
     let session = &controls.session;
     let summary = &controls.session.demo.card.summary;
-    let is_shown =
-        controls.is_presenting.get() && session.demo.steps.is_empty() && session.state().is_waiting();
+    let is_shown = controls.is_presenting() && session.demo.steps.is_empty() && session.state().is_waiting();
     is_shown.then(|| html! { <p>{ summary }{ " " }<small class="slide-context">{ AT_START }</small></p> })
 }
 
 fn presented(controls: &Rc<SessionControls>, cluster: ClusterViewProps) -> Html {
-    if !controls.is_presenting.get() {
+    if !controls.is_presenting() {
         return html! { <ClusterView ..cluster /> };
     }
     let session = &controls.session;
-    let on_exit = controls.callback(|controls, ()| controls.follow(ViewerIntent::Present(false)));
     let label = html! { <><Icon icon={IconKind::Menu} /><span class="visually-hidden">{ MENU }</span></> };
     let menu_button = menu::button(controls, label, Some(MENU));
-    let remote = controls.remote.clone();
-    let props = SessionPresenterProps { session: Rc::clone(session), cluster, menu_button, remote, on_exit };
+    let skips_questions = controls.play.skips_questions.get();
+    let props =
+        SessionPresenterProps { controls: Rc::clone(controls), cluster, menu_button, skips_questions };
     let key = Rc::as_ptr(session).addr();
     with_menu(None, html! { <Lazy {key} part={AppPart::Presenter} props={PartProps::new(props)} /> })
 }
 
 fn overlay(controls: &Rc<SessionControls>, beside: Option<&Rc<LiveSession>>) -> Html {
     let timeline = |session: &Rc<LiveSession>| {
-        let props = yew::props!(SessionToolProps { session, is_projected: controls.is_presenting.get() });
+        let props = yew::props!(SessionToolProps { session, is_projected: controls.is_presenting() });
         html! { <div>if beside.is_some() { <SideTitle {session} /> }{ lazy(AppPart::Timeline, props) }</div> }
     };
     html! {
@@ -372,7 +372,7 @@ fn tools(controls: &Rc<SessionControls>, props: &SessionViewProps) -> Html {
             if controls.can_edit.get() { { tool(label, intent) } }
             { toggle(live_run::TIMELINE, controls.shows_timeline.get(), ViewerIntent::ToggleTimeline) }
             if can_debug(&controls.session) { { toggle(debugger::OPEN, controls.is_debugging.get(), ViewerIntent::ToggleDebugger) } }
-            if !props.view.is_embed() { { tool(PRESENT, ViewerIntent::Present(true)) } }
+            if !controls.frame.host.is_embed() { { tool(PRESENT, ViewerIntent::Present) } }
             { tool(texts::KEYS, ViewerIntent::Dialog(DialogKind::Keys)) }
             { tool(texts::COPY_LINK, ViewerIntent::CopyLink) }
         </>
@@ -381,7 +381,7 @@ fn tools(controls: &Rc<SessionControls>, props: &SessionViewProps) -> Html {
     html! {
         <div class="session-tools">
             { in_menu(MenuGroup::Task, false, buttons) }
-            if !props.view.is_embed() {
+            if !controls.frame.host.is_embed() {
                 <EmbedMenu route={props.route.clone()} title={props.session.demo.card.title.clone()} session={Rc::clone(&props.session)} />
             }
         </div>

@@ -3,7 +3,7 @@
 
 use super::SessionProps;
 use crate::components::lazy::{AppPart, PartProps, awaited};
-use crate::session::{LiveSession, SessionCommand, Touch};
+use crate::session::{LiveSession, SessionCommand};
 use crate::strings::session::guide as texts;
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
@@ -59,16 +59,4 @@ pub fn slider_input(
             <b class="numeric" aria-hidden="true">{ shown }</b>
         </label>
     }
-}
-
-/// Moves the slider by one position. An unused slider goes to its first one.
-pub fn nudge(session: &LiveSession, change: isize) {
-    let moved =
-        |position: Option<usize>| position.map_or(0, |position| position.saturating_add_signed(change));
-    if let Some(slider) = &session.demo.live_slider {
-        let position = moved(session.state().knob());
-        return session.touch(Touch::Slide(position.min(slider.positions.len() - 1)));
-    }
-    let position = moved(session.state().slider_position());
-    session.send(SessionCommand::Slide(position));
 }

@@ -1,10 +1,10 @@
 //! Tells the viewer how the session is doing. Each text has a reserved place or lies on top of the arena, so
 //! nothing moves when it appears. Only the notice of a problem takes room, because it would cover nodes.
 
-use super::controls::{SessionControls, ViewerIntent};
+use super::controls::SessionControls;
 use super::in_menu;
 use crate::components::MenuGroup;
-use crate::components::controls::notice::{BugReport, Notice, NoticeLevel};
+use crate::components::controls::notice::{BugReport, FailureNotice, Notice, NoticeLevel};
 use crate::session::{SessionCommand, SessionState};
 use crate::strings::common;
 use crate::strings::live_run;
@@ -60,16 +60,20 @@ pub fn arena_notes(state: &SessionState) -> Html {
 pub fn problem(controls: &Rc<SessionControls>) -> Option<Html> {
     let state = controls.session.state();
     let has_ended = controls.session.animator.playback().has_ended();
-    let (title, label, intent) = match (&state.worker.failure, &state.warning, end_text(&state)) {
-        (Some(JobOutcome::Outdated), ..) => {
-            (problems::OUTDATED.to_owned(), common::RELOAD, ViewerIntent::Reload)
-        }
-        (Some(outcome), ..) => (failure_text(outcome), common::RETRY, SessionCommand::RetryWorker.into()),
-        (_, Some(warning), _) => (warning.clone(), common::CLOSE, SessionCommand::Warn(None).into()),
-        (.., Some(end)) if state.run.trace.events.is_empty() && state.run.can_undo() => {
+    if let Some(outcome) = &state.worker.failure {
+        let retry = controls.callback(|controls, ()| controls.follow(SessionCommand::RetryWorker.into()));
+        return Some(html! {
+            <FailureNotice title={failure_text(outcome)} {retry} is_outdated={*outcome == JobOutcome::Outdated} test_id="session-problem">
+                if let JobOutcome::InternalError(message) = outcome { <BugReport cause={message.clone()} /> }
+            </FailureNotice>
+        });
+    }
+    let (title, label, intent) = match (&state.warning, end_text(&state)) {
+        (Some(warning), _) => (warning.clone(), common::CLOSE, SessionCommand::Warn(None).into()),
+        (_, Some(end)) if state.run.trace.events.is_empty() && state.run.can_undo() => {
             (end.clone(), texts::UNDO, SessionCommand::Undo.into())
         }
-        (.., Some(end))
+        (_, Some(end))
             if state.run.trace.events.is_empty()
                 && let Some(setup) = controls.session.demo.cluster() =>
         {
@@ -80,14 +84,12 @@ pub fn problem(controls: &Rc<SessionControls>) -> Option<Html> {
             });
             (end.clone(), texts::RESTART, SessionCommand::Rebuild(original).into())
         }
-        (.., Some(end)) if has_ended => (end.clone(), texts::RESTART, SessionCommand::GoToStep(0).into()),
+        (_, Some(end)) if has_ended => (end.clone(), texts::RESTART, SessionCommand::GoToStep(0).into()),
         _ => return None,
     };
-    let level = if state.worker.failure.is_some() { NoticeLevel::Error } else { NoticeLevel::Warning };
     Some(html! {
-        <Notice {level} {title} test_id="session-problem">
+        <Notice level={NoticeLevel::Warning} {title} test_id="session-problem">
             { controls.button("is-small", label, Some(intent)) }
-            if let Some(JobOutcome::InternalError(message)) = &state.worker.failure { <BugReport cause={message.clone()} /> }
         </Notice>
     })
 }

@@ -1,19 +1,19 @@
 //! The state of a challenge in the page: the reader's setting, and the day that follows from it.
 
+use super::clock::ClockPhase;
 use super::scene::DayScene;
+use crate::address::{Address, Parameter};
 use crate::content::ContentError;
-use crate::hooks::{FetchState, Fetched, save_win, use_load};
+use crate::hooks::prefers_reduced_motion;
 use crate::pages::asking::ask;
-use crate::route::Route;
-use crate::services::{AppServices, use_services};
-use crate::view::{fragment, parameter, set_parameter};
+use crate::play::GameHandle;
+use crate::services::AppServices;
+use std::cell::Cell;
 use std::rc::Rc;
-use tracks::challenge::{Challenge, DayRun, SlotSetting};
+use tracks::challenge::{Challenge, DayRun, Design, SlotSetting};
 use tracks::demo::Demo;
 use worker_api::{FIRST_SEED, Response};
-use yew::prelude::*;
-
-pub const PARAMETER: &str = "design";
+use yew::Callback;
 
 pub async fn play(
     challenge: &Challenge,
@@ -35,168 +35,141 @@ pub struct TriedDesign {
     pub met: Vec<bool>,
 }
 
-#[derive(Clone, PartialEq, Eq)]
-pub struct ChallengeChoices {
+#[derive(Clone)]
+pub struct ChallengeState {
+    pub demo: Rc<Demo>,
+    pub challenge: Rc<Challenge>,
     pub setting: SlotSetting,
-    /// Counts the presses of Run and the swaps. Before the first one, nothing is simulated.
+    /// Counts the days that were asked for.
     pub round: u32,
     /// The latest comes last.
     pub tried: Vec<TriedDesign>,
     pub has_bad_link: bool,
-    /// A win that only came with a link doesn't count.
-    has_swapped: bool,
     /// The reader has done something after which a swap is likely.
-    needs_python: bool,
-}
-
-pub enum ChallengeMove {
-    Run,
-    OpenMenu,
-    Choose(SlotSetting),
-    Finish(TriedDesign),
-}
-
-impl Reducible for ChallengeChoices {
-    type Action = ChallengeMove;
-
-    fn reduce(self: Rc<Self>, action: ChallengeMove) -> Rc<Self> {
-        let mut choices = Rc::unwrap_or_clone(self);
-        choices.needs_python = true;
-        match action {
-            ChallengeMove::Run => choices.round += 1,
-            ChallengeMove::OpenMenu => {}
-            ChallengeMove::Choose(setting) => {
-                choices.has_swapped |= setting != choices.setting;
-                choices.setting = setting;
-                choices.round += 1;
-            }
-            ChallengeMove::Finish(design) => {
-                if !choices.tried.contains(&design) {
-                    choices.tried.push(design);
-                }
-            }
-        }
-        Rc::new(choices)
-    }
-}
-
-impl ChallengeChoices {
-    fn from_address(challenge: &Challenge) -> Self {
-        let linked = parameter(&fragment(), PARAMETER).map(|text| challenge.linked_setting(text));
-        Self {
-            has_bad_link: matches!(linked, Some(None)),
-            setting: linked.flatten().unwrap_or_else(|| challenge.start_setting()),
-            round: 0,
-            tried: Vec::new(),
-            has_swapped: false,
-            needs_python: false,
-        }
-    }
-}
-
-#[derive(Clone, PartialEq)]
-pub struct ChallengeGame {
-    pub demo: Rc<Demo>,
-    pub challenge: Rc<Challenge>,
-    pub choices: UseReducerHandle<ChallengeChoices>,
+    pub needs_python: bool,
     /// It has the run of the day once that has arrived.
     pub scene: Rc<DayScene>,
     /// Says why the day couldn't be run.
     pub failure: Option<String>,
-    pub retry: Callback<()>,
-    /// The site saves a win of its own challenges.
-    is_of_site: bool,
+    /// The time moves in every frame, and that doesn't count as a change of the state.
+    pub phase: Rc<Cell<ClockPhase>>,
 }
 
-#[hook]
-pub fn use_game(demo: &Rc<Demo>, route: &Route) -> ChallengeGame {
-    let services = use_services();
-    let challenge = use_memo(Rc::clone(demo), |demo| demo.challenge().expect("the demo is a challenge"));
-    let choices = use_reducer_eq(|| ChallengeChoices::from_address(&challenge));
-    let idle = use_memo(choices.setting.clone(), |setting| {
-        DayScene::before_day(challenge.design(setting), &demo.cast.looks)
-    });
-    let wanted = (choices.round > 0).then(|| choices.setting.clone());
-    let key = wanted.as_ref().map(|setting| challenge.link_text(setting)).unwrap_or_default();
-    let inputs = (Rc::clone(demo), Rc::clone(&challenge), wanted, services.clone());
-    let Fetched { state: day, retry } = use_load(key, move |_| {
-        let (demo, challenge, wanted, services) = inputs.clone();
-        async move {
-            let run = play(&challenge, &wanted.ok_or(ContentError::NotFound)?, &services).await?;
-            Ok(Rc::new(DayScene::of_run(run, &demo.cast.looks)))
-        }
-    });
-    let game = ChallengeGame {
-        demo: Rc::clone(demo),
-        scene: day.ready().unwrap_or(idle),
-        failure: if let FetchState::Failed(reason) = day { Some(reason) } else { None },
-        is_of_site: matches!(route, Route::Demo { .. }),
-        challenge,
-        choices,
-        retry,
-    };
-    use_effect_with((*route != Route::MakeDemo).then(|| game.link_text()), |text| {
-        // If this fails, a reload shows an earlier design.
-        _ = text.as_ref().map(|text| set_parameter(PARAMETER, text));
-    });
-    use_warm_up(&game, services);
-    game
+pub type ChallengeGame = GameHandle<ChallengeState>;
+
+/// The way in which a day appears.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum DayEntry {
+    Unplayed,
+    Playing,
+    Over,
 }
 
-/// Loads Python while the recorded day plays. A simulator's first run is slow, so it plays one.
-#[hook]
-fn use_warm_up(game: &ChallengeGame, services: AppServices) {
-    let challenge = Rc::clone(&game.challenge);
-    let is_at_start = game.choices.setting == challenge.start_setting();
-    let asks_itself = game.choices.round > 0 && (!is_at_start || services.recording.is_none());
-    use_effect_with(game.choices.needs_python, move |needs_python| {
-        if *needs_python && !asks_itself {
-            let live = AppServices { recording: None, ..services };
-            // If this fails, the first swap says why.
-            wasm_bindgen_futures::spawn_local(async move {
-                _ = play(&challenge, &challenge.start_setting(), &live).await
-            });
+impl ChallengeState {
+    /// Returns an empty text for the start.
+    pub fn link_text(&self) -> String {
+        if self.setting == self.challenge.start_setting() {
+            String::new()
+        } else {
+            self.challenge.link_text(&self.setting)
         }
-    });
+    }
+
+    pub fn is_won(&self) -> bool {
+        self.phase.get().is_over()
+            && !self.challenge.free_play
+            && self.scene.run.as_ref().is_some_and(|run| run.is_won())
+    }
+
+    /// Ends the day, and notes its result.
+    pub fn finish_day(&mut self) {
+        self.phase.set(ClockPhase::Over);
+        let Some(run) = self.scene.run.as_ref().filter(|_| !self.challenge.free_play) else { return };
+        let met = run.goals.iter().map(|goal| run.meets(*goal)).collect();
+        let design = TriedDesign { setting: self.setting.clone(), met };
+        if !self.tried.contains(&design) {
+            self.tried.push(design);
+        }
+    }
+
+    fn begin_day(&mut self, entry: DayEntry) {
+        if entry == DayEntry::Over || prefers_reduced_motion() {
+            self.finish_day();
+        } else {
+            self.phase.set(ClockPhase::Playing(Design::time_of(0)));
+        }
+    }
 }
 
 impl ChallengeGame {
-    /// Returns an empty text for the start.
-    fn link_text(&self) -> String {
-        let setting = &self.choices.setting;
-        if *setting == self.challenge.start_setting() {
-            String::new()
-        } else {
-            self.challenge.link_text(setting)
+    pub fn open(demo: &Rc<Demo>, address: &Address, services: AppServices, on_change: Callback<()>) -> Self {
+        let challenge = Rc::new(demo.challenge().expect("the demo is a challenge"));
+        let linked = address.get(Parameter::Design).map(|text| challenge.linked_setting(text));
+        let has_bad_link = matches!(linked, Some(None));
+        let setting = linked.flatten().unwrap_or_else(|| challenge.start_setting());
+        let state = ChallengeState {
+            scene: Rc::new(DayScene::before_day(challenge.design(&setting), &demo.cast.looks)),
+            demo: Rc::clone(demo),
+            challenge,
+            setting: setting.clone(),
+            round: 0,
+            tried: Vec::new(),
+            has_bad_link,
+            needs_python: false,
+            failure: None,
+            phase: Rc::new(Cell::new(ClockPhase::Idle)),
+        };
+        let game = Self::new(state, services, on_change);
+        if address.has(Parameter::Result) && !has_bad_link {
+            game.show(setting, DayEntry::Over);
         }
+        game
     }
 
-    /// Returns the parameter that opens the present design, as `&name=value`.
-    pub fn parameter(&self) -> String {
-        let text = self.link_text();
-        if text.is_empty() { text } else { format!("&{PARAMETER}={text}") }
+    /// Shows the day of a setting. A day that has arrived already isn't simulated again.
+    pub fn show(&self, setting: SlotSetting, entry: DayEntry) {
+        let game = self.latest();
+        let is_known = setting == game.setting && game.scene.run.is_some() && entry != DayEntry::Unplayed;
+        let round = game.round + 1;
+        self.change(|state| {
+            state.round = round;
+            state.needs_python = true;
+            state.failure = None;
+            if is_known {
+                return state.begin_day(entry);
+            }
+            state.scene =
+                Rc::new(DayScene::before_day(state.challenge.design(&setting), &state.demo.cast.looks));
+            state.setting = setting.clone();
+            state.phase.set(if entry == DayEntry::Unplayed {
+                ClockPhase::Idle
+            } else {
+                ClockPhase::Waiting(entry)
+            });
+        });
+        if is_known || entry == DayEntry::Unplayed {
+            return;
+        }
+        let day = async move { play(&game.challenge, &setting, &game.services()).await };
+        self.change_after(day, move |state, day| match day {
+            _ if state.round != round => {}
+            Ok(run) => {
+                state.scene = Rc::new(DayScene::of_run(run, &state.demo.cast.looks));
+                state.begin_day(entry);
+            }
+            Err(ContentError::FetchFailed(reason)) => {
+                state.failure = Some(reason);
+                state.phase.set(ClockPhase::Idle);
+            }
+            Err(ContentError::NotFound) => unreachable!("a worker finds every day"),
+        });
     }
 
     pub fn choose(&self, slot: usize, option: usize) {
-        self.choices.dispatch(ChallengeMove::Choose(self.choices.setting.with(slot, option)));
+        self.show(self.latest().setting.with(slot, option), DayEntry::Playing);
     }
 
-    pub fn next_option(&self, slot: usize) {
-        self.choose(slot, (self.choices.setting.0[slot] + 1) % self.challenge.slots[slot].options.len());
-    }
-
-    pub fn is_earned(&self) -> bool {
-        self.choices.has_swapped
-    }
-
-    /// Notes the result of a day that the reader has seen to its end.
-    pub fn finish_day(&self) {
-        let Some(run) = self.scene.run.as_ref().filter(|_| !self.challenge.free_play) else { return };
-        let met = run.goals.iter().map(|goal| run.meets(*goal)).collect();
-        self.choices
-            .dispatch(ChallengeMove::Finish(TriedDesign { setting: self.choices.setting.clone(), met }));
-        if run.is_won() && self.is_earned() && self.is_of_site {
-            save_win(&format!("demo/{}", self.demo.card.slug));
-        }
+    pub fn run_day(&self) {
+        self.show(self.latest().setting.clone(), DayEntry::Playing);
     }
 }

@@ -1,7 +1,6 @@
 //! The goals, each with a meter that follows the day.
 
 use super::arena::tone;
-use super::clock::DayClock;
 use super::game::ChallengeGame;
 use crate::components::{Icon, IconKind};
 use crate::strings::challenge as texts;
@@ -14,14 +13,14 @@ const COST_FULL: f64 = 20.0;
 /// This share of wrong answers fills their meter.
 const WRONG_SHARE_FULL: f64 = 0.4;
 
-pub fn meters(game: &ChallengeGame, clock: &DayClock) -> Html {
-    let goals = game.challenge.goals().into_iter().map(|goal| meter(game, clock, goal));
+pub fn meters(game: &ChallengeGame) -> Html {
+    let goals = game.challenge.goals().into_iter().map(|goal| meter(game, goal));
     html! { <ul class="challenge-goals" aria-label={texts::GOALS} data-test="goals">{ for goals }</ul> }
 }
 
-fn meter(game: &ChallengeGame, clock: &DayClock, goal: ChallengeGoal) -> Html {
-    let value = match (&game.scene.run, clock.known_until(game)) {
-        (Some(run), _) if clock.is_over() => run.value(goal.measure),
+fn meter(game: &ChallengeGame, goal: ChallengeGoal) -> Html {
+    let value = match (&game.scene.run, game.known_until()) {
+        (Some(run), _) if game.phase.get().is_over() => run.value(goal.measure),
         (Some(run), Some(now)) => run.value_until(goal.measure, now),
         _ => (goal.measure == GoalMeasure::Cost).then(|| game.scene.design.cost.into()),
     };
@@ -29,8 +28,8 @@ fn meter(game: &ChallengeGame, clock: &DayClock, goal: ChallengeGoal) -> Html {
     // A share can recover while the day runs, but a wrong answer stays.
     let is_final = match goal.measure {
         GoalMeasure::Cost => true,
-        GoalMeasure::Wrong(_) => clock.is_over() || value > Some(0.0),
-        GoalMeasure::Served | GoalMeasure::Wait => clock.is_over(),
+        GoalMeasure::Wrong(_) => game.phase.get().is_over() || value > Some(0.0),
+        GoalMeasure::Served | GoalMeasure::Wait => game.phase.get().is_over(),
     };
     let verdict = (is_final && goal.limit.is_some()).then_some(is_met);
     let class = match verdict {

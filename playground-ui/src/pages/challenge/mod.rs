@@ -9,29 +9,26 @@ mod clock;
 mod game;
 mod meters;
 mod note;
-mod presenting;
 mod scene;
+mod script;
 mod slot;
 mod strip;
 
-pub use game::play;
-pub use presenting::{on_paper, solved_parameter};
+pub use game::{ChallengeGame, play};
+pub use script::{at_end, on_paper};
 
-use super::demo::{DemoProps, demo_heading, loading};
-use super::game_page::{game_tools, use_recorded_services};
+use super::demo::{DemoProps, demo_heading};
+use super::game_page::{FramedGame, use_game, use_loaded_game};
 use crate::components::dom::reveal;
-use crate::components::load_failure;
-use crate::components::presenter::use_deck_edges;
-use crate::hooks::{FetchState, Fetched, use_load, use_view, use_width};
-use crate::route::{Route, use_fragment};
+use crate::components::frame::{follow_key, game_tools};
+use crate::components::presenter::Presenter;
+use crate::hooks::{use_frames, use_is_on_screen, use_width};
+use crate::play::{PlayFrame, WinCredit};
 use crate::services::AppServices;
-use crate::strings::session::demos;
-use crate::styles;
-use crate::view::PageView;
+use crate::strings::challenge as texts;
 use arena::DayArena;
 use board::ChallengeBoard;
-use clock::use_day_clock;
-use game::{ChallengeGame, use_game};
+use clock::ClockPhase;
 use note::{DayNote, TriedDesigns};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -42,80 +39,87 @@ const UPRIGHT_WIDTH_MAX: f64 = 599.0;
 
 #[component]
 pub fn ChallengePage(props: &DemoProps) -> Html {
-    let fragment = use_fragment();
-    let services = use_recorded_services(props);
-    let Fetched { state: styles, retry } = use_load(String::new(), |_| {
-        let download = styles::load(STYLES);
-        async move { download.await.map(Rc::new) }
-    });
-    match (styles, services) {
-        (FetchState::Ready(_), Some(services)) => html! {
-            <ContextProvider<AppServices> context={(*services).clone()}>
-                <ChallengeView key={&*fragment} ..props.clone() />
-            </ContextProvider<AppServices>>
-        },
-        (FetchState::Failed(reason), _) => load_failure(demos::FAILED, &reason, &retry),
-        _ => loading(),
-    }
+    use_loaded_game(props, html! { <ChallengeView ..props.clone() /> })
 }
 
 #[component]
 fn ChallengeView(props: &DemoProps) -> Html {
-    let game = use_game(&props.demo, &props.route);
-    let view = use_view();
-    let has_tools = view == PageView::Site && props.route != Route::MakeDemo;
+    let FramedGame { game, frame } = use_game(props, ChallengeGame::open);
+    use_warm_up(&game);
+    let tools = game_tools(&frame);
+    let footer = tools.is_some().then(|| props.footer.clone());
     let head = html! {
-        <header class="challenge-head">
-            if props.route != Route::MakeDemo { { demo_heading(&props.demo) } }
-            <p>{ &props.demo.card.summary }</p>
-            if has_tools { { game_tools(&props.route, &props.demo.card.title, &game.parameter()) } }
-        </header>
+        <header class="challenge-head">{ demo_heading(&props.demo) }<p>{ &props.demo.card.summary }</p>{ tools }</header>
     };
+    let is_projected = frame.is_presenting();
+    let day =
+        html! { <ChallengeDayView {game} {head} frame={&frame} credit={frame.credit()} {is_projected} /> };
     html! {
-        <>
-            <ChallengeDayView {game} {head} route={props.route.clone()} />
-            if has_tools { { props.footer.clone() } }
-        </>
+        if is_projected { <Presenter next={frame.next_label()} {frame} keys={&texts::KEYS[..]}>{ day }</Presenter> } else { { day }{ footer } }
     }
+}
+
+/// Loads Python while the recorded day plays. A simulator's first run is slow, so it plays one.
+#[hook]
+fn use_warm_up(game: &ChallengeGame) {
+    let game = game.clone();
+    use_effect_with(game.needs_python, move |needs_python| {
+        let start = game.challenge.start_setting();
+        let services = game.services();
+        let asks_itself = game.round > 0 && (game.setting != start || services.recording.is_none());
+        if *needs_python && !asks_itself {
+            let live = AppServices { recording: None, ..services };
+            // If this fails, the first swap says why.
+            wasm_bindgen_futures::spawn_local(async move { _ = play(&game.challenge, &start, &live).await });
+        }
+    });
 }
 
 #[derive(Properties, PartialEq)]
 struct DayViewProps {
     game: ChallengeGame,
     head: Html,
-    route: Route,
+    frame: Rc<PlayFrame>,
+    credit: WinCredit,
+    is_projected: bool,
 }
 
 /// This renders in every frame of a day. The slots and the note are components of their own, so they don't.
 #[component]
-fn ChallengeDayView(DayViewProps { game, head, route }: &DayViewProps) -> Html {
+fn ChallengeDayView(props: &DayViewProps) -> Html {
+    let DayViewProps { ref game, ref head, credit, is_projected, .. } = *props;
     let root = use_node_ref();
-    let clock = use_day_clock(game, &root);
-    let is_projected = use_view() == PageView::Presenter;
+    let phase = game.phase.get();
+    let update = use_force_update();
+    let on_frame = game.callback(move |game, elapsed_ms| {
+        game.tick(elapsed_ms);
+        update.force_update();
+    });
+    let is_on_screen = use_is_on_screen(&root);
+    use_frames(matches!(phase, ClockPhase::Playing(_)) && is_on_screen, on_frame);
     let is_upright = use_width(&root, UPRIGHT_WIDTH_MAX + 1.0) <= UPRIGHT_WIDTH_MAX;
-    let edges = use_deck_edges();
-    let is_over = clock.is_over();
+    let is_over = phase.is_over();
+    let frame = Rc::clone(&props.frame);
     // A phone may be too low for the whole challenge.
     use_effect_with((root.clone(), is_over && is_upright), |(root, has_result)| {
         if *has_result {
             reveal(root, ".challenge-note");
         }
     });
-    let content = html! {
+    html! {
         <div ref={root} class={classes!("challenge", is_projected.then_some("is-projected"))}
-            data-test="challenge" data-phase={clock.phase.name()}>
+            data-test="challenge" data-phase={phase.name()} onkeydown={move |event| follow_key(&frame, &event)}>
             <div class="challenge-grid">
                 { head.clone() }
-                { meters::meters(game, &clock) }
+                { meters::meters(game) }
                 <div class="challenge-board" data-tiers={game.challenge.tiers.len().to_string()} data-slot-rows={board::slot_rows(&game.challenge).to_string()}>
                     <ChallengeBoard game={game.clone()} />
-                    <DayArena scene={&game.scene} now={clock.shown_time(game)} tells_story={clock.tells_story()} {is_upright} {is_projected} />
+                    <DayArena scene={&game.scene} now={game.shown_time()} tells_story={phase.tells_story()} {is_upright} {is_projected} />
                 </div>
-                { strip::day_bar(game, &clock) }
-                <DayNote game={game.clone()} {is_over} />
+                { strip::day_bar(game) }
+                <DayNote game={game.clone()} {is_over} {credit} />
                 <TriedDesigns game={game.clone()} />
             </div>
         </div>
-    };
-    if is_projected { presenting::presented(game, &clock, &edges, route, content) } else { content }
+    }
 }

@@ -2,15 +2,15 @@
 
 use super::arena::tone;
 use super::board::GameProps;
-use super::game::{ChallengeGame, ChallengeMove, TriedDesign};
+use super::clock::ClockPhase;
+use super::game::{ChallengeGame, DayEntry, TriedDesign};
 use super::meters::verdict_mark;
 use super::strip::{FATES, fate_class};
-use crate::components::{DemoOnPath, load_failure};
-use crate::pages::game_page::{NextGame, caption};
-use crate::route::{Link, Route};
+use crate::components::frame::{DemoOnward, WaysOn};
+use crate::components::load_failure;
+use crate::pages::game_page::caption;
+use crate::play::WinCredit;
 use crate::strings::challenge as texts;
-use crate::strings::task::NEXT;
-use crate::view::is_player;
 use tracks::challenge::{DayRun, Design, GoalMeasure, LossStory, RequestFate};
 use yew::prelude::*;
 
@@ -18,6 +18,7 @@ use yew::prelude::*;
 pub struct DayNoteProps {
     pub game: ChallengeGame,
     pub is_over: bool,
+    pub credit: WinCredit,
 }
 
 /// The content of the note, and the class that colours it.
@@ -35,16 +36,17 @@ impl NoteParts {
 }
 
 #[component]
-pub fn DayNote(DayNoteProps { game, is_over }: &DayNoteProps) -> Html {
-    let path = use_context::<Option<DemoOnPath>>().flatten();
-    let next = use_context::<NextGame>();
+pub fn DayNote(DayNoteProps { game, is_over, credit }: &DayNoteProps) -> Html {
+    let onward = use_context::<DemoOnward>().unwrap_or_default();
     let hints = use_state(|| ShownHint { round: 0, number: 0 });
     let challenge = &game.challenge;
     let NoteParts { class, title, body, foot } = match (&game.scene.run, &game.failure) {
-        (_, Some(reason)) => {
-            NoteParts::plain("", load_failure(texts::FAILED, reason, &game.retry), Html::default())
-        }
-        (None, _) if game.choices.round == 0 => invitation(game),
+        (_, Some(reason)) => NoteParts::plain(
+            "",
+            load_failure(texts::FAILED, reason, &game.callback(|game, ()| game.run_day())),
+            Html::default(),
+        ),
+        (None, _) if game.phase.get() == ClockPhase::Idle => invitation(game),
         // `www/browser/progress.js` fills the bar.
         (None, _) => {
             let busy = html! { <p class="challenge-busy session-busy">{ texts::LOADING }<progress aria-label={texts::LOADING} /></p> };
@@ -59,14 +61,12 @@ pub fn DayNote(DayNoteProps { game, is_over }: &DayNoteProps) -> Html {
             html! { <p>{ texts::ONE_DAY }</p> },
             Html::default(),
         ),
-        (Some(run), _) if run.is_won() => win(game, path, next),
+        (Some(run), _) if run.is_won() => win(game, *credit, onward.note),
         (Some(run), _) => too_dear(run),
     };
     let is_lost = matches!(class, "is-wrong" | "is-missed");
-    let hint = challenge
-        .hints
-        .get(hints.number.wrapping_sub(1))
-        .filter(|_| is_lost && hints.round == game.choices.round);
+    let hint =
+        challenge.hints.get(hints.number.wrapping_sub(1)).filter(|_| is_lost && hints.round == game.round);
     html! {
         <section class={classes!("challenge-note", class)} data-test="note">
             <div class="note-text" role="status" tabindex="0">
@@ -91,7 +91,7 @@ struct ShownHint {
 }
 
 fn hint_button(game: &ChallengeGame, shown: &UseStateHandle<ShownHint>) -> Html {
-    let round = game.choices.round;
+    let round = game.round;
     let label = if shown.round == round { texts::NEXT_HINT } else { texts::HINT };
     let next = ShownHint { round, number: shown.number % game.challenge.hints.len() + 1 };
     let setter = shown.setter();
@@ -102,7 +102,7 @@ fn invitation(game: &ChallengeGame) -> NoteParts {
     let is_free = game.challenge.free_play;
     let body = html! {
         <>
-            if game.choices.has_bad_link { <p class="note-hint">{ texts::BAD_LINK }</p> }
+            if game.has_bad_link { <p class="note-hint">{ texts::BAD_LINK }</p> }
             <p class="note-summary">{ &game.demo.card.summary }</p>
             <p>{ caption(if is_free { texts::FREE_INVITATION } else { texts::INVITATION }) }</p>
         </>
@@ -146,29 +146,18 @@ fn too_dear(run: &DayRun) -> NoteParts {
     }
 }
 
-fn win(game: &ChallengeGame, path: Option<DemoOnPath>, next: Option<NextGame>) -> NoteParts {
-    let (ending, on_path) = path.map(|path| (path.ending, path.next)).unzip();
-    let on_path = on_path.flatten().map(|next| (next.href, format!("{NEXT}: {}", next.title)));
-    let onward = on_path.or_else(|| Some((next?.0?.href, texts::NEXT.to_owned())));
-    let task = game.demo.task.as_ref().and_then(|id| id.split_once('/'));
+/// `note` has the road's words for a player who has won.
+fn win(game: &ChallengeGame, credit: WinCredit, note: Html) -> NoteParts {
     let body = html! {
         <>
+            if credit == WinCredit::Uncounted { <p class="note-hint" data-test="uncounted">{ texts::UNCOUNTED }</p> }
             <p>{ caption(&game.challenge.result) }</p>
             <p><b>{ texts::PRICE }</b>{ " " }{ caption(&game.challenge.price) }</p>
-            { ending.filter(|_| game.is_earned()) }
+            if credit == WinCredit::Own { { note } }
         </>
     };
-    let foot = html! {
-        if !is_player() && !game.demo.card.is_third_party {
-            if let Some((track, task)) = task { <Link to={Route::task(track, task)}>{ texts::BUILD }</Link> }
-            if let Some((href, label)) = onward {
-                <a class="button is-primary next-link" {href}>{ label }</a>
-            } else {
-                <Link to={Route::Challenges} classes="button">{ texts::ALL }</Link>
-            }
-        }
-    };
-    NoteParts { class: "is-met", title: texts::WIN_TITLE.to_owned(), body, foot }
+    let title = if credit == WinCredit::Own { texts::WIN_TITLE } else { texts::BORROWED_TITLE };
+    NoteParts { class: "is-met", title: title.to_owned(), body, foot: html! { <WaysOn demo={&game.demo} /> } }
 }
 
 #[component]
@@ -183,12 +172,11 @@ pub fn TriedDesigns(GameProps { game }: &GameProps) -> Html {
             html! { <span class={if *is_met { "is-met" } else { tone(goal.measure) }}>{ verdict_mark(Some(*is_met)) }</span> }
         });
         let met = design.met.iter().filter(|is_met| **is_met).count();
-        let choices = game.choices.dispatcher();
         let setting = design.setting.clone();
         html! {
             <li key={game.challenge.link_text(&setting)}>
-                <button type="button" aria-current={(setting == game.choices.setting).then_some("true")} title={labels.clone()}
-                    onclick={move |_| choices.dispatch(ChallengeMove::Choose(setting.clone()))}>
+                <button type="button" aria-current={(setting == game.setting).then_some("true")} title={labels.clone()}
+                    onclick={game.callback(move |game, _| game.show(setting.clone(), DayEntry::Playing))}>
                     <span class="tried-labels">{ labels }</span>
                     <span class="visually-hidden">{ ", " }{ texts::goals_met(met, goals.len()) }</span>{ for marks }
                 </button>
@@ -196,10 +184,10 @@ pub fn TriedDesigns(GameProps { game }: &GameProps) -> Html {
         }
     };
     html! {
-        if !game.choices.tried.is_empty() {
+        if !game.tried.is_empty() {
             <section class="challenge-tried" data-test="tried">
                 <h2>{ texts::TRIED }</h2>
-                <ol>{ for game.choices.tried.iter().rev().map(row) }</ol>
+                <ol>{ for game.tried.iter().rev().map(row) }</ol>
             </section>
         }
     }

@@ -1,6 +1,6 @@
 //! The button of a slot, its menu of options, and the code of the chosen one.
 
-use super::game::{ChallengeGame, ChallengeMove};
+use super::game::ChallengeGame;
 use crate::components::dom::{find, focus};
 use crate::components::{CodeBlock, Dialog, Icon, IconKind, use_popup};
 use crate::strings::challenge as texts;
@@ -18,7 +18,7 @@ pub struct SlotProps {
 #[component]
 pub fn SlotButton(SlotProps { game, slot: position }: &SlotProps) -> Html {
     let slot = &game.challenge.slots[*position];
-    let chosen = &slot.options[game.choices.setting.0[*position]];
+    let chosen = &slot.options[game.setting.0[*position]];
     let root = use_node_ref();
     let is_open = use_popup(&root, Some(ITEMS));
     let shows_code = use_state_eq(|| false);
@@ -28,10 +28,10 @@ pub fn SlotButton(SlotProps { game, slot: position }: &SlotProps) -> Html {
             focus(find(root, "[aria-checked=true]"));
         }
     });
-    let choices = game.choices.dispatcher();
+    let opened = game.clone();
     let opener = is_open.clone();
     let onclick = move |_| {
-        choices.dispatch(ChallengeMove::OpenMenu);
+        opened.change(|state| state.needs_python = true);
         opener.set(!*opener);
     };
     let has_costs = slot.options.iter().any(|option| option.cost > 0);

@@ -1,9 +1,10 @@
 //! The bar under the arena: the button that runs the day, and the day as one square for each request.
 
-use super::clock::{ClockPhase, DayClock};
+use super::clock::ClockPhase;
 use super::game::ChallengeGame;
 use crate::components::{Icon, IconKind};
 use crate::strings::challenge as texts;
+use crate::strings::cluster::PLAY;
 use std::fmt::Write as _;
 use trace::Time;
 use tracks::challenge::{ChallengeDay, DayEvent, Design, RequestFate};
@@ -29,35 +30,39 @@ pub const fn fate_class(fate: RequestFate) -> &'static str {
     }
 }
 
-pub fn day_bar(game: &ChallengeGame, clock: &DayClock) -> Html {
+pub fn day_bar(game: &ChallengeGame) -> Html {
     let day = &game.scene.design.day;
-    let is_won = clock.is_over()
-        && !game.challenge.free_play
-        && game.scene.run.as_ref().is_some_and(|run| run.is_won());
-    let label = match clock.phase {
-        ClockPhase::Idle | ClockPhase::Waiting => texts::RUN,
+    let phase = game.phase.get();
+    let is_won = game.is_won();
+    let label = match phase {
+        ClockPhase::Idle | ClockPhase::Waiting(_) => texts::RUN,
         ClockPhase::Playing(_) => texts::SKIP,
+        ClockPhase::Paused(_) => PLAY,
         ClockPhase::Over | ClockPhase::Reviewing(_) => texts::RUN_AGAIN,
     };
-    let is_playing = matches!(clock.phase, ClockPhase::Playing(_));
+    let is_playing = matches!(phase, ClockPhase::Playing(_));
     let day_ms =
-        clock.shown_time(game).map(|now| (now.since(Design::time_of(0)).as_ms() as u32).min(day.length_ms()));
+        game.shown_time().map(|now| (now.since(Design::time_of(0)).as_ms() as u32).min(day.length_ms()));
     let has_cursor = day_ms
-        .filter(|_| !clock.tells_story() || game.scene.run.as_ref().is_some_and(|run| run.story.is_none()));
-    let on_review = clock.on_review.reform(|event: InputEvent| {
-        Design::time_of(event.target_unchecked_into::<HtmlInputElement>().value_as_number() as u32)
+        .filter(|_| !phase.tells_story() || game.scene.run.as_ref().is_some_and(|run| run.story.is_none()));
+    let on_review = game.callback(|game, event: InputEvent| {
+        game.review(Design::time_of(
+            event.target_unchecked_into::<HtmlInputElement>().value_as_number() as u32
+        ));
     });
+    let onclick =
+        game.callback(move |game, _| if is_playing { game.press() } else { game.set_playing(true) });
     // A screen reader would speak every value of a clock that runs.
     let spoken_ms = day_ms.filter(|_| !is_playing).unwrap_or(0);
     html! {
         <div class="challenge-day">
             <button type="button" class={classes!("button", "challenge-run", (!is_playing && !is_won).then_some("is-primary"))}
-                aria-disabled={(clock.phase == ClockPhase::Waiting).then_some("true")} onclick={clock.on_press.reform(|_| ())}>
+                aria-disabled={matches!(phase, ClockPhase::Waiting(_)).then_some("true")} {onclick}>
                 if !is_playing { <Icon icon={IconKind::Play} /> }<span>{ label }</span>
             </button>
             <div class="day-strip" data-test="strip">
                 <svg class="day-events">{ for day.events.iter().map(|event| event_mark(day, event)) }</svg>
-                { squares(game, clock.known_until(game), clock.tells_story()) }
+                { squares(game, game.known_until(), phase.tells_story()) }
                 if let Some(ms) = has_cursor {
                     <svg class="day-cursor" aria-hidden="true"><rect x={share(day, ms)} width="2" height="100%" /></svg>
                 }

@@ -2,11 +2,11 @@
 
 use super::picker::TaskPicker;
 use super::{AssignmentFormProps, bad_link, site_notice, use_addressed_assignment};
+use crate::address::{Address, Parameter, Route, amend};
 use crate::components::form::{FormValues, checkbox, labelled};
 use crate::components::link_box;
 use crate::hooks::{use_course_progress, use_freshness, use_page};
 use crate::pages::frame::{page_frame, when_loaded};
-use crate::route::Route;
 use crate::state::CourseProgress;
 use crate::store::moves::with_new_ids;
 use crate::strings::classroom::{assign as texts, grade};
@@ -36,7 +36,10 @@ fn AssignForm(AssignmentFormProps { progress, start }: &AssignmentFormProps) -> 
     let assignment = use_state(|| (**start).clone());
     let form = use_node_ref();
     let freshness = use_freshness(());
-    use_effect_with((*assignment).clone(), |assignment| _ = keep_in_address(assignment));
+    // An incomplete assignment has no link, so the address keeps the last complete one.
+    use_effect_with(assignment.encode().ok(), |link| {
+        link.iter().for_each(|link| amend(Parameter::Assignment, link))
+    });
     let oninput = use_callback((assignment.clone(), form.clone()), |_: InputEvent, (assignment, form)| {
         let value = |name| FormValues::read(form)?.text(name);
         assignment.set(Assignment {
@@ -64,18 +67,9 @@ fn AssignForm(AssignmentFormProps { progress, start }: &AssignmentFormProps) -> 
     }
 }
 
-/// The router doesn't notice this change, so the form stays as it is.
-fn keep_in_address(assignment: &Assignment) -> Option<()> {
-    // An incomplete assignment has no link, so the address keeps the last complete one.
-    assignment.encode().ok()?;
-    let history = crate::view::window()?.history().ok()?;
-    let address = crate::view::address_of(&Route::Assign.with_assignment(assignment));
-    history.replace_state_with_url(&history.state().ok()?, "", Some(&address)).ok()
-}
-
 fn result(progress: &CourseProgress, assignment: &Assignment) -> Html {
     let link = match assignment.encode() {
-        Ok(text) => Route::Assignment.url(&format!("?{}={text}", Assignment::PARAMETER)),
+        Ok(text) => Address::from(Route::Assignment).with(Parameter::Assignment, &text).url(),
         Err(reason) => return html! { <p role="status">{ reason }</p> },
     };
     let minutes = progress.find_all(&assignment.tasks).iter().map(|task| u32::from(task.card.minutes)).sum();
@@ -83,7 +77,7 @@ fn result(progress: &CourseProgress, assignment: &Assignment) -> Html {
         <>
             <p>{ track::size(assignment.tasks.len(), minutes) }{ ". " }{ texts::KEEP }</p>
             { link_box(&link) }
-            <p><a href={Route::Grade.with_assignment(assignment)}>{ grade::TITLE }</a></p>
+            <p><a href={Address::of_assignment(Route::Grade, assignment).to_string()}>{ grade::TITLE }</a></p>
         </>
     }
 }

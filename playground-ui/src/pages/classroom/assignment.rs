@@ -2,12 +2,13 @@
 
 use super::hand_in::{HandInForm, HandInTask};
 use super::{bad_link, demo_links, site_notice, use_addressed_assignment};
+use crate::address::{Address, Route};
 use crate::fetch::Freshness;
 use crate::hooks::{use_course_progress, use_freshness, use_page};
-use crate::pages::course::tasks::{link_row, progress_line, task_row};
+use crate::pages::course::tasks::{link_row, progress_line, row_to};
 use crate::pages::frame::{loading_note, page_frame, when_loaded};
+use crate::pages::itinerary::ASSIGNMENT_ROAD;
 use crate::pages::outdated::outdated_notice;
-use crate::route::Route;
 use crate::state::CourseProgress;
 use crate::store;
 use crate::strings::classroom::{assignment as texts, grade};
@@ -48,15 +49,14 @@ fn content(progress: &CourseProgress, assignment: &Rc<Assignment>, freshness: Op
         return outdated_notice();
     }
     let tasks: Vec<_> = entries.iter().map(|entry| &entry.task).collect();
-    let link =
-        |(route, label): (Route, &str)| html! { <a href={route.with_assignment(assignment)}>{ label }</a> };
+    let link = |(route, label): (Route, &str)| html! { <a href={Address::of_assignment(route, assignment).to_string()}>{ label }</a> };
     html! {
         <>
             if !assignment.note.is_empty() { <blockquote class="teacher-note" dir="auto">{ &assignment.note }</blockquote> }
             { demo_links(progress, &assignment.demos) }
             { site_notice(progress, assignment, Some(freshness)) }
             { progress_line(texts::PROGRESS, &tasks) }
-            <ol class="tasks">{ for tasks.iter().map(|task| task_row(task, "")) }</ol>
+            <ol class="tasks">{ for tasks.iter().map(|task| row_to(&Address::on_road(&task.id, ASSIGNMENT_ROAD), task, "")) }</ol>
             if assignment.demands_hunt { <p data-test="hunt-demand">{ texts::HUNT }</p> }
             <HandInForm {assignment} entries={&entries} />
             <p class="quiet">
@@ -76,7 +76,7 @@ pub fn current_assignment(progress: &CourseProgress) -> Option<Html> {
     let line = progress_line(&assignment.title, &tasks);
     Some(html! {
         <section class="category" data-test="current-assignment">
-            <h2>{ texts::YOURS }</h2><a href={Route::Assignment.with_assignment(&assignment)}>{ line }</a>
+            <h2>{ texts::YOURS }</h2><a href={Address::of_assignment(Route::Assignment, &assignment).to_string()}>{ line }</a>
         </section>
     })
 }

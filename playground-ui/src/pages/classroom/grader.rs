@@ -52,7 +52,7 @@ impl Grader {
         redraw: Callback<()>,
     ) -> Rc<Self> {
         let cores =
-            crate::view::window().map_or(1, |window| window.navigator().hardware_concurrency() as usize);
+            crate::browser::window().map_or(1, |window| window.navigator().hardware_concurrency() as usize);
         let jobs = book
             .waiting()
             .into_iter()

@@ -23,13 +23,12 @@ pub use teach::TeachPage;
 
 use super::course::tasks::{link, link_row};
 use super::outdated::{outdated_notice, unless_outdated};
+use crate::address::{Parameter, Route, use_address};
 use crate::components::{Notice, NoticeLevel, lost_task_links};
 use crate::fetch::Freshness;
-use crate::route::{Route, use_fragment};
 use crate::state::CourseProgress;
 use crate::store;
 use crate::strings::classroom as texts;
-use crate::view::parameter;
 use links::{Assignment, LinkError};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -37,7 +36,7 @@ use yew::prelude::*;
 /// Returns `None` if the address has no assignment.
 #[hook]
 fn use_addressed_assignment() -> Option<Result<Rc<Assignment>, LinkError>> {
-    let link = parameter(&use_fragment(), Assignment::PARAMETER).map(str::to_owned);
+    let link = use_address().get(Parameter::Assignment).map(str::to_owned);
     (*use_memo(link, |link| Some(Assignment::decode(link.as_ref()?).map(Rc::new)))).clone()
 }
 

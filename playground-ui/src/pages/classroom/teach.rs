@@ -1,10 +1,10 @@
 //! The page for teachers: how a class works, and the syllabi.
 
 use super::demo_links;
+use crate::address::{Address, Link, Parameter, Route};
 use crate::hooks::{use_course_progress, use_pack, use_page};
 use crate::pages::course::tasks::link_row;
 use crate::pages::frame::{page_frame, when_loaded};
-use crate::route::{Link, Route};
 use crate::state::CourseProgress;
 use crate::strings::classroom::teach as texts;
 use crate::strings::{presenter, track};
@@ -73,7 +73,8 @@ fn lecture_href(unit: &TeachingUnit) -> Option<String> {
     let escaped = |address: &String| address.replace('%', "%25").replace('&', "%26").replace('?', "%3F");
     let items =
         Vec::from_iter(unit.demos.iter().cloned().chain(unit.runs.iter().map(|run| escaped(&run.address))));
-    (!items.is_empty()).then(|| format!("#{}?items={}", Route::Lecture.to_path(), items.join(",")))
+    (!items.is_empty())
+        .then(|| Address::from(Route::Lecture).with(Parameter::Items, &items.join(",")).to_string())
 }
 
 fn unit(progress: &CourseProgress, unit: &TeachingUnit) -> Html {
@@ -99,7 +100,7 @@ fn unit(progress: &CourseProgress, unit: &TeachingUnit) -> Html {
                     if let Some(href) = lecture_href(unit) {
                         <a class="button is-small" {href}>{ presenter::PRESENT }<span class="visually-hidden">{ " " }{ &unit.title }</span></a>
                     }
-                    <a class="button is-small" href={Route::Assign.with_assignment(&assignment(unit))}>
+                    <a class="button is-small" href={Address::of_assignment(Route::Assign, &assignment(unit)).to_string()}>
                         { texts::ASSIGN }<span class="visually-hidden">{ " " }{ &unit.title }</span>
                     </a>
                     <span class="quiet">{ track::size(tasks.len(), minutes) }</span>

@@ -1,13 +1,13 @@
 //! The page that lists all projects, and the parts that show projects on other pages.
 
 use super::tasks::{level, link, link_row, task_route};
+use crate::address::Route;
 use crate::components::{
     Header, load_failure, render_code_spans, standing_bar, standing_counts, standing_label,
 };
 use crate::hooks::{FetchState, Fetched, use_course_progress, use_page};
 use crate::pages::demo::session_heading;
 use crate::pages::frame::loading_note;
-use crate::route::Route;
 use crate::state::{CourseProgress, CourseTask};
 use crate::strings::{home, project as texts};
 use yew::prelude::*;

@@ -1,26 +1,13 @@
 //! The parts of a list of tasks, which the search, assignments and the track pages share.
 
-use crate::components::dom::targets;
-use crate::components::{
-    elective_tag, render_code_spans, standing_bar, standing_counts, standing_label, third_party_tag,
-};
-use crate::route::{Link, Route};
+use crate::address::{Address, Link, Route};
+use crate::components::{elective_tag, render_code_spans, standing_bar, standing_counts, standing_label};
 use crate::state::CourseTask;
-use crate::store;
 use crate::strings::{course, home as texts, track};
 use yew::prelude::*;
 
 pub fn task_route(task: &CourseTask) -> Route {
     Route::task(&task.track, &task.card.slug)
-}
-
-/// Returns the click handler of a list. A learner who opens one of its tasks then follows that list.
-pub fn choose_list(path: Option<String>) -> Callback<MouseEvent> {
-    Callback::from(move |event: MouseEvent| {
-        if targets(&event, "a.task-link, a.is-primary, .chapter a, .road a") {
-            store::follow_path(path.as_deref());
-        }
-    })
 }
 
 pub fn link(to: Route, classes: &'static str, label: &str) -> Html {
@@ -70,11 +57,15 @@ pub fn progress_line(title: &str, tasks: &[&CourseTask]) -> Html {
 
 /// `detail` is a second line, and may be empty.
 pub fn task_row(task: &CourseTask, detail: &str) -> Html {
+    row_to(&Address::parse(&task.id), task, detail)
+}
+
+pub fn row_to(address: &Address, task: &CourseTask, detail: &str) -> Html {
     let CourseTask { id, card, progress, .. } = task;
     html! {
         <li class="task" data-task={id.clone()} data-solved={progress.is_solved().to_string()}>
-            <a href={format!("#/{id}")} class="task-link">
-                <span class="task-title">{ &card.title }{ third_party_tag(card.is_third_party) }
+            <a href={address.to_string()} class="task-link">
+                <span class="task-title">{ &card.title }
                     { elective_tag(card.is_elective) }<small>{ render_code_spans(detail) }</small></span>
                 if task.standing().is_passed() {
                     <span class="state">{ standing_label(task.standing()) }</span>

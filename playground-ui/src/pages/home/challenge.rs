@@ -1,7 +1,7 @@
 //! The section of the home page that shows a challenge: the first one that the visitor hasn't won.
 
+use crate::address::{Link, Route};
 use crate::pages::sketch::sketch;
-use crate::route::{Link, Route};
 use crate::state::CourseProgress;
 use crate::strings::challenge as texts;
 use yew::prelude::*;

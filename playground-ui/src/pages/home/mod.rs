@@ -5,15 +5,14 @@ mod chapters;
 mod rumor;
 mod uses;
 
-use super::course::tasks::choose_list;
 use super::demo::loading;
 use super::frame::loading_note;
 use super::{AppPart, Lazy};
+use crate::address::{Address, Link, Route};
 use crate::components::{Footer, Header, HeroSession, Notice, NoticeLevel, load_failure};
 use crate::hooks::{FetchState, Fetched, HEADING_ID, use_course_progress, use_demo, use_page};
-use crate::route::{Link, Route};
 use crate::state::{CourseProgress, ResumedTask};
-use crate::store;
+use crate::store::{self, RoadMark};
 use crate::strings::session::demos;
 use crate::strings::{self, common, home as texts};
 use tracks::demo::HOME_DEMO;
@@ -95,32 +94,28 @@ fn puzzle_link(progress: &CourseProgress) -> Option<Html> {
 fn next_step(progress: &CourseProgress) -> Html {
     let last_opened = store::read_text(store::LAST_TASK_KEY);
     let bug = progress.open_bug(last_opened.as_deref());
-    let resumed = progress.resume(last_opened.as_deref(), store::followed_path().as_deref());
+    let resumed = progress.resume(last_opened.as_deref(), RoadMark::load().as_ref());
     let is_newcomer = matches!(resumed, Some(ResumedTask { has_begun: false, .. }));
-    let mut offers = Vec::from_iter(bug.map(|task| (task.id.clone(), texts::open_bug(&task.card.title))));
-    if let Some(ResumedTask { task, has_begun }) =
+    let mut offers =
+        Vec::from_iter(bug.map(|task| (Address::parse(&task.id), texts::open_bug(&task.card.title))));
+    if let Some(ResumedTask { task, address, has_begun }) =
         resumed.filter(|next| bug.is_none_or(|bug| bug.id != next.task.id))
     {
-        let separator = if task.id.contains('?') { '&' } else { '?' };
-        let start = (format!("{}{separator}from=start", task.id), texts::START.to_owned());
-        offers.push(if has_begun { (task.id, texts::resume(&task.card.title)) } else { start });
+        offers.push((
+            address,
+            if has_begun { texts::resume(&task.card.title) } else { texts::START.to_owned() },
+        ));
     }
     if offers.is_empty() {
         return html! { <p class="lead">{ texts::ALL_DONE }</p> };
     }
-    let button = |(index, (id, label)): (usize, (String, String))| {
+    let button = |(index, (to, label)): (usize, (Address, String))| {
         let class = classes!("button", "is-big", (index == 0).then_some("is-primary"));
-        html! { <a href={format!("#/{id}")} {class}><span data-test={(index == 0).then_some("start")}>{ label }</span></a> }
+        html! { <a href={to.to_string()} {class}><span data-test={(index == 0).then_some("start")}>{ label }</span></a> }
     };
-    let onclick = progress
-        .course
-        .paths
-        .first()
-        .filter(|_| is_newcomer)
-        .map(|path| choose_list(Some(path.slug.clone())));
     html! {
         <>
-            <p class="next-step" {onclick}>
+            <p class="next-step">
                 { for offers.into_iter().enumerate().map(button) }
                 { puzzle_link(progress) }
             </p>

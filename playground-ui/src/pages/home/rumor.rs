@@ -1,10 +1,10 @@
 //! Shows the handler of a demo beside its cluster, which loads when it comes into view.
 
+use crate::address::{Link, Route};
 use crate::components::{CodeBlock, LoopingScene, load_failure, render_code_spans};
 use crate::content::{self, ContentError};
 use crate::hooks::{FetchState, Fetched, use_load, use_was_seen};
 use crate::recording::DemoRecording;
-use crate::route::{Link, Route};
 use crate::services::{AppServices, use_services};
 use crate::session::{LiveSession, SessionOptions, StepMode};
 use crate::strings::home::rumor as texts;

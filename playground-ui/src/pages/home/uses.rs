@@ -1,10 +1,10 @@
 //! The ways to use Netsplit, and the ways to go on after the short path. `./dev pictures` takes their pictures.
 
+use crate::address::{Link, Route};
+use crate::browser::is_single_file;
 use crate::hooks::use_was_seen;
-use crate::route::{Link, Route};
 use crate::state::CourseProgress;
 use crate::strings::home::{CATALOGUE, HomeOffer, uses as texts};
-use crate::view::is_single_file;
 use yew::prelude::*;
 
 pub fn three_ways(progress: &CourseProgress) -> Html {

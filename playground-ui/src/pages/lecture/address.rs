@@ -1,11 +1,11 @@
 //! The addresses of a lecture, and of each of its parts.
 
 use super::loading::{OpenLecture, OpenPart};
-use crate::pages::{challenge, puzzle};
-use crate::route::Route;
-use crate::view::parameter;
+use crate::address::{Address, PRESENT, Parameter, ParameterRole, Route};
+use crate::pages::kinds::at_end;
 
-const POSITION: &str = "slide";
+pub const OUTLINE: &str = "outline";
+pub const HANDOUT: &str = "handout";
 
 /// Each value is as the address has it.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -18,25 +18,25 @@ pub enum LectureSource {
 }
 
 impl LectureSource {
-    pub fn of(fragment: &str) -> Option<Self> {
-        let value = |name| parameter(fragment, name).map(str::to_owned);
-        value("items")
+    pub fn of(address: &Address) -> Option<Self> {
+        let value = |parameter| address.get(parameter).map(str::to_owned);
+        value(Parameter::Items)
             .map(Self::List)
-            .or_else(|| value("name").map(Self::Course))
-            .or_else(|| value("slides").map(Self::File))
+            .or_else(|| value(Parameter::Name).map(Self::Course))
+            .or_else(|| value(Parameter::Slides).map(Self::File))
     }
 
-    /// Returns a text such as `items=cap,raft-log`.
-    pub fn parameter(&self) -> String {
-        match self {
-            Self::List(list) => format!("items={list}"),
-            Self::Course(slug) => format!("name={slug}"),
-            Self::File(encoded) => format!("slides={encoded}"),
-        }
+    pub fn address(&self) -> Address {
+        let (parameter, value) = match self {
+            Self::List(list) => (Parameter::Items, list),
+            Self::Course(slug) => (Parameter::Name, slug),
+            Self::File(encoded) => (Parameter::Slides, encoded),
+        };
+        Address::from(Route::Lecture).with(parameter, value)
     }
 
-    pub fn href(&self) -> String {
-        format!("#{}?{}", Route::Lecture.to_path(), self.parameter())
+    pub fn outline(&self) -> Address {
+        self.address().with(Parameter::View, OUTLINE)
     }
 }
 
@@ -50,33 +50,32 @@ pub enum PartEntry {
 
 impl OpenLecture {
     /// A number that the lecture lacks opens the nearest part.
-    pub fn position_in(&self, fragment: &str) -> usize {
-        let number = parameter(fragment, POSITION).and_then(|number| number.parse::<usize>().ok());
-        number.unwrap_or(1).clamp(1, self.parts.len()) - 1
+    pub fn position_in(&self, address: &Address) -> usize {
+        address.number(Parameter::Slide).unwrap_or(1).clamp(1, self.parts.len() as u64) as usize - 1
     }
 
-    pub fn view_href(&self, view: &str, position: usize) -> String {
-        format!("{}&{POSITION}={}&view={view}", self.source.href(), position + 1)
-    }
-
-    pub fn part_href(&self, position: usize, entry: PartEntry) -> String {
+    pub fn part_address(&self, position: usize, entry: PartEntry) -> Address {
         let part = &self.parts[position];
-        let state = match (part, entry) {
-            (OpenPart::Slide(_), _) => String::new(),
-            (OpenPart::Run { address, .. }, _) => address.parameters(),
-            (OpenPart::Demo { demo, .. }, PartEntry::End) if let Some(game) = &demo.puzzle => {
-                puzzle::mended_parameter(game)
+        let slide = self.source.address().with_number(Parameter::Slide, Some(position as u64 + 1));
+        let address = slide.with(Parameter::View, PRESENT);
+        match (part, entry) {
+            (OpenPart::Slide(_), _) => address,
+            (OpenPart::Run { address: run, .. }, _) => {
+                address.with_all(&run.into(), &[ParameterRole::Content])
             }
-            (OpenPart::Demo { demo, .. }, PartEntry::End) if let Some(game) = demo.challenge() => {
-                challenge::solved_parameter(&game)
+            (OpenPart::Demo { demo, .. }, PartEntry::End) => {
+                at_end(address, demo, part.steps().map(|steps| steps.last))
             }
-            (OpenPart::Demo { .. }, _) => {
-                let step = part
-                    .steps()
-                    .map(|steps| if entry == PartEntry::Start { steps.first } else { steps.last });
-                step.map(|number| format!("&step={number}")).unwrap_or_default()
+            (OpenPart::Demo { .. }, PartEntry::Start) => {
+                address.with_number(Parameter::Step, part.steps().map(|steps| steps.first as u64))
             }
-        };
-        self.view_href("present", position) + &state
+        }
+    }
+
+    /// Returns another view of the lecture, which keeps the place that the address has now.
+    pub fn in_view(&self, view: &str) -> Address {
+        let current = Address::current();
+        let part = self.part_address(self.position_in(&current), PartEntry::Start);
+        part.with_all(&current, &[ParameterRole::Place]).with(Parameter::View, view)
     }
 }

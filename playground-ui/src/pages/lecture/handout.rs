@@ -1,6 +1,7 @@
 //! The lecture on paper: its slides, and the picture and the sentence of each step. The items are played one after the
 //! other, because a worker keeps one session.
 
+use super::address::OUTLINE;
 use super::loading::{OpenLecture, OpenPart};
 use super::outline::title_of;
 use crate::components::drawing::group;
@@ -9,9 +10,9 @@ use crate::content::ContentError;
 use crate::hooks::{FetchState, Fetched, use_load, use_page};
 use crate::pages::demo::session_heading;
 use crate::pages::game_page::caption;
+use crate::pages::kinds::game_on_paper;
 use crate::pages::recorder::until_idle;
 use crate::pages::task_run::open_both_sessions;
-use crate::pages::{challenge, puzzle};
 use crate::services::{AppServices, use_services};
 use crate::session::{LiveSession, SessionCommand, SessionOptions, StepCard, StepPhase};
 use crate::strings::lecture as texts;
@@ -33,9 +34,10 @@ pub fn Handout(HandoutProps { lecture }: &HandoutProps) -> Html {
     use_page(&lecture.title);
     let services = use_services();
     let parts = lecture.parts.clone();
-    let Fetched { state: sections, retry } =
-        use_load(lecture.source.parameter(), move |_| all_sections(parts.clone(), services.clone()));
-    let onclick = |_| crate::view::window().iter().for_each(|window| _ = window.print());
+    let Fetched { state: sections, retry } = use_load(lecture.source.address().to_string(), move |_| {
+        all_sections(parts.clone(), services.clone())
+    });
+    let onclick = |_| crate::browser::window().iter().for_each(|window| _ = window.print());
     let content = match &sections {
         FetchState::Ready(sections) => {
             html! { <div class="handout-parts" data-test="handout">{ (**sections).clone() }</div> }
@@ -52,7 +54,7 @@ pub fn Handout(HandoutProps { lecture }: &HandoutProps) -> Html {
                 { session_heading(&lecture.title) }
                 <p class="lecture-tools">
                     <button type="button" class="button is-primary" disabled={sections.ready().is_none()} {onclick}>{ texts::PRINT }</button>
-                    <a class="button" href={lecture.view_href("outline", 0)}>{ texts::OUTLINE }</a>
+                    <a class="button" href={lecture.in_view(OUTLINE).to_string()}>{ texts::OUTLINE }</a>
                 </p>
                 { content }
             </main>
@@ -65,10 +67,7 @@ async fn all_sections(parts: Vec<OpenPart>, services: AppServices) -> Result<Rc<
     for (position, part) in parts.iter().enumerate() {
         let body = match part {
             OpenPart::Slide(slide) => markdown::render_tree(&slide.body_markdown().nodes),
-            OpenPart::Demo { demo, .. } if demo.puzzle.is_some() => puzzle::on_paper(demo, &services).await?,
-            OpenPart::Demo { demo, .. } if demo.card.game.is_some() => {
-                challenge::on_paper(demo, &services).await?
-            }
+            OpenPart::Demo { demo, .. } if let Some(game) = game_on_paper(demo, &services).await => game?,
             OpenPart::Demo { demo, range } => {
                 let sessions = match demo.run() {
                     Some(address) => {

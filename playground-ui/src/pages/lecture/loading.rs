@@ -2,10 +2,8 @@
 
 use super::address::LectureSource;
 use crate::components::lazy::{AppPart, LOADER};
-use crate::components::sequence;
 use crate::content::{self, ContentError, fetch_pack};
-use crate::pages::challenge;
-use crate::pages::demo::game_part;
+use crate::pages::kinds::{KindFiles, files_of};
 use crate::pages::task_run::find_task;
 use crate::recording::DemoRecording;
 use crate::services::AppServices;
@@ -14,7 +12,7 @@ use crate::styles;
 use std::rc::Rc;
 use trace::capitalize;
 use tracks::RunAddress;
-use tracks::demo::{Demo, DemoError, DemoGame, DemoText};
+use tracks::demo::{Demo, DemoError, DemoText};
 use tracks::lecture::{
     CourseLecture, FoundItems, LECTURES_NAME, Lecture, LectureItem, LectureWarning, PartContent, StepRange,
     TextSlide, public_text,
@@ -184,17 +182,15 @@ pub fn load_ahead(later: Vec<OpenPart>, services: AppServices) {
             _ = load_code(AppPart::TaskRun).await;
             return;
         };
-        if let Some(code) = game_part(&demo) {
-            _ = load_code(code).await;
-            DemoRecording::fetch(&demo.card.slug).await;
+        let KindFiles { part, styles } = files_of(&demo.card.kind);
+        if let Some(part) = part {
+            _ = load_code(part).await;
         }
-        match demo.card.game {
-            Some(DemoGame::Puzzle(_)) => _ = styles::load(sequence::STYLES).await,
-            Some(DemoGame::Challenge(_) | DemoGame::FreePlay) => _ = styles::load(challenge::STYLES).await,
-            None => {}
+        if let Some(path) = styles {
+            DemoRecording::fetch(&demo.card.slug).await;
+            _ = styles::load(path).await;
         }
         if let Some(address) = demo.run() {
-            _ = load_code(AppPart::DirectedRun).await;
             _ = find_task(&address.task, &services).await;
         }
     });

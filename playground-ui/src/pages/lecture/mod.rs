@@ -13,15 +13,16 @@ mod warnings;
 use super::demo::{DemoPage, loading};
 use super::frame::status_page;
 use super::task_run::TaskOrRunPage;
+use crate::address::{Address, PRESENT, Parameter, use_address};
+use crate::browser::window;
 use crate::components::dom::{find_in_page, has_modifier};
 use crate::components::load_failure;
-use crate::components::presenter::LectureSeat;
+use crate::components::presenter::FailureKeys;
 use crate::hooks::{FetchState, Fetched, use_load};
-use crate::route::use_fragment;
+use crate::play::{LectureSeat, PlayAction};
 use crate::services::use_services;
 use crate::strings::lecture as texts;
-use crate::view::{go_to, parameter, replace_address, window};
-use address::{LectureSource, PartEntry};
+use address::{HANDOUT, LectureSource, OUTLINE, PartEntry};
 use gloo::events::EventListener;
 use loading::{LoadedLecture, OpenLecture, OpenPart};
 use outline::{LectureOutline, LectureStart};
@@ -31,10 +32,10 @@ use yew::prelude::*;
 
 #[component]
 pub fn LecturePage() -> Html {
-    let fragment = use_fragment();
-    let source = LectureSource::of(&fragment);
+    let address = use_address();
+    let source = LectureSource::of(&address);
     let services = use_services();
-    let key = source.as_ref().map(LectureSource::parameter).unwrap_or_default();
+    let key = source.as_ref().map(|source| source.address().to_string()).unwrap_or_default();
     let Fetched { state: loaded, retry } =
         use_load(key, move |_| loading::load(source.clone(), services.clone()));
     let lecture = match loaded {
@@ -46,24 +47,24 @@ pub fn LecturePage() -> Html {
         FetchState::Failed(reason) => return status_page(load_failure(texts::FAILED, &reason, &retry)),
         FetchState::Loading | FetchState::NotFound => return status_page(loading()),
     };
-    let position = lecture.position_in(&fragment);
-    match parameter(&fragment, "view") {
-        Some("present") => html! { <PresentedPart key={position} {lecture} {position} /> },
-        Some("outline") => html! { <LectureOutline {lecture} {position} /> },
-        Some("handout") => html! { <handout::Handout {lecture} /> },
-        _ => html! { <FirstAddress href={lecture.part_href(position, PartEntry::Start)} /> },
+    let position = lecture.position_in(&address);
+    match address.get(Parameter::View) {
+        Some(PRESENT) => html! { <PresentedPart key={position} {lecture} {position} /> },
+        Some(OUTLINE) => html! { <LectureOutline {lecture} {position} /> },
+        Some(HANDOUT) => html! { <handout::Handout {lecture} /> },
+        _ => html! { <FirstAddress address={lecture.in_view(PRESENT)} /> },
     }
 }
 
 #[derive(Properties, PartialEq)]
 struct FirstAddressProps {
-    href: String,
+    address: Address,
 }
 
 /// A plain link to a lecture lacks the parameters of its first part.
 #[component]
-fn FirstAddress(FirstAddressProps { href }: &FirstAddressProps) -> Html {
-    use_effect_with(href.clone(), |href| replace_address(href));
+fn FirstAddress(FirstAddressProps { address }: &FirstAddressProps) -> Html {
+    use_effect_with(address.clone(), Address::replace);
     Html::default()
 }
 
@@ -96,19 +97,19 @@ fn PresentedPart(PresentedPartProps { lecture, position }: &PresentedPartProps) 
     }
 }
 
-/// The first and the last part stay on the screen, so that one press too many shows the room no menus.
+/// Each part replaces the history's entry, so one Back leaves the presentation. The first and the last part stay on the screen, so that one press too many shows the room no menus.
 fn seat_of(lecture: &Rc<OpenLecture>, position: usize) -> LectureSeat {
     let count = lecture.parts.len();
-    let next = (position + 1 < count).then(|| lecture.part_href(position + 1, PartEntry::Start));
-    let previous = position.checked_sub(1).map(|previous| lecture.part_href(previous, PartEntry::End));
-    let outline = lecture.view_href("outline", position);
+    let next = (position + 1 < count).then(|| lecture.part_address(position + 1, PartEntry::Start));
+    let previous = position.checked_sub(1).map(|previous| lecture.part_address(previous, PartEntry::End));
+    let exited = Rc::clone(lecture);
     LectureSeat {
         place: texts::place(position + 1, count).into(),
         steps: lecture.parts[position].steps(),
         on_leave: Callback::from(move |forward| {
-            if forward { &next } else { &previous }.iter().for_each(|href| go_to(href))
+            if forward { &next } else { &previous }.iter().for_each(Address::replace)
         }),
-        on_exit: Callback::from(move |()| go_to(&outline)),
+        on_exit: Callback::from(move |()| exited.in_view(OUTLINE).open()),
     }
 }
 
@@ -117,15 +118,16 @@ fn seat_of(lecture: &Rc<OpenLecture>, position: usize) -> LectureSeat {
 fn use_keys_after_failure(seat: &Rc<LectureSeat>) {
     use_effect_with(Rc::clone(seat), |seat| {
         let seat = Rc::clone(seat);
+        let failure = FailureKeys::default();
         let handle = move |event: &Event| {
             let event: &KeyboardEvent = event.unchecked_ref();
             if has_modifier(event) || find_in_page(".lecture:not(:has(.presenter)) .notice").is_none() {
                 return;
             }
-            match event.key().as_str() {
-                "PageDown" | "ArrowRight" => seat.on_leave.emit(true),
-                "PageUp" | "ArrowLeft" => seat.on_leave.emit(false),
-                "Escape" => seat.on_exit.emit(()),
+            match PlayAction::of_key(&event.key(), false, true) {
+                action if failure.follow(action, Some(&seat)) => {}
+                Some(PlayAction::Advance { forward }) => seat.on_leave.emit(forward),
+                _ if event.key() == "Escape" => seat.on_exit.emit(()),
                 _ => {}
             }
         };

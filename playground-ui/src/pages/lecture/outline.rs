@@ -1,20 +1,20 @@
 //! The pages around a lecture: the one that opens a file, and the list of a lecture's parts.
 
-use super::address::{LectureSource, PartEntry};
+use super::address::{HANDOUT, LectureSource, PartEntry};
 use super::loading::{OpenLecture, OpenPart, load_simulators, refusal};
 use super::warnings::warning_list;
+use crate::address::{Address, Link, PRESENT, Route};
+use crate::browser::window;
 use crate::components::dom::has_modifier;
 use crate::components::presenter::use_present_again;
 use crate::components::{CopyButton, FileButton, Notice, NoticeLevel};
 use crate::hooks::{read_file, use_file_drops, use_pack, use_page};
 use crate::pages::frame::{page_frame, when_loaded};
-use crate::route::{Link, Route};
 use crate::services::use_services;
 use crate::strings::{lecture as texts, presenter, session::menu};
-use crate::view::{address_of, go_to, window};
 use gloo::events::{EventListener, EventListenerOptions};
 use std::rc::Rc;
-use tracks::demo::{DemoGame, DemoText};
+use tracks::demo::{DemoKind, DemoText};
 use tracks::lecture::{CourseLecture, LECTURES_NAME, public_text};
 use tracks::markdown::MarkdownNode;
 use wasm_bindgen::JsCast as _;
@@ -34,7 +34,7 @@ pub fn LectureStart(props: &LectureStartProps) -> Html {
     let lectures = use_pack::<Vec<CourseLecture>>(LECTURES_NAME);
     let list = when_loaded(&lectures, |lectures| {
         let item = |lecture: &CourseLecture| {
-            let href = LectureSource::Course(lecture.slug.clone()).href() + "&view=outline";
+            let href = LectureSource::Course(lecture.slug.clone()).outline().to_string();
             html! { <li><a class="demo-card" {href}><h2>{ &lecture.title }</h2></a></li> }
         };
         html! { <ul class="demo-cards" data-test="course-lectures">{ for lectures.iter().map(item) }</ul> }
@@ -64,9 +64,9 @@ fn FileOpener(FileOpenerProps { label, refusal }: &FileOpenerProps) -> Html {
         let Some(file) = files.get(0) else { return };
         let set_refusal = set_refusal.clone();
         wasm_bindgen_futures::spawn_local(async move {
-            let href = href_of_file(&file).await;
-            href.iter().for_each(|href| go_to(href));
-            set_refusal.set(href.err());
+            let outline = outline_of_file(&file).await;
+            outline.iter().for_each(Address::open);
+            set_refusal.set(outline.err());
         });
     });
     use_file_drops(on_files.clone(), false);
@@ -81,7 +81,7 @@ fn FileOpener(FileOpenerProps { label, refusal }: &FileOpenerProps) -> Html {
 }
 
 /// The address carries the file without its comments, so that a reload and a link keep it. Fails with a sentence.
-async fn href_of_file(file: &File) -> Result<String, String> {
+async fn outline_of_file(file: &File) -> Result<Address, String> {
     DemoText::check_size(file.size() as usize).map_err(|error| refusal(&error))?;
     let bytes = read_file(file).await.ok_or(texts::UNREADABLE)?;
     let text = DemoText::decode(&bytes).map_err(|error| refusal(&error))?;
@@ -89,7 +89,7 @@ async fn href_of_file(file: &File) -> Result<String, String> {
     if encoded.len() > links::LINK_BYTES_MAX {
         return Err(texts::TOO_LONG.to_owned());
     }
-    Ok(LectureSource::File(encoded).href() + "&view=outline")
+    Ok(LectureSource::File(encoded).outline())
 }
 
 #[derive(Properties, PartialEq)]
@@ -104,21 +104,21 @@ pub fn LectureOutline(OutlineProps { lecture, position }: &OutlineProps) -> Html
     use_page(&lecture.title);
     let services = use_services();
     use_effect_with(Rc::clone(lecture), move |lecture| load_simulators(&lecture.parts, &services));
-    let resume = lecture.part_href(*position, PartEntry::Start);
+    let resume = lecture.in_view(PRESENT);
     let target = resume.clone();
-    use_present_again(false, true, Callback::from(move |()| go_to(&target)));
+    use_present_again(false, true, Callback::from(move |()| target.open()));
     use_clicker_start(&resume);
     let row = |(number, part): (usize, &OpenPart)| {
-        let href = lecture.part_href(number, PartEntry::Start);
+        let href = lecture.part_address(number, PartEntry::Start).to_string();
         let current = (number == *position && number > 0).then_some("step");
         html! { <li><a {href} aria-current={current}>{ title_of(part) }</a>{ " " }<small>{ kind_of(part) }</small></li> }
     };
     let content = html! {
         <>
             <p class="lecture-tools">
-                <a class="button is-primary" href={resume}>{ if *position == 0 { presenter::PRESENT } else { texts::RESUME } }</a>
-                <a class="button" href={lecture.view_href("handout", *position)}>{ texts::HANDOUT }</a>
-                <CopyButton text={address_of(&lecture.source.href())} label={menu::COPY_LINK} caption={menu::COPY_LINK} />
+                <a class="button is-primary" href={resume.to_string()}>{ if *position == 0 { presenter::PRESENT } else { texts::RESUME } }</a>
+                <a class="button" href={lecture.in_view(HANDOUT).to_string()}>{ texts::HANDOUT }</a>
+                <CopyButton text={lecture.source.address().url()} label={menu::COPY_LINK} caption={menu::COPY_LINK} />
             </p>
             { warning_list(&lecture.warnings) }
             <ol class="lecture-outline" data-test="outline">{ for lecture.parts.iter().enumerate().map(row) }</ol>
@@ -130,14 +130,14 @@ pub fn LectureOutline(OutlineProps { lecture, position }: &OutlineProps) -> Html
 
 /// Page Down leads from the outline into the lecture, so that a clicker can start it.
 #[hook]
-fn use_clicker_start(href: &str) {
-    use_effect_with(href.to_owned(), |href| {
-        let href = href.clone();
+fn use_clicker_start(address: &Address) {
+    use_effect_with(address.clone(), |address| {
+        let address = address.clone();
         let handle = move |event: &Event| {
             let event: &KeyboardEvent = event.unchecked_ref();
             if event.key() == "PageDown" && !has_modifier(event) {
                 event.prevent_default();
-                go_to(&href);
+                address.open();
             }
         };
         let options = EventListenerOptions::enable_prevent_default();
@@ -162,10 +162,10 @@ fn kind_of(part: &OpenPart) -> String {
     match part {
         OpenPart::Slide(_) => String::new(),
         OpenPart::Run { .. } => texts::RUN.to_owned(),
-        OpenPart::Demo { demo, .. } => match (&demo.card.game, part.steps()) {
-            (Some(DemoGame::Puzzle(_)), _) => texts::PUZZLE.to_owned(),
-            (Some(_), _) => texts::CHALLENGE.to_owned(),
-            (None, steps) => texts::demo(steps),
+        OpenPart::Demo { demo, .. } => match demo.card.kind {
+            DemoKind::Puzzle(_) => texts::PUZZLE.to_owned(),
+            DemoKind::Challenge(_) | DemoKind::FreePlay => texts::CHALLENGE.to_owned(),
+            DemoKind::Cluster | DemoKind::Run => texts::demo(part.steps()),
         },
     }
 }

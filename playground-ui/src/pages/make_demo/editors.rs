@@ -68,7 +68,7 @@ pub fn DemoEditors(DemoEditorsProps { slot, draft, session }: &DemoEditorsProps)
             if *tab != MakerTab::Sentences { <AddButtons draft={draft.clone()} session={session.clone()} editor={settings} /> }
             <SavedVersions {slot} program={draft.saved_text()} editor={(*whole).clone()} {on_switch} on_saved={move |is_saved| set_saved.set(is_saved)} />
             <p class={classes!("editor-status", (!*is_saved).then_some("is-unsaved"))}>
-                <span role="status">{ if *is_saved { editor_texts::saved(false) } else { editor_texts::NOT_SAVED } }</span>
+                <span role="status">{ if *is_saved { editor_texts::SAVED } else { editor_texts::NOT_SAVED } }</span>
                 <span>{ for texts::HELP.map(|(href, label)| html! { <>{ " " }<a {href} target="_blank">{ label }</a></> }) }</span>
             </p>
         </section>

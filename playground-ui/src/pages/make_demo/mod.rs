@@ -9,16 +9,16 @@ mod sentences;
 mod state;
 mod step_buttons;
 
-use super::demo::{DemoProps, game_part, session_heading, session_page};
+use super::demo::{DemoProps, session_heading, session_page};
 use super::frame::when_loaded;
+use super::kinds::files_of;
 use super::task_run::RunSessions;
 use super::{DemoList, Lazy, PartProps};
+use crate::address::{Parameter, Route, use_address};
 use crate::components::{GuidePanel, SessionView};
 use crate::hooks::{FetchState, ProgramSlot, use_demo, use_page};
-use crate::route::{Route, use_fragment};
 use crate::store::{self, Draft};
 use crate::strings::authoring as texts;
-use crate::view::{EmbedControls, PageView, parameter};
 use editors::DemoEditors;
 use origin::{EXAMPLE, OriginMenu, original};
 use publishing::PublishMenu;
@@ -29,7 +29,7 @@ use yew::prelude::*;
 
 #[component]
 pub fn MakeDemoPage() -> Html {
-    let origin = parameter(&use_fragment(), "from").map(str::to_owned);
+    let origin = use_address().get(Parameter::From).map(str::to_owned);
     let origin = origin.unwrap_or_else(|| EXAMPLE.to_owned());
     // Opening the same file again changes the draft, but not the address.
     let opened = use_state(|| 0);
@@ -66,14 +66,14 @@ fn DemoMaker(DemoMakerProps { origin, on_open, starter }: &DemoMakerProps) -> Ht
     let slot = ProgramSlot::new(&store::demos::draft_id(origin), starter);
     let PreviewedDraft { draft, preview: DraftPreview { sessions, notice } } = use_demo_draft(&slot);
     let session = sessions.as_ref().map(|sessions| Rc::clone(&sessions.first));
-    let game = draft.demo.as_ref().and_then(|demo| {
-        let part = game_part(demo)?;
+    let game = draft.demo.as_ref().filter(|demo| demo.card.is_game()).and_then(|demo| {
+        let part = files_of(&demo.card.kind).part?;
         let props = PartProps::new(yew::props!(DemoProps { demo: Rc::clone(demo), route: Route::MakeDemo }));
         Some(html! { <Lazy key={Rc::as_ptr(demo).addr()} {part} {props} /> })
     });
     let preview = sessions.as_ref().map(|RunSessions { first: session, beside }| {
         html! {
-            <SessionView key={Rc::as_ptr(session).addr()} {session} beside={beside.clone()} route={Route::MakeDemo} view={PageView::Embed(EmbedControls::Steps)}
+            <SessionView key={Rc::as_ptr(session).addr()} {session} beside={beside.clone()} route={Route::MakeDemo}
                 heading={html! { <h2>{ &session.demo.card.title }</h2> }} panel={html! { <GuidePanel {session} /> }} />
         }
     });

@@ -7,7 +7,6 @@ use crate::pages::frame::when_loaded;
 use crate::store::demos::{self, draft_id};
 use crate::strings::authoring as texts;
 use crate::strings::saving::backup;
-use crate::view::go_to;
 use tracks::demo::{Demo, DemoText};
 use web_sys::{File, FileList};
 use yew::prelude::*;
@@ -32,7 +31,7 @@ pub fn OriginMenu(OriginMenuProps { on_open }: &OriginMenuProps) -> Html {
         wasm_bindgen_futures::spawn_local(async move {
             match read(&file).await {
                 Ok(text) => {
-                    go_to(&demos::add(&text));
+                    demos::add(&text).open();
                     on_open.emit(());
                 }
                 Err(reason) => set.emit(Some(format!("{}: {reason}", file.name()))),

@@ -50,10 +50,10 @@ pub fn OnceProved(ProvedProps { demo, children }: &ProvedProps) -> Html {
     let waiver = html! { <button type="button" class="link" {onclick}>{ texts::ANYWAY }</button> };
     match &*state {
         ProofState::Running => {
-            html! { <p role="status" data-test="proof">{ texts::proving(demo.card.game.as_ref()) }</p> }
+            html! { <p role="status" data-test="proof">{ texts::proving(&demo.card.kind) }</p> }
         }
         ProofState::Passed => {
-            html! { <><p role="status" data-test="proof">{ texts::proved(demo.card.game.as_ref()) }</p>{ children.clone() }</> }
+            html! { <><p role="status" data-test="proof">{ texts::proved(&demo.card.kind) }</p>{ children.clone() }</> }
         }
         ProofState::Waived => children.clone(),
         ProofState::Refused(problems) => html! {

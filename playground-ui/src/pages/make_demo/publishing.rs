@@ -3,11 +3,11 @@
 //! A published folder or file is the same app with fewer files, and with `data-player` on its root element.
 
 use super::proving::OnceProved;
+use crate::address::{Address, Parameter, Route};
 use crate::components::{CodeBlock, Dialog, PictureButtons, file_stem, link_box, save_bytes, save_or_alert};
 use crate::fetch;
 use crate::hooks::ExtraWorker;
 use crate::pages::recorder;
-use crate::route::Route;
 use crate::services::{AppServices, use_services};
 use crate::session::LiveSession;
 use crate::strings::authoring::publishing as texts;
@@ -91,7 +91,7 @@ fn PublishForms(PublishProps { text, session }: &PublishProps) -> Html {
         html! { <button type="button" class="button" {disabled} {onclick}>{ label }</button> }
     };
     let encoded = links::encode_bytes(text.as_bytes());
-    let link = Route::SharedDemo.url(&format!("?file={encoded}"));
+    let link = Address::from(Route::SharedDemo).with(Parameter::File, &encoded).url();
     html! {
         <OnceProved demo={Rc::new(as_edited)}>
             <h3>{ texts::LINK }</h3>

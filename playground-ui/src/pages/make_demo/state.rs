@@ -7,7 +7,7 @@ use crate::session::{SessionOptions, StepPhase};
 use gloo::timers::callback::Timeout;
 use std::rc::Rc;
 use trace::Value;
-use tracks::demo::{Demo, DemoError, DemoText};
+use tracks::demo::{Demo, DemoError, DemoKind, DemoText};
 use yew::prelude::*;
 
 /// The preview follows an edit after this pause.
@@ -105,7 +105,8 @@ pub struct DraftPreview {
 #[hook]
 pub fn use_preview(demo: Option<Rc<Demo>>, step: usize, shows_result: bool) -> DraftPreview {
     let options = SessionOptions { step, shows_result, ..SessionOptions::default() };
-    let of_cluster = use_new_session(demo.clone().filter(|demo| demo.cluster().is_some()), options.clone());
+    let of_cluster =
+        use_new_session(demo.clone().filter(|demo| demo.card.kind == DemoKind::Cluster), options.clone());
     let address = demo.as_ref().and_then(|demo| demo.run().cloned());
     let Fetched { state: runs, retry } = use_opened_runs(address.clone(), demo.clone());
     let of_run = use_run_sessions(runs.ready(), demo, options);

@@ -1,27 +1,25 @@
 //! The state of a puzzle in the page: the reader's moves, and the run that follows from them.
 
+use super::script::{next_attempt, previous_attempt};
+use crate::address::{Address, Parameter};
 use crate::content::ContentError;
-use crate::hooks::{FetchState, Fetched, use_load};
+use crate::hooks::FetchState;
 use crate::pages::asking::ask;
-use crate::route::Route;
-use crate::services::{AppServices, use_services};
-use crate::store::TaskProgress;
-use crate::strings::puzzle as texts;
-use crate::view::{PageView, fragment, parameter};
+use crate::play::{GameHandle, PlayAction, PlayOutcome, PlayPlace, PlayStage, Playable};
+use crate::services::AppServices;
+use crate::strings::{common, puzzle as texts};
 use std::rc::Rc;
-use tracks::demo::{Demo, Puzzle, PuzzleAttempt, PuzzleRun};
-use worker_api::live::{MessageName, MoveKind, PUZZLE_MOVES_MAX, PuzzleMoves};
+use tracks::demo::{Demo, DemoCard, Puzzle, PuzzleAttempt, PuzzleRun};
+use worker_api::live::{MessageName, MoveKind, PUZZLE_MOVES_MAX};
 use worker_api::{Request, Response};
-use yew::prelude::*;
-
-pub const PARAMETER: &str = "moves";
+use yew::Callback;
 
 pub async fn play(
     demo: &Demo,
     attempt: &PuzzleAttempt,
     services: &AppServices,
 ) -> Result<Rc<PuzzleRun>, ContentError> {
-    let (puzzle, setup) = demo.puzzle.as_ref().zip(demo.cluster()).expect("the demo is a puzzle");
+    let (puzzle, setup) = demo.puzzle().zip(demo.cluster()).expect("the demo is a puzzle");
     let request = Request::Puzzle(Box::new(puzzle.request(setup, attempt)));
     let Response::Slice(slice) = ask(services, &request).await? else {
         unreachable!("the worker sends the run")
@@ -29,123 +27,26 @@ pub async fn play(
     PuzzleRun::read(demo, attempt, *slice).map(Rc::new).map_err(ContentError::FetchFailed)
 }
 
-#[derive(Clone, PartialEq)]
-pub struct PuzzleChoices {
+#[derive(Clone)]
+pub struct PuzzleState {
+    pub demo: Rc<Demo>,
     pub attempt: PuzzleAttempt,
     /// The move that a tap makes.
     pub kind: MoveKind,
     pub hinted: Option<MessageName>,
     /// A hint or a refusal, until the next move.
     pub remark: Option<String>,
-    /// A win that only came with a link doesn't count as solved.
-    pub has_tapped: bool,
     /// The first hint is a question, and all later ones point at moves.
     pub has_seen_question: bool,
-    /// The moves that the address had when the page opened, and who has made them.
-    pub linked: PuzzleMoves,
-    pub linked_by: MovesAuthor,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum MovesAuthor {
-    Reader,
-    AnotherReader,
-    /// The page keeps no progress of this puzzle, or a lecturer shows the moves.
-    Unknown,
-}
-
-impl MovesAuthor {
-    /// A win's address looks the same after a reload as in a friend's link. Only the stored progress tells them apart.
-    fn of_address() -> Self {
-        match Route::parse(&fragment()) {
-            Route::Demo { slug }
-                if TaskProgress::load(&format!("demo/{slug}")).is_some_and(TaskProgress::is_solved) =>
-            {
-                Self::Reader
-            }
-            Route::Demo { .. } if PageView::current() != PageView::Presenter => Self::AnotherReader,
-            _ => Self::Unknown,
-        }
-    }
-}
-
-impl PuzzleChoices {
-    fn from_address(puzzle: &Puzzle) -> Self {
-        let linked = parameter(&fragment(), PARAMETER).map(|text| {
-            let attempt = links::decode::<PuzzleAttempt>(text).ok()?;
-            let is_allowed = attempt.moves.values().all(|kind| puzzle.table.moves.contains(kind));
-            (is_allowed && attempt.moves.len() <= PUZZLE_MOVES_MAX).then_some(attempt)
-        });
-        let remark = matches!(linked, Some(None)).then(|| texts::BAD_LINK.to_owned());
-        let attempt = linked.flatten().unwrap_or_default();
-        let linked = attempt.moves.clone();
-        let linked_by = if linked.is_empty() { MovesAuthor::Unknown } else { MovesAuthor::of_address() };
-        let kind = puzzle.table.moves[0];
-        Self {
-            attempt,
-            kind,
-            hinted: None,
-            remark,
-            has_tapped: false,
-            has_seen_question: false,
-            linked,
-            linked_by,
-        }
-    }
-
-    pub fn author(&self) -> MovesAuthor {
-        if self.has_tapped {
-            MovesAuthor::Reader
-        } else if self.attempt.moves == self.linked {
-            self.linked_by
-        } else {
-            MovesAuthor::Unknown
-        }
-    }
-}
-
-#[derive(Clone, PartialEq)]
-pub struct PuzzleGame {
-    pub demo: Rc<Demo>,
-    pub choices: UseStateHandle<PuzzleChoices>,
     /// The run of the present moves.
     pub run: FetchState<PuzzleRun>,
-    pub retry: Callback<()>,
     /// The last run that has arrived, which stays on screen while the next one loads.
     pub shown: Option<Rc<PuzzleRun>>,
     /// The run that was shown before that one.
     pub earlier: Option<Rc<PuzzleRun>>,
 }
 
-#[hook]
-pub fn use_game(demo: &Rc<Demo>) -> PuzzleGame {
-    let services = use_services();
-    let history = use_mut_ref(|| [None, None]);
-    let choices =
-        use_state(|| PuzzleChoices::from_address(demo.puzzle.as_ref().expect("the demo is a puzzle")));
-    let inputs = (Rc::clone(demo), choices.attempt.clone(), services);
-    let Fetched { state: run, retry } = use_load(link_text(&choices.attempt), move |_| {
-        let (demo, attempt, services) = inputs.clone();
-        async move { play(&demo, &attempt, &services).await }
-    });
-    let mut history = history.borrow_mut();
-    if run.ready().is_some() && run.ready() != history[0] {
-        *history = [run.ready(), history[0].take()];
-    }
-    let [shown, earlier] = history.clone();
-    PuzzleGame { demo: Rc::clone(demo), choices, run, retry, shown, earlier }
-}
-
-/// Returns a game whose run is known, and that nobody plays on.
-#[hook]
-pub fn use_finished_game(demo: &Rc<Demo>, attempt: &PuzzleAttempt, run: &Rc<PuzzleRun>) -> PuzzleGame {
-    let puzzle = demo.puzzle.as_ref().expect("the demo is a puzzle");
-    let choices =
-        use_state(|| PuzzleChoices { attempt: attempt.clone(), ..PuzzleChoices::from_address(puzzle) });
-    let shown = Some(Rc::clone(run));
-    let run = FetchState::Ready(Rc::clone(run));
-    PuzzleGame { demo: Rc::clone(demo), choices, run, retry: Callback::noop(), shown, earlier: None }
-}
+pub type PuzzleGame = GameHandle<PuzzleState>;
 
 /// Returns an empty text for a puzzle that nobody has touched.
 pub fn link_text(attempt: &PuzzleAttempt) -> String {
@@ -155,57 +56,38 @@ pub fn link_text(attempt: &PuzzleAttempt) -> String {
     links::encode(attempt).expect("a few moves fit into a link")
 }
 
-impl PuzzleGame {
+impl PuzzleState {
+    pub fn new(demo: &Rc<Demo>, attempt: PuzzleAttempt) -> Self {
+        Self {
+            demo: Rc::clone(demo),
+            attempt,
+            kind: demo.puzzle().expect("the demo is a puzzle").table.moves[0],
+            hinted: None,
+            remark: None,
+            has_seen_question: false,
+            run: FetchState::Loading,
+            shown: None,
+            earlier: None,
+        }
+    }
+
     pub fn puzzle(&self) -> &Puzzle {
-        self.demo.puzzle.as_ref().expect("the demo is a puzzle")
+        self.demo.puzzle().expect("the demo is a puzzle")
     }
 
     pub fn is_won(&self) -> bool {
-        !self.choices.attempt.is_mended && self.run.ready().is_some_and(|run| run.is_broken)
+        !self.attempt.is_mended && self.run.ready().is_some_and(|run| run.is_broken)
     }
 
-    pub fn callback<T: 'static>(&self, handle: impl Fn(&Self, T) + 'static) -> Callback<T> {
-        let game = self.clone();
-        Callback::from(move |input| handle(&game, input))
-    }
-
-    pub fn set_attempt(&self, attempt: PuzzleAttempt) {
-        self.choices.set(PuzzleChoices { attempt, hinted: None, remark: None, ..(*self.choices).clone() });
-    }
-
-    /// Makes a move, or takes it back. A move whose message no longer occurs is forgotten.
-    pub fn tap(&self, name: MessageName) {
-        let PuzzleChoices { attempt, kind, .. } = (*self.choices).clone();
-        let mut moves = self.run.ready().map_or(attempt.moves, |run| run.moves());
-        if moves.remove(&name).is_none() {
-            moves.insert(name, kind);
-        }
-        if moves.len() > PUZZLE_MOVES_MAX {
-            return self
-                .choices
-                .set(PuzzleChoices { remark: Some(texts::too_many()), ..(*self.choices).clone() });
-        }
-        let attempt = PuzzleAttempt { moves, is_mended: attempt.is_mended };
-        self.choices.set(PuzzleChoices {
-            attempt,
-            hinted: None,
-            remark: None,
-            has_tapped: true,
-            ..(*self.choices).clone()
-        });
-    }
-
-    pub fn hint(&self) {
-        if self.choices.has_seen_question {
+    pub fn hint(&mut self) {
+        if std::mem::replace(&mut self.has_seen_question, true) {
             return self.point_at_move();
         }
-        let question = self.puzzle().table.hint.as_deref().unwrap_or(texts::QUESTION);
-        let remark = Some(question.to_owned());
-        self.choices.set(PuzzleChoices { remark, has_seen_question: true, ..(*self.choices).clone() });
+        self.remark = Some(self.puzzle().table.hint.as_deref().unwrap_or(texts::QUESTION).to_owned());
     }
 
     /// Points to the first message on which the reader's moves differ from the solution.
-    fn point_at_move(&self) {
+    fn point_at_move(&mut self) {
         let Some(run) = self.run.ready() else { return };
         let solution = &self.puzzle().solution;
         let mut numbered = (1..).zip(run.messages());
@@ -215,9 +97,114 @@ impl PuzzleGame {
             return;
         };
         let wanted = solution.get(&message.name).copied().filter(|_| message.spoiled_by.is_none());
-        let hinted = Some(message.name.clone());
-        let remark = Some(texts::hint(wanted, number));
-        let kind = wanted.unwrap_or(self.choices.kind);
-        self.choices.set(PuzzleChoices { hinted, remark, kind, ..(*self.choices).clone() });
+        self.hinted = Some(message.name.clone());
+        self.remark = Some(texts::hint(wanted, number));
+        self.kind = wanted.unwrap_or(self.kind);
+    }
+
+    fn scripted(&self, forward: bool) -> Option<PuzzleAttempt> {
+        match &self.run {
+            FetchState::Ready(run) if forward => next_attempt(self.puzzle(), &self.attempt, run),
+            FetchState::Ready(run) => previous_attempt(&self.attempt, run),
+            _ => None,
+        }
+    }
+}
+
+impl PuzzleGame {
+    pub fn open(demo: &Rc<Demo>, address: &Address, services: AppServices, on_change: Callback<()>) -> Self {
+        let mut state = PuzzleState::new(demo, PuzzleAttempt::default());
+        let is_allowed = |attempt: &PuzzleAttempt| {
+            let kinds = &state.puzzle().table.moves;
+            attempt.moves.len() <= PUZZLE_MOVES_MAX && attempt.moves.values().all(|kind| kinds.contains(kind))
+        };
+        match address.get(Parameter::Moves).map(|text| links::decode(text).ok().filter(is_allowed)) {
+            Some(Some(attempt)) => state.attempt = attempt,
+            Some(None) => state.remark = Some(texts::BAD_LINK.to_owned()),
+            None => {}
+        }
+        let game = Self::new(state, services, on_change);
+        game.load();
+        game
+    }
+
+    /// Asks for the run of the present moves.
+    pub fn load(&self) {
+        self.change(|state| state.run = FetchState::Loading);
+        let game = self.latest();
+        let asked = game.attempt.clone();
+        let run = async move { play(&game.demo, &game.attempt, &game.services()).await };
+        self.change_after(run, move |state, run| {
+            if state.attempt == asked {
+                state.run = run.into();
+            }
+            if state.run.ready().is_some() && state.run.ready() != state.shown {
+                state.earlier = std::mem::replace(&mut state.shown, state.run.ready());
+            }
+        });
+    }
+
+    pub fn set_attempt(&self, attempt: PuzzleAttempt) {
+        let is_new = attempt != self.latest().attempt;
+        self.change(|state| *state = PuzzleState { attempt, hinted: None, remark: None, ..state.clone() });
+        if is_new {
+            self.load();
+        }
+    }
+
+    /// Makes a move, or takes it back. A move whose message no longer occurs is forgotten.
+    pub fn tap(&self, name: MessageName) {
+        let mut moves = self.run.ready().map_or_else(|| self.attempt.moves.clone(), |run| run.moves());
+        if moves.remove(&name).is_none() {
+            moves.insert(name, self.kind);
+        }
+        if moves.len() > PUZZLE_MOVES_MAX {
+            return self.change(|state| state.remark = Some(texts::too_many()));
+        }
+        self.set_attempt(PuzzleAttempt { moves, is_mended: self.attempt.is_mended });
+    }
+}
+
+impl Playable for PuzzleGame {
+    fn card(&self) -> DemoCard {
+        self.demo.card.clone()
+    }
+
+    fn place(&self) -> Option<PlayPlace> {
+        let game = self.latest();
+        Some(PlayPlace {
+            parameters: vec![(Parameter::Moves, link_text(&game.attempt))],
+            moves: link_text(&PuzzleAttempt { moves: game.attempt.moves.clone(), is_mended: false }),
+            outcome: match game.run.ready().filter(|_| !game.attempt.is_mended) {
+                Some(run) if run.is_broken => PlayOutcome::Done,
+                Some(_) => PlayOutcome::Open,
+                None => PlayOutcome::Unknown,
+            },
+        })
+    }
+
+    /// The script gives the solution away, so only a presentation has it.
+    fn offers(&self, action: PlayAction, stage: PlayStage) -> bool {
+        stage.is_presenting && matches!(action, PlayAction::Advance { .. } | PlayAction::Restart)
+    }
+
+    fn advance_label(&self, forward: bool, _: PlayStage) -> Option<String> {
+        let game = self.latest();
+        let label = match game.run {
+            FetchState::Failed(_) if forward => common::RETRY,
+            FetchState::Loading => texts::SHOW_MOVE,
+            _ if game.scripted(forward)?.is_mended => texts::MEND,
+            _ => texts::SHOW_MOVE,
+        };
+        Some(label.to_owned())
+    }
+
+    fn perform(&self, action: PlayAction, _: PlayStage) {
+        match action {
+            PlayAction::Advance { forward } => {
+                self.latest().scripted(forward).into_iter().for_each(|next| self.set_attempt(next))
+            }
+            _ => self.set_attempt(PuzzleAttempt::default()),
+        }
     }
 }

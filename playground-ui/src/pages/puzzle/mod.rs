@@ -4,99 +4,77 @@
 
 mod game;
 mod panels;
-mod presenting;
 mod rows;
+mod script;
 mod sketch;
 
-pub use game::play;
-pub use presenting::{mended_parameter, on_paper};
+pub use game::{PuzzleGame, play};
+pub use script::{at_end, on_paper};
 pub use sketch::sketch;
 
-use super::demo::{DemoProps, demo_heading, loading};
-use super::game_page::{NextGame, caption, game_tools, use_recorded_services};
+use super::demo::{DemoProps, demo_heading};
+use super::game_page::{FramedGame, caption, use_game, use_loaded_game};
 use crate::components::dom::{find, focus, has_modifier, reveal, targets};
-use crate::components::presenter::use_deck_edges;
-use crate::components::{DemoOnPath, sequence};
-use crate::hooks::{save_win, use_fitted_text, use_view};
-use crate::route::{Route, use_fragment};
-use crate::services::{AppServices, use_services};
+use crate::components::frame::{DemoOnward, game_tools};
+use crate::components::presenter::Presenter;
+use crate::hooks::use_fitted_text;
+use crate::services::AppServices;
 use crate::strings::puzzle as texts;
-use crate::view::{PageView, set_parameter};
-use game::{PARAMETER, PuzzleGame, link_text, use_game};
-use std::rc::Rc;
-use tracks::demo::PuzzleAttempt;
 use yew::prelude::*;
 
 #[component]
 pub fn PuzzlePage(props: &DemoProps) -> Html {
-    let fragment = use_fragment();
-    let services = use_recorded_services(props);
-    if let Some(placeholder) = sequence::use_styles(loading) {
-        return placeholder;
-    }
-    let Some(services) = services else { return loading() };
-    html! {
-        <ContextProvider<AppServices> context={(*services).clone()}>
-            <PuzzleView key={&*fragment} ..props.clone() />
-        </ContextProvider<AppServices>>
-    }
+    use_loaded_game(props, html! { <PuzzleView ..props.clone() /> })
 }
 
 #[component]
-fn PuzzleView(DemoProps { demo, route, footer }: &DemoProps) -> Html {
-    let game = use_game(demo);
+fn PuzzleView(props: &DemoProps) -> Html {
+    let FramedGame { game, frame } = use_game(props, PuzzleGame::open);
     let root = use_node_ref();
-    let view = use_view();
-    let path = use_context::<Option<DemoOnPath>>().flatten();
-    let next = use_context::<NextGame>();
+    let onward = use_context::<DemoOnward>().unwrap_or_default();
     let shows_code = use_state(|| false);
-    use_consequences(&game, route, &root);
-    let is_mended = game.choices.attempt.is_mended;
+    use_warm_up(&game);
+    use_news_in_view(&game, &root);
     let is_open = *shows_code;
     use_effect_with((root.clone(), is_open), |(root, _)| reveal(root, ".puzzle-code.is-open .is-changed"));
-    let is_page = view == PageView::Site && *route != Route::MakeDemo;
-    let class = classes!(
-        "puzzle",
-        is_page.then_some("is-page"),
-        (view == PageView::Presenter).then_some("is-projected")
-    );
-    let run = use_projected_fit(&game, &root, view == PageView::Presenter);
-    let edges = use_deck_edges();
+    let is_projected = frame.is_presenting();
+    let tools = game_tools(&frame);
+    let class =
+        classes!("puzzle", tools.is_some().then_some("is-page"), is_projected.then_some("is-projected"));
+    let run = use_projected_fit(&game, &root, is_projected);
     let on_key = use_number_keys(&root);
-    let on_own_key = on_key.clone();
+    let on_digit = on_key.reform(|digit: usize| digit.to_string());
     let onkeydown = move |event: KeyboardEvent| {
         if !has_modifier(&event) && !targets(&event, "dialog:not(.presenter)") {
-            on_own_key.emit(event.key());
+            on_key.emit(event.key());
         }
     };
     let content = html! {
         <div ref={root} {class} data-test="puzzle" {onkeydown}>
             <header>
-                if *route != Route::MakeDemo { { demo_heading(demo) } }
+                { demo_heading(&game.demo) }
                 { panels::promise(&game) }
-                <p class="puzzle-summary">{ caption(&demo.card.summary) }</p>
+                <p class="puzzle-summary">{ caption(&game.demo.card.summary) }</p>
             </header>
-            <div ref={run} class={classes!("puzzle-run", (view == PageView::Presenter).then_some("is-fitted"))}>
+            <div ref={run} class={classes!("puzzle-run", is_projected.then_some("is-fitted"))}>
                 { game.shown.as_ref().map(|run| rows::diagram(&game, run)) }
             </div>
             <div class="puzzle-side">
-                { panels::verdict_line(&game) }
+                { panels::verdict_line(&game, frame.credit()) }
                 // Without a box of its own, the lesson would make Yew build the verdict anew, and its button lose the focus.
-                <div class="puzzle-outcome">{ panels::lesson(&game, path, next.and_then(|next| next.0)) }</div>
+                <div class="puzzle-outcome">{ panels::lesson(&game, frame.credit(), onward.note) }</div>
                 <section class={classes!("puzzle-code", is_open.then_some("is-open"))}>
                     <button type="button" class="link" aria-expanded={is_open.to_string()} onclick={move |_| shows_code.set(!is_open)}>
-                        { if is_mended { texts::MENDED_CODE } else { texts::CODE } }
+                        { if game.attempt.is_mended { texts::MENDED_CODE } else { texts::CODE } }
                     </button>
                     { panels::program(&game) }
-                    if is_page { { game_tools(route, &demo.card.title, &moves_parameter(&game)) }{ footer.clone() } }
+                    if let Some(tools) = tools { { tools }{ props.footer.clone() } }
                 </section>
             </div>
         </div>
     };
-    if view == PageView::Presenter {
-        presenting::presented(&game, &edges, route, on_key, content)
-    } else {
-        content
+    html! {
+        if is_projected { <Presenter next={frame.next_label()} {frame} keys={&texts::KEYS[..]} {on_digit}>{ content }</Presenter> } else { { content } }
     }
 }
 
@@ -104,27 +82,17 @@ fn PuzzleView(DemoProps { demo, route, footer }: &DemoProps) -> Html {
 #[hook]
 fn use_projected_fit(game: &PuzzleGame, root: &NodeRef, is_projected: bool) -> NodeRef {
     let run = use_node_ref();
-    let content = is_projected.then(|| (game.run.clone(), (*game.choices).clone()));
+    let content = is_projected.then(|| game.clone());
     use_fitted_text(root, content.clone());
     use_fitted_text(&run, content);
     run
 }
 
-/// Keeps the address and the progress in line with the moves, and shows what a move has brought.
+/// Shows what a move or a hint has brought.
 #[hook]
-fn use_consequences(game: &PuzzleGame, route: &Route, root: &NodeRef) {
-    let choices = &game.choices;
-    use_effect_with((*route != Route::MakeDemo).then(|| link_text(&choices.attempt)), |text| {
-        // If this fails, a reload shows earlier moves.
-        _ = text.as_ref().map(|text| set_parameter(PARAMETER, text));
-    });
-    let is_solved = game.is_won() && choices.has_tapped && matches!(route, Route::Demo { .. });
-    use_effect_with(is_solved.then(|| format!("demo/{}", game.demo.card.slug)), |id| {
-        id.iter().for_each(|id| save_win(id));
-    });
-    use_warm_up(game);
-    let shown = (game.earlier.is_some() || choices.hinted.is_some())
-        .then(|| (game.run.clone(), choices.hinted.clone()));
+fn use_news_in_view(game: &PuzzleGame, root: &NodeRef) {
+    let shown =
+        (game.earlier.is_some() || game.hinted.is_some()).then(|| (game.run.clone(), game.hinted.clone()));
     use_effect_with((root.clone(), shown), |(root, shown)| {
         if shown.is_some() {
             [".puzzle-row:last-child .is-evidence", ".is-hinted, .puzzle-lesson", ".puzzle-code .is-changed"]
@@ -138,17 +106,17 @@ fn use_consequences(game: &PuzzleGame, route: &Route, root: &NodeRef) {
 /// plays one now.
 #[hook]
 fn use_warm_up(game: &PuzzleGame) {
-    let services = use_services();
     let is_warm = use_mut_ref(|| false);
-    let demo = Rc::clone(&game.demo);
-    let attempt = game.choices.attempt.clone();
     let goes_on =
-        game.choices.has_tapped && !game.is_won() && !attempt.is_mended && game.run.ready().is_some();
+        game.earlier.is_some() && !game.is_won() && !game.attempt.is_mended && game.run.ready().is_some();
+    let game = game.clone();
     use_effect_with(goes_on, move |goes_on| {
         if *goes_on && !is_warm.replace(true) {
-            let live = AppServices { recording: None, ..services };
+            let live = AppServices { recording: None, ..game.services() };
             // If this fails, the next tap says why.
-            wasm_bindgen_futures::spawn_local(async move { _ = play(&demo, &attempt, &live).await });
+            wasm_bindgen_futures::spawn_local(
+                async move { _ = play(&game.demo, &game.attempt, &live).await },
+            );
         }
     });
 }
@@ -167,14 +135,4 @@ fn use_number_keys(root: &NodeRef) -> Callback<String> {
             focus(Some(row));
         }
     })
-}
-
-/// Returns the parameter that has the moves, as `&name=value`.
-fn moves_parameter(game: &PuzzleGame) -> String {
-    attempt_parameter(&game.choices.attempt)
-}
-
-fn attempt_parameter(attempt: &PuzzleAttempt) -> String {
-    let text = link_text(attempt);
-    if text.is_empty() { text } else { format!("&{PARAMETER}={text}") }
 }

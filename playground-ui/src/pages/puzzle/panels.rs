@@ -1,20 +1,19 @@
 //! The parts around a puzzle's diagram: its program, the line with the verdict, and the card of a win.
 
-use super::game::{MovesAuthor, PuzzleChoices, PuzzleGame};
-use crate::components::{DemoOnPath, Icon, IconKind, load_failure};
+use super::game::{PuzzleGame, PuzzleState};
+use crate::components::frame::WaysOn;
+use crate::components::{Icon, IconKind, load_failure};
 use crate::highlight;
 use crate::hooks::FetchState;
 use crate::pages::game_page::caption;
-use crate::route::{Destination, Link, Route};
+use crate::play::WinCredit;
 use crate::strings::puzzle as texts;
-use crate::strings::task::NEXT;
-use crate::view::is_player;
 use tracks::demo::{PuzzleAttempt, PuzzleSource};
 use worker_api::live::MoveKind;
 use yew::prelude::*;
 
 pub fn promise(game: &PuzzleGame) -> Html {
-    let lead = match game.choices.attempt.is_mended {
+    let lead = match game.attempt.is_mended {
         true => texts::MENDED,
         false if game.is_won() => texts::BROKEN,
         false => texts::BREAK,
@@ -28,7 +27,7 @@ pub fn promise(game: &PuzzleGame) -> Html {
 
 pub fn program(game: &PuzzleGame) -> Html {
     let original = &game.demo.starter;
-    let text = if game.choices.attempt.is_mended { &game.puzzle().mended_program } else { original };
+    let text = if game.attempt.is_mended { &game.puzzle().mended_program } else { original };
     let known = Vec::from_iter(original.lines());
     let lines = Vec::from_iter(text.trim_end().lines());
     // A line such as `return` occurs in many places, so it is old only beside one of its old neighbours.
@@ -47,16 +46,14 @@ pub fn program(game: &PuzzleGame) -> Html {
 fn kinds(game: &PuzzleGame) -> Option<Html> {
     let button = |kind: &MoveKind| {
         let kind = *kind;
-        let onclick =
-            game.callback(move |game, _| game.choices.set(PuzzleChoices { kind, ..(*game.choices).clone() }));
-        html! { <button type="button" class="button is-small" aria-pressed={(game.choices.kind == kind).to_string()} {onclick}>{ texts::kind(kind) }</button> }
+        let onclick = game.callback(move |game, _| game.change(|state| state.kind = kind));
+        html! { <button type="button" class="button is-small" aria-pressed={(game.kind == kind).to_string()} {onclick}>{ texts::kind(kind) }</button> }
     };
     let allowed = &game.puzzle().table.moves;
     (allowed.len() > 1).then(|| html! { <span class="puzzle-kinds" role="group" aria-label={texts::KINDS}>{ for allowed.iter().map(button) }</span> })
 }
 
-fn verdict(game: &PuzzleGame) -> Html {
-    let choices = &game.choices;
+fn verdict(game: &PuzzleGame, credit: WinCredit) -> Html {
     let least = game.puzzle().solution.len();
     let run = match &game.run {
         FetchState::Ready(run) => run,
@@ -67,35 +64,35 @@ fn verdict(game: &PuzzleGame) -> Html {
         }
     };
     let made = run.moves().len();
-    let (verdict, advice) = match (choices.attempt.is_mended, run.is_broken) {
+    let (verdict, advice) = match (game.attempt.is_mended, run.is_broken) {
         (true, true) => (texts::MEND_BROKEN.to_owned(), None),
         (true, false) => (texts::MEND_HOLDS.to_owned(), None),
-        (false, true) => match choices.author() {
-            MovesAuthor::Reader => (texts::won(made), texts::shorter(made, least)),
-            MovesAuthor::AnotherReader => (texts::won_by_another(made), Some(texts::TRY_IT.to_owned())),
-            MovesAuthor::Unknown => (texts::broken(made), texts::shorter(made, least)),
+        (false, true) => match credit {
+            WinCredit::Own => (texts::won(made), texts::shorter(made, least)),
+            WinCredit::Uncounted => (texts::broken(made), Some(texts::UNCOUNTED.to_owned())),
+            WinCredit::Borrowed => (texts::broken(made), texts::shorter(made, least)),
         },
-        (false, false) if made == 0 => (texts::HOLDS.to_owned(), Some(texts::advice(choices.kind))),
+        (false, false) if made == 0 => (texts::HOLDS.to_owned(), Some(texts::advice(game.kind))),
         (false, false) => (texts::STILL_HOLDS.to_owned(), Some(texts::shortest(least))),
     };
-    let class = choices.remark.is_some().then_some("puzzle-remark");
+    let class = game.remark.is_some().then_some("puzzle-remark");
     html! {
         <>
             <strong role="none">if game.is_won() { <Icon icon={IconKind::Pass} /> }{ verdict }</strong>{ " " }
-            if let Some(text) = choices.remark.clone().or(advice) { <span {class}>{ text }</span> }
+            if let Some(text) = game.remark.clone().or(advice) { <span {class}>{ text }</span> }
         </>
     }
 }
 
-pub fn verdict_line(game: &PuzzleGame) -> Html {
-    let PuzzleAttempt { moves, is_mended } = game.choices.attempt.clone();
+pub fn verdict_line(game: &PuzzleGame, credit: WinCredit) -> Html {
+    let PuzzleAttempt { moves, is_mended } = game.attempt.clone();
     let outcome = game.run.ready().map(|run| if run.is_broken { "broken" } else { "holds" });
     let is_untouched = moves.is_empty() && !is_mended;
     // It is one button, so that it keeps the focus.
     let (label, onclick) = match (is_mended, game.is_won()) {
         (false, false) => {
-            let label = if game.choices.has_seen_question { texts::NEXT_HINT } else { texts::HINT };
-            (label, game.callback(|game, _| game.hint()))
+            let label = if game.has_seen_question { texts::NEXT_HINT } else { texts::HINT };
+            (label, game.callback(|game, _| game.change(PuzzleState::hint)))
         }
         _ => {
             let onclick = game.callback(move |game, click: MouseEvent| {
@@ -109,7 +106,7 @@ pub fn verdict_line(game: &PuzzleGame) -> Html {
     };
     html! {
         <div class="puzzle-verdict" data-outcome={outcome} data-test="puzzle-verdict">
-            <p role="status">{ verdict(game) }</p>
+            <p role="status">{ verdict(game, credit) }</p>
             { kinds(game).filter(|_| !game.is_won()) }
             <button type="button" class="button is-quiet is-small" aria-disabled={is_untouched.then_some("true")}
                 onclick={game.callback(|game, _| game.set_attempt(PuzzleAttempt::default()))}>{ texts::AGAIN }</button>
@@ -118,13 +115,13 @@ pub fn verdict_line(game: &PuzzleGame) -> Html {
     }
 }
 
-/// `next` is the puzzle after this one.
-pub fn lesson(game: &PuzzleGame, path: Option<DemoOnPath>, next: Option<Destination>) -> Option<Html> {
+/// `note` has the road's words for a player who has solved the puzzle.
+pub fn lesson(game: &PuzzleGame, credit: WinCredit, note: Html) -> Option<Html> {
     if let FetchState::Failed(reason) = &game.run {
-        return Some(load_failure(texts::FAILED, reason, &game.retry));
+        return Some(load_failure(texts::FAILED, reason, &game.callback(|game, ()| game.load())));
     }
     let table = &game.puzzle().table;
-    let is_mended = game.choices.attempt.is_mended;
+    let is_mended = game.attempt.is_mended;
     // An author's texts have no links.
     let seen = |PuzzleSource { text, title, url }: &PuzzleSource| {
         let source = if game.demo.card.is_third_party {
@@ -138,31 +135,13 @@ pub fn lesson(game: &PuzzleGame, path: Option<DemoOnPath>, next: Option<Destinat
         html! {
             <section class="puzzle-lesson" data-test="puzzle-lesson">
                 if is_mended {
-                    <p>{ caption(&table.mend) }</p>{ ways_on(game, path, next) }
+                    <p>{ caption(&table.mend) }</p>
+                    if credit == WinCredit::Own { { note } }
+                    <p class="link-row"><WaysOn demo={&game.demo} /></p>
                 } else {
                     <p>{ caption(&table.result) }</p>{ table.seen.as_ref().map(seen) }
                 }
             </section>
         }
     })
-}
-
-fn ways_on(game: &PuzzleGame, path: Option<DemoOnPath>, next: Option<Destination>) -> Html {
-    if is_player() || game.demo.card.is_third_party {
-        return Html::default();
-    }
-    let task = game.demo.task.as_ref().and_then(|id| id.split_once('/'));
-    let (ending, on_path) = path.map(|path| (path.ending, path.next)).unzip();
-    let on_path = on_path.flatten().map(|next| (next.href, format!("{}: {}", NEXT, next.title)));
-    let onward = on_path.or_else(|| next.map(|next| (next.href, texts::next(&next.title))));
-    html! {
-        <>
-            { ending.filter(|_| game.choices.has_tapped) }
-            <p class="link-row">
-                if let Some((href, label)) = onward { <a class="button is-primary next-link" {href}>{ label }</a> }
-                if let Some((track, task)) = task { <Link to={Route::task(track, task)}>{ texts::BUILD }</Link> }
-                <Link to={Route::Puzzles}>{ texts::ALL }</Link>
-            </p>
-        </>
-    }
 }

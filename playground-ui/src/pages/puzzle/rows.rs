@@ -88,14 +88,13 @@ impl DiagramPainter<'_> {
 
     fn button(&self, message: &PuzzleMessage) -> Html {
         let name = message.name.clone();
-        let choices = &self.game.choices;
         let number = self.run.messages().take_while(|other| other.name != name).count() + 1;
         // A tap shows at once, even if its run needs the simulator.
-        let spoiled_by = choices.attempt.moves.get(&name).copied();
+        let spoiled_by = self.game.attempt.moves.get(&name).copied();
         let mut label = texts::message(number, self.name(name.from), self.name(name.to), &message.look.label);
         label.extend(spoiled_by.map(|kind| format!(", {}", texts::spoiled(kind))));
         let class =
-            classes!("puzzle-message", (choices.hinted.as_ref() == Some(&name)).then_some("is-hinted"));
+            classes!("puzzle-message", (self.game.hinted.as_ref() == Some(&name)).then_some("is-hinted"));
         html! {
             <button type="button" {class} aria-label={label} aria-pressed={spoiled_by.is_some().to_string()} data-number={number.to_string()}
                 onclick={self.game.callback(move |game, _| game.tap(name.clone()))}>

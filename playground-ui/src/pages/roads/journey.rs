@@ -2,7 +2,7 @@
 
 use crate::components::{DataDrawing, MAGNIFIER};
 use crate::state::{CourseProgress, CourseTask};
-use crate::store;
+use crate::store::RoadMark;
 use crate::strings::roads as texts;
 use picture::DrawingOptions;
 use std::rc::Rc;
@@ -23,13 +23,8 @@ impl<'a> Journey<'a> {
     /// A path without steps has no road.
     pub fn of(progress: &'a CourseProgress, path: &'a LearningPath, roads: &'a Roads) -> Option<Self> {
         let steps = progress.on_path(&path.tasks);
-        // On the path that the learner follows, Continue agrees with that of the home page.
-        let is_followed = store::followed_path().as_ref() == Some(&path.slug);
-        let last_opened = store::read_text(store::LAST_TASK_KEY).filter(|_| is_followed);
-        let resumed = last_opened.and_then(|id| progress.resume_path(path, &id));
-        let next = resumed
-            .and_then(|resumed| steps.iter().position(|step| step.id == resumed.id))
-            .or_else(|| steps.iter().position(|step| !step.progress.is_solved()));
+        let next = progress.next_step(path, RoadMark::load().as_ref());
+        let next = next.and_then(|next| steps.iter().position(|step| step.id == next.id));
         let road = roads.get(&path.slug).filter(|_| !steps.is_empty())?;
         Some(Self { progress, path, road, steps, next })
     }

@@ -1,10 +1,10 @@
 //! The library below the roads: all tracks by category, the puzzles, and the links to everything else.
 
+use crate::address::{Link, Route};
 use crate::components::{Icon, IconKind};
 use crate::pages::course::cases::cases;
 use crate::pages::course::tasks::link;
 use crate::pages::demo_list::THEORY_TOPIC;
-use crate::route::{Link, Route};
 use crate::state::CourseProgress;
 use crate::strings::{home, linearizable, puzzle, roads as texts};
 use tracks::demo::DemoCard;

@@ -1,7 +1,7 @@
 //! The page Course, and the page of each further path: the path as a road, the other roads, and the library.
 //!
-//! Architecture Invariant: progress changes the marks of a road, but not its size. So the prerendered page, which is that of a
-//! newcomer, doesn't jump when the app takes its place.
+//! Architecture Invariant: progress changes the marks of a road, but not its size. So the prerendered page of a road, which is
+//! that of a newcomer, doesn't jump when the app takes its place.
 
 mod files;
 mod journey;
@@ -13,39 +13,40 @@ mod winding;
 
 use super::NotFound;
 use super::classroom::current_assignment;
-use super::course::tasks::{choose_list, link, link_row, path_count, task_route};
+use super::course::tasks::{link, link_row, path_count, task_route};
 use super::demo::session_heading;
 use super::demo_list::site_posts;
 use super::frame::{SlugProps, status_page, when_loaded};
 use super::search_query;
+use crate::address::{Address, Route, use_visit};
 use crate::components::{Footer, Header, achievement, markdown};
 use crate::hooks::{use_course_progress, use_load, use_page};
-use crate::route::{Route, use_fragment};
 use crate::state::{CourseProgress, CourseTask, Standing};
+use crate::store::RoadMark;
 use crate::strings::{common, home, roads as texts, standing};
 use journey::Journey;
 use std::rc::Rc;
 use tracks::Roads;
 use yew::prelude::*;
 
-/// Without a slug, the page shows the first path and the library.
+/// Without a slug, the page shows the road that the learner last used, or else the first one, and the library.
 #[component]
 pub fn CoursePage(SlugProps { slug }: &SlugProps) -> Html {
     let progress = use_course_progress();
     let roads = use_load(String::new(), |_| files::load());
     // Links of earlier releases bring their search to this page.
-    let fragment = use_fragment();
-    let is_search = *use_memo(fragment, |_| search_query::is_in_address());
+    let visit = use_visit();
+    let is_search = *use_memo(visit, |_| search_query::is_in_address());
     use_effect_with(is_search, |is_search| {
         if *is_search {
-            crate::view::redirect(Route::Search.to_path().trim_start_matches('/'));
+            Address::current().at(Route::Search).replace();
         }
     });
     match (progress.state.ready(), roads.state.ready()) {
         _ if is_search => status_page(Html::default()),
         (None, _) => status_page(when_loaded(&progress, |_| Html::default())),
         (_, None) => status_page(when_loaded(&roads, |_| Html::default())),
-        (Some(progress), _) if !slug.is_empty() && progress.path(slug).is_none() => html! { <NotFound /> },
+        (Some(progress), _) if !slug.is_empty() && progress.road(slug).is_none() => html! { <NotFound /> },
         (Some(progress), Some(roads)) => html! { <CourseView {progress} {roads} slug={slug.clone()} /> },
     }
 }
@@ -61,7 +62,9 @@ struct CourseViewProps {
 fn CourseView(CourseViewProps { progress, roads, slug }: &CourseViewProps) -> Html {
     let paths = progress.course.paths.iter();
     let mut others = Vec::from_iter(paths.filter_map(|path| Journey::of(progress, path, roads)));
-    let position = others.iter().position(|other| slug.is_empty() || other.path.slug == *slug);
+    let marked = || progress.path(&RoadMark::load()?.path);
+    let wanted = if slug.is_empty() { marked() } else { progress.road(slug) };
+    let position = others.iter().position(|other| wanted.is_none_or(|wanted| wanted.slug == other.path.slug));
     let shown = position.map(|position| others.remove(position));
     use_page(shown.as_ref().filter(|_| !slug.is_empty()).map_or(common::COURSE, |shown| &shown.path.title));
     html! {
@@ -94,7 +97,7 @@ fn road_panel(journey: &Journey<'_>) -> Html {
     let slug = &journey.path.slug;
     let test_id = if slug.is_empty() { "path".to_owned() } else { format!("path-{slug}") };
     html! {
-        <section class="road-panel" data-test={test_id} onclick={choose_list(Some(slug.clone()))}>
+        <section class="road-panel" data-test={test_id}>
             <div class="road-head">
                 { session_heading(journey.title()) }{ path_count(&journey.steps) }{ road::legend(journey) }{ opening_post(journey) }
             </div>

@@ -1,7 +1,7 @@
 //! The cards of the paths whose road the page doesn't show, each with the learner's progress.
 
 use super::journey::Journey;
-use crate::route::{Link, Route};
+use crate::address::{Link, Route};
 use crate::state::CourseTask;
 use crate::strings::roads as texts;
 use yew::prelude::*;

@@ -1,6 +1,7 @@
 //! The card beside a road: the next step with its picture, the button that leads there, and what the learner's code can do.
 
 use super::journey::{Journey, StopKind};
+use crate::address::{Address, Link};
 use crate::components::{Icon, IconKind, render_code_spans};
 use crate::pages::itinerary::after_path;
 use crate::state::CourseTask;
@@ -23,15 +24,12 @@ fn open_step(journey: &Journey<'_>, index: usize) -> Html {
     let step = &journey.steps[index];
     let kind = journey.kind(step);
     let has_begun = index > 0 || journey.steps.iter().any(|step| step.progress.tried);
-    // `itinerary::enter_course` reads this parameter.
-    let is_entrance = !has_begun && journey.path.slug.is_empty() && !step.id.contains('?');
-    let href = format!("#/{}{}", step.id, if is_entrance { "?from=start" } else { "" });
     let summary = journey.demo(step).map_or("", |demo| &demo.summary);
     html! {
         <>
             { heading(&texts::position(index + 1, kind.name(), step.card.minutes), &step.card.title) }
             { journey.picture(&step.id).unwrap_or_else(|| in_place_of_picture(kind, summary)) }
-            { button(href.into(), if has_begun { texts::CONTINUE } else { texts::START }) }
+            { button(Address::on_road(&step.id, &journey.path.slug), if has_begun { texts::CONTINUE } else { texts::START }) }
         </>
     }
 }
@@ -42,7 +40,7 @@ fn finished(journey: &Journey<'_>) -> Html {
         <>
             { heading(texts::PATH_DONE, onward.as_ref().map_or(journey.title(), |onward| onward.title.as_str())) }
             { journey.cover().unwrap_or_else(|| in_place_of_picture(StopKind::Finish, "")) }
-            { onward.map(|onward| button(onward.href, texts::OPEN)) }
+            { onward.map(|onward| button(onward.to, texts::OPEN)) }
         </>
     }
 }
@@ -55,8 +53,8 @@ fn in_place_of_picture(kind: StopKind, summary: &str) -> Html {
     html! { <div class="road-picture is-text">{ kind.mark(Html::default()) }<p>{ render_code_spans(summary) }</p></div> }
 }
 
-fn button(href: AttrValue, label: &str) -> Html {
-    html! { <a {href} class="button is-primary is-big">{ label }<Icon icon={IconKind::Right} /></a> }
+fn button(to: Address, label: &str) -> Html {
+    html! { <Link {to} classes="button is-primary is-big">{ label }<Icon icon={IconKind::Right} /></Link> }
 }
 
 /// A step with an open bug proves nothing.

@@ -2,8 +2,9 @@
 
 use super::journey::{Journey, StopKind};
 use super::winding::{self, StopPlace};
+use crate::address::Address;
 use crate::components::standing_icon;
-use crate::pages::sandbox::ending_href;
+use crate::pages::sandbox::ending_address;
 use crate::state::CourseTask;
 use crate::strings::roads as texts;
 use tracks::PATH_END;
@@ -65,7 +66,7 @@ fn step_link(journey: &Journey<'_>, index: usize, step: &CourseTask) -> Html {
     let kind = journey.kind(step);
     let current = (journey.next == Some(index)).then_some("step");
     html! {
-        <a href={format!("#/{}", step.id)} title={step.card.title.clone()} aria-current={current}>
+        <a href={Address::on_road(&step.id, &journey.path.slug).to_string()} title={step.card.title.clone()} aria-current={current}>
             <span class="visually-hidden">{ texts::stop(index + 1, kind.name()) }</span>
             { names(journey.road.texts.labels.get(&step.id), &step.card.title) }
             { kind.mark(standing_icon(step.standing())) }
@@ -76,7 +77,7 @@ fn step_link(journey: &Journey<'_>, index: usize, step: &CourseTask) -> Html {
 fn finish_link(journey: &Journey<'_>) -> Html {
     let ending = journey.path.ending.as_ref().expect("only an ending follows the steps");
     html! {
-        <a href={ending_href(&journey.path.slug)} class="road-finish">
+        <a href={ending_address(journey.path).to_string()} class="road-finish">
             { names(journey.road.texts.labels.get(PATH_END), &ending.title) }{ StopKind::Finish.mark(Html::default()) }
         </a>
     }

@@ -1,6 +1,7 @@
 //! The sandbox's first screen. Each choice is a link, so a reload keeps it and Back returns here.
 
 use super::start::{self, SandboxStart};
+use crate::address::{Link, Route};
 use crate::components::form::{labelled, select_option};
 use crate::components::{
     Header, ModuleButtons, ModuleDrop, Notice, NoticeLevel, PlainGroup, load_failure, render_code_spans,
@@ -9,10 +10,9 @@ use crate::hooks::{FetchState, Fetched, ProgramSlot, use_demo_list, use_page, us
 use crate::pages::demo::{loading, session_heading};
 use crate::pages::demo_list::thumbnail;
 use crate::pages::outdated::UnlessOutdated;
-use crate::route::{Link, Route};
 use crate::strings::session::{choice as texts, demos, sandbox};
 use std::rc::Rc;
-use tracks::demo::{DemoCard, DemoGame};
+use tracks::demo::{DemoCard, DemoKind};
 use tracks::sandbox::{READY_CLUSTERS, ReadyCluster};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -37,7 +37,7 @@ pub fn SandboxChoice(props: &SandboxChoiceProps) -> Html {
         FetchState::Failed(reason) => load_failure(demos::LIST_FAILED, reason, &retry),
         FetchState::Loading | FetchState::NotFound => loading(),
     };
-    let on_change = |_| crate::view::go_to(&SandboxStart::OwnCode.href());
+    let on_change = |_| SandboxStart::OwnCode.address().open();
     html! {
         <ModuleDrop slot={slot.id.clone()} {on_change}>
             <Header />
@@ -82,7 +82,7 @@ fn DemoChoice(DemoChoiceProps { cards }: &DemoChoiceProps) -> Html {
 }
 
 fn free_play(demos: &[DemoCard]) -> Option<Html> {
-    let demo = demos.iter().find(|demo| demo.game == Some(DemoGame::FreePlay))?;
+    let demo = demos.iter().find(|demo| demo.kind == DemoKind::FreePlay)?;
     let body = html! {
         <>
             <p class="quiet">{ texts::BUILD_DETAILS }</p>
@@ -96,7 +96,7 @@ fn free_play(demos: &[DemoCard]) -> Option<Html> {
 fn ready_clusters(demos: &[DemoCard]) -> Option<Html> {
     let card = |ready: &ReadyCluster| {
         let demo = demos.iter().find(|demo| demo.slug == ready.demo && !demo.is_third_party)?;
-        let href = SandboxStart::Ready(demo.slug.clone()).href();
+        let href = SandboxStart::Ready(demo.slug.clone()).address().to_string();
         Some(
             html! { <li><a class="demo-card" {href}>{ thumbnail(demo) }<h3>{ ready.name }</h3><p>{ ready.summary }</p></a></li> },
         )
@@ -127,5 +127,5 @@ fn picker(label: &str, options: Html, chosen: UseStateSetter<String>, descriptio
 }
 
 fn link(label: &str, start: &SandboxStart, is_primary: bool) -> Html {
-    html! { <a class={classes!("button", is_primary.then_some("is-primary"))} href={start.href()}>{ label }</a> }
+    html! { <a class={classes!("button", is_primary.then_some("is-primary"))} href={start.address().to_string()}>{ label }</a> }
 }

@@ -2,11 +2,11 @@
 
 use super::choice::SandboxChoice;
 use super::project::demo_of;
+use crate::address::Route;
 use crate::components::{SessionView, load_failure, markdown};
-use crate::hooks::{FetchState, Fetched, use_new_session, use_page, use_track, use_view};
+use crate::hooks::{FetchState, Fetched, use_new_session, use_page, use_track};
 use crate::pages::demo::{loading, session_heading, session_page, use_session_options};
 use crate::pages::frame::SlugProps;
-use crate::route::Route;
 use crate::strings::{cases as texts, task};
 use std::rc::Rc;
 use tracks::demo::Demo;
@@ -18,14 +18,13 @@ pub fn IncidentSandbox(SlugProps { slug }: &SlugProps) -> Html {
     let Fetched { state: fetched, retry } = use_track(INCIDENTS);
     let track = fetched.ready();
     let options = use_session_options();
-    let view = use_view();
     let step = track.iter().flat_map(|track| &track.tasks).find(|task| task.card.slug == *slug);
     let demo = use_memo(step.map(|step| step.id.clone()), |_| demo(step?));
     let session = use_new_session((*demo).clone(), options);
     use_page(session.as_ref().map_or(texts::BY_HAND, |session| &session.demo.card.title));
     session_page(match (session.zip(step), &fetched) {
         (Some((session, step)), _) => html! {
-            <SessionView key={Rc::as_ptr(&session).addr()} session={&session} route={Route::Sandbox} {view}
+            <SessionView key={Rc::as_ptr(&session).addr()} session={&session} route={Route::Sandbox}
                 heading={session_heading(&session.demo.card.title)} panel={report(step)} />
         },
         (_, FetchState::Failed(reason)) => load_failure(task::FAILED, reason, &retry),

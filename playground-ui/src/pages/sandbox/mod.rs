@@ -12,17 +12,16 @@ mod setup;
 mod start;
 mod verdict;
 
-pub use ending::ending_href;
+pub use ending::ending_address;
 pub use project::project_link;
 
 use super::demo::{loading, session_heading, session_page, use_session_options};
 use super::frame::SlugProps;
+use crate::address::{Route, use_address};
 use crate::components::form::{FormValues, labelled, select_option};
 use crate::components::{ModuleDrop, SessionProps, SessionView, load_failure};
-use crate::hooks::{
-    FetchState, Fetched, ProgramSlot, use_demo, use_new_session, use_page, use_session, use_view,
-};
-use crate::route::{Route, use_fragment};
+use crate::hooks::{FetchState, Fetched, ProgramSlot, use_demo, use_new_session, use_page, use_session};
+use crate::host::Host;
 use crate::session::{LiveSession, SessionCommand};
 use crate::strings::session::{demos, sandbox as texts};
 use catalog::use_catalog;
@@ -43,7 +42,7 @@ use yew::prelude::*;
 
 #[component]
 pub fn SandboxPage() -> Html {
-    let start = SandboxStart::parse(&use_fragment());
+    let start = SandboxStart::of(&use_address());
     // The saved program is read once, because another one would open a new session.
     let demo = use_memo(start.clone(), |start| match start.as_ref()? {
         SandboxStart::OwnCode => Some(Rc::new(start::with_own_code())),
@@ -90,18 +89,18 @@ struct SandboxProps {
 #[component]
 fn Sandbox(SandboxProps { demo, project_note }: &SandboxProps) -> Html {
     let options = use_session_options();
-    let view = use_view();
+    let has_tools = Host::current().has_tools();
     let session = use_new_session(Some(Rc::clone(demo)), options);
     let title = if project_note.is_some() { &demo.card.title } else { texts::TITLE };
     use_page(title);
     session_page(session.map_or_else(loading, |session| {
-        let workload = view.has_tools().then(|| html! { <WorkloadSelect session={&session} /> });
+        let workload = has_tools.then(|| html! { <WorkloadSelect session={&session} /> });
         let panel = html! { <>{ project_note.clone() }<SetupForm session={&session} /></> };
         let content = html! {
-            <SessionView key={Rc::as_ptr(&session).addr()} session={&session} route={Route::Sandbox} {view}
+            <SessionView key={Rc::as_ptr(&session).addr()} session={&session} route={Route::Sandbox}
                 heading={session_heading(title)} {panel}
-                opens_editor={demo.cluster().is_some_and(|setup| setup.program.is_some()) && view.has_tools() && project_note.is_none()}
-                footer={html! { <LoadVerdictPanel session={&session} {workload} {view} /> }} />
+                opens_editor={demo.cluster().is_some_and(|setup| setup.program.is_some()) && has_tools && project_note.is_none()}
+                footer={html! { <LoadVerdictPanel session={&session} {workload} /> }} />
         };
         let slot = ProgramSlot::of_demo(demo).id.clone();
         let on_change = move |module| run_module(&session, module);

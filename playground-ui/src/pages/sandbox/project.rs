@@ -3,13 +3,13 @@
 use super::Sandbox;
 use super::choice::SandboxChoice;
 use super::setup::with_workload;
+use super::start::SandboxStart;
 use super::start::{DEFAULT_MODULE, with_module, with_setup};
+use crate::address::{Link, Parameter, Route};
 use crate::components::{Notice, NoticeLevel, load_failure};
 use crate::hooks::{FetchState, Fetched, ProgramSlot, use_track};
 use crate::pages::demo::{loading, session_heading, session_page, use_session_options};
 use crate::pages::frame::SlugProps;
-use crate::route::{Link, Route};
-use crate::session::SessionOptions;
 use crate::strings::project::session as texts;
 use crate::strings::task;
 use links::{EncodedSession, SessionLink};
@@ -80,11 +80,7 @@ pub fn project_link(project: &Task, program: &str) -> Option<String> {
     else {
         return None;
     };
-    Some(Route::Sandbox.url(&format!(
-        "{}&project={}",
-        SessionOptions::link_query(None, &link),
-        project.card.slug
-    )))
+    Some(SandboxStart::Project(project.card.slug.clone()).address().with(Parameter::Session, &link).url())
 }
 
 pub fn demo_of(live: &ProjectSession) -> Option<Demo> {

@@ -4,17 +4,14 @@ use super::choice::SandboxChoice;
 use super::fields::{note, rate_field, seed_field};
 use super::verdict::LoadVerdictPanel;
 use super::{setup, use_setup_form};
+use crate::address::{Link, Route};
 use crate::components::form::{FormValues, checkbox};
 use crate::components::{SessionProps, SessionView, latency_fields, load_failure};
-use crate::hooks::{
-    FetchState, Fetched, prefers_reduced_motion, use_demo, use_new_session, use_page, use_session, use_view,
-};
-use crate::pages::demo::{loading, session_heading, session_page, use_session_options};
+use crate::hooks::{FetchState, Fetched, use_demo, use_new_session, use_page, use_session};
+use crate::pages::demo::{loading, may_play_at_once, session_heading, session_page, use_session_options};
 use crate::pages::frame::SlugProps;
-use crate::route::{Link, Route};
 use crate::session::SessionCommand;
 use crate::strings::session::{demos, ready as texts, sandbox};
-use crate::view::PageView;
 use std::rc::Rc;
 use tracks::demo::Demo;
 use tracks::sandbox::ReadyCluster;
@@ -44,21 +41,18 @@ struct ReadySessionProps {
 #[component]
 fn ReadySession(ReadySessionProps { demo }: &ReadySessionProps) -> Html {
     let options = use_session_options();
-    let view = use_view();
-    // A link opens at its own moment, and an embed or a slide waits for its reader.
-    let plays = options.link.is_none() && view == PageView::Site && !prefers_reduced_motion();
     let session = use_new_session(Some(Rc::clone(demo)), options).expect("there is a demo");
     use_page(&demo.card.title);
     use_effect_with(Rc::clone(&session), move |session| {
-        if plays {
+        if may_play_at_once() {
             session.send(SessionCommand::Start);
         }
     });
     let panel = html! { <ReadyForm session={&session} /> };
     session_page(html! {
-        <SessionView key={Rc::as_ptr(&session).addr()} session={&session} route={Route::Sandbox} {view}
+        <SessionView key={Rc::as_ptr(&session).addr()} session={&session} route={Route::Sandbox}
             heading={session_heading(&demo.card.title)} {panel}
-            footer={html! { <LoadVerdictPanel session={&session} workload={None::<Html>} {view} /> }} />
+            footer={html! { <LoadVerdictPanel session={&session} workload={None::<Html>} /> }} />
     })
 }
 

@@ -1,9 +1,9 @@
 //! The ways to open the sandbox, as they stand in its address, and the cluster with which each one begins.
 
+use crate::address::{Address, Parameter, Route};
 use crate::hooks::ProgramSlot;
 use crate::session::SessionOptions;
 use crate::strings::session::sandbox as texts;
-use crate::view::{PageView, parameter};
 use tracks::demo::{Demo, DemoCard, DemoCast, DemoStart};
 use worker_api::live::{LiveSetup, NODES_MAX};
 
@@ -30,39 +30,39 @@ pub enum SandboxStart {
 
 impl SandboxStart {
     /// Returns `None` if the address leaves the choice to the viewer. A link brings its own cluster.
-    pub fn parse(query: &str) -> Option<Self> {
-        if let Some(slug) = parameter(query, "project").filter(|slug| is_slug(slug)) {
-            return Some(Self::Project(slug.to_owned()));
+    pub fn of(address: &Address) -> Option<Self> {
+        let named = [
+            (Parameter::Project, Self::Project as fn(String) -> Self),
+            (Parameter::Incident, Self::Incident),
+            (Parameter::Ending, Self::Ending),
+            (Parameter::Cluster, Self::Ready),
+        ];
+        for (parameter, start) in named {
+            if let Some(slug) = address.get(parameter).filter(|slug| is_slug(slug)) {
+                return Some(start(slug.to_owned()));
+            }
         }
-        if let Some(slug) = parameter(query, "incident").filter(|slug| is_slug(slug)) {
-            return Some(Self::Incident(slug.to_owned()));
-        }
-        if let Some(slug) = parameter(query, "ending").filter(|slug| is_slug(slug)) {
-            return Some(Self::Ending(slug.to_owned()));
-        }
-        if let Some(slug) = parameter(query, "cluster").filter(|slug| is_slug(slug)) {
-            return Some(Self::Ready(slug.to_owned()));
-        }
-        let options = SessionOptions::parse(query);
-        let start = parameter(query, "start").filter(|_| options.link.is_none()).unwrap_or_default();
+        let options = SessionOptions::of(address);
+        let start = address.get(Parameter::Start).filter(|_| options.link.is_none()).unwrap_or_default();
         match start.split_once(':').unwrap_or((start, "")) {
             ("own", "") => Some(Self::OwnCode),
             ("demo", slug) if is_slug(slug) => Some(Self::DemoCode(slug.to_owned())),
             ("module", name) if is_slug(name) => Some(Self::Module(name.to_owned())),
-            _ if options == SessionOptions::default() && PageView::parse(query) == PageView::Site => None,
+            _ if options == SessionOptions::default() && !address.has(Parameter::View) => None,
             _ => Some(Self::Module(DEFAULT_MODULE.to_owned())),
         }
     }
 
-    pub fn href(&self) -> String {
+    pub fn address(&self) -> Address {
+        let sandbox = Address::from(Route::Sandbox);
         match self {
-            Self::OwnCode => "#/sandbox?start=own".to_owned(),
-            Self::DemoCode(slug) => format!("#/sandbox?start=demo:{slug}"),
-            Self::Module(name) => format!("#/sandbox?start=module:{name}"),
-            Self::Ready(slug) => format!("#/sandbox?cluster={slug}"),
-            Self::Incident(slug) => format!("#/sandbox?incident={slug}"),
-            Self::Ending(slug) => format!("#/sandbox?ending={slug}"),
-            Self::Project(slug) => format!("#/sandbox?project={slug}"),
+            Self::OwnCode => sandbox.with(Parameter::Start, "own"),
+            Self::DemoCode(slug) => sandbox.with(Parameter::Start, &format!("demo:{slug}")),
+            Self::Module(name) => sandbox.with(Parameter::Start, &format!("module:{name}")),
+            Self::Ready(slug) => sandbox.with(Parameter::Cluster, slug),
+            Self::Incident(slug) => sandbox.with(Parameter::Incident, slug),
+            Self::Ending(slug) => sandbox.with(Parameter::Ending, slug),
+            Self::Project(slug) => sandbox.with(Parameter::Project, slug),
         }
     }
 }
@@ -122,6 +122,7 @@ fn numbered_nodes() -> impl Iterator<Item = String> {
 
 #[cfg(test)]
 mod tests {
+    use super::Address;
     use super::SandboxStart::{self, DemoCode, Module, OwnCode, Project, Ready};
 
     #[test]
@@ -133,17 +134,17 @@ mod tests {
             Project("counter".to_owned()),
             Ready("paxos".to_owned()),
         ] {
-            assert_eq!(SandboxStart::parse(&start.href()), Some(start));
+            assert_eq!(SandboxStart::of(&start.address()), Some(start));
         }
     }
 
     #[test]
     fn only_an_address_without_a_setup_leaves_the_choice() {
         for query in ["", "?utm_source=x", "?start=demo:../x", "?start=module:"] {
-            assert_eq!(SandboxStart::parse(query), None, "{query}");
+            assert_eq!(SandboxStart::of(&Address::parse(query)), None, "{query}");
         }
         for query in ["?seed=7", "?speed=20", "?view=embed", "?view=present", "?start=own&session=abc"] {
-            assert_eq!(SandboxStart::parse(query), Some(Module("raft".to_owned())), "{query}");
+            assert_eq!(SandboxStart::of(&Address::parse(query)), Some(Module("raft".to_owned())), "{query}");
         }
     }
 }

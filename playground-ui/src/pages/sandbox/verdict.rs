@@ -8,12 +8,12 @@ use super::lookahead::{Judgement, JudgingPlan, Lookahead, wanted_end};
 use crate::animator::Animator;
 use crate::components::{Icon, IconKind, OutcomeLook, outcome_look, render_message};
 use crate::hooks::{use_animator, use_job, use_session};
+use crate::host::Host;
 use crate::session::{LiveSession, SessionCommand};
 use crate::strings::session::verdict as texts;
 use crate::strings::task::results::SHOW;
 use crate::strings::{common, with_cause};
 use crate::supervisor::JobUpdate;
-use crate::view::PageView;
 use std::cell::RefCell;
 use std::rc::Rc;
 use trace::{CheckReport, Outcome};
@@ -41,17 +41,16 @@ pub struct LoadVerdictPanelProps {
     pub session: Rc<LiveSession>,
     /// The field that chooses the workload.
     pub workload: Option<Html>,
-    pub view: PageView,
 }
 
 #[component]
-pub fn LoadVerdictPanel(LoadVerdictPanelProps { session, workload, view }: &LoadVerdictPanelProps) -> Html {
+pub fn LoadVerdictPanel(LoadVerdictPanelProps { session, workload }: &LoadVerdictPanelProps) -> Html {
     use_session(session, false);
     let record = session.state().run.record().clone();
     let has_load = load_of(&record).is_some();
     let is_running = record.load_end().is_none();
     // An embed doesn't make its readers download the checks until they ask for them.
-    let is_due = has_load && !(is_running && view.is_embed());
+    let is_due = has_load && !(is_running && Host::current().is_embed());
     let follows_load = use_mut_ref(|| false);
     let Judging { lookahead, reach, retry } = use_judging(session, is_due, &follows_load);
     if !has_load && workload.is_none() {

@@ -27,7 +27,7 @@ pub fn use_touches(state: &UseReducerHandle<TaskState>) {
     use_effect_with((), move |()| {
         let forward = move |event: &Event| on_event.emit(event.clone());
         let options = EventListenerOptions::run_in_capture_phase();
-        let listeners = crate::view::window().map(|window| {
+        let listeners = crate::browser::window().map(|window| {
             EVENTS.map(|name| EventListener::new_with_options(&window, name, options, forward.clone()))
         });
         move || drop(listeners)

@@ -1,8 +1,8 @@
 //! The hunts whose page the learner has left. They run one at a time, and a button in the header tells how they end.
 
 use super::hunt_jobs::{HuntJob, use_hunt};
+use crate::address::{Address, Destination};
 use crate::components::{HuntEntry, HuntNews};
-use crate::route::Destination;
 use crate::state::{HuntAction, HuntState};
 use crate::strings::failures::hunt::background as texts;
 use gloo::timers::callback::Timeout;
@@ -41,7 +41,7 @@ impl BackgroundHunt {
         let HuntJob { task, stage, .. } = &*self.job;
         let id = stage.map_or_else(|| task.id.clone(), |number| tracks::stage_id(&task.id, number));
         let title = task.card.title_at(*stage).expect("the hunt began at this stage");
-        Destination { href: format!("#/{id}").into(), title: title.into() }
+        Destination::new(Address::parse(&id), &title)
     }
 
     fn in_header(&self, on_action: &Callback<BackgroundAction>) -> HuntEntry {

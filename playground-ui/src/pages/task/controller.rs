@@ -10,13 +10,13 @@ use super::run_source::use_run_source;
 use super::saved_verdict::use_saved_verdict;
 use super::stages::{addressed_stage, load_progress, use_saved_progress};
 use super::visits::{use_bug_replay, use_visits};
+use crate::address::{Address, Parameter};
 use crate::hooks::{ProgramSlot, use_carried_program, use_storage_revision};
 use crate::services::use_services;
 use crate::session::{RunSource, SessionOptions};
 use crate::state::{Inspection, RunConfig, RunViewAction, Standing, TaskAction, TaskState};
 use crate::store::{self, BestResults, Draft, HuntRecord};
 use crate::supervisor::{JobId, JobOutcome, JobUpdate, Supervisor};
-use crate::view::{PageView, fragment, has_tab_storage, parameter};
 use links::FailureLink;
 use std::cell::RefCell;
 use std::collections::VecDeque;
@@ -173,8 +173,11 @@ fn initial_state(task: &Task) -> TaskState {
 
 /// Returns the program that `netsplit run --open` has put into the address.
 fn copied_program() -> Option<String> {
-    let fragment = fragment();
-    FailureLink::decode(parameter(&fragment, "failure").filter(|_| has_tab_storage())?).ok()?.program
+    FailureLink::decode(
+        Address::current().get(Parameter::Failure).filter(|_| store::place() == store::StoragePlace::Tab)?,
+    )
+    .ok()?
+    .program
 }
 
 /// Follows the address from stage to stage, and returns the task as it is at the current one, or with the
@@ -217,11 +220,9 @@ fn use_saved_visit(task: &Task, state: &TaskState) -> Rc<BestResults> {
     use_carried_program(ProgramSlot::new(&task.id, &task.starter));
     let has_run = state.runs.config.is_some();
     use_effect_with((id, state.progress), move |(id, progress)| {
-        if !PageView::current().is_embed() {
-            _ = store::write_text(store::LAST_TASK_KEY, id);
-            if has_run && progress.is_solved() {
-                store::ask_to_persist();
-            }
+        store::write_setting(store::LAST_TASK_KEY, id);
+        if has_run && progress.is_solved() {
+            store::ask_to_persist();
         }
     });
     use_memo((state.best.clone(), revision), |(best, _)| best.save(&task.id))

@@ -1,9 +1,8 @@
 //! Submits the jobs that the failure tools wait for. They run in workers of their own, so Run never waits for them.
 
+use crate::address::{Parameter, use_address};
 use crate::hooks::use_job;
-use crate::route::use_fragment;
 use crate::state::{FailureAction, FailureFocus, RunConfig, TaskAction, TaskState};
-use crate::view::{fragment, parameter};
 use std::rc::Rc;
 use tracks::Task;
 use worker_api::{FailureRequest, Request};
@@ -15,7 +14,8 @@ const WORKERS_MAX: usize = 16;
 const MODULE_WORKERS_MAX: usize = 2;
 
 pub fn worker_count(config: &RunConfig) -> usize {
-    let cores = crate::view::window().map_or(1, |window| window.navigator().hardware_concurrency() as usize);
+    let cores =
+        crate::browser::window().map_or(1, |window| window.navigator().hardware_concurrency() as usize);
     cores.clamp(1, if config.is_external() { MODULE_WORKERS_MAX } else { WORKERS_MAX })
 }
 
@@ -45,10 +45,9 @@ pub fn use_failure_jobs(task: &Rc<Task>, state: &UseReducerHandle<TaskState>) {
         Callback::from(move |update| on_search.dispatch(TaskAction::SearchUpdate(job, update))),
         move || Some(as_request(search?.request(&for_search))),
     );
-    // The router renders the page again when only the parameters of the address change.
-    use_fragment();
+    let link = use_address().get(Parameter::Failure).map(str::to_owned);
     let config = state.run_config();
-    use_effect_with(parameter(&fragment(), "failure").map(str::to_owned), move |link| {
+    use_effect_with(link, move |link| {
         if let (Some(config), Some(link)) = (config, link.clone()) {
             dispatch.emit(FailureAction::OpenLink(config, link));
         }

@@ -6,6 +6,7 @@
 use super::controller::TaskController;
 use super::panes::Panes;
 use super::verdict_failure::with_advice;
+use crate::address::{Address, Route};
 use crate::components::lazy::lazy;
 use crate::components::{CodeBlock, CopyButton, Dialog, Icon, IconKind, check_description, copy};
 use crate::pages::AppPart;
@@ -13,7 +14,6 @@ use crate::state::{FileLines, RunConfig, SharedReport, ShownLine, TaskAction, Ta
 use crate::strings::project;
 use crate::strings::task::results;
 use crate::strings::task::verdict::{COPY, failure_text as texts};
-use crate::view::address_of;
 use trace::{CheckReport, Diagnostic, Origin, Outcome, UNCAUGHT_ERROR};
 use tracks::{FIGURE_SCHEME, Task};
 use worker_api::NodePrograms;
@@ -51,7 +51,7 @@ impl Panes<'_> {
 /// Copies the text at once where the browser allows that, and shows it, so that the learner knows what they share.
 #[component]
 pub fn FailureText(FailureTextProps { controller }: &FailureTextProps) -> Html {
-    let site = format!("{}#/", address_of("#/").trim_end_matches("#/"));
+    let site = format!("{}#/", Address::from(Route::Home).url().trim_end_matches("#/"));
     let text = use_memo((), |()| failure_text(&controller.task, &controller.state, &site));
     let is_copied = use_state(|| false);
     let node = use_node_ref();

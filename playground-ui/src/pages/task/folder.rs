@@ -1,13 +1,13 @@
 //! Saves a learner's system as a folder that runs on their own Python. The dialog's content loads when it is first opened.
 
 use super::panes::Panes;
+use crate::address::Address;
 use crate::components::lazy::FolderProps;
 use crate::components::lazy::lazy;
 use crate::components::{Dialog, InMenu, MenuGroup, render_code_spans, save_bytes};
 use crate::pages::AppPart;
 use crate::pages::sandbox::project_link;
 use crate::strings::project::folder as texts;
-use crate::view::address_of;
 use links::FailureLink;
 use std::rc::Rc;
 use tracks::{EARLIER_FILE, ProgramName, RunAddress, Task};
@@ -98,5 +98,5 @@ fn task_link(task: &Task, program: &str) -> Option<String> {
     let programs = vec![ProgramName::Own];
     let failure = Some(link.encode()?);
     let address = RunAddress { task: task.id.clone(), programs, failure, ..RunAddress::default() };
-    Some(address_of(&format!("#/{address}")))
+    Some(Address::from(&address).url())
 }

@@ -1,9 +1,10 @@
 //! Connects the parts of a guided task to the storage, and to the worker that runs their goals and traps.
 
 use super::controller::PageJobs;
+use crate::address::{Address, Parameter};
+use crate::host::{Host, HostChrome};
 use crate::state::{GuideAction, LessonGuide, RunConfig, TaskAction, TaskState, with_whole_reports};
 use crate::store::{LessonPlace, assignment};
-use crate::view::{PageView, fragment, parameter};
 use std::rc::Rc;
 use tracks::Task;
 use worker_api::{Request, SEEDS_PER_RUN};
@@ -11,20 +12,14 @@ use yew::prelude::*;
 
 /// An assignment has only the whole task as its goal, and an embed leaves the guiding to its article.
 pub fn initial_guide(task: &Task, is_solved: bool) -> Option<LessonGuide> {
-    if PageView::current() != PageView::Site || assignment::with_task(&task.id).is_some() {
+    if Host::current().chrome != HostChrome::Site || assignment::with_task(&task.id).is_some() {
         return None;
     }
     let lesson = task.guided_lesson()?;
     let mut place = LessonPlace::load(&task.id);
-    let shows_failure = parameter(&fragment(), "failure").is_some();
-    place.is_one_page |= crate::prerender::IS_ACTIVE || shows_failure || is_one_page_in_tests();
+    let shows_failure = Address::current().has(Parameter::Failure);
+    place.is_one_page |= crate::prerender::IS_ACTIVE || shows_failure;
     Some(LessonGuide::new(lesson, place, is_solved))
-}
-
-/// The browser tests open each lesson as one page, unless its parts are their subject.
-fn is_one_page_in_tests() -> bool {
-    let is_set = js_sys::Reflect::get(&js_sys::global(), &"netsplitOnePage".into());
-    is_set.expect("the global object is an object").is_truthy()
 }
 
 /// `task` has none of the learner's earlier code.

@@ -37,7 +37,7 @@ pub fn use_shortcuts(panes: &Panes<'_>) {
     }));
     use_effect_with((), move |()| {
         let options = EventListenerOptions::enable_prevent_default();
-        let listener = crate::view::window().map(|window| {
+        let listener = crate::browser::window().map(|window| {
             EventListener::new_with_options(&window, "keydown", options, move |event| {
                 if let Some(event) = event.dyn_ref::<KeyboardEvent>() {
                     on_key.emit(event.clone());

@@ -11,12 +11,12 @@ use super::panes::Panes;
 use crate::components::{Header, InvariantOffer, PaneEdge, Splitter, with_menu};
 use crate::editor::EditorHandle;
 use crate::hooks::{HEADING_ID, use_media_query, use_page};
+use crate::host::Host;
 use crate::pages::glossary::with_glossary;
 use crate::pages::itinerary::{breadcrumbs, use_itinerary};
 use crate::state::{Column, Reading, Screen, Workbench};
 use crate::store;
 use crate::strings::task::columns as texts;
-use crate::view::PageView;
 use std::rc::Rc;
 use tracks::{Task, TrackCard};
 use yew::prelude::*;
@@ -50,7 +50,7 @@ pub fn TaskLayout(props: &TaskLayoutProps) -> Html {
         controller: &controller,
         editor: &editor,
         screen,
-        menu: (!PageView::current().is_embed()).then_some(&menu),
+        menu: (!Host::current().is_embed()).then_some(&menu),
         is_folder_open: &is_folder_open,
     };
     use_page(&itinerary.title);
@@ -112,17 +112,13 @@ fn larger_key(task: &Task) -> String {
     format!("larger:{}", task.id)
 }
 
-/// An embed ignores what was saved.
 pub fn initial_workbench(task: &Task) -> Workbench {
-    let view = PageView::current();
-    let mut bench = Workbench::default();
-    if view.is_bare() {
-        bench = Workbench::without_lesson();
-    } else if !view.is_embed() {
-        let saved = store::read_text(&larger_key(task));
-        bench.larger =
-            [Column::Run, Column::Code].into_iter().find(|part| saved.as_deref() == Some(part.slug()));
+    if Host::current().is_bare() {
+        return Workbench::without_lesson();
     }
+    let saved = store::read_setting(&larger_key(task));
+    let mut bench = Workbench::default();
+    bench.larger = [Column::Run, Column::Code].into_iter().find(|part| saved.as_deref() == Some(part.slug()));
     bench
 }
 
@@ -130,7 +126,7 @@ pub fn initial_workbench(task: &Task) -> Workbench {
 #[hook]
 fn use_saved_larger(task: &Task, larger: Option<Column>) {
     let saved = use_mut_ref(|| larger);
-    if saved.replace(larger) != larger && !PageView::current().is_embed() {
-        store::write_text(&larger_key(task), larger.map_or("", Column::slug));
+    if saved.replace(larger) != larger {
+        store::write_setting(&larger_key(task), larger.map_or("", Column::slug));
     }
 }

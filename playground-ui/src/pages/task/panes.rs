@@ -2,13 +2,13 @@
 
 use super::controller::TaskController;
 use super::embed_starts::embed_starts;
+use crate::address::{Address, Parameter, Route};
 use crate::components::{
     EarlierCodeSwitch, EditorPane, EditorPaneProps, EmbedMenu, FilesPane, FunctionList, ModuleDrop,
     NodeProgramsSelect, RunBar, RunOptions, SeedField, SolutionDialogs, traced_lines,
 };
 use crate::editor::{EditorHandle, EditorMark};
 use crate::pages::itinerary::Itinerary;
-use crate::route::Route;
 use crate::state::{
     Column, FileLines, LessonGuide, PartVerdict, RunConfig, Screen, TaskAction, WorkbenchAction,
 };
@@ -56,8 +56,10 @@ impl Panes<'_> {
 
     pub fn embed_menu(&self) -> Html {
         let seed = self.controller.state.seed().filter(|seed| *seed != FIRST_SEED);
-        let stage = self.controller.state.stage.map(|number| format!("&stage={number}")).unwrap_or_default();
-        let settings = stage + &seed.map(|seed| format!("&seed={seed}")).unwrap_or_default();
+        let stage = self.controller.state.stage.map(|number| number as u64);
+        let settings = Address::parse(&self.task.id)
+            .with_number(Parameter::Stage, stage)
+            .with_number(Parameter::Seed, seed);
         let task = Rc::clone(self.task);
         let on_open = move |()| embed_starts(&task, &settings);
         let card = &self.task.card;

@@ -3,13 +3,13 @@
 use super::controller::TaskController;
 use super::figures::ProjectFiguresProps;
 use super::panes::Panes;
+use crate::address::Route;
 use crate::components::lazy::{lazy, quietly};
 use crate::components::{
     DebuggerProps, FocusPaneProps, IconKind, OutputProps, Results, SearchListProps, ToolContext,
     hunt_progress, icon_button,
 };
 use crate::pages::AppPart;
-use crate::route::Route;
 use crate::state::{
     DebuggerAction, FailureAction, FailureFocus, Reading, RunKind, RunStatus, SharedReport, Standing,
     TaskAction, WorkbenchAction,

@@ -1,9 +1,9 @@
 //! Chooses the stage of a project that the page shows, and stores the progress of each stage.
 
+use crate::address::{Address, Parameter};
 use crate::hooks::use_storage_revision;
 use crate::state::{Standing, TaskState, stages_passed};
 use crate::store::{HuntRecord, TaskProgress};
-use crate::view::{fragment, parameter};
 use links::FailureLink;
 use std::rc::Rc;
 use tracks::{Task, stage_id};
@@ -13,10 +13,10 @@ use yew::prelude::*;
 /// Returns the stage that the address asks for, or else that of an open bug, or else the first one that the learner hasn't
 /// passed. A link to a failure needs a stage that has its scenario. An ordinary task has no stage.
 pub fn addressed_stage(task: &Task) -> Option<usize> {
-    let fragment = fragment();
+    let address = Address::current();
     let count = task.stages().len();
-    let asked = parameter(&fragment, "stage").and_then(|text| text.parse::<usize>().ok());
-    let link = parameter(&fragment, "failure").and_then(|text| FailureLink::decode(text).ok());
+    let asked = address.number(Parameter::Stage).and_then(|number| usize::try_from(number).ok());
+    let link = address.get(Parameter::Failure).and_then(|text| FailureLink::decode(text).ok());
     let needed = link.and_then(|link| {
         let (RunPlan::Seeded { scenario: name, .. } | RunPlan::Moves { search: name, .. }) = link.run.plan;
         task.stage_of(&name)

@@ -64,7 +64,7 @@ impl Panes<'_> {
         let tone = if level == NoticeLevel::Error { VerdictTone::Failed } else { VerdictTone::Open };
         let button = match outcome {
             JobOutcome::Outdated => {
-                html! { <button type="button" class="button" onclick={|_| crate::view::reload()}>{ common::RELOAD }</button> }
+                html! { <button type="button" class="button" onclick={|_| crate::address::reload()}>{ common::RELOAD }</button> }
             }
             JobOutcome::InternalError(_) => self.details_button(),
             _ => Html::default(),

@@ -1,11 +1,11 @@
 //! The verdict of a program that passes: what it has achieved, the result of its hunt, and the way onward.
 
 use super::panes::Panes;
+use crate::address::{Address, Destination, Parameter, Route};
 use crate::components::{
     Icon, IconKind, TaskVerdict, VerdictTone, achievement, assisted_pass_message, break_link, capitalized,
     hunt_news, markdown, verdict_note,
 };
-use crate::route::Destination;
 use crate::state::{Column, Reading, RunConfig, SolutionVisibility, Standing, TaskAction, WorkbenchAction};
 use crate::store::assignment;
 use crate::strings::failures::hunt;
@@ -113,16 +113,19 @@ impl Panes<'_> {
 }
 
 /// The ending of a path or a hand-in can follow too. The link then shows its title.
-fn next_link(Destination { href, title }: &Destination, class: &'static str) -> Html {
-    let tracks::StageAddress { task: id, stage } = tracks::split_stage(href.trim_start_matches("#/"));
-    let kind = match stage {
-        Some(_) => Some(project::NEXT_STAGE),
-        None if id.starts_with("demo/") => Some(texts::NEXT_STEP),
-        None => tracks::is_task_id(id).then_some(UP_NEXT),
+fn next_link(Destination { to, title }: &Destination, class: &'static str) -> Html {
+    let kind = match &to.route {
+        // A project that begins is no next stage for the learner.
+        route @ Route::Task { .. } if to.has(Parameter::Stage) && *route == Address::current().route => {
+            Some(project::NEXT_STAGE)
+        }
+        Route::Task { .. } => Some(UP_NEXT),
+        Route::Demo { .. } => Some(texts::NEXT_STEP),
+        _ => None,
     };
     let name = format!("{}: {title}", kind.unwrap_or(NEXT));
     html! {
-        <a {href} {class} aria-label={name.clone()} {title}>
+        <a href={to.to_string()} {class} aria-label={name.clone()} {title}>
             <span>{ kind.unwrap_or(&name) }</span><Icon icon={IconKind::Right} />
         </a>
     }

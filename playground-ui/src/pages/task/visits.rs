@@ -2,12 +2,11 @@
 //! The results stay in memory, so a reload loses them.
 
 use super::stages::stage_of_open_bug;
-use crate::hooks::{use_job, use_navigation_count};
-use crate::route::Route;
+use crate::address::{Address, Parameter, Route, amend, history_entry, use_visit};
+use crate::hooks::use_job;
 use crate::session::SessionOptions;
 use crate::state::{BugReplay, RunConfig, TaskAction, TaskState, VisitAction};
 use crate::store::HuntRecord;
-use crate::view::{PageView, fragment, history_entry, parameter, set_parameter};
 use std::cell::RefCell;
 use std::rc::Rc;
 use tracks::Task;
@@ -54,8 +53,8 @@ where
         keep(entry, state);
     }
     let arriving = state.clone();
-    let navigations = use_navigation_count();
-    use_page_effect(task, navigations, move |task| {
+    let visit = use_visit().number;
+    use_page_effect(task, visit, move |task| {
         let stage = open_stage();
         let current = history_entry();
         arrive(task, stage, &current, &arriving);
@@ -74,15 +73,15 @@ where
 {
     let task = Rc::clone(task);
     use_effect_with(key, move |_| {
-        let address = fragment();
-        if Route::parse(&address) == Route::parse(&task.id) && parameter(&address, "program").is_none() {
+        let address = Address::current();
+        if address.route == Route::parse(&task.id) && !address.has(Parameter::Program) {
             effect(&task);
         }
     });
 }
 
 fn arrive(task: &Task, stage: Option<usize>, entry: &str, state: &UseReducerHandle<TaskState>) {
-    write_parameter("stage", stage);
+    write_parameter(Parameter::Stage, stage);
     let visit = kept(entry);
     match SessionOptions::current().seed.or_else(|| visit.as_ref()?.seed()) {
         Some(seed) => state.dispatch(TaskAction::SetSeed(seed.to_string())),
@@ -91,19 +90,19 @@ fn arrive(task: &Task, stage: Option<usize>, entry: &str, state: &UseReducerHand
     if let Some(visit) = visit {
         state.dispatch(TaskAction::Visit(VisitAction::Resume(visit)));
     }
-    let is_plain = PageView::current() == PageView::Site && parameter(&fragment(), "failure").is_none();
+    let is_plain =
+        ![Parameter::View, Parameter::Failure].into_iter().any(|other| Address::current().has(other));
     if is_plain && stage_of_open_bug(task) == Some(stage.unwrap_or(1)) {
         state.dispatch(TaskAction::Visit(VisitAction::ReplayBug));
     }
 }
 
 fn write_seed(seed: Option<u64>) {
-    write_parameter("seed", seed.filter(|seed| *seed != FIRST_SEED));
+    write_parameter(Parameter::Seed, seed.filter(|seed| *seed != FIRST_SEED));
 }
 
-fn write_parameter(name: &str, value: Option<impl ToString>) {
-    // If the browser refuses, Back opens the default.
-    _ = set_parameter(name, &value.map_or_else(String::new, |value| value.to_string()));
+fn write_parameter(name: Parameter, value: Option<impl ToString>) {
+    amend(name, &value.map_or_else(String::new, |value| value.to_string()));
 }
 
 /// Repeats the runs of the open bugs in a worker of its own, so that Run doesn't wait for them.

@@ -1,7 +1,7 @@
 //! Turns the address of a task's live run into the runs that it names.
 
+use crate::address::Route;
 use crate::hooks::ProgramSlot;
-use crate::route::Route;
 use crate::session::RunSource;
 use crate::state::RunConfig;
 use crate::store::{self, assignment};

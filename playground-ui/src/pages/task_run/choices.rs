@@ -1,13 +1,12 @@
 //! The panel beside a task's live run, which chooses its scenario and its programs. Each choice is another address.
 
 use super::address::{label, saved_program, shared_link};
+use crate::address::{Address, Link, Route};
 use crate::components::form::{labelled, select_option};
 use crate::components::render_code_spans;
-use crate::route::{Link, Route};
 use crate::store::assignment;
 use crate::strings::live_run as texts;
 use crate::strings::session::guide;
-use crate::view::{fragment, go_to};
 use std::rc::Rc;
 use trace::{ScenarioReport, capitalize};
 use tracks::{ProgramName, RunAddress, Task};
@@ -53,9 +52,9 @@ pub fn choices(
 /// A choice changes the browser's address, because the run in view can still be that of the choice before.
 fn change_address(task: &Task, change: impl FnOnce(&mut RunAddress)) {
     // If the viewer has just typed a wrong address, the page is about to explain that.
-    let Ok(mut address) = RunAddress::of_task(&task.id, &fragment()) else { return };
+    let Some(mut address) = Address::current().run_of(&task.id) else { return };
     change(&mut address);
-    go_to(&format!("#/{address}"));
+    Address::from(&address).open();
 }
 
 fn choose_scenario(address: &mut RunAddress, name: &str) {

@@ -8,7 +8,6 @@ use crate::pages::demo::{DemoProps, demo_heading, demo_view, loading, use_sessio
 use crate::pages::outdated::UnlessOutdated;
 use crate::services::use_services;
 use crate::strings::live_run as texts;
-use crate::view::PageView;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -29,7 +28,7 @@ pub fn DirectedRun(props: &DemoProps) -> Html {
         }
         None => run_failure(&runs, &retry),
     };
-    html! { <div class={classes!("session", PageView::current().is_embed().then_some("is-embedded"))}>{ demo_heading(demo) }{ content }</div> }
+    super::waiting_session(demo_heading(demo), content)
 }
 
 /// Says why the runs couldn't be opened.

@@ -15,16 +15,16 @@ pub use directed::{DirectedRun, run_failure};
 pub use opening::{addressed_runs, find_task};
 pub use sessions::{RunSessions, open_both_sessions, open_first_session, use_opened_runs, use_run_sessions};
 
-use super::demo::{StepInAddress, loading, session_page, use_session_options};
+use super::demo::{loading, session_page, use_session_options};
 use super::task::{TaskPage, TaskPageProps};
 use super::{AppPart, Lazy, NotInCourse, PartProps};
-use crate::components::{GuidePanel, RunPoster, SessionView, load_failure, third_party_tag};
-use crate::hooks::{FetchState, Fetched, HEADING_ID, use_page, use_track, use_view};
-use crate::route::use_fragment;
+use crate::address::{Address, Parameter, use_address, use_visit};
+use crate::components::{GuidePanel, RunPoster, SessionView, load_failure};
+use crate::hooks::{FetchState, Fetched, HEADING_ID, use_page, use_track};
+use crate::host::Host;
 use crate::services::use_services;
 use crate::session::SessionOptions;
 use crate::strings::{live_run as texts, task};
-use crate::view::{PageView, parameter};
 use opening::OpenedRuns;
 use std::rc::Rc;
 use trace::capitalize;
@@ -33,7 +33,7 @@ use yew::prelude::*;
 
 #[component]
 pub fn TaskOrRunPage(props: &TaskPageProps) -> Html {
-    let is_run = parameter(&use_fragment(), "program").is_some();
+    let is_run = use_address().has(Parameter::Program);
     html! { if is_run { <TaskRunPage ..props.clone() /> } else { <TaskPage ..props.clone() /> } }
 }
 
@@ -45,17 +45,17 @@ fn TaskRunPage(props: &TaskPageProps) -> Html {
     let task = use_memo(track.ready(), |track| {
         track.as_ref()?.tasks.iter().find(|task| task.card.slug == props.task).cloned().map(Rc::new)
     });
-    let fragment = use_fragment();
+    let address = use_address();
     session_page(match (&*task, track) {
-        (Some(task), _) => run_or_poster(task, &fragment),
+        (Some(task), _) => run_or_poster(task, &address),
         (_, FetchState::Loading) => loading(),
         (_, FetchState::Failed(reason)) => load_failure(task::FAILED, &reason, &retry),
         _ => return html! { <NotInCourse id={props.id()} /> },
     })
 }
 
-fn run_or_poster(task: &Rc<Task>, fragment: &str) -> Html {
-    let placeholder = poster(task, &address_of(task, fragment));
+fn run_or_poster(task: &Rc<Task>, address: &Address) -> Html {
+    let placeholder = poster(task, &address_of(task, address));
     // Only demos are recorded, so a still has no run to show.
     if crate::prerender::IS_ACTIVE {
         return placeholder;
@@ -71,20 +71,21 @@ pub struct TaskRunProps {
 
 #[component]
 pub fn TaskRun(TaskRunProps { task }: &TaskRunProps) -> Html {
-    let address = address_of(task, &use_fragment());
+    let address = address_of(task, &use_address());
     let Fetched { state: runs, retry } = use_opened_runs(Some(address.clone()), None);
     use_page(&task.card.title);
     // The last run stays until the next one is ready.
     let shown = use_mut_ref(|| None);
     let options = use_session_options();
+    let visit = use_visit().number;
     if runs != FetchState::Loading {
-        shown.replace(runs.ready().map(|runs| (runs, options)));
+        shown.replace(runs.ready().map(|runs| (runs, options, visit)));
     }
     let solution =
         html! { <p><a href={format!("#/{}?program=solution", task.id)}>{ texts::OPEN_SOLUTION }</a></p> };
     match (shown.borrow().clone(), runs) {
-        (Some((runs, options)), _) => {
-            html! { <DerivedRun key={Rc::as_ptr(&runs).addr()} runs={&runs} {options} /> }
+        (Some((runs, options, visit)), _) => {
+            html! { <DerivedRun key={visit} runs={&runs} {options} /> }
         }
         (_, FetchState::Loading) => poster(task, &address),
         (_, failed) => {
@@ -93,28 +94,32 @@ pub fn TaskRun(TaskRunProps { task }: &TaskRunProps) -> Html {
     }
 }
 
-fn address_of(task: &Task, fragment: &str) -> RunAddress {
-    RunAddress::of_task(&task.id, fragment).expect("this page opens only with the parameter `program`")
+fn address_of(task: &Task, address: &Address) -> RunAddress {
+    address.run_of(&task.id).expect("this page opens only with the parameter `program`")
 }
 
 fn poster(task: &Rc<Task>, address: &RunAddress) -> Html {
-    let class = classes!("session", PageView::current().is_embed().then_some("is-embedded"));
     // The poster of an incident shows its faulty program.
     let shown = if task.is_incident() { ProgramName::Starter } else { ProgramName::Solution };
     let fits = address.programs == [shown] || address.programs == [ProgramName::Solution];
-    html! { <div {class}>{ heading(task, address) }if fits { <RunPoster {task} /> } else { { loading() } }</div> }
+    waiting_session(heading(task, address), html! { if fits { <RunPoster {task} /> } else { { loading() } } })
+}
+
+/// Stands in for a run that isn't there yet.
+fn waiting_session(heading: Html, content: Html) -> Html {
+    html! { <div class={classes!("session", Host::current().is_embed().then_some("is-embedded"))}>{ heading }{ content }</div> }
 }
 
 /// The title of a task promises what its solution does, so any other program is named first.
 fn heading(task: &Task, address: &RunAddress) -> Html {
     let title = match &address.programs[..] {
         [name @ (ProgramName::Starter | ProgramName::Mistake(_))] => {
-            let plain = headings::plain_name(name).filter(|_| PageView::current().is_embed());
+            let plain = headings::plain_name(name).filter(|_| Host::current().is_embed());
             format!("{}: {}", plain.map_or_else(|| capitalize(&label(name)), str::to_owned), task.card.title)
         }
         _ => task.card.title.clone(),
     };
-    html! { <h1 id={HEADING_ID} tabindex="-1"><span>{ title }</span>{ third_party_tag(task.card.is_third_party) }</h1> }
+    html! { <h1 id={HEADING_ID} tabindex="-1"><span>{ title }</span></h1> }
 }
 
 #[derive(Properties, PartialEq)]
@@ -125,19 +130,15 @@ struct DerivedRunProps {
 
 #[component]
 fn DerivedRun(DerivedRunProps { runs, options }: &DerivedRunProps) -> Html {
-    let view = use_view();
     let OpenedRuns { task, address, scenarios, .. } = &**runs;
     let sessions = use_run_sessions(Some(Rc::clone(runs)), None, options.clone());
     let RunSessions { first: session, beside } = sessions.expect("the runs are open");
     let run = &runs.runs[0];
     let panel = html! {
-        <><GuidePanel session={&session} />if !view.is_embed() { { choices::choices(task, address, scenarios, &run.report) } }</>
+        <><GuidePanel session={&session} />if !Host::current().is_embed() { { choices::choices(task, address, scenarios, &run.report) } }</>
     };
     html! {
-        <>
-            <SessionView key={Rc::as_ptr(&session).addr()} session={&session} {beside} route={run.source.route.clone()} {view}
+            <SessionView key={Rc::as_ptr(&session).addr()} session={&session} {beside} route={run.source.route.clone()}
                 heading={heading(task, address)} {panel} />
-            <StepInAddress session={&session} />
-        </>
     }
 }

@@ -4,7 +4,7 @@ mod browser;
 mod learner;
 
 use super::{DraftVersions, HuntRecord, LessonPlace, OpenProgram, Passes, TaskProgress};
-use browser::ModelBrowser;
+pub use browser::ModelBrowser;
 use learner::{ConfirmedWork, GivenUpTexts, ModelLearner, STARTER, TASK};
 use std::sync::Arc;
 

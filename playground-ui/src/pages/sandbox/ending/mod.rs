@@ -7,6 +7,7 @@ mod trial_view;
 use super::choice::SandboxChoice;
 use super::project::demo_of;
 use super::start::SandboxStart;
+use crate::address::{Address, Destination, Link, Parameter, Route, amend};
 use crate::components::lazy::FolderProps;
 use crate::components::lazy::lazy;
 use crate::components::{
@@ -14,32 +15,26 @@ use crate::components::{
 };
 use crate::hooks::{
     FetchState, Fetched, ProgramSlot, prefers_reduced_motion, use_course_progress, use_new_session, use_page,
-    use_track, use_view,
+    use_track,
 };
+use crate::host::Host;
 use crate::pages::AppPart;
 use crate::pages::demo::{loading, page_under, session_heading, session_page, use_session_options};
 use crate::pages::frame::SlugProps;
 use crate::pages::itinerary::destination_of;
-use crate::route::{Destination, Link, Route};
 use crate::store;
 use crate::strings::{ending as texts, task};
-use crate::view::{address_of, fragment, parameter, set_parameter};
 use links::FailureLink;
 use std::rc::Rc;
 use tracks::demo::{Demo, DemoStart};
-use tracks::{EarlierSolution, PathEnding, Task, source, split_stage};
+use tracks::{EarlierSolution, LearningPath, PathEnding, Task, source, split_stage};
 use trial_view::TrialView;
 use worker_api::failure::{FailingRun, RunPlan};
 use worker_api::{FIRST_SEED, NodePrograms};
 use yew::prelude::*;
 
-/// The short path has an empty slug, which an address can't hold.
-const SHORT_PATH: &str = "short";
-/// The parameter that carries the program.
-const SYSTEM: &str = "system";
-
-pub fn ending_href(path: &str) -> String {
-    SandboxStart::Ending(if path.is_empty() { SHORT_PATH } else { path }.to_owned()).href()
+pub fn ending_address(path: &LearningPath) -> Address {
+    SandboxStart::Ending(path.name().to_owned()).address()
 }
 
 #[component]
@@ -50,7 +45,7 @@ pub fn PathEndingPage(SlugProps { slug }: &SlugProps) -> Html {
         FetchState::Failed(reason) => return session_page(load_failure(task::FAILED, &reason, &retry)),
         FetchState::Loading | FetchState::NotFound => return session_page(loading()),
     };
-    let path = progress.path(if slug == SHORT_PATH { "" } else { slug });
+    let path = progress.road(slug);
     let page = path.and_then(|path| {
         let ending = path.ending.clone()?;
         let last = split_stage(path.tasks.last()?).task.to_owned();
@@ -87,7 +82,7 @@ fn OwnSystem(props: &OwnSystemProps) -> Html {
     let Fetched { state: fetched, retry } = use_track(props.last.split('/').next().unwrap_or_default());
     let track = fetched.ready();
     let options = use_session_options();
-    let view = use_view();
+    let is_embed = Host::current().is_embed();
     let last = track.iter().flat_map(|track| &track.tasks).find(|task| task.id == props.last);
     // The saved program is read once, because another one would open a new session.
     let system = use_memo(last.is_some(), |_| BuiltSystem::of(last?, props));
@@ -98,7 +93,7 @@ fn OwnSystem(props: &OwnSystemProps) -> Html {
     let encoded = (*system).as_ref().and_then(|system| system.encoded.clone());
     use_effect_with((session.clone(), encoded), move |(session, encoded)| {
         // Every link to this session must bring the program along. If the browser refuses, the panel's link still does.
-        encoded.iter().for_each(|encoded| _ = set_parameter(SYSTEM, encoded));
+        encoded.iter().for_each(|encoded| amend(Parameter::System, encoded));
         session.iter().filter(|_| plays).for_each(|session| session.animator.play());
     });
     let content = match (session.zip((*system).as_ref()), &fetched) {
@@ -107,8 +102,8 @@ fn OwnSystem(props: &OwnSystemProps) -> Html {
             let heading = html! { <div class="ending-head">{ session_heading(&props.ending.title) }{ is_own.then(|| road(&props.steps)) }</div> };
             let text = markdown::render(if is_own { &props.ending.text } else { texts::SHARED });
             html! {
-                <TrialView key={Rc::as_ptr(&session).addr()} session={&session} {view} {heading} {text} {is_own}
-                    keepsakes={system.keepsakes(props)} />
+                <TrialView key={Rc::as_ptr(&session).addr()} session={&session} {heading} {text} {is_own}
+                    keepsakes={(!is_embed).then(|| system.keepsakes(props))} />
             }
         }
         (_, FetchState::Failed(reason)) => load_failure(task::FAILED, reason, &retry),
@@ -122,12 +117,12 @@ fn OwnSystem(props: &OwnSystemProps) -> Html {
         },
         _ => loading(),
     };
-    if view.is_embed() {
+    if is_embed {
         return session_page(content);
     }
     let header = html! {
         <Header menu={menu.clone()}>
-            <nav class="crumbs" aria-label={props.path_title.clone()}><Link to={Route::Course} classes="crumb-title">{ &props.path_title }</Link></nav>
+            <nav class="crumbs" aria-label={props.path_title.clone()}><Link to={Route::path(&props.path)} classes="crumb-title">{ &props.path_title }</Link></nav>
         </Header>
     };
     page_under(Some(header), with_menu(Some(&menu), content))
@@ -138,7 +133,9 @@ impl BuiltSystem {
         let earlier = store::used_earlier_solutions(task);
         let saved = ProgramSlot::new(&task.id, &task.starter).program();
         let own = (saved != task.starter).then(|| EarlierSolution::join(&earlier) + &saved);
-        let linked = parameter(&fragment(), SYSTEM).and_then(|text| FailureLink::decode(text).ok()?.program);
+        let linked = Address::current()
+            .get(Parameter::System)
+            .and_then(|text| FailureLink::decode(text).ok()?.program);
         let program = linked.or(own.clone())?;
         let folder = FolderProps { task: Rc::new(task.with_earlier_code(&earlier)), program: saved.into() };
         let link = FailureLink {
@@ -157,7 +154,9 @@ impl BuiltSystem {
             let start = html! { <><p>{ texts::START_NOTE }</p><a class="button is-primary" href="#/">{ texts::OPEN_COURSE }</a></> };
             return keepsake(texts::START, start);
         };
-        let address = |encoded: &String| address_of(&format!("{}&{SYSTEM}={encoded}", ending_href(path)));
+        let address = |encoded: &String| {
+            SandboxStart::Ending(path.clone()).address().with(Parameter::System, encoded).url()
+        };
         let share = html! {
             if let Some(link) = self.encoded.as_ref().map(address) {
                 <p>{ texts::SHARE_NOTE }</p>
@@ -166,10 +165,10 @@ impl BuiltSystem {
                 <p>{ texts::TOO_LONG }</p>
             }
         };
-        let onward = |Destination { href, title }: &Destination| {
+        let onward = |Destination { to, title }: &Destination| {
             keepsake(
                 texts::ONWARD,
-                html! { <p><a {href}>{ format!("{}: {title}", crate::strings::project::PROJECT) }</a></p> },
+                html! { <p><Link to={to.clone()}>{ format!("{}: {title}", crate::strings::project::PROJECT) }</Link></p> },
             )
         };
         html! {

@@ -2,13 +2,12 @@
 
 use super::run::{HandRequest, hand_requests};
 use super::trial::{EndingTrial, TrialStep};
+use crate::address::Route;
 use crate::components::{Icon, IconKind, SessionView, dom};
 use crate::hooks::use_session;
-use crate::route::Route;
 use crate::session::{DemoButtonState, LiveSession, SessionCommand};
 use crate::strings::ending as texts;
 use crate::strings::project::session::CRASH_LEADER;
-use crate::view::PageView;
 use std::rc::Rc;
 use trace::{Trace, Value};
 use tracks::demo::DemoAction;
@@ -17,11 +16,10 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct TrialViewProps {
     pub session: Rc<LiveSession>,
-    pub view: PageView,
     pub heading: Html,
     pub text: Html,
-    /// The cards under the cluster.
-    pub keepsakes: Html,
+    /// The cards under the cluster. An embed has none.
+    pub keepsakes: Option<Html>,
     /// The nodes run the viewer's own program.
     pub is_own: bool,
 }
@@ -43,8 +41,8 @@ pub fn TrialView(props: &TrialViewProps) -> Html {
     };
     html! {
         <>
-            <SessionView {session} route={Route::Sandbox} view={props.view} heading={props.heading.clone()} {panel} {is_guided} />
-            if !props.view.is_embed() { <div class="path-ending" data-test="path-ending">{ props.keepsakes.clone() }</div> }
+            <SessionView {session} route={Route::Sandbox} heading={props.heading.clone()} {panel} {is_guided} />
+            if let Some(keepsakes) = props.keepsakes.clone() { <div class="path-ending" data-test="path-ending">{ keepsakes }</div> }
         </>
     }
 }

@@ -1,9 +1,6 @@
-//! The routes of the site. The app names each by a fragment such as `#/demo/gossip?step=2`, which works on any host and
-//! in a single file. `www/boot/address.js` translates between these and the addresses of the prerendered pages.
+//! The routes of the site.
 
-use crate::view;
-use links::Assignment;
-use yew::prelude::*;
+use tracks::path_name;
 
 /// Demos, tracks and tasks are identified by their slugs.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -59,47 +56,6 @@ pub const FIXED_ROUTES: [(&str, Route); 20] = [
     ("404", Route::NotFound),
 ];
 
-/// The context that holds [`view::fragment`].
-#[derive(Clone, PartialEq, Default)]
-pub struct CurrentFragment(pub AttrValue);
-
-/// Renders the component again whenever the route or a parameter changes.
-#[hook]
-pub fn use_fragment() -> AttrValue {
-    use_context::<CurrentFragment>().unwrap_or_default().0
-}
-
-#[derive(Properties, PartialEq)]
-pub struct LinkProps {
-    pub to: Route,
-    #[prop_or_default]
-    pub classes: Classes,
-    pub children: Html,
-}
-
-#[component]
-pub fn Link(LinkProps { to, classes, children }: &LinkProps) -> Html {
-    html! { <a href={format!("#{}", to.to_path())} class={classes.clone()}>{ children.clone() }</a> }
-}
-
-/// The target of a link, with its title. Unlike a [`Route`], it can have parameters.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Destination {
-    pub href: AttrValue,
-    pub title: AttrValue,
-}
-
-impl Destination {
-    pub fn new(route: &Route, title: &str) -> Self {
-        Self { href: format!("#{}", route.to_path()).into(), title: title.to_owned().into() }
-    }
-
-    /// `project` is an ID such as `projects/broadcast`.
-    pub fn stage(project: &str, number: usize, title: &str) -> Self {
-        Self { href: format!("#/{project}?stage={number}").into(), title: title.to_owned().into() }
-    }
-}
-
 impl Route {
     pub fn parse(fragment: &str) -> Self {
         let path = fragment.split('?').next().unwrap_or_default().trim_matches(['#', '/']);
@@ -129,25 +85,9 @@ impl Route {
         }
     }
 
-    /// Returns the whole address, for sharing. `query` begins with `?`.
-    pub fn url(&self, query: &str) -> String {
-        view::address_of(&format!("#{}{query}", self.to_path()))
-    }
-
-    /// Returns the address of the start page with this route, to which an embed adds its parameters.
-    pub fn embed_url(&self) -> String {
-        format!("{}#{}", view::start_page(), self.to_path())
-    }
-
-    /// Returns the fragment of this page for an assignment, or without one if the assignment is incomplete.
-    pub fn with_assignment(&self, assignment: &Assignment) -> String {
-        let query = assignment.encode().map(|link| format!("?{}={link}", Assignment::PARAMETER));
-        format!("#{}{}", self.to_path(), query.unwrap_or_default())
-    }
-
-    /// The road of the short path, whose slug is empty, is on the page of the course.
+    /// Returns the page that shows the road of the path with this slug.
     pub fn path(slug: &str) -> Self {
-        if slug.is_empty() { Self::Course } else { Self::Path { slug: slug.to_owned() } }
+        Self::Path { slug: path_name(slug).to_owned() }
     }
 
     pub fn demo(slug: &str) -> Self {
@@ -163,8 +103,8 @@ impl Route {
     }
 }
 
-pub fn percent_decoded(text: &str) -> String {
-    let decoded = view::window().and_then(|_| js_sys::decode_uri_component(text).ok());
+fn percent_decoded(text: &str) -> String {
+    let decoded = crate::browser::window().and_then(|_| js_sys::decode_uri_component(text).ok());
     decoded.map_or_else(|| text.to_owned(), String::from)
 }
 
