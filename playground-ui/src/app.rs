@@ -3,7 +3,7 @@
 use crate::address::{self, PageVisit, Route};
 use crate::components::UnsavedWins;
 use crate::hooks::{Theme, use_restart_after_removal, use_theme_root, use_unload_warning};
-use crate::host::Host;
+use crate::host::PageHost;
 use crate::pages::task::BackgroundHunts;
 use crate::pages::{
     AppPart, DemoPage, FileDemoPage, Home, Lazy, NotFound, NotFoundProps, PartProps, PathDemo, SlugProps,
@@ -69,7 +69,7 @@ pub fn record_demo(
 
 pub(crate) fn begin_visit() -> Rc<PageVisit> {
     let visit = PageVisit::begin();
-    Host::of(&visit.address).enter();
+    PageHost::of(&visit.address).enter();
     visit
 }
 
@@ -105,7 +105,7 @@ fn player_page(route: Route) -> Html {
     match route {
         Route::Demo { slug } => html! { <DemoPage key={slug.clone()} slug={slug.clone()} /> },
         Route::SharedDemo => html! { <FileDemoPage key="shared-demo" /> },
-        _ if !Host::current().has_site => {
+        _ if !PageHost::current().has_site => {
             let props = PartProps::new(yew::props!(NotFoundProps { message: strings::not_found::IN_PLAYER }));
             html! { <Lazy key="not-found" part={AppPart::NotFound} {props} /> }
         }
@@ -123,7 +123,7 @@ fn site_page(route: Route) -> Html {
 
 fn routed_page(route: Route) -> Html {
     match route {
-        _ if !Host::current().has_site => player_page(route),
+        _ if !PageHost::current().has_site => player_page(route),
         Route::SharedDemo => player_page(route),
         // An embed loads the files that its prerendered page has asked for, and doesn't need the course.
         Route::Demo { .. } if crate::prerender::IS_ACTIVE => player_page(route),

@@ -71,7 +71,7 @@ impl CourseLoader {
     pub async fn track(&self, slug: &str) -> Result<Rc<Track>, ContentError> {
         let is_listed = self.course().await?.tracks.iter().any(|track| track.slug == slug);
         // A player also has the tracks of its earlier posts, which may be from another course than its index.
-        if !is_listed && crate::host::Host::current().has_site {
+        if !is_listed && crate::host::PageHost::current().has_site {
             return Err(ContentError::NotFound);
         }
         self.track_in(tracks::pack_name(slug)).await

@@ -9,7 +9,7 @@ use publish::embeds::RECORDED_MARK;
 use std::cell::Cell;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Host {
+pub struct PageHost {
     pub chrome: HostChrome,
     /// A copy of the site that was published for one demo has no other pages.
     pub has_site: bool,
@@ -30,10 +30,10 @@ pub enum HostChrome {
 }
 
 thread_local! {
-    static CURRENT: Cell<Option<Host>> = const { Cell::new(None) };
+    static CURRENT: Cell<Option<PageHost>> = const { Cell::new(None) };
 }
 
-impl Host {
+impl PageHost {
     pub fn of(address: &Address) -> Self {
         let route = &address.route;
         let content_owns_address = match route {
@@ -67,11 +67,11 @@ impl Host {
         prerender::IS_ACTIVE || is_published_file() || (self.figure_control().is_some() && is_framed())
     }
 
-    /// Returns whether the site may have a recording of the file with this slug. An embed has looked for it already, and a
+    /// Returns whether the site may have a recording in the folder with this name. An embed has looked for it already, and a
     /// copy of the site for one demo doesn't list its files.
-    pub fn may_have_recorded(self, slug: &str) -> bool {
+    pub fn may_have_recorded(self, folder: &str) -> bool {
         let is_listed =
-            site_mark(RECORDED_MARK).is_some_and(|list| list.split(' ').any(|listed| listed == slug));
+            site_mark(RECORDED_MARK).is_some_and(|list| list.split(' ').any(|listed| listed == folder));
         !self.is_embed() && (is_listed || !self.has_site)
     }
 

@@ -6,7 +6,7 @@ use crate::host::HostChrome;
 use crate::pages::challenge::ChallengeGame;
 use crate::pages::puzzle::PuzzleGame;
 use crate::play::{
-    ClusterPlay, LectureSeat, PlayAction, PlayFrame, PlayOutcome, PlayPlace, Playable, WinCredit,
+    ClusterPlay, FrameAction, LectureSeat, PlayFrame, PlayOutcome, PlayPlace, Playable, WinCredit,
 };
 use crate::prerender::{PageSource, stand_in};
 use crate::services::AppServices;
@@ -118,7 +118,8 @@ impl OpenPage {
             on_exit: Callback::noop(),
         };
         let lecture = (address.route == Route::Lecture).then_some(seat);
-        let is_presenting = Rc::new(Cell::new(crate::host::Host::current().chrome == HostChrome::Presenter));
+        let is_presenting =
+            Rc::new(Cell::new(crate::host::PageHost::current().chrome == HostChrome::Presenter));
         let frame = PlayFrame::new(playable, Route::demo(slug), lecture, is_presenting, Callback::noop());
         let page = Self { content, frame, trail: RefCell::default() };
         page.render();
@@ -135,7 +136,7 @@ impl OpenPage {
         self.trail.borrow_mut().push((Address::current(), self.place()));
     }
 
-    fn press(&self, action: PlayAction) {
+    fn press(&self, action: FrameAction) {
         assert!(self.frame.perform(action));
         self.render();
     }
@@ -144,7 +145,7 @@ impl OpenPage {
     fn press_on(&self) {
         while self.place().outcome != PlayOutcome::Done && self.frame.next_label().is_some() {
             assert!(self.trail.borrow().len() < PRESSES_MAX, "the script has no end");
-            self.press(PlayAction::NEXT);
+            self.press(FrameAction::NEXT);
         }
     }
 
@@ -257,7 +258,7 @@ fn a_design_of_the_player_wins_after_a_reload_before_its_day_has_ended() {
     let playing = won[won.len() - 2].0.to_string();
     let finish = |page: &OpenPage| {
         let OpenContent::Challenge(game) = &page.content else { unreachable!() };
-        page.press(PlayAction::TogglePlay);
+        page.press(FrameAction::TogglePlay);
         game.latest().press();
         page.render();
         (page.place().outcome, has_tick(CHALLENGE))
@@ -314,7 +315,7 @@ fn page_up_shows_each_result_of_the_way_forward_again() {
                 let forward = page.win();
                 while page.frame.content.advance_label(false, page.frame.stage()).is_some() {
                     assert!(page.trail.borrow().len() < PRESSES_MAX, "the script has no beginning");
-                    page.press(PlayAction::BACK);
+                    page.press(FrameAction::BACK);
                 }
                 let back = page.trail.take();
                 let (_, earlier) = forward.split_last().unwrap();

@@ -6,8 +6,8 @@ use super::presenter::use_present_again;
 use super::{CopyButton, EmbedMenu, InMenu, MenuGroup};
 use crate::address::{Address, Destination, Link, Route, use_visit};
 use crate::hooks::use_latest;
-use crate::host::{Host, HostChrome};
-use crate::play::{LectureSeat, PlayAction, PlayFrame, Playable};
+use crate::host::{HostChrome, PageHost};
+use crate::play::{FrameAction, LectureSeat, PlayFrame, Playable};
 use crate::strings::session::{guide, menu};
 use crate::strings::{challenge, presenter, puzzle, roads};
 use std::cell::Cell;
@@ -22,7 +22,7 @@ pub fn use_frame(content: Rc<dyn Playable>, route: &Route) -> Rc<PlayFrame> {
     let update = use_force_update();
     let lecture = use_context::<LectureSeat>();
     let visit = use_visit().number;
-    let is_presenting = use_memo(visit, |_| Cell::new(Host::current().chrome == HostChrome::Presenter));
+    let is_presenting = use_memo(visit, |_| Cell::new(PageHost::current().chrome == HostChrome::Presenter));
     let frame = use_memo((Rc::as_ptr(&content).addr(), visit), |_| {
         let on_change = Callback::from(move |()| update.force_update());
         PlayFrame::new(content, route.clone(), lecture, is_presenting, on_change)
@@ -50,14 +50,14 @@ pub fn follow_key(frame: &PlayFrame, event: &KeyboardEvent) {
     }
     let is_on_run =
         targets(event, ".cluster") && !targets(event, "input:not(.scrubber-input, [type=checkbox])");
-    let Some(action) = PlayAction::of_key(&shortcut(event), event.shift_key(), false) else { return };
+    let Some(action) = FrameAction::of_key(&shortcut(event), event.shift_key(), false) else { return };
     let action = match action {
-        PlayAction::TogglePlay if targets(event, "button, summary, [type=checkbox]") => return,
-        PlayAction::Advance { .. } if frame.offers(action) => action,
-        PlayAction::TogglePlay if targets(event, ".guide, .challenge") => PlayAction::TogglePlay,
+        FrameAction::TogglePlay if targets(event, "button, summary, [type=checkbox]") => return,
+        FrameAction::Advance { .. } if frame.offers(action) => action,
+        FrameAction::TogglePlay if targets(event, ".guide, .challenge") => FrameAction::TogglePlay,
         // Elsewhere, these keys scroll.
         _ if !is_on_run => return,
-        PlayAction::Advance { forward } => PlayAction::Jump { forward },
+        FrameAction::Advance { forward } => FrameAction::Jump { forward },
         action => action,
     };
     if frame.perform(action) {
@@ -85,7 +85,7 @@ pub fn game_tools(frame: &Rc<PlayFrame>) -> Option<Html> {
 /// Its children lead to other pages, so a copy of the site for one demo leaves them out.
 #[component]
 pub fn OnSite(props: &ChildrenProps) -> Html {
-    html! { if Host::current().has_site { { props.children.clone() } } }
+    html! { if PageHost::current().has_site { { props.children.clone() } } }
 }
 
 /// The context of one of the site's demos, which says what comes after it.
@@ -116,11 +116,9 @@ pub fn WaysOn(WaysOnProps { demo }: &WaysOnProps) -> Html {
     html! {
         <OnSite>
             if let Some(task) = &demo.task { <Link to={Address::parse(task)}>{ build }</Link> }
-            if let Some(Destination { to, title }) = next {
-                <Link {to} classes="button is-primary next-link">{ title }</Link>
-            } else {
-                <Link to={list}>{ all }</Link>
-            }
+            // The card of a challenge has no room for both.
+            if next.is_none() || !demo.card.is_challenge() { <Link to={list}>{ all }</Link> }
+            if let Some(Destination { to, title }) = next { <Link {to} classes="button is-primary next-link">{ title }</Link> }
             { roads_through(&roads) }
         </OnSite>
     }

@@ -10,7 +10,7 @@ use super::demo_list::DemoListProps;
 use super::frame::SlugProps;
 use super::glossary::with_glossary;
 use super::kinds::files_of;
-use super::{AppPart, Lazy};
+use super::{AppPart, Lazy, PartProps};
 use crate::address::{Parameter, Route, use_address, use_visit};
 use crate::components::frame::OnSite;
 use crate::components::lazy::lazy;
@@ -22,7 +22,7 @@ use crate::content::ContentError;
 use crate::hooks::{
     FetchState, Fetched, HEADING_ID, prefers_reduced_motion, use_demo, use_load, use_new_session, use_page,
 };
-use crate::host::{Host, HostChrome};
+use crate::host::{HostChrome, PageHost};
 use crate::recording::DemoRecording;
 use crate::services::use_services;
 use crate::session::{LiveSession, SessionOptions};
@@ -58,11 +58,13 @@ pub fn FileDemoPage() -> Html {
     let recorded = use_load(link, move |link| {
         let loaded = loaded.clone();
         async move {
-            let slug = DemoText::slug(&read_text(&link).or(Err(ContentError::NotFound))?);
-            let recording = match loaded.filter(|recording| recording.demo.card.slug == slug) {
-                None if Host::current().may_have_recorded(&slug) => DemoRecording::fetch(&slug).await,
-                loaded => loaded,
-            };
+            let bytes = links::decode_bytes(&link).or(Err(ContentError::NotFound))?;
+            let slug = DemoText::slug(&DemoText::decode(&bytes).or(Err(ContentError::NotFound))?);
+            let folder = links::file_slug(&bytes);
+            let may_fetch = PageHost::current().may_have_recorded(&folder);
+            let recording = if may_fetch { DemoRecording::fetch(&folder).await } else { loaded };
+            // Anybody can make another file with the name of that folder, but not with the same slug.
+            let recording = recording.filter(|recording| recording.demo.card.slug == slug);
             Ok(Rc::new(recording.ok_or(ContentError::NotFound)?.demo.clone()))
         }
     });
@@ -91,7 +93,7 @@ pub fn SharedDemoPage() -> Html {
         Ok(LinkedDemo { demo, text }) => {
             let onclick = move |_| store::demos::add(&text).open();
             let footer = html! {
-                if !Host::current().is_embed() {
+                if !PageHost::current().is_embed() {
                     <OnSite><p class="session-verdict">{ common::THIRD_PARTY_TITLE }{ " " }<button type="button" class="link" {onclick}>{ authoring::COPY }</button></p></OnSite>
                 }
             };
@@ -110,13 +112,13 @@ fn AnyDemo(props: &DemoProps) -> Html {
     let visit = use_visit().number;
     let demo = Rc::clone(&props.demo);
     let content = match files_of(&demo.card.kind).part {
-        Some(part) => lazy(part, props.clone()),
-        None => html! { <ClusterDemo ..props.clone() /> },
+        Some(part) => html! { <Lazy key={visit} {part} props={PartProps::new(props.clone())} /> },
+        None => html! { <ClusterDemo key={visit} ..props.clone() /> },
     };
     html! {
-        <key={visit}>
+        <>
             { content }
-            if !Host::current().is_embed() && !demo.text.is_empty() { { lazy(AppPart::DemoText, DemoExplanationProps { demo }) } }
+            if !PageHost::current().is_embed() && !demo.text.is_empty() { { lazy(AppPart::DemoText, DemoExplanationProps { demo }) } }
         </>
     }
 }
@@ -142,14 +144,14 @@ struct LinkedDemo {
 fn read_link(link: &str) -> Result<LinkedDemo, String> {
     let text = read_text(link)?;
     let mut demo = Demo::from_text(&text).map_err(|error| error.to_string())?;
-    demo.card.is_linked = !Host::current().vouches_for_file();
+    demo.card.is_linked = !PageHost::current().vouches_for_file();
     Ok(LinkedDemo { demo: Rc::new(demo), text })
 }
 
 /// The page of the demo editor has a heading of its own.
 pub fn demo_heading(Demo { card, .. }: &Demo) -> Html {
     html! {
-        if Host::current().chrome != HostChrome::Editor {
+        if PageHost::current().chrome != HostChrome::Editor {
             <h1 id={HEADING_ID} tabindex="-1"><span>{ &card.title }</span>{ third_party_tag(card.is_linked) }</h1>
         }
     }
@@ -172,7 +174,11 @@ pub struct DemoExplanationProps {
 pub fn DemoExplanation(DemoExplanationProps { demo }: &DemoExplanationProps) -> Html {
     let text = html! { <article class="prose demo-text" data-test="demo-text"><TextWithTerms markdown={demo.text.clone()} /></article> };
     // A copy of the site for one demo has no glossary.
-    if !Host::current().has_site { text } else { with_glossary(&format!("demo/{}", demo.card.slug), text) }
+    if !PageHost::current().has_site {
+        text
+    } else {
+        with_glossary(&format!("demo/{}", demo.card.slug), text)
+    }
 }
 
 #[hook]
@@ -182,7 +188,7 @@ pub fn use_session_options() -> SessionOptions {
 
 /// A link opens at its own moment, and an embed or a slide waits for its reader.
 pub fn may_play_at_once() -> bool {
-    Host::current().chrome == HostChrome::Site
+    PageHost::current().chrome == HostChrome::Site
         && SessionOptions::current().link.is_none()
         && !prefers_reduced_motion()
 }

@@ -122,7 +122,9 @@ pub fn use_itinerary(track: &TrackCard, task: &Task, stage: Option<usize>) -> It
         (None, assignment) => {
             let to = Address::on_road(&id, ASSIGNMENT_ROAD);
             let assigned = assignment.map(|assignment| Destination::new(to, &assignment.title));
-            Itinerary { roads: assigned.into_iter().chain(roads_with(progress, &id)).collect(), ..usual }
+            // The title of a road can name the system in which an incident happened, and its story keeps that for the end.
+            let roads = if task.case.is_some() { Vec::new() } else { roads_with(progress, &id) };
+            Itinerary { roads: assigned.into_iter().chain(roads).collect(), ..usual }
         }
     }
 }

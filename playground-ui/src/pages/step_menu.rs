@@ -4,7 +4,7 @@ use super::itinerary::destination_on;
 use crate::address::Destination;
 use crate::components::{Icon, IconKind, dom, standing_icon, use_popup};
 use crate::hooks::use_course_progress;
-use crate::host::Host;
+use crate::host::PageHost;
 use crate::strings::task as texts;
 use web_sys::Element;
 use yew::prelude::*;
@@ -26,7 +26,7 @@ pub fn StepMenu(props: &StepMenuProps) -> Html {
     let node = use_node_ref();
     let state = use_popup(&node, Some("a"));
     let is_open = *state;
-    if Host::current().is_embed() {
+    if PageHost::current().is_embed() {
         return html! { <span class="crumb-title">{ &props.title }</span> };
     }
     html! {

@@ -1,7 +1,7 @@
 //! The things that a viewer can do to whatever plays, and their keys. A clicker sends Page Up and Page Down or the arrows.
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum PlayAction {
+pub enum FrameAction {
     /// Goes one state on or back along the author's script.
     Advance {
         forward: bool,
@@ -35,7 +35,7 @@ pub enum PlayAction {
     SwitchView,
 }
 
-impl PlayAction {
+impl FrameAction {
     pub const NEXT: Self = Self::Advance { forward: true };
     pub const BACK: Self = Self::Advance { forward: false };
 

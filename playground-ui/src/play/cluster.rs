@@ -1,6 +1,6 @@
 //! Plays a live session. Its script is its guided steps, or else its key moments.
 
-use super::{PlayAction, PlayOutcome, PlayPlace, PlayStage, Playable};
+use super::{FrameAction, PlayOutcome, PlayPlace, PlayStage, Playable};
 use crate::address::{Address, Parameter, Route, SHOWN};
 use crate::session::{LiveSession, SessionCommand, SessionState, StepCard, StepPhase, Touch};
 use crate::strings::session::guide;
@@ -215,17 +215,17 @@ impl Playable for ClusterPlay {
         })
     }
 
-    fn offers(&self, action: PlayAction, stage: PlayStage) -> bool {
+    fn offers(&self, action: FrameAction, stage: PlayStage) -> bool {
         let LiveSession { demo, animator, .. } = &*self.session;
         match action {
-            PlayAction::Advance { .. } => stage.is_presenting || self.has_guide(),
+            FrameAction::Advance { .. } => stage.is_presenting || self.has_guide(),
             // In a frame, these keys must lead back to the slides, and a live session has no last moment.
-            PlayAction::Jump { forward } if stage.has_neighbours => {
+            FrameAction::Jump { forward } if stage.has_neighbours => {
                 demo.steps.is_empty() && !animator.playback().is_live() && !animator.is_at_edge(forward)
             }
-            PlayAction::Slide { .. } => !demo.slider.is_empty() || demo.live_slider.is_some(),
-            PlayAction::ToggleQuestions => demo.steps.iter().any(|step| step.question.is_some()),
-            PlayAction::SwitchView => animator.has_picture_box(),
+            FrameAction::Slide { .. } => !demo.slider.is_empty() || demo.live_slider.is_some(),
+            FrameAction::ToggleQuestions => demo.steps.iter().any(|step| step.question.is_some()),
+            FrameAction::SwitchView => animator.has_picture_box(),
             _ => true,
         }
     }
@@ -240,27 +240,27 @@ impl Playable for ClusterPlay {
         self.has_guide() && card.phase == StepPhase::Finished && !card.is_experiment
     }
 
-    fn perform(&self, action: PlayAction, stage: PlayStage) {
+    fn perform(&self, action: FrameAction, stage: PlayStage) {
         let animator = &self.session.animator;
         match action {
-            PlayAction::Advance { forward } => self.follow_script(forward, stage),
-            PlayAction::Restart => {
+            FrameAction::Advance { forward } => self.follow_script(forward, stage),
+            FrameAction::Restart => {
                 self.session.send(SessionCommand::GoToStep(stage.steps.map_or(0, |steps| steps.first - 1)));
             }
-            PlayAction::TogglePlay => animator.toggle(),
-            PlayAction::Pause => animator.pause(),
-            PlayAction::Step { forward } => animator.step(forward),
-            PlayAction::Jump { forward } => animator.jump(forward),
-            PlayAction::Seek { forward } => {
+            FrameAction::TogglePlay => animator.toggle(),
+            FrameAction::Pause => animator.pause(),
+            FrameAction::Step { forward } => animator.step(forward),
+            FrameAction::Jump { forward } => animator.jump(forward),
+            FrameAction::Seek { forward } => {
                 animator.seek(if forward { Time(u64::MAX) } else { Time::ZERO });
                 animator.pause();
             }
-            PlayAction::Speed { is_slower } => self.change_speed(is_slower),
-            PlayAction::Slide { forward } => self.nudge_slider(forward),
-            PlayAction::Number(number) => self.toggle_node(number),
-            PlayAction::ToggleQuestions => self.skips_questions.update(|skips| !skips),
+            FrameAction::Speed { is_slower } => self.change_speed(is_slower),
+            FrameAction::Slide { forward } => self.nudge_slider(forward),
+            FrameAction::Number(number) => self.toggle_node(number),
+            FrameAction::ToggleQuestions => self.skips_questions.update(|skips| !skips),
             // The presenter presses the scene's own switch.
-            PlayAction::SwitchView => {}
+            FrameAction::SwitchView => {}
         }
     }
 }

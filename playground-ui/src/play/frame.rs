@@ -3,11 +3,11 @@
 //! Architecture Invariant: moves are the player's own if they changed in this tab outside presenter mode, and don't merely
 //! vary a win that wasn't. Only a win with such moves counts. The address never says whose moves it has.
 
-use super::{PlayAction, PlayOutcome, PlayPlace, PlayStage, Playable};
+use super::{FrameAction, PlayOutcome, PlayPlace, PlayStage, Playable};
 use crate::address::{Address, PRESENT, PageVisit, Parameter, Route, amend};
 use crate::browser::{is_framed, return_keys};
 use crate::hooks::save_win;
-use crate::host::Host;
+use crate::host::PageHost;
 use crate::store::{TaskProgress, own_moves};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -40,7 +40,7 @@ pub struct PlayFrame {
     pub content: Rc<dyn Playable>,
     /// The page that opens the links to this content.
     pub route: Route,
-    pub host: Host,
+    pub host: PageHost,
     pub lecture: Option<LectureSeat>,
     visit: Rc<PageVisit>,
     /// The page of a task stays in presenter mode when it gets another run, and so another frame.
@@ -74,7 +74,7 @@ impl PlayFrame {
             id: format!("demo/{}", content.card().slug),
             content,
             route,
-            host: Host::current(),
+            host: PageHost::current(),
             lecture,
             visit: PageVisit::current(),
             is_presenting,
@@ -99,21 +99,21 @@ impl PlayFrame {
         }
     }
 
-    pub fn offers(&self, action: PlayAction) -> bool {
+    pub fn offers(&self, action: FrameAction) -> bool {
         self.content.offers(action, self.stage())
     }
 
     /// Returns whether the content has the action. Beyond the end of its script come the slides around it.
-    pub fn perform(&self, action: PlayAction) -> bool {
+    pub fn perform(&self, action: FrameAction) -> bool {
         let stage = self.stage();
         match action {
             _ if !self.offers(action) => return false,
-            PlayAction::Advance { forward } if self.content.advance_label(forward, stage).is_none() => {
+            FrameAction::Advance { forward } if self.content.advance_label(forward, stage).is_none() => {
                 self.leave(forward);
             }
             _ => self.content.perform(action, stage),
         }
-        if action == PlayAction::NEXT && self.lecture.is_none() && self.content.has_nothing_to_show() {
+        if action == FrameAction::NEXT && self.lecture.is_none() && self.content.has_nothing_to_show() {
             self.leave(true);
         }
         self.on_change.emit(());
@@ -135,7 +135,7 @@ impl PlayFrame {
 
     /// Enters or leaves presenter mode. A lecture is left for its outline.
     pub fn present(&self, is_presenting: bool) {
-        self.perform(PlayAction::Pause);
+        self.perform(FrameAction::Pause);
         if let Some(lecture) = &self.lecture {
             return lecture.on_exit.emit(());
         }

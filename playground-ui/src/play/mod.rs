@@ -8,7 +8,7 @@ mod cluster;
 mod frame;
 mod game;
 
-pub use action::PlayAction;
+pub use action::FrameAction;
 pub use cluster::{ClusterPlay, GuideButton, main_button, script_button};
 pub use frame::{LectureSeat, PlayFrame, WinCredit};
 pub use game::GameHandle;
@@ -28,9 +28,9 @@ pub trait Playable {
     /// Returns `None` while the content is on its way to another place.
     fn place(&self) -> Option<PlayPlace>;
 
-    fn offers(&self, action: PlayAction, stage: PlayStage) -> bool;
+    fn offers(&self, action: FrameAction, stage: PlayStage) -> bool;
 
-    /// Says what [`PlayAction::Advance`] does in this direction. Returns `None` if the script has ended there.
+    /// Says what [`FrameAction::Advance`] does in this direction. Returns `None` if the script has ended there.
     fn advance_label(&self, forward: bool, stage: PlayStage) -> Option<String>;
 
     /// The press that leads to such a state also returns the keys, so that a talk around the frame needs no idle press.
@@ -39,7 +39,7 @@ pub trait Playable {
     }
 
     /// The frame asks only for what is offered.
-    fn perform(&self, action: PlayAction, stage: PlayStage);
+    fn perform(&self, action: FrameAction, stage: PlayStage);
 }
 
 /// The way in which the frame shows its content at the moment.

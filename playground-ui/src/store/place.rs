@@ -2,7 +2,7 @@
 
 use super::local;
 use crate::address::{Address, Parameter};
-use crate::host::Host;
+use crate::host::PageHost;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum StoragePlace {
@@ -14,7 +14,7 @@ pub enum StoragePlace {
 }
 
 pub fn place() -> StoragePlace {
-    match Host::current() {
+    match PageHost::current() {
         _ if is_in_tab() => StoragePlace::Tab,
         host if host.is_embed() => StoragePlace::Frame,
         _ => StoragePlace::Browser,

@@ -57,7 +57,7 @@ for (const slug of sample(challenges, challenges.length, "demos/")) {
     expect(await page.locator(".challenge-slot > button :is(b, small), .goal-text").evaluateAll(isCutOff)).toBe(false);
     await open(`#/demo/${slug}?design=${golden(slug).match(/^(\S+) wins/m)[1]}`);
     await runDay(page);
-    await says(page, "note", "You win!");
+    await says(page, "note", "This design wins.");
   }, SMALL_LAPTOP);
 }
 
@@ -91,7 +91,7 @@ test("if the simulator doesn't arrive, the note says so, and the day runs at the
   await says(page, "note", "Couldn't run this day.");
   await page.unroute(/netsplit-worker_bg/);
   await button(page, "Try again").click();
-  await says(page, "note", "You win!");
+  await says(page, "note", "This design wins.");
 });
 
 test("the keyboard swaps a module, shows its code, and moves through the day", async ({ page, open }) => {

@@ -1,7 +1,7 @@
 // Tests that the run of a task is live: on the task's page, at its own address, and beside a second program.
 
 import { assertAccessible } from "../support/accessibility.mjs";
-import { mistakes, openTask, program, run, setProgram, showTab } from "../support/course.mjs";
+import { mistakes, openAsOnePage, openTask, program, run, setProgram, showTab } from "../support/course.mjs";
 import { runPicture } from "../support/drawing.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { CLIPBOARD, LAPTOP, RAFT, button, centre, copyLink, digest, keys, node, openSession } from "../support/session.mjs";
@@ -68,7 +68,7 @@ for (const [task, text] of [["01-messages/echo", '{"type": "echo", "echo": "zebr
 
 test("a shrunk failure opens on its own page with the learner's actions", async ({ page, open }) => {
   const task = "06-elections/persistent-vote";
-  await openTask(page, open, task);
+  await openAsOnePage(page, open, task);
   await setProgram(page, mistakes(task).find(({ slug }) => slug === "responds-before-sync").text);
   await run(page);
   await button(page, "Explain").first().click();

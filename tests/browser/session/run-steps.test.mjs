@@ -2,7 +2,7 @@
 
 import { assertAccessible } from "../support/accessibility.mjs";
 import { workerDelays } from "../support/delays.mjs";
-import { openTask, run } from "../support/course.mjs";
+import { openAsOnePage, openTask, run } from "../support/course.mjs";
 import { labelProblems, runPicture } from "../support/drawing.mjs";
 import { FRAME_MS, MOVING, advance, takeOverFrames } from "../support/frames.mjs";
 import { expect, test } from "../support/harness.mjs";
@@ -101,7 +101,7 @@ test("cut links count as a partition only once no node connects its sides", asyn
 }, COLUMN);
 
 test("a lesson's figure opens with its caption, and shows the entries that it names", async ({ page, open }) => {
-  await open("#/07-consensus/commit-index");
+  await openAsOnePage(page, open, "07-consensus/commit-index");
   await page.locator("figure", { hasText: "Three of five nodes store" }).getByText("Open this run").click();
   await expect(part(page, "caption").locator("mark")).toHaveText(["index 4", "entry 5"]);
   await expect(runPicture(page).locator(".d-named")).toHaveCount(2);

@@ -5,7 +5,7 @@ import { expect, test } from "../support/harness.mjs";
 import { root } from "../support/paths.mjs";
 
 // A new page of the app is tested as soon as it has a route.
-const FIXED_ROUTES = [...readFileSync(`${root}playground-ui/src/route.rs`, "utf8").matchAll(/^ {4}\("(\w+)", Route::\w+\),$/gm)].map(([, path]) => path);
+const FIXED_ROUTES = [...readFileSync(`${root}playground-ui/src/address/route.rs`, "utf8").matchAll(/^ {4}\("(\w+)", Route::\w+\),$/gm)].map(([, path]) => path);
 // These pages show what their link or file brings along, so other tests open them.
 const NEED_DATA = ["run", "demo", "assignment"];
 const COURSE_ROUTES = ["demo/gossip", "manual/node", "03-gossip", "incidents", "bugs", "01-messages/echo", "projects/broadcast"];

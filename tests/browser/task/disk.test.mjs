@@ -1,7 +1,7 @@
 // Tests the run view's tab that shows files before and after a crash.
 
 import { assertAccessible } from "../support/accessibility.mjs";
-import { openTask, run, showTab } from "../support/course.mjs";
+import { openAsOnePage, openTask, run, showTab } from "../support/course.mjs";
 import { rendered } from "../support/frames.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { button, part, says } from "../support/session.mjs";
@@ -17,7 +17,7 @@ test("a failed run shows which bytes were synced, and which the crash took", asy
 });
 
 test("Raft's logs are drawn once, and the buttons lead from crash to crash", async ({ page, open }) => {
-  await openTask(page, open, "07-consensus/persistent-log");
+  await openAsOnePage(page, open, "07-consensus/persistent-log");
   await run(page);
   for (const row of ["n1 memory", "n1 file", "n2 memory", "n2 file"]) await says(page, "run-picture", row);
   await expect(page.getByText("The terms in each log")).toHaveCount(0);

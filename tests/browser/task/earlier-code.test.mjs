@@ -1,6 +1,6 @@
 // Tests running a task with the learner's own solutions of earlier tasks.
 
-import { openTask, program, run, setProgram, showAllResults, showOptions, showReading } from "../support/course.mjs";
+import { openAsOnePage, openTask, program, run, setProgram, showAllResults, showOptions, showReading } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { WHOLE_HUNT } from "../support/hunts.mjs";
 
@@ -13,7 +13,7 @@ async function openWithSolved({ page, context, open }, programs) {
     [`netsplit:1:progress:${id}`, JSON.stringify({ seeds: 3, tried: true })],
   ]);
   await context.addInitScript((all) => all.forEach(([key, value]) => localStorage.setItem(key, value)), records);
-  await openTask(page, open, task);
+  await openAsOnePage(page, open, task);
 }
 
 async function switchOn(page) {

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { assertAccessible } from "../support/accessibility.mjs";
-import { fromMenu, mistakes, openTask, program, run, setProgram, showColumn } from "../support/course.mjs";
+import { fromMenu, mistakes, openAsOnePage, openTask, program, run, setProgram, showColumn } from "../support/course.mjs";
 import { runPicture } from "../support/drawing.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { PHONE, SMALL_LAPTOP, WHOLE, part } from "../support/session.mjs";
@@ -64,7 +64,7 @@ test("a failing project draws its data, and marks the ID that it gave out twice"
 }, SMALL_LAPTOP);
 
 test("a malformed message that stops the scenario leaves the picture and the data in view", async ({ page, open }) => {
-  await openTask(page, open, ECHO);
+  await openAsOnePage(page, open, ECHO);
   await setProgram(page, program(ECHO, "solution").replace('"type": "echo_ok"', '"type": "echo"'));
   await run(page);
   await expect(wrongRow(page)).toContainText("KeyError: msg_id");

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { assertAccessible } from "../support/accessibility.mjs";
-import { mistakes, openTask, program, run, setProgram, showAllResults, showColumn, showReading, showTab } from "../support/course.mjs";
+import { mistakes, openAsOnePage, program, run, setProgram, showAllResults, showColumn, showReading, showTab } from "../support/course.mjs";
 import { rendered } from "../support/frames.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { LAPTOP, SMALL_LAPTOP, button, part, says } from "../support/session.mjs";
@@ -13,7 +13,7 @@ const COUNTER = "05-counters/lost-update";
 const mistake = (task, slug) => mistakes(task).find((found) => found.slug === slug).text;
 
 async function runProgram(page, open, task, text) {
-  await openTask(page, open, task);
+  await openAsOnePage(page, open, task);
   await setProgram(page, text);
   await run(page);
 }
@@ -63,7 +63,7 @@ test("a story opens at its marked step, and the arrow keys lead the debugger thr
 }, SMALL_LAPTOP);
 
 test("a failure has one way into its story, and Why? then opens in the learner's code", async ({ page, open }) => {
-  await openTask(page, open, "06-elections/request-vote");
+  await openAsOnePage(page, open, "06-elections/request-vote");
   await run(page);
   await expect(page.locator(".verdict-buttons > *, .check-reason button:visible, .debug-button:visible")).toHaveText(["Give me a nudge", "Explain", "Copy as text"]);
   await explainFirstFailure(page);

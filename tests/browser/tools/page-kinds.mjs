@@ -92,12 +92,12 @@ export const PAGE_KINDS = [
   { name: "finished-run", shows: "Route::FinishedRun", address: "#/run", prepare: openFinishedRun },
   { name: "demo", shows: "Route::Demo", address: `${RAFT}?step=2` },
   { name: "shared-demo", shows: "Route::SharedDemo", address: `#/demo?file=1${OWN_DEMO}` },
-  { name: "presenter", shows: "PageView::Presenter", address: `${RAFT}?step=2&view=present` },
+  { name: "presenter", shows: "HostChrome::Presenter", address: `${RAFT}?step=2&view=present` },
   { name: "embed", shows: "EmbedControls::Steps", address: `${RAFT}?step=2&view=embed` },
   { name: "embed-full", shows: "EmbedControls::Full", address: `${RAFT}?step=2&view=embed&controls=full` },
   { name: "embed-bare", shows: "EmbedControls::None", address: `${RAFT}?step=2&view=embed&controls=none` },
   { name: "embed-figure", shows: "EmbedControls::Figure", address: `${RAFT}?view=embed&controls=play` },
-  { name: "embed-task", shows: "PageView::Embed", address: `#/${ECHO}?view=embed` },
+  { name: "embed-task", shows: "HostChrome::Embed", address: `#/${ECHO}?view=embed` },
   { name: "not-found", shows: "Route::NotFound", address: "#/no/such/page" },
   { name: "not-found-on-host", shows: "404.html", address: "#/manual", prepare: openErrorPage },
 ];
@@ -107,9 +107,9 @@ function variantsOf(name, file) {
   return [...body.matchAll(/^ {4}([A-Z]\w*)/gm)].map(([, variant]) => `${name}::${variant}`);
 }
 
-/** Returns all that the rows must show, as the sources have it. The routes stand for the start page and its usual view. */
+/** Returns all that the rows must show, as the sources have it. The routes stand for the start page and for the hosts that they choose. */
 export function kindsInSources() {
-  const views = [...variantsOf("PageView", "view.rs"), ...variantsOf("EmbedControls", "view.rs")];
-  const kinds = [...variantsOf("Route", "route.rs"), ...views, ...htmlFiles("www"), ...posts];
-  return kinds.filter((kind) => !["index.html", "PageView::Site"].includes(kind));
+  const views = [...variantsOf("HostChrome", "host.rs"), ...variantsOf("EmbedControls", "address/embed.rs")];
+  const kinds = [...variantsOf("Route", "address/route.rs"), ...views, ...htmlFiles("www"), ...posts];
+  return kinds.filter((kind) => !["index.html", "HostChrome::Site", "HostChrome::Editor"].includes(kind));
 }

@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 import { deflateSync } from "node:zlib";
 import { runDay, swap } from "../support/challenge.mjs";
 import { launch } from "../support/chromium.mjs";
-import { mistakes, openTask, program, run, setProgram } from "../support/course.mjs";
+import { mistakes, openAsOnePage, program, run, setProgram } from "../support/course.mjs";
 import { FRAME_MS, advance, takeOverFrames } from "../support/frames.mjs";
 import { dist, root } from "../support/paths.mjs";
 import { serve } from "../support/serve.mjs";
@@ -37,7 +37,7 @@ async function openWithStoppedClock(fixtures, route) {
 async function guidedTask({ page, open }) {
   const task = "07-consensus/election-restriction";
   await page.setViewportSize({ width: 1366, height: 720 });
-  await openTask(page, open, task);
+  await openAsOnePage(page, open, task);
   await setProgram(page, program(task, "attempts/1"));
   await run(page);
   await part(page, "next-part").click();

@@ -10,7 +10,7 @@ use crate::components::DataDrawing;
 use crate::hooks::{
     AssumedSize, measured_text_scale, use_animator, use_media_query, use_size, with_assumed_size,
 };
-use crate::host::Host;
+use crate::host::PageHost;
 use crate::prerender;
 use crate::session::RunPreview;
 use crate::strings::{cluster as texts, live_run};
@@ -59,7 +59,7 @@ pub fn ClusterScene(props: &ClusterViewProps) -> Html {
         (animator.clone(), props.preview.as_ref().map(|preview| preview.cursor)),
         |(animator, cursor)| animator.set_preview(*cursor),
     );
-    let is_embed = Host::current().is_embed();
+    let is_embed = PageHost::current().is_embed();
     let is_narrow = use_media_query(NARROW);
     let view = use_animator(animator, Animator::step_view);
     // The arena stands in for a picture that has no data yet.
@@ -194,7 +194,7 @@ fn RunPicture(
     let text_scale = measured_text_scale();
     // The height of a snug picture follows its scale, so it must not decide that scale.
     let room = DrawnSize::new(width, snug_in.unwrap_or(height));
-    let scale_min = if *keeps_type || Host::current().is_embed() { 1.0 } else { SCALE_MIN };
+    let scale_min = if *keeps_type || PageHost::current().is_embed() { 1.0 } else { SCALE_MIN };
     let scale = for_large_text(picture_scale(size, *is_projected, scale_min), text_scale, room);
     // A measured height is rounded, and half a pixel too much would make the picture scroll.
     let rounding = if view.is_some() { 1.0 } else { 0.0 };
@@ -209,7 +209,7 @@ fn RunPicture(
             if let Some(data) = data.filter(|_| width > 0.0) {
                 <DataDrawing {data} {named} {sentence} {beside} {palette} {emphasis} width={(width / scale).round()} height_max={height_max.round()}
                     is_centred={snug_in.is_none() && view.is_none()} {growth_max} {keeps_type} {is_projected}
-                    reserve={(*keeps_type || Host::current().is_embed()).then_some(reserve)} />
+                    reserve={(*keeps_type || PageHost::current().is_embed()).then_some(reserve)} />
             } else {
                 <p>{ if is_pending { texts::DRAWING } else { texts::NO_DATA } }</p>
             }

@@ -2,13 +2,13 @@
 
 use super::scene::{SceneCase, ScenePart};
 use crate::address::{Address, Route};
-use crate::host::Host;
+use crate::host::PageHost;
 use picture::{DrawnSize, StepView};
 use yew::classes;
 
 /// `view` is what the step shows in a narrow frame.
 pub fn still_cases(is_in_pair: bool, has_picture: bool, view: Option<StepView>) -> Vec<SceneCase> {
-    let is_figure = Host::current().figure_control().is_some();
+    let is_figure = PageHost::current().figure_control().is_some();
     let parts: &[_] = if is_figure && has_picture && !is_in_pair {
         &[(ScenePart::Both, "for-both"), (ScenePart::Cluster, "for-cluster"), (ScenePart::Data, "for-data")]
     } else {
@@ -78,8 +78,8 @@ impl StillSizes {
     fn of_page(is_in_pair: bool) -> Self {
         match Address::current().route {
             _ if is_in_pair => Self::SIDE_OF_PAIR,
-            _ if Host::current().figure_control().is_some() => Self::SMALL_FIGURE,
-            _ if Host::current().is_embed() => Self::EMBED,
+            _ if PageHost::current().figure_control().is_some() => Self::SMALL_FIGURE,
+            _ if PageHost::current().is_embed() => Self::EMBED,
             Route::Home => Self::HOME,
             Route::Track { .. } => Self::TRACK,
             _ => Self::DEMO,

@@ -3,7 +3,7 @@
 use super::AnimatorProps;
 use crate::address::{PageVisit, Parameter};
 use crate::hooks::use_animator;
-use crate::host::Host;
+use crate::host::PageHost;
 use crate::prerender;
 use crate::session::FIGURE_SHOWS;
 use crate::strings::cluster as texts;
@@ -45,7 +45,7 @@ pub fn SceneSwitch(props: &AnimatorProps) -> Html {
     let has_one_view = use_animator(&props.animator, |animator| animator.step_view().is_some());
     let chosen = use_state(named_view);
     let usual = if is_alone { 2 } else { 0 };
-    if prerender::IS_ACTIVE && has_picture && Host::current().figure_control().is_some() {
+    if prerender::IS_ACTIVE && has_picture && PageHost::current().figure_control().is_some() {
         // `www/boot/fits.js` keeps the mark that fits the address, and `still.css` shows its scene.
         let mark = |show: &str| {
             let (shown, _) = VIEWS[view_of(show).unwrap_or(usual)];

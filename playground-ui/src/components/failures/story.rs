@@ -263,7 +263,7 @@ fn size_view(shrunk: &ShrinkProgress) -> Html {
 }
 
 fn link_view(StoryLink { text, has_program }: &StoryLink, context: &ToolContext) -> Html {
-    let url = Address::from(context.route.clone()).with(Parameter::Failure, &text).url();
+    let url = Address::from(context.route.clone()).with(Parameter::Failure, text).url();
     html! {
         <details class="story-fold" data-test="story-link">
             <summary>{ texts::LINK }</summary>

@@ -14,7 +14,7 @@ use crate::address::{Address, Link, Route, use_address, use_visit};
 use crate::components::controls::keys::shortcut;
 use crate::components::lazy::{AppPart, lazy};
 use crate::hooks::{HEADING_ID, Theme, ThemeChoice, use_event_count};
-use crate::host::Host;
+use crate::host::PageHost;
 use crate::strings::session::{demos, sandbox};
 use crate::strings::{self, common};
 use backup::BackupMenu;
@@ -47,7 +47,7 @@ pub fn Header(props: &HeaderProps) -> Html {
     let set_help = use_callback(help.setter(), |is_open, help| help.set(is_open));
     use_help_shortcut(&help);
     use_visit();
-    let host = Host::current();
+    let host = PageHost::current();
     let own_menu = use_node_ref();
     let menu = props.menu.as_ref().unwrap_or(&own_menu);
     if host.is_embed() {
@@ -102,7 +102,7 @@ pub fn player_header(content: Option<Html>) -> Html {
 #[component]
 fn PlayerHeader(HeaderProps { children, .. }: &HeaderProps) -> Html {
     use_visit();
-    let host = Host::current();
+    let host = PageHost::current();
     if host.is_embed() {
         return embed_bar(children.iter().collect());
     }

@@ -7,7 +7,7 @@ use crate::browser::{may_take_focus, window};
 use crate::components::controls::dom::{find, focus, has_modifier, targets};
 use crate::components::controls::keys::shortcut;
 use crate::hooks::use_latest;
-use crate::play::{PlayAction, PlayFrame};
+use crate::play::{FrameAction, PlayFrame};
 use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -151,7 +151,7 @@ impl PresenterControls {
 
     /// Returns whether the key has a meaning.
     fn press(&self, key: &str, has_shift: bool) -> bool {
-        let action = PlayAction::of_key(key, has_shift, true);
+        let action = FrameAction::of_key(key, has_shift, true);
         match key {
             _ if self.cover.get().is_some() => self.set_cover(None),
             "b" | "B" | "." => self.set_cover(Some(ScreenCover::Black)),
@@ -164,11 +164,11 @@ impl PresenterControls {
                 self.dialog.cast().iter().for_each(HtmlDialogElement::close);
             }
             _ if self.failure.follow(action, self.frame.lecture.as_ref()) => {}
-            _ if action == Some(PlayAction::SwitchView) => {
+            _ if action == Some(FrameAction::SwitchView) => {
                 find(&self.dialog, ".scene-switch")
                     .inspect(|switch| switch.unchecked_ref::<HtmlElement>().click());
             }
-            _ if let Some(number @ PlayAction::Number(digit)) = action
+            _ if let Some(number @ FrameAction::Number(digit)) = action
                 && !self.frame.offers(number) =>
             {
                 self.on_digit.emit(digit)
@@ -179,7 +179,7 @@ impl PresenterControls {
     }
 
     fn set_cover(&self, cover: Option<ScreenCover>) {
-        self.frame.perform(PlayAction::Pause);
+        self.frame.perform(FrameAction::Pause);
         self.cover.set(cover);
         self.update.force_update();
     }

@@ -15,7 +15,7 @@ pub use join::JoinCode;
 use super::controls::icon::{IconKind, icon_button};
 use super::header::help::shortcut_list;
 use super::lazy::{AppPart, lazy};
-use crate::play::{PlayAction, PlayFrame};
+use crate::play::{FrameAction, PlayFrame};
 use crate::strings::presenter as texts;
 use controls::{PresenterControls, ScreenCover};
 use join::JoinCodeProps;
@@ -25,16 +25,16 @@ use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
 /// The list of keys has each of these if the content offers it.
-const ACTION_KEYS: [(PlayAction, (&str, &str)); 9] = [
-    (PlayAction::NEXT, ("Page Down, →", texts::NEXT)),
-    (PlayAction::BACK, ("Page Up, ←", texts::PREVIOUS)),
-    (PlayAction::Restart, ("Home", texts::START)),
-    (PlayAction::TogglePlay, ("Space", texts::TOGGLE_PLAY)),
-    (PlayAction::Step { forward: true }, ("Shift ← →", texts::STEP)),
-    (PlayAction::Speed { is_slower: true }, ("+ −", texts::SPEED)),
-    (PlayAction::Slide { forward: true }, ("Shift ↑ ↓", texts::SLIDE)),
-    (PlayAction::SwitchView, ("V", texts::VIEWS)),
-    (PlayAction::ToggleQuestions, ("Q", texts::QUESTIONS)),
+const ACTION_KEYS: [(FrameAction, (&str, &str)); 9] = [
+    (FrameAction::NEXT, ("Page Down, →", texts::NEXT)),
+    (FrameAction::BACK, ("Page Up, ←", texts::PREVIOUS)),
+    (FrameAction::Restart, ("Home", texts::START)),
+    (FrameAction::TogglePlay, ("Space", texts::TOGGLE_PLAY)),
+    (FrameAction::Step { forward: true }, ("Shift ← →", texts::STEP)),
+    (FrameAction::Speed { is_slower: true }, ("+ −", texts::SPEED)),
+    (FrameAction::Slide { forward: true }, ("Shift ↑ ↓", texts::SLIDE)),
+    (FrameAction::SwitchView, ("V", texts::VIEWS)),
+    (FrameAction::ToggleQuestions, ("Q", texts::QUESTIONS)),
 ];
 
 #[derive(Properties, PartialEq)]

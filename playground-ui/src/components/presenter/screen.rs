@@ -1,6 +1,6 @@
 //! Gives a presentation the whole screen, and keeps that screen awake.
 
-use crate::browser::{document, window};
+use crate::browser::{document, is_framed, window};
 use gloo::events::EventListener;
 use js_sys::Promise;
 use std::cell::RefCell;
@@ -59,7 +59,7 @@ impl Drop for WakeLock {
     }
 }
 
-/// The browser takes the lock away whenever the tab is hidden.
+/// The browser takes the lock away whenever the tab is hidden. A frame may not ask, so it leaves this to the slides around it.
 #[hook]
 pub fn use_wake_lock() {
     use_effect_with((), |()| {
@@ -73,9 +73,10 @@ pub fn use_wake_lock() {
                 );
             });
         };
-        request();
+        let window = window().filter(|_| !is_framed());
+        window.iter().for_each(|_| request());
         let listener =
-            window().map(|window| EventListener::new(&window, "visibilitychange", move |_| request()));
+            window.map(|window| EventListener::new(&window, "visibilitychange", move |_| request()));
         move || drop(listener)
     });
 }

@@ -14,7 +14,7 @@ use crate::components::presenter::PresenterRemote;
 use crate::editor::TracedLine;
 use crate::hooks::use_session;
 use crate::host::HostChrome;
-use crate::play::{ClusterPlay, PlayAction, PlayFrame};
+use crate::play::{ClusterPlay, FrameAction, PlayFrame};
 use crate::session::{LiveSession, SessionCommand};
 use crate::strings::session::{problems, status};
 use links::{EncodedSession, LINK_BYTES_MAX, LinkError, SessionLink};
@@ -43,7 +43,7 @@ pub enum ViewerIntent {
     Present,
     /// Does what this key does in presenter mode.
     PresenterKey(&'static str),
-    Play(PlayAction),
+    Play(FrameAction),
 }
 
 impl From<SessionCommand> for ViewerIntent {
@@ -244,15 +244,13 @@ impl SessionControls {
             event.prevent_default();
             return self.follow(intent);
         }
-        if matches!(PlayAction::of_key(&event.key(), false, false), Some(PlayAction::Advance { .. })) {
+        if matches!(FrameAction::of_key(&event.key(), false, false), Some(FrameAction::Advance { .. })) {
             // The focus may be on a choice, which the next step removes.
             let guide =
                 event.target_unchecked_into::<Element>().closest(".guide").expect("the selector is valid");
             focus(guide.and_then(|guide| guide.last_element_child()));
         }
-        if !self.has_popup() {
-            follow_key(&self.frame, &event);
-        }
+        follow_key(&self.frame, &event);
     }
 
     pub fn set_traced(self: &Rc<Self>, lines: Vec<TracedLine>) {

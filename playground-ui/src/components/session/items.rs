@@ -3,7 +3,7 @@
 use super::controls::{SessionControls, ViewerIntent};
 use super::dialogs::DialogKind;
 use crate::describe::cluster::flight_label;
-use crate::play::PlayAction;
+use crate::play::FrameAction;
 use crate::session::{DemoButtonState, LiveSession, SessionCommand};
 use crate::strings::session::{menu as texts, status};
 use crate::strings::{cluster, live_run, presenter};
@@ -154,8 +154,8 @@ fn presenter_items(controls: &SessionControls) -> Vec<MenuItem> {
         items.push(item("Y", texts::COPY_LINK, ViewerIntent::CopyLink));
     }
     items.extend([
-        item("", cluster::STEP_BACK, ViewerIntent::Play(PlayAction::Step { forward: false })),
-        item("", cluster::STEP_FORWARD, ViewerIntent::Play(PlayAction::Step { forward: true })),
+        item("", cluster::STEP_BACK, ViewerIntent::Play(FrameAction::Step { forward: false })),
+        item("", cluster::STEP_FORWARD, ViewerIntent::Play(FrameAction::Step { forward: true })),
         key("-", presenter::SLOWER),
         key("+", presenter::FASTER),
         // In a menu, Home goes to the first item.
@@ -163,8 +163,8 @@ fn presenter_items(controls: &SessionControls) -> Vec<MenuItem> {
     ]);
     items.extend(timeline_item(controls));
     items.push(item("", cluster::AS_TEXT, ViewerIntent::Dialog(DialogKind::Text)));
-    items.extend(controls.frame.offers(PlayAction::SwitchView).then(|| key("V", presenter::VIEWS)));
-    items.extend(controls.frame.offers(PlayAction::ToggleQuestions).then(|| key("Q", presenter::QUESTIONS)));
+    items.extend(controls.frame.offers(FrameAction::SwitchView).then(|| key("V", presenter::VIEWS)));
+    items.extend(controls.frame.offers(FrameAction::ToggleQuestions).then(|| key("Q", presenter::QUESTIONS)));
     items.extend([key("B", presenter::BLACK_SCREEN), key("?", texts::KEYS)]);
     items
 }

@@ -41,7 +41,7 @@ pub fn DayArena(props: &DayArenaProps) -> Html {
     if !prerender::IS_ACTIVE {
         return html! { <MeasuredArena ..props.clone() /> };
     }
-    let wide = if crate::host::Host::current().is_embed() { EMBEDDED_STILL } else { WIDE_STILL };
+    let wide = if crate::host::PageHost::current().is_embed() { EMBEDDED_STILL } else { WIDE_STILL };
     html! {
         <>
             { with_assumed_size(wide, html! { <MeasuredArena class="for-wide" ..props.clone() /> }) }

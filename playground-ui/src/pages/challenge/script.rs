@@ -6,7 +6,7 @@ use crate::address::{Address, Parameter, SHOWN};
 use crate::content::ContentError;
 use crate::pages::game_page::caption;
 use crate::pages::sketch::sketch;
-use crate::play::{PlayAction, PlayOutcome, PlayPlace, PlayStage, Playable};
+use crate::play::{FrameAction, PlayOutcome, PlayPlace, PlayStage, Playable};
 use crate::services::AppServices;
 use crate::strings::{challenge as texts, common};
 use tracks::challenge::{Challenge, SlotSetting};
@@ -68,11 +68,11 @@ impl Playable for ChallengeGame {
     }
 
     /// The script gives the solution away, so only a presentation has it.
-    fn offers(&self, action: PlayAction, stage: PlayStage) -> bool {
+    fn offers(&self, action: FrameAction, stage: PlayStage) -> bool {
         match action {
-            PlayAction::Advance { .. } | PlayAction::Restart => stage.is_presenting,
-            PlayAction::Number(number) => (1..=self.challenge.slots.len()).contains(&number),
-            PlayAction::TogglePlay | PlayAction::Pause => true,
+            FrameAction::Advance { .. } | FrameAction::Restart => stage.is_presenting,
+            FrameAction::Number(number) => (1..=self.challenge.slots.len()).contains(&number),
+            FrameAction::TogglePlay | FrameAction::Pause => true,
             _ => false,
         }
     }
@@ -91,21 +91,21 @@ impl Playable for ChallengeGame {
         Some(label.to_owned())
     }
 
-    fn perform(&self, action: PlayAction, _: PlayStage) {
+    fn perform(&self, action: FrameAction, _: PlayStage) {
         let game = self.latest();
         match action {
-            PlayAction::Advance { forward } => {
+            FrameAction::Advance { forward } => {
                 match script_move(&game, forward).expect("the frame has asked for the label") {
                     ScriptMove::Press => game.press(),
                     ScriptMove::Show(setting, entry) => game.show(setting, entry),
                 }
             }
-            PlayAction::Restart => game.show(game.challenge.start_setting(), DayEntry::Unplayed),
-            PlayAction::Number(number) => {
+            FrameAction::Restart => game.show(game.challenge.start_setting(), DayEntry::Unplayed),
+            FrameAction::Number(number) => {
                 let slot = number - 1;
                 game.choose(slot, (game.setting.0[slot] + 1) % game.challenge.slots[slot].options.len());
             }
-            PlayAction::TogglePlay => game.set_playing(!matches!(game.phase.get(), ClockPhase::Playing(_))),
+            FrameAction::TogglePlay => game.set_playing(!matches!(game.phase.get(), ClockPhase::Playing(_))),
             _ => game.set_playing(false),
         }
     }

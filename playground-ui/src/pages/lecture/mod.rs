@@ -19,7 +19,7 @@ use crate::components::dom::{find_in_page, has_modifier};
 use crate::components::load_failure;
 use crate::components::presenter::FailureKeys;
 use crate::hooks::{FetchState, Fetched, use_load};
-use crate::play::{LectureSeat, PlayAction};
+use crate::play::{FrameAction, LectureSeat};
 use crate::services::use_services;
 use crate::strings::lecture as texts;
 use address::{HANDOUT, LectureSource, OUTLINE, PartEntry};
@@ -124,9 +124,9 @@ fn use_keys_after_failure(seat: &Rc<LectureSeat>) {
             if has_modifier(event) || find_in_page(".lecture:not(:has(.presenter)) .notice").is_none() {
                 return;
             }
-            match PlayAction::of_key(&event.key(), false, true) {
+            match FrameAction::of_key(&event.key(), false, true) {
                 action if failure.follow(action, Some(&seat)) => {}
-                Some(PlayAction::Advance { forward }) => seat.on_leave.emit(forward),
+                Some(FrameAction::Advance { forward }) => seat.on_leave.emit(forward),
                 _ if event.key() == "Escape" => seat.on_exit.emit(()),
                 _ => {}
             }

@@ -5,7 +5,7 @@ use crate::components::frame::use_frame;
 use crate::components::markdown;
 use crate::components::presenter::Presenter;
 use crate::hooks::use_page;
-use crate::play::{PlayAction, PlayPlace, PlayStage, Playable};
+use crate::play::{FrameAction, PlayPlace, PlayStage, Playable};
 use crate::strings::lecture;
 use tracks::demo::DemoCard;
 use tracks::lecture::TextSlide;
@@ -33,15 +33,15 @@ impl Playable for SlidePlay {
         None
     }
 
-    fn offers(&self, action: PlayAction, _: PlayStage) -> bool {
-        matches!(action, PlayAction::Advance { .. })
+    fn offers(&self, action: FrameAction, _: PlayStage) -> bool {
+        matches!(action, FrameAction::Advance { .. })
     }
 
     fn advance_label(&self, _: bool, _: PlayStage) -> Option<String> {
         None
     }
 
-    fn perform(&self, _: PlayAction, _: PlayStage) {
+    fn perform(&self, _: FrameAction, _: PlayStage) {
         unreachable!("the frame leaves a slide by itself");
     }
 }

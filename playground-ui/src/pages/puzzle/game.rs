@@ -5,7 +5,7 @@ use crate::address::{Address, Parameter};
 use crate::content::ContentError;
 use crate::hooks::FetchState;
 use crate::pages::asking::ask;
-use crate::play::{GameHandle, PlayAction, PlayOutcome, PlayPlace, PlayStage, Playable};
+use crate::play::{FrameAction, GameHandle, PlayOutcome, PlayPlace, PlayStage, Playable};
 use crate::services::AppServices;
 use crate::strings::{common, puzzle as texts};
 use std::rc::Rc;
@@ -184,8 +184,8 @@ impl Playable for PuzzleGame {
     }
 
     /// The script gives the solution away, so only a presentation has it.
-    fn offers(&self, action: PlayAction, stage: PlayStage) -> bool {
-        stage.is_presenting && matches!(action, PlayAction::Advance { .. } | PlayAction::Restart)
+    fn offers(&self, action: FrameAction, stage: PlayStage) -> bool {
+        stage.is_presenting && matches!(action, FrameAction::Advance { .. } | FrameAction::Restart)
     }
 
     fn advance_label(&self, forward: bool, _: PlayStage) -> Option<String> {
@@ -199,9 +199,9 @@ impl Playable for PuzzleGame {
         Some(label.to_owned())
     }
 
-    fn perform(&self, action: PlayAction, _: PlayStage) {
+    fn perform(&self, action: FrameAction, _: PlayStage) {
         match action {
-            PlayAction::Advance { forward } => {
+            FrameAction::Advance { forward } => {
                 self.latest().scripted(forward).into_iter().for_each(|next| self.set_attempt(next))
             }
             _ => self.set_attempt(PuzzleAttempt::default()),

@@ -21,7 +21,7 @@ use crate::address::{Route, use_address};
 use crate::components::form::{FormValues, labelled, select_option};
 use crate::components::{ModuleDrop, SessionProps, SessionView, load_failure};
 use crate::hooks::{FetchState, Fetched, ProgramSlot, use_demo, use_new_session, use_page, use_session};
-use crate::host::Host;
+use crate::host::PageHost;
 use crate::session::{LiveSession, SessionCommand};
 use crate::strings::session::{demos, sandbox as texts};
 use catalog::use_catalog;
@@ -89,7 +89,7 @@ struct SandboxProps {
 #[component]
 fn Sandbox(SandboxProps { demo, project_note }: &SandboxProps) -> Html {
     let options = use_session_options();
-    let has_tools = Host::current().has_tools();
+    let has_tools = PageHost::current().has_tools();
     let session = use_new_session(Some(Rc::clone(demo)), options);
     let title = if project_note.is_some() { &demo.card.title } else { texts::TITLE };
     use_page(title);

@@ -8,7 +8,7 @@ use super::lookahead::{Judgement, JudgingPlan, Lookahead, wanted_end};
 use crate::animator::Animator;
 use crate::components::{Icon, IconKind, OutcomeLook, outcome_look, render_message};
 use crate::hooks::{use_animator, use_job, use_session};
-use crate::host::Host;
+use crate::host::PageHost;
 use crate::session::{LiveSession, SessionCommand};
 use crate::strings::session::verdict as texts;
 use crate::strings::task::results::SHOW;
@@ -50,7 +50,7 @@ pub fn LoadVerdictPanel(LoadVerdictPanelProps { session, workload }: &LoadVerdic
     let has_load = load_of(&record).is_some();
     let is_running = record.load_end().is_none();
     // An embed doesn't make its readers download the checks until they ask for them.
-    let is_due = has_load && !(is_running && Host::current().is_embed());
+    let is_due = has_load && !(is_running && PageHost::current().is_embed());
     let follows_load = use_mut_ref(|| false);
     let Judging { lookahead, reach, retry } = use_judging(session, is_due, &follows_load);
     if !has_load && workload.is_none() {

@@ -2,7 +2,7 @@
 
 use super::controller::PageJobs;
 use crate::address::{Address, Parameter};
-use crate::host::{Host, HostChrome};
+use crate::host::{HostChrome, PageHost};
 use crate::state::{GuideAction, LessonGuide, RunConfig, TaskAction, TaskState, with_whole_reports};
 use crate::store::{LessonPlace, assignment};
 use std::rc::Rc;
@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 /// An assignment has only the whole task as its goal, and an embed leaves the guiding to its article.
 pub fn initial_guide(task: &Task, is_solved: bool) -> Option<LessonGuide> {
-    if Host::current().chrome != HostChrome::Site || assignment::with_task(&task.id).is_some() {
+    if PageHost::current().chrome != HostChrome::Site || assignment::with_task(&task.id).is_some() {
         return None;
     }
     let lesson = task.guided_lesson()?;

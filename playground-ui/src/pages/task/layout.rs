@@ -11,7 +11,7 @@ use super::panes::Panes;
 use crate::components::{Header, InvariantOffer, PaneEdge, Splitter, with_menu};
 use crate::editor::EditorHandle;
 use crate::hooks::{HEADING_ID, use_media_query, use_page};
-use crate::host::Host;
+use crate::host::PageHost;
 use crate::pages::glossary::with_glossary;
 use crate::pages::itinerary::{breadcrumbs, use_itinerary};
 use crate::state::{Column, Reading, Screen, Workbench};
@@ -50,7 +50,7 @@ pub fn TaskLayout(props: &TaskLayoutProps) -> Html {
         controller: &controller,
         editor: &editor,
         screen,
-        menu: (!Host::current().is_embed()).then_some(&menu),
+        menu: (!PageHost::current().is_embed()).then_some(&menu),
         is_folder_open: &is_folder_open,
     };
     use_page(&itinerary.title);
@@ -113,13 +113,12 @@ fn larger_key(task: &Task) -> String {
 }
 
 pub fn initial_workbench(task: &Task) -> Workbench {
-    if Host::current().is_bare() {
+    if PageHost::current().is_bare() {
         return Workbench::without_lesson();
     }
     let saved = store::read_setting(&larger_key(task));
-    let mut bench = Workbench::default();
-    bench.larger = [Column::Run, Column::Code].into_iter().find(|part| saved.as_deref() == Some(part.slug()));
-    bench
+    let larger = [Column::Run, Column::Code].into_iter().find(|part| saved.as_deref() == Some(part.slug()));
+    Workbench { larger, ..Workbench::default() }
 }
 
 /// Saves only changes. If storage is unavailable, they apply until the page is left.

@@ -3,7 +3,7 @@
 use super::background_hunts::{BackgroundAction, use_background_hunts};
 use super::hunt_jobs::HuntJob;
 use crate::hooks::FetchState;
-use crate::host::Host;
+use crate::host::PageHost;
 use crate::state::HuntState;
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -20,7 +20,7 @@ thread_local! {
 #[hook]
 pub fn use_resumed_hunts(track: &FetchState<Track>) {
     let background = use_background_hunts();
-    let track = track.ready().filter(|_| !Host::current().is_embed());
+    let track = track.ready().filter(|_| !PageHost::current().is_embed());
     use_effect_with(track.as_ref().map(Rc::as_ptr), move |_| {
         let tasks = track.iter().flat_map(|track| &track.tasks);
         let unseen = tasks.filter(|task| SEEN_TASKS.with_borrow_mut(|seen| seen.insert(task.id.clone())));

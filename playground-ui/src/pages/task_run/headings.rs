@@ -2,7 +2,7 @@
 //! So "starter" means nothing to them, and the name of a mistake would give the end away.
 
 use super::opening::OpenedRuns;
-use crate::host::Host;
+use crate::host::PageHost;
 use crate::strings::live_run as texts;
 use trace::capitalize;
 use tracks::ProgramName;
@@ -14,7 +14,7 @@ pub fn headings(opened: &OpenedRuns, file: Option<&Demo>) -> Vec<String> {
         return file.cast.sides.clone();
     }
     let of_course = Vec::from_iter(opened.runs.iter().map(|run| capitalize(&run.source.program_name)));
-    if file.is_none() && !Host::current().is_embed() {
+    if file.is_none() && !PageHost::current().is_embed() {
         return of_course;
     }
     plain_headings(&opened.address.programs, of_course)

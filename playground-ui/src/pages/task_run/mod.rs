@@ -21,7 +21,7 @@ use super::{AppPart, Lazy, NotInCourse, PartProps};
 use crate::address::{Address, Parameter, use_address, use_visit};
 use crate::components::{GuidePanel, RunPoster, SessionView, load_failure};
 use crate::hooks::{FetchState, Fetched, HEADING_ID, use_page, use_track};
-use crate::host::Host;
+use crate::host::PageHost;
 use crate::services::use_services;
 use crate::session::SessionOptions;
 use crate::strings::{live_run as texts, task};
@@ -107,14 +107,14 @@ fn poster(task: &Rc<Task>, address: &RunAddress) -> Html {
 
 /// Stands in for a run that isn't there yet.
 fn waiting_session(heading: Html, content: Html) -> Html {
-    html! { <div class={classes!("session", Host::current().is_embed().then_some("is-embedded"))}>{ heading }{ content }</div> }
+    html! { <div class={classes!("session", PageHost::current().is_embed().then_some("is-embedded"))}>{ heading }{ content }</div> }
 }
 
 /// The title of a task promises what its solution does, so any other program is named first.
 fn heading(task: &Task, address: &RunAddress) -> Html {
     let title = match &address.programs[..] {
         [name @ (ProgramName::Starter | ProgramName::Mistake(_))] => {
-            let plain = headings::plain_name(name).filter(|_| Host::current().is_embed());
+            let plain = headings::plain_name(name).filter(|_| PageHost::current().is_embed());
             format!("{}: {}", plain.map_or_else(|| capitalize(&label(name)), str::to_owned), task.card.title)
         }
         _ => task.card.title.clone(),
@@ -135,7 +135,7 @@ fn DerivedRun(DerivedRunProps { runs, options }: &DerivedRunProps) -> Html {
     let RunSessions { first: session, beside } = sessions.expect("the runs are open");
     let run = &runs.runs[0];
     let panel = html! {
-        <><GuidePanel session={&session} />if !Host::current().is_embed() { { choices::choices(task, address, scenarios, &run.report) } }</>
+        <><GuidePanel session={&session} />if !PageHost::current().is_embed() { { choices::choices(task, address, scenarios, &run.report) } }</>
     };
     html! {
             <SessionView key={Rc::as_ptr(&session).addr()} session={&session} {beside} route={run.source.route.clone()}

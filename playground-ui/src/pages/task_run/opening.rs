@@ -38,7 +38,8 @@ pub struct OpenedRun {
 pub async fn find_task(id: &str, services: &AppServices) -> Result<Rc<Task>, ContentError> {
     let known = services.content.course().await?.task_ids();
     // A player keeps the tracks of its earlier posts under their old numbers.
-    let id = tracks::renumbered(id, &known).filter(|_| crate::host::Host::current().has_site).unwrap_or(id);
+    let id =
+        tracks::renumbered(id, &known).filter(|_| crate::host::PageHost::current().has_site).unwrap_or(id);
     let (track, _) = id.split_once('/').expect("the ID of a task names its track");
     let track = services.content.track(track).await?;
     track.tasks.iter().find(|task| task.id == id).cloned().map(Rc::new).ok_or(ContentError::NotFound)

@@ -17,7 +17,7 @@ use crate::hooks::{
     FetchState, Fetched, ProgramSlot, prefers_reduced_motion, use_course_progress, use_new_session, use_page,
     use_track,
 };
-use crate::host::Host;
+use crate::host::PageHost;
 use crate::pages::AppPart;
 use crate::pages::demo::{loading, page_under, session_heading, session_page, use_session_options};
 use crate::pages::frame::SlugProps;
@@ -82,7 +82,7 @@ fn OwnSystem(props: &OwnSystemProps) -> Html {
     let Fetched { state: fetched, retry } = use_track(props.last.split('/').next().unwrap_or_default());
     let track = fetched.ready();
     let options = use_session_options();
-    let is_embed = Host::current().is_embed();
+    let is_embed = PageHost::current().is_embed();
     let last = track.iter().flat_map(|track| &track.tasks).find(|task| task.id == props.last);
     // The saved program is read once, because another one would open a new session.
     let system = use_memo(last.is_some(), |_| BuiltSystem::of(last?, props));
