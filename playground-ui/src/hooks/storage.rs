@@ -32,7 +32,9 @@ pub fn save_win(id: &str) {
 }
 
 fn announce(event: &str) {
-    if let (Some(window), Ok(event)) = (crate::browser::window(), Event::new(event)) {
+    if let Some(window) = crate::browser::window()
+        && let Ok(event) = Event::new(event)
+    {
         // If this fails, the change appears after the next navigation.
         let _ = window.dispatch_event(&event);
     }

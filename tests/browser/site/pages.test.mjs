@@ -97,7 +97,7 @@ test("from a page's address, the app goes on with such addresses and no reload",
   await link(page, "Netsplit").click();
   await expect(page).toHaveURL(site.url);
   await page.locator(".chapter a").nth(1).click();
-  await expect(page).toHaveURL(`${site.url}01-messages/overlap/`);
+  await expect(page).toHaveURL(`${site.url}01-messages/overlap/#?road=short`);
   await run(page);
   await page.evaluate(() => history.go(-2));
   await phase(page, 2, "ready");

@@ -1,7 +1,7 @@
 // Tests the recipe and the terms of a lesson, and the verdict on a program that raises.
 
 import { assertAccessible } from "../support/accessibility.mjs";
-import { checks, openTask, program, run, setProgram, toml } from "../support/course.mjs";
+import { checks, openAsOnePage, openTask, program, run, setProgram, toml } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { LAPTOP, link, part, says } from "../support/session.mjs";
 
@@ -33,7 +33,7 @@ test("a term opens its definition, and the glossary finds it", async ({ page, op
 
 test("an uncaught KeyError fails a run, and earlier progress stays", async ({ page, open }) => {
   const solution = program("01-messages/echo", "solution");
-  await openTask(page, open, "01-messages/echo");
+  await openAsOnePage(page, open, "01-messages/echo");
   await setProgram(page, solution);
   await run(page);
   await setProgram(page, `${solution}\n\n@node.start\ndef broken():\n    return {}["x"]\n`);

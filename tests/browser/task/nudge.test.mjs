@@ -1,7 +1,7 @@
 // Tests the help that a learner asks for after a failure: the nudges, and the failure as text.
 
 import { assertAccessible } from "../support/accessibility.mjs";
-import { mistakes, openTask, program, run, setProgram, showReading, toml } from "../support/course.mjs";
+import { mistakes, openAsOnePage, openTask, program, run, setProgram, showReading, toml } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { CLIPBOARD, PHONE, SMALL_LAPTOP, WHOLE, button, part, says } from "../support/session.mjs";
 
@@ -26,7 +26,7 @@ async function copyAsText(page) {
 }
 
 test("a known mistake and its cure each wait for a press, and hints follow them", async ({ page, open }) => {
-  await openTask(page, open, COMMIT);
+  await openAsOnePage(page, open, COMMIT);
   await runText(page, HALF);
   await says(page, "verdict-sentence", "only 2 of 4 nodes store");
   await button(part(page, "verdict"), "Explain").click();
@@ -44,7 +44,7 @@ test("a known mistake and its cure each wait for a press, and hints follow them"
 }, SMALL_LAPTOP);
 
 test("a nudge stays until a Run fails differently", async ({ page, open }) => {
-  await openTask(page, open, COMMIT);
+  await openAsOnePage(page, open, COMMIT);
   await runText(page, HALF);
   await part(page, "nudge").click();
   await runText(page, `${HALF}\n# No cure.\n`);
@@ -73,7 +73,7 @@ test("on a phone, an unknown mistake gets the next hint, until none is left", as
 }, PHONE);
 
 test("a hint begins with the function whose replacement makes the run pass, also on a phone", async ({ page, open }) => {
-  await open(`#/${COMMIT}`);
+  await openAsOnePage(page, open, COMMIT);
   await showReading(page, "Hints");
   await runText(page, program(COMMIT, "solution").replace(/^def learn_commit\(.*\n/m, "$&    return\n"));
   await expect(part(page, "nudge")).toBeVisible();
@@ -92,7 +92,7 @@ test("the nudge of a project is a hint of its stage", async ({ page, open }) => 
 });
 
 test("Copy as text has the contract, the program that ran and the failure, but no help", async ({ page, open }) => {
-  await openTask(page, open, COMMIT);
+  await openAsOnePage(page, open, COMMIT);
   await runText(page, HALF);
   await part(page, "nudge").click();
   await setProgram(page, "# Edited since.\n");

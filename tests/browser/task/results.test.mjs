@@ -1,7 +1,7 @@
 // Tests what the page shows after an exception, after printing and after success.
 
 import { assertAccessible } from "../support/accessibility.mjs";
-import { openTask, program, run, setProgram, showAllResults, showColumn, showReading } from "../support/course.mjs";
+import { openAsOnePage, openTask, program, run, setProgram, showAllResults, showColumn, showReading } from "../support/course.mjs";
 import { MOVING } from "../support/frames.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { LAPTOP, PHONE, WHOLE, button, clock, part, says } from "../support/session.mjs";
@@ -12,7 +12,7 @@ const RAISES = handler('json.loads(text)["type"]', "pass");
 const activeLine = (page, editor) => part(page, editor).locator(".cm-focused .cm-activeLine");
 
 async function runProgram(page, open, text, task = ECHO) {
-  await open(`#/${task}`);
+  await openAsOnePage(page, open, task);
   await setProgram(page, text);
   await run(page);
 }

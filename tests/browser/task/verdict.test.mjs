@@ -1,7 +1,7 @@
 // Tests the verdict's card, the show after a pass, and the list of steps.
 
 import { assertAccessible } from "../support/accessibility.mjs";
-import { openTask, program, run, setProgram, showColumn } from "../support/course.mjs";
+import { openAsOnePage, openTask, program, run, setProgram, showColumn } from "../support/course.mjs";
 import { workerDelays } from "../support/delays.mjs";
 import { MOVING } from "../support/frames.mjs";
 import { expect, test } from "../support/harness.mjs";
@@ -13,7 +13,7 @@ import { ECHO, storeRecords } from "../support/work.mjs";
 const COMMIT = "07-consensus/commit-index";
 
 async function runProgram({ page, open }, task, text) {
-  await openTask(page, open, task);
+  await openAsOnePage(page, open, task);
   await setProgram(page, text);
   await run(page);
 }
@@ -27,7 +27,7 @@ test("the story of a failure keeps the five nodes of its run", async ({ page, op
 }, SMALL_LAPTOP);
 
 test("the verdict invites to a Run, and keeps its evidence while the learner edits", async ({ page, open }) => {
-  await openTask(page, open, COMMIT);
+  await openAsOnePage(page, open, COMMIT);
   await says(page, "verdict-label", "Press Run to test your program");
   await run(page);
   await setProgram(page, "# Mending.\n");
@@ -37,7 +37,7 @@ test("the verdict invites to a Run, and keeps its evidence while the learner edi
 }, SMALL_LAPTOP);
 
 test("a half-done program sees what it has mended", async ({ page, open }) => {
-  await openTask(page, open, COMMIT);
+  await openAsOnePage(page, open, COMMIT);
   await run(page);
   await says(page, "all-results", "1 of 6 passed");
   await setProgram(page, `${program(COMMIT, "solution")}\n\ndef learn_commit(leader_commit, match):\n    pass\n`);
@@ -144,9 +144,9 @@ test("the header leads to the neighbours, and lists the path with the passed ste
   await part(page, "steps-button").press("Enter");
   const list = part(page, "step-list");
   await expect(list.locator("a:has([data-standing=passed])")).toHaveAttribute("href", `#/${ECHO}?road=short`);
-  await expect(list.locator("[aria-current]")).toHaveAttribute("href", "#/01-messages/init");
+  await expect(list.locator("[aria-current]")).toHaveAttribute("href", "#/01-messages/init?road=short");
   await assertAccessible(page);
-  await list.locator(`a[href="#/${COMMIT}"]`).click();
+  await list.locator(`a[href="#/${COMMIT}?road=short"]`).click();
   await says(page, "steps-button", "24 of 33");
   await expect(list).toHaveCount(0);
 }, SMALL_LAPTOP);

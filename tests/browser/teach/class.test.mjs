@@ -60,7 +60,7 @@ test.always("an assignment is made, solved without help, handed in and graded", 
   await expect(page.locator(".verdict-buttons > *"), "there is no nudge").toHaveText([/Explain|Debug/, "Copy as text"]);
   await setProgram(page, program(ECHO, "solution"));
   await run(page);
-  await expect(part(page, "solved").getByRole("link")).toHaveAttribute("href", "#/projects/broadcast?stage=2");
+  await expect(part(page, "solved").getByRole("link")).toHaveAttribute("href", "#/projects/broadcast?stage=2&road=assignment");
   await expect(part(page, "solved").locator("button", { hasText: "solution" })).toHaveCount(0);
   await part(page, "steps-button").click();
   await link(page, "Lab</b> 1").click();

@@ -33,7 +33,7 @@ test("loading a file keeps the work that is there", async ({ page, open }) => {
   await setProgram(page, "# here");
   await storeRecords(page, { [`progress:${ECHO}`]: { seeds: 3, tried: true } });
   const file = backupOf({ [ECHO]: work("# there"), "99-later/task": work("# later") });
-  assert.match(await loadBackup(page, file), /2 tasks.*more than one version.*echo/s);
+  assert.match(await loadBackup(page, file), /2 tasks.*more than one version.*Echo server/s);
   assert.match(await loadBackup(page, file), /already has everything/);
   await waitForProgram(page, "# here");
   await page.locator("[data-test=other-versions]").waitFor();

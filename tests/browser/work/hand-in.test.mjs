@@ -79,6 +79,9 @@ const EARLIER_FORMATS = {
   6: "Your pass is from another version of Netsplit",
 };
 
+// The backups of these formats had no road, but their storage had one.
+const ROADS = { 5: { path: "", step: "projects/unique-ids" } };
+
 for (const [format, remark] of Object.entries(EARLIER_FORMATS)) {
   const { storage, backup } = JSON.parse(readFileSync(new URL(`format-${format}.json`, import.meta.url), "utf8"));
   for (const source of ["storage", "backup"]) {
@@ -89,7 +92,7 @@ for (const [format, remark] of Object.entries(EARLIER_FORMATS)) {
       await openAssignment(page, open);
       await says(page, "hand-in-task", remark);
       await expectPassed(page, 0);
-      expect(await saveBackup(page)).toEqual(backup);
+      expect(await saveBackup(page)).toEqual({ ...backup, road: source === "storage" ? ROADS[format] : undefined });
       await open("#/course");
       await waitForSolved(page, 1);
     });
