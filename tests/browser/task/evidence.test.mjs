@@ -88,3 +88,18 @@ test("on a phone, the run as text leaves the data its room above the player", as
   await page.locator(".cluster-text tr").last().scrollIntoViewIfNeeded();
   await expect(page.locator(".cluster-text tr").last()).toBeInViewport();
 }, PHONE);
+
+test("on a phone, the legend and the text leave the cluster whole, and shrink no picture", async ({ page, open }) => {
+  await openTask(page, open, "03-gossip/flood");
+  await run(page);
+  await showColumn(page, "run");
+  const picture = page.locator(".run-pane .cluster-picture");
+  for (const name of ["Legend", "As text"]) {
+    await expect(picture).toBeVisible();
+    await fromMenu(page, name);
+    await expect(picture).toBeHidden();
+    const [arena, caption] = await Promise.all([page.locator(".run-pane .arena"), part(page, "caption")].map((box) => box.boundingBox()));
+    expect(arena.y + arena.height).toBeLessThanOrEqual(caption.y);
+    await fromMenu(page, name);
+  }
+}, PHONE);
