@@ -95,7 +95,7 @@ pub struct DemoOnward {
     pub next: Option<Destination>,
     /// The road's words about this step.
     pub note: Html,
-    /// If the address names no road, these lead to the same demo on each road that has it.
+    /// If the address names no road, these lead on along each road that has the demo.
     pub roads: Vec<Destination>,
 }
 
@@ -119,14 +119,14 @@ pub fn WaysOn(WaysOnProps { demo }: &WaysOnProps) -> Html {
             // The card of a challenge has no room for both.
             if next.is_none() || !demo.card.is_challenge() { <Link to={list}>{ all }</Link> }
             if let Some(Destination { to, title }) = next { <Link {to} classes="button is-primary next-link">{ title }</Link> }
-            { roads_through(&roads) }
+            { roads_through(roads::GO_ON_WITH, &roads) }
         </OnSite>
     }
 }
 
-pub fn roads_through(roads: &[Destination]) -> Option<Html> {
+pub fn roads_through(label: &str, roads: &[Destination]) -> Option<Html> {
     let link = |Destination { to, title }: &Destination| html! { <>{ " " }<Link to={to.clone()}>{ title }</Link></> };
     (!roads.is_empty()).then(|| {
-        html! { <small class="roads-through" data-test="roads-through">{ roads::through(roads.len()) }{ for roads.iter().map(link) }</small> }
+        html! { <small class="roads-through" data-test="roads-through">{ label }{ for roads.iter().map(link) }</small> }
     })
 }

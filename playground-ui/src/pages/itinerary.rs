@@ -9,6 +9,7 @@ use crate::components::{Icon, IconKind};
 use crate::hooks::use_course_progress;
 use crate::state::{CourseProgress, CourseTask};
 use crate::store::{self, RoadMark};
+use crate::strings::roads::STEP_OF;
 use crate::strings::{classroom, course, project, task as texts};
 use links::Assignment;
 use std::ops::Range;
@@ -170,9 +171,20 @@ fn road_title(path: &LearningPath) -> &str {
 }
 
 /// Returns the links to a step on each road that has it.
-pub fn roads_with(progress: &CourseProgress, id: &str) -> Vec<Destination> {
+fn roads_with(progress: &CourseProgress, id: &str) -> Vec<Destination> {
     let paths = progress.course.paths.iter().filter(|path| position_on(path, id).is_some());
     paths.map(|path| Destination::new(Address::on_road(id, &path.slug), road_title(path))).collect()
+}
+
+/// Returns where Next leads from a finished step, on each road that has it.
+pub fn roads_after(progress: &CourseProgress, id: &str) -> Vec<Destination> {
+    let onward = |(index, path): (usize, &LearningPath)| {
+        let position = position_on(path, id)?;
+        let stop = RoadStop { path: index, position, step: id.to_owned(), was_open: false };
+        let Itinerary { next, list, .. } = along_path(progress, &stop, "");
+        Some(Destination::new(next.unwrap_or(list).to, road_title(path)))
+    };
+    progress.course.paths.iter().enumerate().filter_map(onward).collect()
 }
 
 pub fn along_path(progress: &CourseProgress, stop: &RoadStop, title: &str) -> Itinerary {
@@ -344,7 +356,7 @@ pub fn next_links(Itinerary { next, next_label, projects, roads, .. }: &Itinerar
             <nav class="lesson-next" aria-label={*next_label}>
                 { for next.iter().map(|next| link(next_label, next)) }
                 { for projects.iter().map(|next| link(project::PROJECT, next)) }
-                { roads_through(roads) }
+                { roads_through(STEP_OF, roads) }
             </nav>
         }
     })

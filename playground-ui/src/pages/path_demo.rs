@@ -3,7 +3,7 @@
 
 use super::demo::{DemoPage, may_play_at_once};
 use super::frame::SlugProps;
-use super::itinerary::{along_path, breadcrumbs, roads_with, use_road_stop};
+use super::itinerary::{along_path, breadcrumbs, roads_after, use_road_stop};
 use super::kinds::section_of;
 use crate::address::{Destination, Route};
 use crate::browser::window;
@@ -45,7 +45,7 @@ pub fn PathDemo(SlugProps { slug }: &SlugProps) -> Html {
         },
         (None, Some(progress)) => DemoOnward {
             next: next_game(&progress.course, slug),
-            roads: roads_with(progress, &id),
+            roads: roads_after(progress, &id),
             ..DemoOnward::default()
         },
         (None, None) => DemoOnward::default(),

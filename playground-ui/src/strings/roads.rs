@@ -86,6 +86,5 @@ pub fn bugs(count: usize) -> String {
     format!("{} to find", pluralize(count, "bug"))
 }
 
-pub const fn through(roads: usize) -> &'static str {
-    if roads == 1 { "This is a step of the road:" } else { "This is a step of the roads:" }
-}
+pub const STEP_OF: &str = "This is a step of:";
+pub const GO_ON_WITH: &str = "Go on with:";

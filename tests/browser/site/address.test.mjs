@@ -67,7 +67,9 @@ test("a demo that is finished off the roads counts on them, and its steps add no
   const entries = await historyLength(page);
   await finishDemo(page);
   expect(await historyLength(page)).toBe(entries);
-  await link(part(page, "roads-through"), consistent.title).waitFor();
+  const onward = link(part(page, "roads-through"), consistent.title);
+  await expect(onward).toHaveAttribute("href", /[?&]road=consistent/);
+  await expect(onward, "the link goes on, and doesn't repeat the demo").not.toHaveAttribute("href", new RegExp(secondDemo));
   await open("#/course/consistent");
   await expect(page.locator(".road > [data-solved=true]")).toHaveAttribute("data-task", secondDemo);
 }, LAPTOP);
