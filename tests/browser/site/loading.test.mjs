@@ -19,6 +19,8 @@ async function assertRuns(page, open) {
 test("the simulator is compiled while it downloads", async ({ page, open }) => {
   await page.addInitScript(() => delete WebAssembly.compile);
   await addWorkerScript(page, () => delete WebAssembly.compile);
+  // A lesson in parts loads more of the app, which is compiled after its download. A passed task opens as one page.
+  await page.addInitScript(() => localStorage.setItem("netsplit:1:progress:01-messages/echo", JSON.stringify({ seeds: 3, tried: true })));
   await assertRuns(page, open);
 }, WITH_COPY);
 

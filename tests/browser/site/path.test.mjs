@@ -111,8 +111,8 @@ test("a first step with a question waits for the prediction", async ({ page, ope
 test(`after a failed Run, every task of the path shows at most ${CONTROLS_MAX} controls around its lesson`, async ({ page, open }) => {
   for (const task of lessons) {
     await open(`#/${onRoad(task)}`);
-    await readAsOnePage(page);
     await expect(page.locator("#page-title")).toHaveText(toml(`${task}/task`).title);
+    await readAsOnePage(page);
     await setProgram(page, `${program(task, "starter")}\n# Mine.\n`);
     await run(page);
     await part(page, "arena").waitFor();

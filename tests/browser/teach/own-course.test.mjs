@@ -39,7 +39,7 @@ test("serve shows an unfinished task beside ours, and a reload shows each change
     expect(await build(), "an offline copy must not hide the change").not.toBe(before);
     await page.goto(`${url}#/search`);
     await page.getByRole("searchbox").fill("zebra");
-    await expect(part(page, "search")).toContainText("zebra");
+    await says(page, "search", "Found 2 results");
     await expect(part(page, "search")).not.toContainText("Third-party");
     await part(page, "search").locator('[data-task="01-mine/double"] a').click();
     await setProgram(page, readFileSync(join(cwd, TASK, "solution.py"), "utf8"));
