@@ -1,7 +1,7 @@
 // Tests the help that a learner asks for after a failure: the nudges, and the failure as text.
 
 import { assertAccessible } from "../support/accessibility.mjs";
-import { mistakes, openAsOnePage, openTask, program, run, setProgram, showReading, toml } from "../support/course.mjs";
+import { mistakes, openAsOnePage, openTask, program, readAsOnePage, run, setProgram, showReading, toml } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { CLIPBOARD, PHONE, SMALL_LAPTOP, WHOLE, button, part, says } from "../support/session.mjs";
 
@@ -73,7 +73,8 @@ test("on a phone, an unknown mistake gets the next hint, until none is left", as
 }, PHONE);
 
 test("a hint begins with the function whose replacement makes the run pass, also on a phone", async ({ page, open }) => {
-  await openAsOnePage(page, open, COMMIT);
+  await open(`#/${COMMIT}`);
+  await readAsOnePage(page);
   await showReading(page, "Hints");
   await runText(page, program(COMMIT, "solution").replace(/^def learn_commit\(.*\n/m, "$&    return\n"));
   await expect(part(page, "nudge")).toBeVisible();
