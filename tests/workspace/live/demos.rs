@@ -211,11 +211,8 @@ fn a_copy_of_each_demo_stands_alone_and_fits_into_a_link() {
             (node.module, node.options) = Default::default();
         }
         assert!(links::encode_bytes(demo.to_text().as_bytes()).len() <= links::LINK_BYTES_MAX, "{slug}");
-        assert_eq!(
-            (copy.start, copy.steps, copy.buttons),
-            (tracks::demo::DemoStart::Cluster(expected), demo.steps, demo.buttons),
-            "{slug}"
-        );
+        assert_eq!((copy.cluster(), &copy.card.kind), (Some(&expected), &demo.card.kind), "{slug}");
+        assert_eq!((copy.steps, copy.buttons), (demo.steps, demo.buttons), "{slug}");
     }
 }
 
