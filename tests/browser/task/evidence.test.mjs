@@ -90,7 +90,7 @@ test("on a phone, the run as text leaves the data its room above the player", as
 }, PHONE);
 
 test("on a phone, the legend and the text leave the cluster whole, and shrink no picture", async ({ page, open }) => {
-  await openTask(page, open, "03-gossip/flood");
+  await open("#/03-gossip/flood");
   await run(page);
   await showColumn(page, "run");
   const picture = page.locator(".run-pane .cluster-picture");
