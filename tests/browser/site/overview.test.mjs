@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { assertAccessible } from "../support/accessibility.mjs";
-import { failureReason, openTask, program, run, sampledTasks, setProgram, tasks, toml, tracks } from "../support/course.mjs";
+import { failureReason, openTask, program, readAsOnePage, run, sampledTasks, setProgram, tasks, toml, tracks } from "../support/course.mjs";
 import { rendered } from "../support/frames.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { searchField as field } from "../support/search.mjs";
@@ -129,10 +129,11 @@ test("every link to the next task stays on the list that the learner chose", asy
   await part(page, "path").locator(`[data-task="${path[skip]}"] a`).click();
   await part(page, "lesson").waitFor();
   await page.reload();
+  await readAsOnePage(page);
   await setProgram(page, program(path[skip], "solution"));
   await run(page);
   await expect(page.locator(".crumb-task")).toContainText(`${skip + 1} of ${path.length}`);
-  await expect.poll(targets).toEqual(Array(3).fill(`#/${path[skip + 1]}`));
+  await expect.poll(targets).toEqual(Array(3).fill(`#/${path[skip + 1]}?road=short`));
   await open();
   await says(page, "start", `Continue: ${titleOf(path[skip + 1])}`);
   await open(`#/${path[skip].split("/")[0]}`);
@@ -150,7 +151,7 @@ test("a further path keeps its own order, and a track marks its electives", asyn
   await part(page, "path-cockroachdb").waitFor();
   await page.locator(`[data-task="${path[1]}"] a`).click();
   await expect(page.locator(".crumb-position")).toContainText(title);
-  await expect(page.locator(".next-link")).toHaveAttribute("href", `#/${path[2]}`);
+  await expect(page.locator(".next-link")).toHaveAttribute("href", `#/${path[2]}?road=cockroachdb`);
   await open("#/04-wire");
   const marked = part(page, "track-tasks").locator("[data-task]", { hasText: "Elective" });
   await expect(marked).toHaveCount(toml("04-wire/track").electives.length);
