@@ -87,3 +87,34 @@ pub fn is_single_file() -> bool {
     let boot = document().and_then(|document| document.get_element_by_id("boot"));
     boot.is_some_and(|script| !script.has_attribute("src"))
 }
+
+#[wasm_bindgen]
+extern "C" {
+    type WakeLockSentinel;
+
+    /// This is missing on plain HTTP.
+    #[wasm_bindgen(js_namespace = ["navigator", "wakeLock"], js_name = request, catch)]
+    async fn request_wake_lock(kind: &str) -> Result<JsValue, JsValue>;
+
+    #[wasm_bindgen(method)]
+    fn release(this: &WakeLockSentinel);
+}
+
+/// Keeps the screen awake until it is dropped.
+pub struct WakeLock(WakeLockSentinel);
+
+impl WakeLock {
+    /// A browser refuses on a low battery. A frame may not ask, so it leaves this to the slides around it.
+    pub async fn request() -> Option<Self> {
+        if is_framed() {
+            return None;
+        }
+        request_wake_lock("screen").await.ok().map(|lock| Self(lock.unchecked_into()))
+    }
+}
+
+impl Drop for WakeLock {
+    fn drop(&mut self) {
+        self.0.release();
+    }
+}

@@ -5,9 +5,12 @@
 //! page, and holds shared code once (`tracks::TrackPack`). The course's first task also has a small pack of its own.
 //! The search arrives when the learner types.
 
+use crate::browser::is_single_file;
 use crate::fetch::{self, Freshness};
+use crate::host::PageHost;
 use crate::search::SiteSearch;
 use crate::store;
+use crate::strings::posts::{POSTS, SitePost};
 use serde::de::DeserializeOwned;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -15,13 +18,24 @@ use std::rc::Rc;
 use tracks::demo::{DEMO_INDEX_NAME, Demo, DemoCard, DemoPack, demo_pack_name};
 use tracks::manual::MANUAL_NAME;
 use tracks::search::SEARCH_INDEX_NAME;
-use tracks::{Course, PACKS_FOLDER, Track, TrackPack};
+use tracks::{Course, PACKS_FOLDER, Roads, Task, Track, TrackPack};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ContentError {
     NotFound,
     /// The download or the decoding failed, for this reason.
     FetchFailed(String),
+}
+
+/// Returns the posts of a site with these demos. Posts embed our own demos, and a single file has no other pages.
+pub fn site_posts(demos: &[DemoCard]) -> &'static [SitePost] {
+    let has_our_demos = demos.iter().any(|demo| !demo.is_third_party);
+    if has_our_demos && !is_single_file() { &POSTS } else { &[] }
+}
+
+/// Returns the path of one of the site's screenshots. A single file has none.
+pub fn screenshot(name: &str, theme: &str) -> Option<String> {
+    (!is_single_file()).then(|| format!("pictures/{name}-{theme}.png"))
 }
 
 /// Clones share the same cache.
@@ -34,6 +48,7 @@ pub struct CourseLoader {
 struct CourseCache {
     course: Option<Rc<Course>>,
     search: Option<Rc<SiteSearch>>,
+    roads: Option<Rc<Roads>>,
     /// The keys are the names of the packs.
     tracks: BTreeMap<String, Rc<Track>>,
 }
@@ -66,12 +81,31 @@ impl CourseLoader {
         Ok(Rc::clone(self.cache.borrow_mut().search.insert(search)))
     }
 
+    /// Returns the labels and pictures of the page Course.
+    pub async fn roads(&self) -> Result<Rc<Roads>, ContentError> {
+        let cached = self.cache.borrow().roads.clone();
+        let roads = match cached {
+            Some(roads) => roads,
+            None => Rc::new(fetch_pack(tracks::ROADS_NAME).await?),
+        };
+        Ok(Rc::clone(self.cache.borrow_mut().roads.insert(roads)))
+    }
+
+    pub async fn task(&self, id: &str) -> Result<Rc<Task>, ContentError> {
+        let known = self.course().await?.task_ids();
+        // A player keeps the tracks of its earlier posts under their old numbers.
+        let id = tracks::renumbered(id, &known).filter(|_| PageHost::current().has_site).unwrap_or(id);
+        let (track, _) = id.split_once('/').expect("the ID of a task names its track");
+        let track = self.track(track).await?;
+        track.tasks.iter().find(|task| task.id == id).cloned().map(Rc::new).ok_or(ContentError::NotFound)
+    }
+
     /// Returns a track with all its tasks. It checks the index first, so that a mistyped URL isn't reported
     /// as a network error.
     pub async fn track(&self, slug: &str) -> Result<Rc<Track>, ContentError> {
         let is_listed = self.course().await?.tracks.iter().any(|track| track.slug == slug);
         // A player also has the tracks of its earlier posts, which may be from another course than its index.
-        if !is_listed && crate::host::PageHost::current().has_site {
+        if !is_listed && PageHost::current().has_site {
             return Err(ContentError::NotFound);
         }
         self.track_in(tracks::pack_name(slug)).await
@@ -84,7 +118,7 @@ impl CourseLoader {
         // A task's page resumes the hunts of its whole track.
         let has_hunt = || course.task_ids().iter().any(|id| store::UnfinishedHunt::load(id).is_some());
         let has_track = self.cache.borrow().tracks.contains_key(&tracks::pack_name(slug));
-        if is_first && !has_track && !crate::browser::is_single_file() && !has_hunt() {
+        if is_first && !has_track && !is_single_file() && !has_hunt() {
             return self.track_in(tracks::FIRST_TASK_NAME.to_owned()).await;
         }
         self.track(slug).await

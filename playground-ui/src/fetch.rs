@@ -6,7 +6,7 @@ use js_sys::{Promise, Reflect, Uint8Array, WebAssembly};
 use std::cell::Cell;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{RequestCache, RequestInit, Response};
+use web_sys::{HtmlElement, RequestCache, RequestInit, Response};
 
 /// Returns the build ID from index.html, or an empty string if the build didn't insert one.
 pub fn build_id() -> String {
@@ -78,6 +78,7 @@ async fn preloaded<T: JsCast>(name: &str) -> Option<T> {
 
 /// Returns the text that `www/start` has loaded under this name, once.
 pub fn preloaded_text(name: &str) -> Option<String> {
+    crate::browser::window()?;
     take_preloaded(name).ok()?.as_string()
 }
 
@@ -89,6 +90,25 @@ pub async fn second_file(slug: &str) -> Option<String> {
 /// Returns the worker that has preloaded the binary `name`, once. It reports that it is ready, as a new one does.
 pub fn started_worker(name: &str) -> Option<web_sys::Worker> {
     take_preloaded(name).ok()?.dyn_into().ok()
+}
+
+/// Adds a style sheet or a script to the page. Returns `None` if nothing has to arrive.
+pub fn attach(name: &str) -> Option<JsFuture> {
+    prerender::note_file(name);
+    let is_style = name.ends_with(".css");
+    // A single file has all styles inside.
+    let document = crate::browser::document().filter(|_| !(is_style && crate::browser::is_single_file()))?;
+    let [tag, kind, value, source] =
+        if is_style { ["link", "rel", "stylesheet", "href"] } else { ["script", "type", "module", "src"] };
+    let element: HtmlElement = document.create_element(tag).expect("the tag is valid").unchecked_into();
+    element.set_attribute(kind, value).expect("the name is valid");
+    element.set_attribute(source, &url(name)).expect("the name is valid");
+    let loaded = Promise::new(&mut |resolve, reject| {
+        element.set_onload(Some(&resolve));
+        element.set_onerror(Some(&reject));
+    });
+    document.head().expect("every page has a head").append_child(&element).expect("a head takes both");
+    Some(loaded.into())
 }
 
 thread_local! {

@@ -79,6 +79,10 @@ pub fn source() -> Option<Rc<dyn PageSource>> {
     INPUT.with_borrow(|input| input.as_ref().map(|(_, source)| Rc::clone(source)))
 }
 
+pub fn recording() -> Option<SharedRecording> {
+    source()?.recording()
+}
+
 pub fn note_title(title: &str) {
     if IS_ACTIVE {
         OUTPUT.with_borrow_mut(|page| page.title = title.to_owned());

@@ -73,10 +73,8 @@ fn digest_of(data: &impl Serialize) -> Digest {
 impl DemoRecording {
     /// Returns the recording that an embed has loaded together with the app.
     pub fn of_embed() -> Option<Rc<Self>> {
-        match prerender::source() {
-            Some(source) => Some(source.recording()?.0.downcast().expect("`decode` has made it")),
-            None => Self::in_file(&fetch::preloaded_text(embeds::FILE)?),
-        }
+        let shared = prerender::recording().map(|shared| shared.0.downcast().expect("`decode` has made it"));
+        shared.or_else(|| Self::in_file(&fetch::preloaded_text(embeds::FILE)?))
     }
 
     /// Fetches the recording of one of the site's demos, if the site has such files and can be reached.

@@ -88,6 +88,12 @@ pub fn OnSite(props: &ChildrenProps) -> Html {
     html! { if PageHost::current().has_site { { props.children.clone() } } }
 }
 
+/// Its children complete a page, so an embed leaves them out.
+#[component]
+pub fn OnPage(props: &ChildrenProps) -> Html {
+    html! { if !PageHost::current().is_embed() { { props.children.clone() } } }
+}
+
 /// The context of one of the site's demos, which says what comes after it.
 #[derive(Clone, PartialEq, Default)]
 pub struct DemoOnward {

@@ -21,7 +21,7 @@ pub mod sequence;
 mod session;
 mod standing;
 
-pub use cluster::{ClusterLegend, ClusterPick, ClusterStill, ClusterText};
+pub use cluster::{ClusterLegend, ClusterPick, ClusterStill, ClusterText, day_stills};
 pub use controls::code::CodeBlock;
 pub use controls::copy::{CopyButton, copy};
 pub use controls::dialog::Dialog;
@@ -30,7 +30,7 @@ pub use controls::file_button::FileButton;
 pub use controls::icon::{Icon, IconKind, MAGNIFIER, icon_button};
 pub use controls::markdown::render_code_spans;
 pub use controls::message::{protect_code, render_message};
-pub use controls::more::{InMenu, MenuGroup, with_menu};
+pub use controls::more::{InMenu, MenuGroup, use_has_menu, with_menu};
 pub use controls::notice::{Notice, NoticeLevel, elective_tag, load_failure, third_party_tag};
 pub use controls::pane::pane_tab;
 pub use controls::plain_group::PlainGroup;
@@ -58,7 +58,7 @@ pub use header::backup::{BackupForm, lost_task_links};
 pub use header::footer::Footer;
 pub use header::hunts::{HuntEntry, HuntNews};
 pub use header::unsaved::UnsavedWins;
-pub use header::{DemoSection, Header, player_header};
+pub use header::{DemoSection, Header, player_header, use_page_menu};
 pub use lesson::Lesson;
 pub use lesson::figure::FigureContext;
 pub use lesson::hints::{Hints, hints_of};
@@ -89,7 +89,7 @@ pub use run_view::trace_tab::TraceTab;
 pub use session::{
     ActionDialog, BesideRun, DemoOnPath, GuidePanel, HeroSession, LiveFigure, LoopingScene, PrintedLines,
     ScenePair, SessionDebugger, SessionEditor, SessionPresenter, SessionProps, SessionSlider,
-    SessionTimeline, SessionView, SideTitle, StepMarksProps, latency_fields,
+    SessionTimeline, SessionView, SideTitle, StepMarksProps, latency_fields, waiting_session,
 };
 pub use standing::{
     achievement, open_bug_notice, standing_bar, standing_counts, standing_icon, standing_label,

@@ -7,12 +7,12 @@ pub use marks::{EditorMark, FunctionTag, TracedLine};
 
 use crate::fetch;
 use gloo::events::EventListener;
-use js_sys::Reflect;
 use serde::{Deserialize, Serialize};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::prelude::*;
-use web_sys::{Element, HtmlScriptElement, HtmlTextAreaElement};
+use wasm_bindgen_futures::spawn_local;
+use web_sys::{Element, HtmlTextAreaElement};
 use worker_api::{GivenFile, Submission};
 use yew::Callback;
 
@@ -139,33 +139,15 @@ impl PartialEq for EditorHandle {
 
 /// Loads the CodeMirror bundle unless it is already loaded. `on_done` receives whether it is available.
 pub fn load_bundle(on_done: Callback<bool>) {
-    if crate::prerender::IS_ACTIVE {
-        return crate::prerender::note_file(BUNDLE_PATH);
-    } else if is_loaded() {
-        return on_done.emit(true);
-    }
-    let document = crate::browser::document();
-    let script = document.as_ref().and_then(|document| document.create_element("script").ok());
-    let Some(script) = script.and_then(|script| script.dyn_into::<HtmlScriptElement>().ok()) else {
-        return on_done.emit(false);
-    };
-    let Some(head) = document.and_then(|document| document.head()) else {
-        return on_done.emit(false);
-    };
-    script.set_type("module");
-    script.set_src(&fetch::url(BUNDLE_PATH));
-    for event in ["load", "error"] {
-        let on_done = on_done.clone();
-        EventListener::once(&script, event, move |_| on_done.emit(is_loaded())).forget();
-    }
-    if head.append_child(&script).is_err() {
-        on_done.emit(false);
+    if is_loaded() {
+        on_done.emit(true);
+    } else if let Some(download) = fetch::attach(BUNDLE_PATH) {
+        spawn_local(async move { on_done.emit(download.await.is_ok() && is_loaded()) });
     }
 }
 
 fn is_loaded() -> bool {
-    Reflect::get(&js_sys::global(), &JsValue::from_str("netsplitEditor"))
-        .is_ok_and(|bundle| bundle.is_object())
+    crate::browser::window().is_some_and(|window| window.get("netsplitEditor").is_some())
 }
 
 impl EditorHandle {

@@ -45,19 +45,6 @@ fn use_updates(animator: &Animator, is_stale: Box<dyn Fn(&Animator) -> bool>) {
     });
 }
 
-/// An effect that changes how an animator looks. A still has no effects, so there it runs at once.
-#[hook]
-pub fn use_scene_effect<D, F>(dependencies: D, change: F)
-where
-    D: PartialEq + 'static,
-    F: Fn(&D) + 'static,
-{
-    if crate::prerender::IS_ACTIVE {
-        change(&dependencies);
-    }
-    use_effect_with(dependencies, change);
-}
-
 /// Runs the animator's clock while `node` is on screen.
 #[hook]
 pub fn use_clock(animator: &Animator, node: &NodeRef) {

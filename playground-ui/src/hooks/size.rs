@@ -1,5 +1,6 @@
 //! Tracks the size of an element with a `ResizeObserver`, and that of the screen with a media query.
 
+use super::AssumedSize;
 use super::resize::ResizeListener;
 use crate::browser::text_scale;
 use gloo::events::EventListener;
@@ -11,17 +12,6 @@ use yew::prelude::*;
 
 thread_local! {
     static TEXT_SCALE: Cell<f64> = Cell::new(text_scale());
-}
-
-/// A prerendered page can't measure anything, so this context names the likely size.
-#[derive(Clone, Copy, PartialEq)]
-pub struct AssumedSize(pub DrawnSize);
-
-pub fn with_assumed_size(size: DrawnSize, content: Html) -> Html {
-    if !crate::prerender::IS_ACTIVE {
-        return content;
-    }
-    html! { <ContextProvider<AssumedSize> context={AssumedSize(size)}>{ content }</ContextProvider<AssumedSize>> }
 }
 
 /// Returns the width and height of `node` in pixels, or `fallback` until it has been measured.

@@ -1,7 +1,6 @@
 //! Tells components when the stored work may have changed, and warns before unsaved work is lost.
 
-use crate::address::{self, Address, Route};
-use crate::store::{self, StoragePlace, TaskProgress};
+use crate::store::{self, TaskProgress};
 use gloo::events::{EventListener, EventListenerOptions};
 use worker_api::SEEDS_PER_RUN;
 use yew::prelude::*;
@@ -60,21 +59,13 @@ pub fn use_choice_count() -> u32 {
     use_event_count(&[CHOICE_EVENT])
 }
 
-/// Loads the site again at its home page, because an address can hold a program. An embed keeps its address.
-pub fn restart() {
-    if store::place() != StoragePlace::Frame {
-        Address::from(Route::Home).open();
-    }
-    address::reload();
-}
-
 /// Starts the page afresh when the work was removed from this browser, so that no tab still shows it.
 #[hook]
 pub fn use_restart_after_removal() {
     use_effect_with((), |()| {
         let follow = |_: &Event| {
             if store::was_removed() {
-                restart();
+                store::restart();
             }
         };
         let listen = |event| Some(EventListener::new(&crate::browser::window()?.into(), event, follow));
@@ -104,8 +95,7 @@ pub fn use_event_count(events: &'static [&'static str]) -> u32 {
     current
 }
 
-/// Makes the browser ask before it closes a page whose work exists only in memory. An embed never
-/// keeps a reader from leaving the article.
+/// Makes the browser ask before it closes a page whose work exists only in memory.
 #[hook]
 pub fn use_unload_warning() {
     use_effect_with((), |()| {
@@ -113,7 +103,7 @@ pub fn use_unload_warning() {
         let listener = crate::browser::window().map(|window| {
             EventListener::new_with_options(&window, "beforeunload", options, |event| {
                 store::save_waiting();
-                if store::has_unsaved_work() && store::place() != StoragePlace::Frame {
+                if store::warns_before_leaving() {
                     event.prevent_default();
                     // Before version 119, Chrome asks only if this is set.
                     let _ = js_sys::Reflect::set(event, &"returnValue".into(), &true.into());

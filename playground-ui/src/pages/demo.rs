@@ -12,7 +12,7 @@ use super::glossary::with_glossary;
 use super::kinds::files_of;
 use super::{AppPart, Lazy, PartProps};
 use crate::address::{Parameter, Route, use_address, use_visit};
-use crate::components::frame::OnSite;
+use crate::components::frame::{OnPage, OnSite};
 use crate::components::lazy::lazy;
 use crate::components::{
     BesideRun, DemoOnPath, GuidePanel, Notice, NoticeLevel, SessionView, TextWithTerms, load_failure,
@@ -93,9 +93,9 @@ pub fn SharedDemoPage() -> Html {
         Ok(LinkedDemo { demo, text }) => {
             let onclick = move |_| store::demos::add(&text).open();
             let footer = html! {
-                if !PageHost::current().is_embed() {
+                <OnPage>
                     <OnSite><p class="session-verdict">{ common::THIRD_PARTY_TITLE }{ " " }<button type="button" class="link" {onclick}>{ authoring::COPY }</button></p></OnSite>
-                }
+                </OnPage>
             };
             any_demo(DemoProps { demo, route: Route::SharedDemo, footer })
         }
@@ -118,7 +118,7 @@ fn AnyDemo(props: &DemoProps) -> Html {
     html! {
         <>
             { content }
-            if !PageHost::current().is_embed() && !demo.text.is_empty() { { lazy(AppPart::DemoText, DemoExplanationProps { demo }) } }
+            if !demo.text.is_empty() { <OnPage>{ lazy(AppPart::DemoText, DemoExplanationProps { demo }) }</OnPage> }
         </>
     }
 }

@@ -3,10 +3,10 @@
 use super::demo::{loading, session_heading};
 use super::outdated::UnlessOutdated;
 use crate::address::{Link, Route};
-use crate::browser::is_single_file;
 use crate::components::{DataDrawing, Footer, Header, Notice, NoticeLevel, load_failure};
+use crate::content::site_posts;
 use crate::hooks::{FetchState, Fetched, use_demo_list, use_page};
-use crate::strings::posts::{POSTS, SitePost};
+use crate::strings::posts::SitePost;
 use crate::strings::session::{demos as texts, sandbox};
 use crate::strings::{authoring, challenge, linearizable, puzzle};
 use picture::DrawingOptions;
@@ -88,12 +88,6 @@ fn groups(demos: &[DemoCard]) -> Html {
 
 fn demo_card(demo: &DemoCard) -> Html {
     card(Route::demo(&demo.slug), &demo.title, &demo.summary, Some(demo))
-}
-
-/// Returns the posts of a site with these demos. Posts embed our own demos, and a single file has no other pages.
-pub fn site_posts(demos: &[DemoCard]) -> &'static [SitePost] {
-    let has_our_demos = demos.iter().any(|demo| !demo.is_third_party);
-    if has_our_demos && !is_single_file() { &POSTS } else { &[] }
 }
 
 fn post_card(post: &SitePost) -> Html {

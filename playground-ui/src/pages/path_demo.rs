@@ -10,7 +10,7 @@ use crate::browser::window;
 use crate::components::dom::find_in_page;
 use crate::components::frame::DemoOnward;
 use crate::components::{
-    DemoOnPath, DemoSection, Header, InMenu, MenuGroup, StepMarksProps, markdown, with_menu,
+    DemoOnPath, DemoSection, Header, InMenu, MenuGroup, StepMarksProps, markdown, use_page_menu, with_menu,
 };
 use crate::hooks::use_course_progress;
 use crate::session::{LiveSession, SessionCommand, StepPhase};
@@ -29,7 +29,7 @@ pub fn PathDemo(SlugProps { slug }: &SlugProps) -> Html {
     let progress = progress.as_deref();
     let card = progress.and_then(|progress| progress.course.demos.iter().find(|demo| demo.slug == *slug));
     let section = DemoSection(card.map_or(Route::Demos, |card| section_of(&card.kind)));
-    let menu = use_node_ref();
+    let menu = use_page_menu();
     let marks = use_callback((), |props, ()| html! { <StepMarks ..props /> });
     let stop = use_road_stop(progress, &id);
     let itinerary = progress.zip(stop).map(|(progress, stop)| along_path(progress, &stop, ""));
@@ -50,7 +50,8 @@ pub fn PathDemo(SlugProps { slug }: &SlugProps) -> Html {
         },
         (None, None) => DemoOnward::default(),
     };
-    let page = with_menu(context.as_ref().map(|_| &menu), html! { <DemoPage slug={slug.clone()} /> });
+    let page =
+        with_menu(menu.as_ref().filter(|_| context.is_some()), html! { <DemoPage slug={slug.clone()} /> });
     html! {
         <ContextProvider<Option<DemoOnPath>> {context}>
             <ContextProvider<DemoOnward> context={onward}>

@@ -2,9 +2,9 @@
 
 use super::itinerary::destination_on;
 use crate::address::Destination;
+use crate::components::use_has_menu;
 use crate::components::{Icon, IconKind, dom, standing_icon, use_popup};
 use crate::hooks::use_course_progress;
-use crate::host::PageHost;
 use crate::strings::task as texts;
 use web_sys::Element;
 use yew::prelude::*;
@@ -26,7 +26,8 @@ pub fn StepMenu(props: &StepMenuProps) -> Html {
     let node = use_node_ref();
     let state = use_popup(&node, Some("a"));
     let is_open = *state;
-    if PageHost::current().is_embed() {
+    let has_menu = use_has_menu();
+    if !has_menu {
         return html! { <span class="crumb-title">{ &props.title }</span> };
     }
     html! {

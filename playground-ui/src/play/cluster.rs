@@ -7,16 +7,18 @@ use crate::strings::session::guide;
 use crate::strings::{cluster::PAUSE, common, presenter};
 use links::SessionLink;
 use picture::{DowntimeReason, SLOWDOWNS};
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use trace::Time;
 use tracks::demo::DemoCard;
 use tracks::lecture::StepRange;
-use worker_api::live::LiveAction;
+use worker_api::live::{LiveAction, SessionRecord};
 
 pub struct ClusterPlay {
     session: Rc<LiveSession>,
     pub skips_questions: Cell<bool>,
+    /// The last link to the viewer's own changes, and the record that it holds.
+    own_link: RefCell<Option<(SessionRecord, String)>>,
 }
 
 impl PartialEq for ClusterPlay {
@@ -63,11 +65,29 @@ enum ClusterAdvance {
 
 impl ClusterPlay {
     pub fn new(session: &Rc<LiveSession>) -> Self {
-        Self { session: Rc::clone(session), skips_questions: Cell::default() }
+        Self { session: Rc::clone(session), skips_questions: Cell::default(), own_link: RefCell::default() }
     }
 
     fn has_guide(&self) -> bool {
         self.session.state().is_guided() && !self.session.demo.steps.is_empty()
+    }
+
+    /// Returns the link to the viewer's own actions and setup, which is empty without any. While the clock runs, the link
+    /// stays at the last of them. The viewer's own program stays out of the address, because a link would hide its draft.
+    fn own_link(&self, state: &SessionState) -> String {
+        let record = state.run.record();
+        let mut kept = self.own_link.borrow_mut();
+        if !self.session.animator.is_playing() || kept.as_ref().is_none_or(|(linked, _)| linked != record) {
+            let is_sandbox = self.session.demo.steps.is_empty();
+            let has_own_setup = is_sandbox && state.start().cluster() != self.session.demo.cluster();
+            let has_draft = state.runs_edited_code() || (is_sandbox && state.start().program().is_some());
+            let is_wanted = (record.has_own_actions() || has_own_setup) && !has_draft;
+            let link = is_wanted.then(|| SessionLink::new(&state.run, state.place()).encode());
+            // A reload then opens the start, because no link can hold this much.
+            let link = link.and_then(Result::ok).filter(|link| !link.omits_program);
+            *kept = Some((record.clone(), link.map(|link| link.text).unwrap_or_default()));
+        }
+        kept.as_ref().expect("the first call makes the link").1.clone()
     }
 
     /// While the clock runs outside a step, the demo's captions take the place of that step.
@@ -179,13 +199,6 @@ fn way_back(card: &StepCard, first: usize) -> Option<SessionCommand> {
     }
 }
 
-/// Returns the link to the viewer's own actions. An edited program stays out of the address, because it has its draft.
-fn own_actions(state: &SessionState) -> Option<String> {
-    let is_wanted = state.run.record().has_own_actions() && !state.runs_edited_code();
-    let link = is_wanted.then(|| SessionLink::new(&state.run, state.place()).encode().ok())??;
-    (!link.omits_program).then_some(link.text)
-}
-
 impl Playable for ClusterPlay {
     fn card(&self) -> DemoCard {
         self.session.demo.card.clone()
@@ -201,11 +214,10 @@ impl Playable for ClusterPlay {
         let step = if index == 0 { String::new() } else { (index + 1).to_string() };
         let mut parameters = vec![(Parameter::Step, step.clone())];
         if self.has_guide() {
-            if self.session.animator.is_playing() && state.run.record().has_own_actions() {
-                return None;
-            }
             parameters.push((Parameter::Result, if state.shows_result() { SHOWN } else { "" }.to_owned()));
-            parameters.push((Parameter::Session, own_actions(&state).unwrap_or_default()));
+        }
+        if self.has_guide() || (self.session.demo.steps.is_empty() && state.judged.is_none()) {
+            parameters.push((Parameter::Session, self.own_link(&state)));
         }
         let is_done = state.is_guided() && !state.has_open_step();
         Some(PlayPlace {

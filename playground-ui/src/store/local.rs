@@ -2,12 +2,12 @@
 //!
 //! The last write of a setting or a note wins, and one that fails is dropped. So a learner's work belongs in `entries`.
 
-use super::place::{StoragePlace, is_in_tab, place};
+use super::place::is_in_tab;
 use serde::{Serialize, de::DeserializeOwned};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::prelude::*;
-use wasm_bindgen_futures::{JsFuture, spawn_local};
+use wasm_bindgen_futures::spawn_local;
 use web_sys::Storage;
 
 /// The namespace of the keys that can be overwritten. All sites on one origin share the storage.
@@ -147,8 +147,8 @@ pub fn remove_all() -> Result<(), JsValue> {
     marked.or_else(|_| mark())
 }
 
-pub fn is_available() -> bool {
-    crate::prerender::IS_ACTIVE || usable_storage().is_some()
+pub fn is_refused() -> bool {
+    crate::browser::window().is_some() && usable_storage().is_none()
 }
 
 pub fn read_text(key: &str) -> Option<String> {
@@ -175,24 +175,4 @@ pub fn write_note<T: Serialize>(key: &str, note: Option<&T>) {
 
 pub fn to_json(record: &impl Serialize) -> String {
     serde_json::to_string(record).expect("all keys of a record are strings")
-}
-
-#[wasm_bindgen]
-extern "C" {
-    /// This is missing on plain HTTP, and in some browsers.
-    #[wasm_bindgen(js_namespace = ["navigator", "storage"], catch)]
-    fn persist() -> Result<js_sys::Promise, JsValue>;
-}
-
-/// Asks the browser to keep the storage when the disk gets full. Firefox passes the question on, so this asks only once.
-pub fn ask_to_persist() {
-    const ASKED_KEY: &str = "asked-to-persist";
-    if place() != StoragePlace::Browser || read_text(ASKED_KEY).is_some() {
-        return;
-    }
-    write_text(ASKED_KEY, "true");
-    if let Ok(answer) = persist() {
-        // After a refusal, the work is as safe as before.
-        spawn_local(async { _ = JsFuture::from(answer).await });
-    }
 }

@@ -38,11 +38,13 @@ pub use best::{BestResult, BestResults};
 pub use earlier::{earlier_solutions, set_uses_earlier_code, used_earlier_solutions};
 pub use entries::{mark_backed_up, save_waiting};
 pub use hunts::HuntRecord;
-pub use local::{ask_to_persist, is_available, read_text, was_removed, write_text};
+pub use local::{is_refused, read_text, was_removed, write_text};
 pub use open_program::OpenProgram;
 pub use parts::{LessonPlace, PartAnswer};
 pub use passes::{PassedProgram, Passes, Survival};
-pub use place::{StoragePlace, place, read_setting, write_setting};
+pub use place::{
+    ask_to_persist, is_in_tab, read_setting, restart, saved_note, warns_before_leaving, write_setting,
+};
 pub use progress::TaskProgress;
 pub use road::RoadMark;
 pub use unfinished_hunt::UnfinishedHunt;

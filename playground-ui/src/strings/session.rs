@@ -42,7 +42,6 @@ pub mod status {
     pub const REPLACED: &str = "The later events were replaced. Undo brings them back.";
     pub const PRESS_PLAY: &str = "Press Play to see what follows.";
     pub const UNDONE: &str = "Your last change is undone.";
-    pub const PUBLISH_FIRST: &str = "A draft has no link. Press Publish to get one.";
     pub const NOT_COPIED: &str = "The simulation wasn't ready yet. Copy the link again.";
     pub const COPIED: &str = "Link copied. It opens this session at this moment.";
     pub const LOADING: &str = "Loading the simulator…";

@@ -8,7 +8,7 @@ import { expect, test } from "../support/harness.mjs";
 import { ARTICLE, demoFrame, element, frameOf, iframe } from "../support/host.mjs";
 import { atRest, partNumber, press, pressUntilPart } from "../support/lecture.mjs";
 import { solveByHints } from "../support/puzzle.mjs";
-import { LAPTOP, RAFT, button, digest, keys, link, node, openSession, part, phase, says } from "../support/session.mjs";
+import { LAPTOP, RAFT, button, configure, digest, keys, link, node, openSession, part, phase, says } from "../support/session.mjs";
 import { ECHO, loadBackup, saveBackup, storeRecords, storedEntries } from "../support/work.mjs";
 
 const consistent = toml("paths/consistent");
@@ -115,6 +115,20 @@ test.always("a reload shows a revealed result, the viewer's crash and presenter 
   await part(page, "presenter").waitFor();
   await node(page, "n4", "[data-status=crashed]").waitFor();
 }, LAPTOP);
+
+test("a reload keeps the setup of a sandbox, and a crash while its clock runs", async ({ page, open }) => {
+  await openSession({ page, open }, "#/sandbox?start=module:raft");
+  await configure(page, { Nodes: 4 });
+  await expect(page).toHaveURL(/session=/);
+  await page.reload();
+  await node(page, "n4").waitFor();
+  const withSetup = page.url();
+  await keys(page, "Space", "4", "c");
+  await expect(page).not.toHaveURL(withSetup);
+  await page.reload();
+  await node(page, "n4", "[data-status=crashed]").waitFor();
+  await expect(node(page, "n5")).toHaveCount(0);
+}, { ...LAPTOP, ...MOVING });
 
 test("Open in Netsplit shows what the reader did, and the embed adds nothing to the history", async ({ page, site, openArticle }) => {
   await openArticle(iframe(site) + element(site, 'demo="charged-twice"'));

@@ -106,7 +106,7 @@ export const SOURCES = {
   "task/run-view": "/run_view components/diagram/ src/describe/ picture/src/renderer styles/run/run-view styles/run/diagram styles/run/events",
   "task/tasks": "tracks/src/signature",
   "task/trade-off": "/tradeoff store/best",
-  "task/visits": "visits.rs resumed_hunts",
+  "task/visits": "visits.rs task/opening",
   "teach/class": "/classroom store/assignment styles/pages/grades teaching/grading/src/",
   "teach/editing-steps": "make_demo/changes make_demo/sentences demo/sentence demo/step_writer",
   "teach/exports": "publish/src/player site/player.rs site/single.rs make_demo/publishing",

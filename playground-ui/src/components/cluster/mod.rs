@@ -18,9 +18,10 @@ pub use caption::{latest_moment, timed_sentence};
 pub use gestures::ClusterPick;
 pub use legend::ClusterLegend;
 pub use marks::marked_text;
-pub use scene::ClusterScene;
+pub use scene::{ClusterScene, use_is_tight};
 pub use still::ClusterStill;
-pub use switch::{NARROW, SceneSwitch, named_view};
+pub use still_cases::day_stills;
+pub use switch::{SceneSwitch, WIDE, named_view};
 pub use text::{ClusterText, process_facts};
 
 use crate::animator::Animator;

@@ -88,7 +88,7 @@ pub fn ClusterScene(props: &ClusterViewProps) -> Html {
         };
         html! {
             <div ref={&node} class={classes!("cluster-scene", class, is_snug.then_some("is-snug"), is_large.then_some("is-large"))} data-picture={share}
-                data-view={shows_data.map(|shows_data| if shows_data { "data" } else { "cluster" })} data-fits={shows_data.and(WITHOUT_SHOW)}
+                data-view={shows_data.map(|shows_data| if shows_data { "data" } else { "cluster" })} data-fits={shows_data.and(Some(WITHOUT_SHOW))}
                 data-alone={is_alone.then_some("")} data-unmeasured={(size.width <= 0.0).then_some("")}>
                 if part != ScenePart::Data { { with_assumed_size(arena, html! { <ClusterArena ..props.clone() /> }) } }
                 if share.is_some() && part != ScenePart::Cluster { { with_assumed_size(picture, run_picture) } }
@@ -104,6 +104,12 @@ pub fn ClusterScene(props: &ClusterViewProps) -> Html {
             scene(SceneCase { class: Classes::new(), size: own_size, part: ScenePart::Both, view, is_narrow })
         }
     }
+}
+
+/// Returns whether two scenes have too little room for their clusters and their pictures: on a phone, and in an article.
+#[hook]
+pub fn use_is_tight() -> bool {
+    use_media_query(NARROW) || PageHost::current().is_embed()
 }
 
 fn preview_label() -> Html {

@@ -3,8 +3,10 @@
 use super::scene::{SceneCase, ScenePart};
 use crate::address::{Address, Route};
 use crate::host::PageHost;
+use crate::prerender;
+use crate::session::FIGURE_SHOWS;
 use picture::{DrawnSize, StepView};
-use yew::classes;
+use yew::prelude::*;
 
 /// `view` is what the step shows in a narrow frame.
 pub fn still_cases(is_in_pair: bool, has_picture: bool, view: Option<StepView>) -> Vec<SceneCase> {
@@ -32,6 +34,27 @@ pub fn still_cases(is_in_pair: bool, has_picture: bool, view: Option<StepView>) 
         cases.extend(parts.iter().map(|&(part, for_part)| case(true, part, for_part)));
     }
     cases
+}
+
+/// The still of a figure has a mark for each value of `show`. `www/boot/fits.js` keeps the one that fits the address, and
+/// `still.css` shows its scene.
+pub fn view_marks(view_of: impl Fn(&str) -> &'static str) -> Option<Html> {
+    let mark = |show| html! { <span data-shows={view_of(show)} data-fits={format!("show={show}")} /> };
+    (prerender::IS_ACTIVE && PageHost::current().figure_control().is_some())
+        .then(|| FIGURE_SHOWS.into_iter().map(mark).collect())
+}
+
+/// Returns the wide and the narrow size for the still of a challenge. They are so flat and so slim that its tiers keep their
+/// places when the still is scaled to its box.
+pub fn day_stills() -> Option<[DrawnSize; 2]> {
+    let wide = || {
+        if PageHost::current().is_embed() {
+            DrawnSize::new(650.0, 140.0)
+        } else {
+            DrawnSize::new(900.0, 250.0)
+        }
+    };
+    prerender::IS_ACTIVE.then(|| [wide(), DrawnSize::new(200.0, 330.0)])
 }
 
 /// The width and the height of a scene in pixels. A still is drawn without a browser, so it can't measure its box.

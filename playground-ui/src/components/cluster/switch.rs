@@ -1,19 +1,19 @@
 //! The buttons that switch a scene between its cluster and its data.
 
 use super::AnimatorProps;
+use super::still_cases::view_marks;
 use crate::address::{PageVisit, Parameter};
-use crate::hooks::use_animator;
-use crate::host::PageHost;
-use crate::prerender;
-use crate::session::FIGURE_SHOWS;
+use crate::hooks::{use_animator, use_media_query};
 use crate::strings::cluster as texts;
 use picture::StepView;
 use yew::prelude::*;
 
 /// This query must agree with `still.css`, `live-run.css` and `one-view.css`.
 pub const NARROW: &str = "(max-width: 600px)";
+/// A still is neither, so it has the parts for both.
+pub const WIDE: &str = "not all and (max-width: 600px)";
 /// `www/boot/fits.js` removes a part with this condition from a still if the address has `show`.
-pub const WITHOUT_SHOW: Option<&str> = if prerender::IS_ACTIVE { Some("show=") } else { None };
+pub const WITHOUT_SHOW: &str = "show=";
 /// The name of each view in `scene.css`, with the label that leads to the next one.
 const VIEWS: [(&str, &str); 3] =
     [("both", texts::CLUSTER_ONLY), ("cluster", texts::DATA_ONLY), ("data", texts::SHOW_BOTH)];
@@ -45,20 +45,15 @@ pub fn SceneSwitch(props: &AnimatorProps) -> Html {
     let has_one_view = use_animator(&props.animator, |animator| animator.step_view().is_some());
     let chosen = use_state(named_view);
     let usual = if is_alone { 2 } else { 0 };
-    if prerender::IS_ACTIVE && has_picture && PageHost::current().figure_control().is_some() {
-        // `www/boot/fits.js` keeps the mark that fits the address, and `still.css` shows its scene.
-        let mark = |show: &str| {
-            let (shown, _) = VIEWS[view_of(show).unwrap_or(usual)];
-            html! { <span data-shows={shown} data-fits={format!("show={show}")} /> }
-        };
-        return FIGURE_SHOWS.into_iter().map(mark).collect();
+    let is_narrow = use_media_query(NARROW);
+    if let Some(marks) = view_marks(|show| VIEWS[view_of(show).unwrap_or(usual)].0).filter(|_| has_picture) {
+        return marks;
     }
     let view = chosen.unwrap_or(usual);
     let (shown, label) = VIEWS[view];
     let onclick = move |_: MouseEvent| chosen.set(Some((view + 1) % VIEWS.len()));
     html! {
-        // A still also serves wide frames.
-        if has_picture && (prerender::IS_ACTIVE || !has_one_view) {
+        if has_picture && !(is_narrow && has_one_view) {
             <button type="button" class="button is-quiet is-small scene-switch" data-shows={shown} {onclick}>{ label }</button>
         }
     }
@@ -81,7 +76,7 @@ pub fn StepViewSwitch(AnimatorProps { animator }: &AnimatorProps) -> Html {
     let label = if view.shows_cluster { texts::DATA_ONLY } else { texts::CLUSTER_ONLY };
     let next = next.map(|next| button("next", texts::NEXT_PICTURE, next));
     html! {
-        <div class={classes!("scene-views", prerender::IS_ACTIVE.then_some("for-narrow"))} data-fits={WITHOUT_SHOW}>
+        <div class="scene-views for-narrow" data-fits={WITHOUT_SHOW}>
             { for next.into_iter().chain([button("other", label, view.switched())]) }
         </div>
     }

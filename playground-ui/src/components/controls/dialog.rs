@@ -34,7 +34,10 @@ pub fn Dialog(props: &DialogProps) -> Html {
     }
     let on_close = props.on_close.reform(|_: Event| ());
     let on_click = props.on_close.reform(|_: MouseEvent| ());
-    if crate::prerender::IS_ACTIVE {
+    // Once it was open, it stays in the page, because only closing it gives the focus back.
+    let was_open = use_mut_ref(|| false);
+    *was_open.borrow_mut() |= props.open;
+    if !*was_open.borrow() {
         return Html::default();
     }
     html! {

@@ -1,7 +1,7 @@
 //! Translates keyboard, wheel and pointer input on the diagram into actions.
 
 use super::scene::GUTTER_WIDTH;
-use crate::browser::{is_framed, text_scale};
+use crate::browser::text_scale;
 use crate::components::controls::dom::has_modifier;
 use crate::components::controls::keys::shortcut;
 use crate::state::{RunViewAction, RunViewState, ViewportChange};
@@ -66,14 +66,13 @@ pub fn keys_callback(
         let Some(run) = &run else { return };
         let step = |delta| RunViewAction::Step(Rc::new(filter.rows(run)), delta);
         let action = match shortcut(&event).as_str() {
-            "PageUp" | "PageDown" if is_framed() => return,
             "ArrowRight" => step(1),
             "ArrowLeft" => step(-1),
             "+" | "=" => RunViewAction::Move(ViewportChange::Zoom(ZOOM_STEP, 0.5)),
             "-" => RunViewAction::Move(ViewportChange::Zoom(1.0 / ZOOM_STEP, 0.5)),
             "0" => RunViewAction::Move(ViewportChange::FitAll),
-            "," | "PageUp" => RunViewAction::Move(ViewportChange::Pan(-PAN_STEP)),
-            "." | "PageDown" => RunViewAction::Move(ViewportChange::Pan(PAN_STEP)),
+            "," => RunViewAction::Move(ViewportChange::Pan(-PAN_STEP)),
+            "." => RunViewAction::Move(ViewportChange::Pan(PAN_STEP)),
             "Home" => RunViewAction::Move(ViewportChange::Edge(false)),
             "End" => RunViewAction::Move(ViewportChange::Edge(true)),
             _ => return,

@@ -8,7 +8,7 @@ use crate::components::{InMenu, MenuGroup, PlainGroup};
 use crate::editor::{EditorEvent, EditorHandle, EditorMark, FunctionTag, TracedLine};
 use crate::hooks::ProgramSlot;
 use crate::state::{LineJump, TaskAction};
-use crate::store::{self, StoragePlace};
+use crate::store;
 use crate::strings::external;
 use crate::strings::task::editor as texts;
 use std::rc::Rc;
@@ -190,14 +190,6 @@ fn status_message(props: &EditorPaneProps) -> &'static str {
     } else if props.was_reset && props.program == props.task.starter {
         texts::RESET_DONE
     } else {
-        saved_note()
-    }
-}
-
-pub fn saved_note() -> &'static str {
-    match store::place() {
-        StoragePlace::Browser => texts::SAVED,
-        StoragePlace::Frame => texts::SAVED_IN_FRAME,
-        StoragePlace::Tab => texts::SAVED_IN_TAB,
+        store::saved_note()
     }
 }

@@ -90,7 +90,7 @@ fn Removal() -> Html {
         let has_failed = has_failed.clone();
         spawn_local(async move {
             match store::remove_all().await {
-                Ok(()) => crate::hooks::restart(),
+                Ok(()) => store::restart(),
                 Err(_) => has_failed.set(true),
             }
         });

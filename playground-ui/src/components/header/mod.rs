@@ -41,6 +41,13 @@ pub struct HeaderProps {
     pub skip: Option<(&'static str, Callback<()>)>,
 }
 
+/// Returns the element for the menu of the page's header. An embed has no menu.
+#[hook]
+pub fn use_page_menu() -> Option<NodeRef> {
+    let menu = use_node_ref();
+    (!PageHost::current().is_embed()).then_some(menu)
+}
+
 #[component]
 pub fn Header(props: &HeaderProps) -> Html {
     let help = use_state(|| false);

@@ -36,9 +36,10 @@ pub fn FigureView(FigureViewProps { name, caption }: &FigureViewProps) -> Html {
     let default = DrawingOptions::default();
     let measured = use_width(&node, 0.0);
     let text_scale = measured_text_scale();
-    let room = if measured > 0.0 { measured / text_scale } else { default.width };
+    let room = measured / text_scale;
     let best = WIDTHS.into_iter().rfind(|width| *width <= room).unwrap_or(WIDTHS[0]);
-    let widths = WIDTHS.into_iter().filter(|width| *width == best || crate::prerender::IS_ACTIVE);
+    // Until the room is measured, `lesson-figure.css` chooses among all widths.
+    let widths = WIDTHS.into_iter().filter(|width| *width == best || measured <= 0.0);
     let figure =
         context.as_ref().and_then(|context| context.task.figures.iter().find(|figure| figure.name == *name));
     let data = figure.filter(|figure| figure.data != Value::Null).map(|figure| Rc::new(figure.data.clone()));

@@ -3,6 +3,7 @@
 use super::terms::TextWithTerms;
 use crate::address::Address;
 use crate::components::{markdown, standing_icon};
+use crate::hooks::without_scripts;
 use crate::state::Standing;
 use crate::strings::project as texts;
 use tracks::{Stage, Task};
@@ -40,15 +41,11 @@ pub fn brief(project: &Task, number: usize, common: Html) -> Html {
             <h2>{ texts::stage(number, &stage.title) }</h2><TextWithTerms markdown={stage.brief.clone()} />
         </section>
     };
-    if crate::prerender::IS_ACTIVE && number == 1 {
-        // Without JavaScript, the link to a stage leads down this page.
-        let later = (1..).zip(project.stages()).skip(1).map(|(number, stage)| html! {
-            <><h2><a name={format!("?stage={number}")} />{ texts::stage(number, &stage.title) }</h2>{ markdown::render(&stage.brief) }</>
-        });
-        html! { <>{ own }<h2>{ texts::ALL_STAGES }</h2>{ common }<noscript><div class="prose">{ for later }</div></noscript></> }
-    } else {
-        html! { <>{ own }<h2>{ texts::ALL_STAGES }</h2>{ common }</> }
-    }
+    // Without JavaScript, the link to a stage leads down this page.
+    let later = (1..).zip(project.stages()).skip(1).map(|(number, stage)| html! {
+        <><h2><a name={format!("?stage={number}")} />{ texts::stage(number, &stage.title) }</h2>{ markdown::render(&stage.brief) }</>
+    });
+    html! { <>{ own }<h2>{ texts::ALL_STAGES }</h2>{ common }if number == 1 { { without_scripts(|| html! { <div class="prose">{ for later }</div> }) } }</> }
 }
 
 pub fn break_link(project: &Task, class: &'static str) -> Html {

@@ -1,6 +1,6 @@
 //! Gives a presentation the whole screen, and keeps that screen awake.
 
-use crate::browser::{document, is_framed, window};
+use crate::browser::{WakeLock, document, window};
 use gloo::events::EventListener;
 use js_sys::Promise;
 use std::cell::RefCell;
@@ -16,15 +16,6 @@ extern "C" {
     /// The binding in web-sys drops the promise, so a refusal would be an uncaught error.
     #[wasm_bindgen(method, catch, js_name = requestFullscreen)]
     fn request_full_screen(this: &FullScreenElement) -> Result<Promise, JsValue>;
-
-    type WakeLockSentinel;
-
-    /// This is missing on plain HTTP.
-    #[wasm_bindgen(js_namespace = ["navigator", "wakeLock"], js_name = request, catch)]
-    async fn request_wake_lock(kind: &str) -> Result<JsValue, JsValue>;
-
-    #[wasm_bindgen(method)]
-    fn release(this: &WakeLockSentinel);
 }
 
 /// There is no full screen on iPhones, or in a frame without that permission.
@@ -51,32 +42,18 @@ pub fn set_full_screen(is_full: bool) {
     }
 }
 
-struct WakeLock(WakeLockSentinel);
-
-impl Drop for WakeLock {
-    fn drop(&mut self) {
-        self.0.release();
-    }
-}
-
-/// The browser takes the lock away whenever the tab is hidden. A frame may not ask, so it leaves this to the slides around it.
+/// The browser takes the lock away whenever the tab is hidden.
 #[hook]
 pub fn use_wake_lock() {
     use_effect_with((), |()| {
         let held = Rc::new(RefCell::new(None));
         let request = move || {
             let held = Rc::clone(&held);
-            // A browser refuses on a low battery. The screen then dims as it usually does.
-            spawn_local(async move {
-                held.replace(
-                    request_wake_lock("screen").await.ok().map(|lock| WakeLock(lock.unchecked_into())),
-                );
-            });
+            spawn_local(async move { _ = held.replace(WakeLock::request().await) });
         };
-        let window = window().filter(|_| !is_framed());
-        window.iter().for_each(|_| request());
+        request();
         let listener =
-            window.map(|window| EventListener::new(&window, "visibilitychange", move |_| request()));
+            window().map(|window| EventListener::new(&window, "visibilitychange", move |_| request()));
         move || drop(listener)
     });
 }

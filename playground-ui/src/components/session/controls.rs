@@ -13,7 +13,6 @@ use crate::components::frame::{follow_key, use_frame};
 use crate::components::presenter::PresenterRemote;
 use crate::editor::TracedLine;
 use crate::hooks::use_session;
-use crate::host::HostChrome;
 use crate::play::{ClusterPlay, FrameAction, PlayFrame};
 use crate::session::{LiveSession, SessionCommand};
 use crate::strings::session::{problems, status};
@@ -171,9 +170,6 @@ impl SessionControls {
             ViewerIntent::CloseEditor => {
                 self.editor.borrow_mut().iter_mut().for_each(|editor| editor.is_open = false)
             }
-            ViewerIntent::CopyLink if self.frame.host.chrome == HostChrome::Editor => {
-                self.session.send(SessionCommand::Confirm(status::PUBLISH_FIRST))
-            }
             ViewerIntent::CopyLink => self.copy_link(),
             ViewerIntent::OpenPage => self.open_page(),
             ViewerIntent::ToggleTimeline => self.shows_timeline.update(|shows| !shows),
@@ -239,8 +235,7 @@ impl SessionControls {
             return;
         }
         let key = shortcut(&event).to_ascii_uppercase();
-        let has_menus = !event.repeat() && !self.frame.host.is_bare();
-        if let Some(intent) = has_menus.then(|| items::intent_of_key(self, &key)).flatten() {
+        if let Some(intent) = items::intent_of_key(self, &key).filter(|_| !event.repeat()) {
             event.prevent_default();
             return self.follow(intent);
         }

@@ -1,18 +1,21 @@
 //! Lets the page around an embed set its step, and follow it. `docs/embedding.md` lists the messages.
 
+use super::SessionProps;
 use crate::address::use_address;
 use crate::browser::{tell_step, window};
+use crate::hooks::use_session;
 use crate::session::{LiveSession, SessionCommand, SessionOptions, StepPhase};
 use gloo::events::EventListener;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The component must render again when the session changes.
-#[hook]
-pub fn use_host_steps(session: &Rc<LiveSession>, is_embed: bool) {
+#[component]
+pub fn HostSteps(SessionProps { session }: &SessionProps) -> Html {
+    use_session(session, true);
     let opened_at = use_address().step();
-    use_effect_with(is_embed.then(|| Rc::clone(session)), move |session| {
-        let listener = session.clone().zip(window()).map(|(session, window)| {
+    use_effect_with(Rc::clone(session), move |session| {
+        let session = Rc::clone(session);
+        let listener = window().map(|window| {
             // The host may have chosen another step while the run was loading.
             if SessionOptions::current().step != opened_at {
                 follow_address(&session);
@@ -22,9 +25,10 @@ pub fn use_host_steps(session: &Rc<LiveSession>, is_embed: bool) {
         move || drop(listener)
     });
     let total = session.demo.steps.len();
-    use_effect_with(session.state().open_step().filter(|index| is_embed && *index < total), move |step| {
+    use_effect_with(session.state().open_step().filter(|index| *index < total), move |step| {
         step.iter().for_each(|index| tell_step(index + 1, total));
     });
+    Html::default()
 }
 
 /// `www/boot/host.js` has written the host's step into the address.

@@ -3,6 +3,7 @@
 use super::controls::{SessionControls, ViewerIntent};
 use super::dialogs::DialogKind;
 use crate::describe::cluster::flight_label;
+use crate::host::HostChrome;
 use crate::play::FrameAction;
 use crate::session::{DemoButtonState, LiveSession, SessionCommand};
 use crate::strings::session::{menu as texts, status};
@@ -107,7 +108,7 @@ impl MenuKind {
 pub fn intent_of_key(controls: &SessionControls, key: &str) -> Option<ViewerIntent> {
     let search = |kind: MenuKind| kind.items(controls).into_iter().find(|item| item.key == key)?.intent;
     match (controls.menu.get(), key) {
-        (_, "") => None,
+        _ if key.is_empty() || controls.frame.host.is_bare() => None,
         (Some(_), "ESCAPE" | "TAB") => Some(ViewerIntent::Close),
         (Some(kind), _) => search(kind),
         (None, "T") => timeline_item(controls)?.intent,
@@ -180,7 +181,10 @@ fn main_items(controls: &SessionControls) -> Vec<MenuItem> {
     let mut items = target_items();
     items.append(&mut cluster_items(&controls.session));
     items.extend(timeline_item(controls));
-    items.push(item("Y", texts::COPY_LINK, ViewerIntent::CopyLink));
+    // A draft has no link until it is published.
+    if controls.frame.host.chrome != HostChrome::Editor {
+        items.push(item("Y", texts::COPY_LINK, ViewerIntent::CopyLink));
+    }
     if !controls.is_pane.get() {
         items.push(item("?", texts::KEYS, ViewerIntent::Dialog(DialogKind::Keys)));
     } else if !controls.frame.host.is_embed() {

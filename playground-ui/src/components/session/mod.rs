@@ -48,6 +48,7 @@ use super::{ClusterPick, EmbedMenu, Icon, IconKind, InMenu, MenuGroup, PlainGrou
 use crate::address::{FigureControl, Route};
 use crate::editor::TracedLine;
 use crate::hooks::{ProgramSlot, use_carried_program, use_session};
+use crate::host::PageHost;
 use crate::play::PlayFrame;
 use crate::session::{DemoButtonState, LiveSession, SessionCommand};
 use crate::strings::cluster::WHILE_PLAYING;
@@ -102,13 +103,13 @@ pub struct SessionProps {
 pub fn SessionView(props: &SessionViewProps) -> Html {
     let session = &props.session;
     let controls = use_session_controls(session, &props.route);
+    let host = controls.frame.host;
     use_memo((), |()| {
-        controls.editor.replace(props.opens_editor.then_some(CodePanelState { node: None, is_open: true }))
+        let is_open = props.opens_editor && host.has_tools();
+        controls.editor.replace(is_open.then_some(CodePanelState { node: None, is_open }))
     });
     use_session(session, true);
     use_arena_in_view(&controls);
-    let host = controls.frame.host;
-    host::use_host_steps(session, host.is_embed());
     step_view::use_step_view(session, props.beside.is_some(), controls.is_presenting());
     let on_pointer = hover::use_resting_pointer(session);
     use_carried_program(ProgramSlot::of_demo(&session.demo));
@@ -140,9 +141,15 @@ pub fn SessionView(props: &SessionViewProps) -> Html {
                     if !host.is_bare() { { props.footer.clone() } }
                 </div>
                 if has_tools { { tools(&controls, props) } }
+                if host.is_embed() { <host::HostSteps {session} /> }
             </div>
         </PlainGroup>
     }
+}
+
+/// Stands in for a run that isn't there yet.
+pub fn waiting_session(heading: Html, content: Html) -> Html {
+    html! { <div class={classes!("session", PageHost::current().is_embed().then_some("is-embedded"))}>{ heading }{ content }</div> }
 }
 
 fn panel(

@@ -1,9 +1,8 @@
 //! Draws two sessions side by side, under one caption and one clock.
 
 use super::SessionProps;
-use crate::components::cluster::{ClusterPick, ClusterScene, ClusterViewProps, NARROW};
-use crate::hooks::{use_animator, use_clock, use_media_query, use_scene_effect, use_session};
-use crate::host::PageHost;
+use crate::components::cluster::{ClusterPick, ClusterScene, ClusterViewProps, use_is_tight};
+use crate::hooks::{use_animator, use_clock, use_scene_effect, use_session};
 use crate::session::LiveSession;
 use crate::strings::live_run as texts;
 use picture::ClusterTarget;
@@ -63,7 +62,7 @@ pub fn ScenePair(ScenePairProps { sessions, cluster }: &ScenePairProps) -> Html 
 /// On a phone, on a projector and in an article, two runs have room for either their pictures or their clusters.
 #[hook]
 fn use_pictures_alone(sessions: &[Rc<LiveSession>; 2], is_projected: bool) {
-    let is_tight = use_media_query(NARROW) || is_projected || PageHost::current().is_embed();
+    let is_tight = use_is_tight() || is_projected;
     let is_alone = is_tight && sessions.iter().all(|session| session.animator.has_picture_box());
     use_scene_effect((is_alone, sessions.clone()), |(is_alone, sessions)| {
         sessions.iter().for_each(|session| session.animator.set_picture_alone(*is_alone));

@@ -1,9 +1,8 @@
 //! Decides when a session shows one view at a time, and gives the scene the view of the open step.
 
 use crate::animator::Animator;
-use crate::components::cluster::{NARROW, named_view};
+use crate::components::cluster::{WIDE, named_view};
 use crate::hooks::{use_animator, use_media_query, use_scene_effect};
-use crate::prerender;
 use crate::session::LiveSession;
 use picture::{StepSubject, StepView};
 use std::rc::Rc;
@@ -25,7 +24,7 @@ struct ViewCause {
 #[hook]
 pub fn use_step_view(session: &Rc<LiveSession>, is_pair: bool, is_presenting: bool) {
     // A still has the step's view for narrow frames, beside its scenes for wide ones.
-    let is_narrow = use_media_query(NARROW) || prerender::IS_ACTIVE;
+    let is_narrow = !use_media_query(WIDE);
     let has_steps = is_pair || !session.demo.steps.is_empty();
     let is_on = is_narrow && has_steps && !is_presenting && named_view().is_none();
     let kept = use_mut_ref(|| cause_at(&session.animator, Some(0), 0));

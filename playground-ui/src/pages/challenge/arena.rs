@@ -1,10 +1,10 @@
 //! Draws the system at one moment of its day, and the path and the numbers of a loss's story on top.
 
 use super::scene::DayScene;
+use crate::components::day_stills;
 use crate::components::diagram::scene::px;
 use crate::components::drawing::{group, shapes, translation};
 use crate::hooks::{measured_text_scale, use_size, with_assumed_size};
-use crate::prerender;
 use picture::{
     ArenaPainter, ArenaSize, ClusterLayout, ClusterState, DrawnSize, Playhead, RunCursor, Seat, SeatPlan,
     ShapeGroup, text_width,
@@ -14,10 +14,7 @@ use trace::{ProcessId, Time};
 use tracks::challenge::{GoalMeasure, LossStep, LossStory};
 use yew::prelude::*;
 
-/// A still is scaled to its box. These sizes are so flat and so slim that its tiers then keep their places.
-const WIDE_STILL: DrawnSize = DrawnSize::new(900.0, 250.0);
-const EMBEDDED_STILL: DrawnSize = DrawnSize::new(650.0, 140.0);
-const NARROW_STILL: DrawnSize = DrawnSize::new(200.0, 330.0);
+const UNMEASURED_SIZE: DrawnSize = DrawnSize::new(900.0, 250.0);
 /// A larger arena is magnified.
 const USUAL_SIZE: DrawnSize = DrawnSize::new(960.0, 300.0);
 const PROJECTED_SIZE: DrawnSize = DrawnSize::new(640.0, 200.0);
@@ -38,14 +35,11 @@ pub struct DayArenaProps {
 
 #[component]
 pub fn DayArena(props: &DayArenaProps) -> Html {
-    if !prerender::IS_ACTIVE {
-        return html! { <MeasuredArena ..props.clone() /> };
-    }
-    let wide = if crate::host::PageHost::current().is_embed() { EMBEDDED_STILL } else { WIDE_STILL };
+    let Some([wide, narrow]) = day_stills() else { return html! { <MeasuredArena ..props.clone() /> } };
     html! {
         <>
             { with_assumed_size(wide, html! { <MeasuredArena class="for-wide" ..props.clone() /> }) }
-            { with_assumed_size(NARROW_STILL, html! { <MeasuredArena class="for-narrow" is_upright=true ..props.clone() /> }) }
+            { with_assumed_size(narrow, html! { <MeasuredArena class="for-narrow" is_upright=true ..props.clone() /> }) }
         </>
     }
 }
@@ -54,7 +48,7 @@ pub fn DayArena(props: &DayArenaProps) -> Html {
 fn MeasuredArena(props: &DayArenaProps) -> Html {
     let DayArenaProps { scene, now, is_upright, .. } = props;
     let node = use_node_ref();
-    let pixels = use_size(&node, WIDE_STILL);
+    let pixels = use_size(&node, UNMEASURED_SIZE);
     let size = if props.is_projected {
         ArenaSize::projected(pixels, PROJECTED_SIZE)
     } else {

@@ -12,7 +12,8 @@ use crate::pages::search_results::{SearchResultList, paged_rows};
 use crate::state::CourseProgress;
 use crate::strings::{course as texts, search};
 use tracks::search::EntryKind;
-use wasm_bindgen::JsValue;
+use wasm_bindgen::JsCast as _;
+use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 #[component]
@@ -48,6 +49,13 @@ pub fn SearchPage() -> Html {
 fn use_search_form(search: &PageSearch) -> Html {
     let form = use_node_ref();
     let query = &search.query;
+    // An option that the reader has chosen no longer follows its attribute.
+    use_effect_with((form.clone(), query.limits), |(form, limits)| {
+        for (name, value) in [(texts::TIME, limits.minutes), (texts::LEVEL, limits.level)] {
+            let list = find(form, &format!("[name='{name}']")).expect("the form has both lists");
+            list.unchecked_into::<HtmlSelectElement>().set_value(&value.to_string());
+        }
+    });
     let choose_limits = {
         let form = form.clone();
         let search = search.clone();
@@ -70,13 +78,8 @@ fn use_search_form(search: &PageSearch) -> Html {
     let select = |label, options: &[(u16, &str)], chosen: u16| {
         let options =
             options.iter().map(|(value, text)| select_option(&value.to_string(), text, *value == chosen));
-        // A prerendered page can't create JavaScript's strings.
-        let value = if crate::prerender::IS_ACTIVE { JsValue::NULL } else { chosen.to_string().into() };
         let oninput = choose_limits.clone();
-        labelled(
-            label,
-            html! { <select class="field" name={label} ~value={value} {oninput}>{ for options }</select> },
-        )
+        labelled(label, html! { <select class="field" name={label} {oninput}>{ for options }</select> })
     };
     html! {
         <form ref={form} onsubmit={|event: SubmitEvent| event.prevent_default()}>

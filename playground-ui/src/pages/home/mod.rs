@@ -21,7 +21,7 @@ use yew::prelude::*;
 #[component]
 pub fn Home() -> Html {
     let Fetched { state: progress, retry } = use_course_progress();
-    let has_storage = use_memo((), |()| store::is_available());
+    let has_storage = use_memo((), |()| !store::is_refused());
     use_page(strings::TAGLINE);
     let content = progress.ready().as_deref().and_then(sections);
     html! {

@@ -1,7 +1,7 @@
 //! The ways to use Netsplit, and the ways to go on after the short path. `./dev pictures` takes their pictures.
 
 use crate::address::{Link, Route};
-use crate::browser::is_single_file;
+use crate::content::{screenshot, site_posts};
 use crate::hooks::use_was_seen;
 use crate::state::CourseProgress;
 use crate::strings::home::{CATALOGUE, HomeOffer, uses as texts};
@@ -13,11 +13,12 @@ pub fn three_ways(progress: &CourseProgress) -> Html {
         ("embed", texts::embed(progress.course.plain_demo_count()), "posts/retries.html"),
         ("present", texts::present(), "#/teach"),
     ];
-    let ways = ways.into_iter().filter(|(.., href)| href.starts_with('#') || !is_single_file());
+    let has_posts = !site_posts(&progress.course.demos).is_empty();
+    let ways = ways.into_iter().filter(|(.., href)| href.starts_with('#') || has_posts);
     html! {
         <section>
             <h2>{ texts::TITLE }</h2>
-            <ul class="offers">{ for ways.map(|(name, way, href)| offer(picture(name), way, href)) }</ul>
+            <ul class="offers">{ for ways.map(|(name, way, href)| offer(html! { <OfferPicture {name} /> }, way, href)) }</ul>
         </section>
     }
 }
@@ -34,10 +35,6 @@ pub fn ways_on(has_tour: bool) -> Html {
     html! { <ul class="offers is-plain">{ for ways.map(|(way, href)| offer(Html::default(), way, href)) }</ul> }
 }
 
-fn picture(name: &'static str) -> Html {
-    html! { if !is_single_file() { <OfferPicture {name} /> } }
-}
-
 #[derive(Properties, PartialEq)]
 struct OfferPictureProps {
     name: &'static str,
@@ -49,9 +46,13 @@ fn OfferPicture(OfferPictureProps { name }: &OfferPictureProps) -> Html {
     let node = use_node_ref();
     let was_seen = use_was_seen(&node);
     let image = |theme: &str| {
-        html! { <img class={format!("for-{theme}")} loading="lazy" width="384" height="288" alt="" src={format!("pictures/{name}-{theme}.png")} /> }
+        let src = screenshot(name, theme)?;
+        Some(
+            html! { <img class={format!("for-{theme}")} loading="lazy" width="384" height="288" alt="" {src} /> },
+        )
     };
-    html! { <div ref={node} class="offer-picture">if was_seen { { for ["light", "dark"].map(image) } }</div> }
+    let Some((light, dark)) = image("light").zip(image("dark")) else { return Html::default() };
+    html! { <div ref={node} class="offer-picture">if was_seen { { light }{ dark } }</div> }
 }
 
 fn offer(picture: Html, HomeOffer { title, text, link }: HomeOffer, href: &'static str) -> Html {

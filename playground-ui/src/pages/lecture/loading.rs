@@ -4,7 +4,6 @@ use super::address::LectureSource;
 use crate::components::lazy::{AppPart, LOADER};
 use crate::content::{self, ContentError, fetch_pack};
 use crate::pages::kinds::{KindFiles, files_of};
-use crate::pages::task_run::find_task;
 use crate::recording::DemoRecording;
 use crate::services::AppServices;
 use crate::strings::lecture as texts;
@@ -133,7 +132,7 @@ async fn find_items(lecture: &Lecture, services: &AppServices) -> Result<FoundIt
                 content::demo(slug.clone()).await.map(|demo| _ = found.demos.insert(slug.clone(), demo))
             }
             LectureItem::Run(RunAddress { task: id, .. }) => {
-                find_task(id, services).await.map(|task| _ = found.tasks.insert(id.clone(), task))
+                services.content.task(id).await.map(|task| _ = found.tasks.insert(id.clone(), task))
             }
         };
         match fetched {
@@ -191,7 +190,7 @@ pub fn load_ahead(later: Vec<OpenPart>, services: AppServices) {
             _ = styles::load(path).await;
         }
         if let Some(address) = demo.run() {
-            _ = find_task(&address.task, &services).await;
+            _ = services.content.task(&address.task).await;
         }
     });
 }

@@ -3,7 +3,6 @@
 //! Architecture Invariant: progress changes the marks of a road, but not its size. So the prerendered page of a road, which is
 //! that of a newcomer, doesn't jump when the app takes its place.
 
-mod files;
 mod journey;
 mod library;
 mod more_roads;
@@ -15,12 +14,14 @@ use super::NotFound;
 use super::classroom::current_assignment;
 use super::course::tasks::{link, link_row, path_count, task_route};
 use super::demo::session_heading;
-use super::demo_list::site_posts;
 use super::frame::{SlugProps, status_page, when_loaded};
 use super::search_query;
 use crate::address::{Address, Route, use_visit};
 use crate::components::{Footer, Header, achievement, markdown};
+use crate::content::site_posts;
+use crate::hooks::Fetched;
 use crate::hooks::{use_course_progress, use_load, use_page};
+use crate::services::use_services;
 use crate::state::{CourseProgress, CourseTask, Standing};
 use crate::store::RoadMark;
 use crate::strings::{common, home, roads as texts, standing};
@@ -29,11 +30,27 @@ use std::rc::Rc;
 use tracks::Roads;
 use yew::prelude::*;
 
+const STYLES: &str = "generated/course.css";
+
+/// The result comes once the styles apply too, so the page never shows without them.
+#[hook]
+fn use_roads() -> Fetched<Roads> {
+    let content = use_services().content;
+    use_load(String::new(), move |_| {
+        let styles = crate::styles::load(STYLES);
+        let content = content.clone();
+        async move {
+            let roads = content.roads().await?;
+            styles.await.map(|()| roads)
+        }
+    })
+}
+
 /// Without a slug, the page shows the road that the learner last used, or else the first one, and the library.
 #[component]
 pub fn CoursePage(SlugProps { slug }: &SlugProps) -> Html {
     let progress = use_course_progress();
-    let roads = use_load(String::new(), |_| files::load());
+    let roads = use_roads();
     // Links of earlier releases bring their search to this page.
     let visit = use_visit();
     let is_search = *use_memo(visit, |_| search_query::is_in_address());
@@ -86,7 +103,7 @@ fn CourseView(CourseViewProps { progress, roads, slug }: &CourseViewProps) -> Ht
 #[component]
 pub fn CourseLibrary() -> Html {
     let progress = use_course_progress().state.ready();
-    let files = use_load(String::new(), |_| files::load());
+    let files = use_roads();
     let content = |progress: Rc<CourseProgress>| {
         html! { <div class="course-page">{ current_assignment(&progress) }{ overview(&progress) }</div> }
     };

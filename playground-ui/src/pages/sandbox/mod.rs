@@ -21,7 +21,6 @@ use crate::address::{Route, use_address};
 use crate::components::form::{FormValues, labelled, select_option};
 use crate::components::{ModuleDrop, SessionProps, SessionView, load_failure};
 use crate::hooks::{FetchState, Fetched, ProgramSlot, use_demo, use_new_session, use_page, use_session};
-use crate::host::PageHost;
 use crate::session::{LiveSession, SessionCommand};
 use crate::strings::session::{demos, sandbox as texts};
 use catalog::use_catalog;
@@ -89,17 +88,16 @@ struct SandboxProps {
 #[component]
 fn Sandbox(SandboxProps { demo, project_note }: &SandboxProps) -> Html {
     let options = use_session_options();
-    let has_tools = PageHost::current().has_tools();
     let session = use_new_session(Some(Rc::clone(demo)), options);
     let title = if project_note.is_some() { &demo.card.title } else { texts::TITLE };
     use_page(title);
     session_page(session.map_or_else(loading, |session| {
-        let workload = has_tools.then(|| html! { <WorkloadSelect session={&session} /> });
+        let workload = Some(html! { <WorkloadSelect session={&session} /> });
         let panel = html! { <>{ project_note.clone() }<SetupForm session={&session} /></> };
         let content = html! {
             <SessionView key={Rc::as_ptr(&session).addr()} session={&session} route={Route::Sandbox}
                 heading={session_heading(title)} {panel}
-                opens_editor={demo.cluster().is_some_and(|setup| setup.program.is_some()) && has_tools && project_note.is_none()}
+                opens_editor={demo.cluster().is_some_and(|setup| setup.program.is_some()) && project_note.is_none()}
                 footer={html! { <LoadVerdictPanel session={&session} {workload} /> }} />
         };
         let slot = ProgramSlot::of_demo(demo).id.clone();

@@ -43,11 +43,12 @@ impl SandboxStart {
             }
         }
         let options = SessionOptions::of(address);
-        let start = address.get(Parameter::Start).filter(|_| options.link.is_none()).unwrap_or_default();
+        let start = address.get(Parameter::Start).unwrap_or_default();
         match start.split_once(':').unwrap_or((start, "")) {
+            ("module", name) if is_slug(name) => Some(Self::Module(name.to_owned())),
+            _ if options.link.is_some() => Some(Self::Module(DEFAULT_MODULE.to_owned())),
             ("own", "") => Some(Self::OwnCode),
             ("demo", slug) if is_slug(slug) => Some(Self::DemoCode(slug.to_owned())),
-            ("module", name) if is_slug(name) => Some(Self::Module(name.to_owned())),
             _ if options == SessionOptions::default() && !address.has(Parameter::View) => None,
             _ => Some(Self::Module(DEFAULT_MODULE.to_owned())),
         }

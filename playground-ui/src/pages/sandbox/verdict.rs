@@ -46,11 +46,13 @@ pub struct LoadVerdictPanelProps {
 #[component]
 pub fn LoadVerdictPanel(LoadVerdictPanelProps { session, workload }: &LoadVerdictPanelProps) -> Html {
     use_session(session, false);
+    let host = PageHost::current();
+    let workload = workload.clone().filter(|_| host.has_tools());
     let record = session.state().run.record().clone();
     let has_load = load_of(&record).is_some();
     let is_running = record.load_end().is_none();
     // An embed doesn't make its readers download the checks until they ask for them.
-    let is_due = has_load && !(is_running && PageHost::current().is_embed());
+    let is_due = has_load && !(is_running && host.is_embed());
     let follows_load = use_mut_ref(|| false);
     let Judging { lookahead, reach, retry } = use_judging(session, is_due, &follows_load);
     if !has_load && workload.is_none() {

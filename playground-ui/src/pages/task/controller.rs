@@ -2,28 +2,26 @@
 
 use super::debugger_jobs::{use_task_debugger, use_traced_file};
 use super::failure_jobs::{use_failure_jobs, worker_count};
-use super::guide_jobs::{initial_guide, use_guide};
-use super::layout::initial_workbench;
+use super::guide_jobs::use_guide;
+use super::opening::initial_state;
 use super::page_hunt::use_page_hunt;
 use super::parallel_run::ParallelRun;
 use super::run_source::use_run_source;
 use super::saved_verdict::use_saved_verdict;
 use super::stages::{addressed_stage, load_progress, use_saved_progress};
 use super::visits::{use_bug_replay, use_visits};
-use crate::address::{Address, Parameter};
 use crate::hooks::{ProgramSlot, use_carried_program, use_storage_revision};
 use crate::services::use_services;
-use crate::session::{RunSource, SessionOptions};
+use crate::session::RunSource;
 use crate::state::{Inspection, RunConfig, RunViewAction, Standing, TaskAction, TaskState};
-use crate::store::{self, BestResults, Draft, HuntRecord};
+use crate::store::{self, BestResults, HuntRecord};
 use crate::supervisor::{JobId, JobOutcome, JobUpdate, Supervisor};
-use links::FailureLink;
 use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::rc::Rc;
 use trace::EventId;
 use tracks::Task;
-use worker_api::{ExternalFile, FIRST_SEED, FailureRequest, Request, SEEDS_PER_RUN, TaskSpec};
+use worker_api::{FailureRequest, Request, SEEDS_PER_RUN, TaskSpec};
 use yew::prelude::*;
 
 /// The state of the page, and the commands that have side effects.
@@ -148,36 +146,6 @@ pub fn use_task_controller(task: &Rc<Task>) -> TaskController {
         stop,
         inspect,
     }
-}
-
-fn initial_state(task: &Task) -> TaskState {
-    let copied = copied_program();
-    let copied_module = copied.as_deref().and_then(ExternalFile::parse);
-    let starter =
-        || Draft { text: copied.filter(|_| copied_module.is_none()).unwrap_or_else(|| task.starter.clone()) };
-    let draft = Draft::load(&task.id).unwrap_or_else(starter);
-    let seed = SessionOptions::current().seed.unwrap_or(FIRST_SEED);
-    let stage = addressed_stage(task);
-    let mut state = TaskState::new(draft, seed, load_progress(task, stage));
-    state.stage = stage;
-    state.runs.starter = Some(task.starter.as_str().into());
-    state.runs.opens = task.opens.clone();
-    state.module = store::module::chosen(&task.id).or(copied_module).filter(|_| stage.is_some());
-    state.earlier = store::used_earlier_solutions(task);
-    let passes = task.stages().iter().map(|stage| &stage.pass).chain([&task.pass]);
-    state.passes = passes.cloned().collect();
-    state.guide = initial_guide(task, state.progress.is_solved());
-    state.workbench = initial_workbench(task);
-    state
-}
-
-/// Returns the program that `netsplit run --open` has put into the address.
-fn copied_program() -> Option<String> {
-    FailureLink::decode(
-        Address::current().get(Parameter::Failure).filter(|_| store::place() == store::StoragePlace::Tab)?,
-    )
-    .ok()?
-    .program
 }
 
 /// Follows the address from stage to stage, and returns the task as it is at the current one, or with the

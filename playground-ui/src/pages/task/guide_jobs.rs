@@ -1,26 +1,12 @@
 //! Connects the parts of a guided task to the storage, and to the worker that runs their goals and traps.
 
 use super::controller::PageJobs;
-use crate::address::{Address, Parameter};
-use crate::host::{HostChrome, PageHost};
 use crate::state::{GuideAction, LessonGuide, RunConfig, TaskAction, TaskState, with_whole_reports};
-use crate::store::{LessonPlace, assignment};
+use crate::store::LessonPlace;
 use std::rc::Rc;
 use tracks::Task;
 use worker_api::{Request, SEEDS_PER_RUN};
 use yew::prelude::*;
-
-/// An assignment has only the whole task as its goal, and an embed leaves the guiding to its article.
-pub fn initial_guide(task: &Task, is_solved: bool) -> Option<LessonGuide> {
-    if PageHost::current().chrome != HostChrome::Site || assignment::with_task(&task.id).is_some() {
-        return None;
-    }
-    let lesson = task.guided_lesson()?;
-    let mut place = LessonPlace::load(&task.id);
-    let shows_failure = Address::current().has(Parameter::Failure);
-    place.is_one_page |= crate::prerender::IS_ACTIVE || shows_failure;
-    Some(LessonGuide::new(lesson, place, is_solved))
-}
 
 /// `task` has none of the learner's earlier code.
 #[hook]

@@ -8,13 +8,12 @@ use super::invariant_offer::use_invariant_offer;
 use super::keys::use_shortcuts;
 use super::lesson_figures::use_lesson_figures;
 use super::panes::Panes;
-use crate::components::{Header, InvariantOffer, PaneEdge, Splitter, with_menu};
+use crate::components::{Header, InvariantOffer, PaneEdge, Splitter, use_page_menu, with_menu};
 use crate::editor::EditorHandle;
 use crate::hooks::{HEADING_ID, use_media_query, use_page};
-use crate::host::PageHost;
 use crate::pages::glossary::with_glossary;
 use crate::pages::itinerary::{breadcrumbs, use_itinerary};
-use crate::state::{Column, Reading, Screen, Workbench};
+use crate::state::{Column, Reading, Screen};
 use crate::store;
 use crate::strings::task::columns as texts;
 use std::rc::Rc;
@@ -38,7 +37,7 @@ pub fn TaskLayout(props: &TaskLayoutProps) -> Html {
     let controller = use_task_controller(task);
     let task = &controller.task;
     let editor = use_memo((), |()| EditorHandle::default());
-    let menu = use_node_ref();
+    let menu = use_page_menu();
     let screen = if use_media_query(PHONE) { Screen::Phone } else { Screen::Laptop };
     let itinerary = use_itinerary(track, task, controller.state.stage);
     let is_folder_open = use_state(|| false);
@@ -50,7 +49,7 @@ pub fn TaskLayout(props: &TaskLayoutProps) -> Html {
         controller: &controller,
         editor: &editor,
         screen,
-        menu: (!PageHost::current().is_embed()).then_some(&menu),
+        menu: menu.as_ref(),
         is_folder_open: &is_folder_open,
     };
     use_page(&itinerary.title);
@@ -108,17 +107,8 @@ fn use_columns(panes: &Panes<'_>) -> Html {
     }
 }
 
-fn larger_key(task: &Task) -> String {
+pub fn larger_key(task: &Task) -> String {
     format!("larger:{}", task.id)
-}
-
-pub fn initial_workbench(task: &Task) -> Workbench {
-    if PageHost::current().is_bare() {
-        return Workbench::without_lesson();
-    }
-    let saved = store::read_setting(&larger_key(task));
-    let larger = [Column::Run, Column::Code].into_iter().find(|part| saved.as_deref() == Some(part.slug()));
-    Workbench { larger, ..Workbench::default() }
 }
 
 /// Saves only changes. If storage is unavailable, they apply until the page is left.

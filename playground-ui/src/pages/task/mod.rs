@@ -19,12 +19,12 @@ mod keys;
 mod layout;
 mod lesson_figures;
 mod lesson_pane;
+mod opening;
 mod page_hunt;
 mod panes;
 mod parallel_run;
 mod part_panes;
 mod results_pane;
-mod resumed_hunts;
 mod run_pane;
 mod run_source;
 mod saved_verdict;
@@ -78,7 +78,7 @@ pub fn TaskPage(props: &TaskPageProps) -> Html {
         let address = address.clone();
         async move { content.track_with(&address.track, &address.task).await }
     });
-    resumed_hunts::use_resumed_hunts(&track);
+    opening::use_resumed_hunts(&track);
     use_memo((), move |()| {
         // The editor and the simulator download beside the task instead of after it.
         load_bundle(Callback::noop());

@@ -2,11 +2,10 @@
 
 use super::opening::OpenedRuns;
 use super::sessions::{RunSessions, use_opened_runs, use_run_sessions};
-use crate::components::load_failure;
+use crate::components::{load_failure, waiting_session};
 use crate::hooks::{FetchState, Fetched};
 use crate::pages::demo::{DemoProps, demo_heading, demo_view, loading, use_session_options};
 use crate::pages::outdated::UnlessOutdated;
-use crate::services::use_services;
 use crate::strings::live_run as texts;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -15,20 +14,17 @@ use yew::prelude::*;
 pub fn DirectedRun(props: &DemoProps) -> Html {
     let demo = &props.demo;
     let file = Some(Rc::clone(&props.demo));
-    // A still can show the run only if it is recorded.
-    let is_recorded = use_services().recording.is_some();
-    let address = demo.run().cloned().filter(|_| is_recorded || !crate::prerender::IS_ACTIVE);
-    let Fetched { state: runs, retry } = use_opened_runs(address, file.clone());
+    let Fetched { state: runs, retry } = use_opened_runs(demo.run().cloned(), file.clone());
     let options = use_session_options();
     let sessions = use_run_sessions(runs.ready(), file, options);
     let content = match sessions {
         Some(RunSessions { first, beside }) => return demo_view(&first, beside, props),
-        None if runs == FetchState::Loading || crate::prerender::IS_ACTIVE => {
+        None if runs == FetchState::Loading => {
             html! { <div class="run-poster" data-test="poster"><p class="poster-sentence">{ &demo.card.summary }</p>{ loading() }</div> }
         }
         None => run_failure(&runs, &retry),
     };
-    super::waiting_session(demo_heading(demo), content)
+    waiting_session(demo_heading(demo), content)
 }
 
 /// Says why the runs couldn't be opened.

@@ -1,12 +1,27 @@
 //! Names the programs of a run for its reader. The reader of an embed or of a demo doesn't know the course.
 //! So "starter" means nothing to them, and the name of a mistake would give the end away.
 
+use super::label;
 use super::opening::OpenedRuns;
+use crate::hooks::HEADING_ID;
 use crate::host::PageHost;
 use crate::strings::live_run as texts;
 use trace::capitalize;
-use tracks::ProgramName;
 use tracks::demo::Demo;
+use tracks::{ProgramName, RunAddress, Task};
+use yew::prelude::*;
+
+/// The title of a task promises what its solution does, so any other program is named first.
+pub fn heading(task: &Task, address: &RunAddress) -> Html {
+    let title = match &address.programs[..] {
+        [name @ (ProgramName::Starter | ProgramName::Mistake(_))] => {
+            let plain = plain_name(name).filter(|_| PageHost::current().is_embed());
+            format!("{}: {}", plain.map_or_else(|| capitalize(&label(name)), str::to_owned), task.card.title)
+        }
+        _ => task.card.title.clone(),
+    };
+    html! { <h1 id={HEADING_ID} tabindex="-1"><span>{ title }</span></h1> }
+}
 
 /// Returns one heading for each run. `file` is the demo that directs them.
 pub fn headings(opened: &OpenedRuns, file: Option<&Demo>) -> Vec<String> {
@@ -31,7 +46,7 @@ fn plain_headings(programs: &[ProgramName], of_course: Vec<String>) -> Vec<Strin
 }
 
 /// Returns `None` if the course's own name is plain enough.
-pub const fn plain_name(program: &ProgramName) -> Option<&'static str> {
+const fn plain_name(program: &ProgramName) -> Option<&'static str> {
     match program {
         ProgramName::Solution => Some(texts::CORRECT),
         ProgramName::Starter => Some(texts::UNFINISHED),

@@ -12,22 +12,22 @@ mod sessions;
 
 pub use address::{label, run_source};
 pub use directed::{DirectedRun, run_failure};
-pub use opening::{addressed_runs, find_task};
+pub use opening::addressed_runs;
 pub use sessions::{RunSessions, open_both_sessions, open_first_session, use_opened_runs, use_run_sessions};
 
 use super::demo::{loading, session_page, use_session_options};
 use super::task::{TaskPage, TaskPageProps};
 use super::{AppPart, Lazy, NotInCourse, PartProps};
 use crate::address::{Address, Parameter, use_address, use_visit};
-use crate::components::{GuidePanel, RunPoster, SessionView, load_failure};
-use crate::hooks::{FetchState, Fetched, HEADING_ID, use_page, use_track};
-use crate::host::PageHost;
+use crate::components::frame::OnPage;
+use crate::components::{GuidePanel, RunPoster, SessionView, load_failure, waiting_session};
+use crate::hooks::{FetchState, Fetched, use_page, use_track};
 use crate::services::use_services;
 use crate::session::SessionOptions;
 use crate::strings::{live_run as texts, task};
+use headings::heading;
 use opening::OpenedRuns;
 use std::rc::Rc;
-use trace::capitalize;
 use tracks::{ProgramName, RunAddress, Task};
 use yew::prelude::*;
 
@@ -56,10 +56,6 @@ fn TaskRunPage(props: &TaskPageProps) -> Html {
 
 fn run_or_poster(task: &Rc<Task>, address: &Address) -> Html {
     let placeholder = poster(task, &address_of(task, address));
-    // Only demos are recorded, so a still has no run to show.
-    if crate::prerender::IS_ACTIVE {
-        return placeholder;
-    }
     let props = PartProps::new(TaskRunProps { task: Rc::clone(task) });
     html! { <Lazy part={AppPart::TaskRun} {props} placeholder={Some(placeholder)} /> }
 }
@@ -105,23 +101,6 @@ fn poster(task: &Rc<Task>, address: &RunAddress) -> Html {
     waiting_session(heading(task, address), html! { if fits { <RunPoster {task} /> } else { { loading() } } })
 }
 
-/// Stands in for a run that isn't there yet.
-fn waiting_session(heading: Html, content: Html) -> Html {
-    html! { <div class={classes!("session", PageHost::current().is_embed().then_some("is-embedded"))}>{ heading }{ content }</div> }
-}
-
-/// The title of a task promises what its solution does, so any other program is named first.
-fn heading(task: &Task, address: &RunAddress) -> Html {
-    let title = match &address.programs[..] {
-        [name @ (ProgramName::Starter | ProgramName::Mistake(_))] => {
-            let plain = headings::plain_name(name).filter(|_| PageHost::current().is_embed());
-            format!("{}: {}", plain.map_or_else(|| capitalize(&label(name)), str::to_owned), task.card.title)
-        }
-        _ => task.card.title.clone(),
-    };
-    html! { <h1 id={HEADING_ID} tabindex="-1"><span>{ title }</span></h1> }
-}
-
 #[derive(Properties, PartialEq)]
 struct DerivedRunProps {
     runs: Rc<OpenedRuns>,
@@ -135,7 +114,7 @@ fn DerivedRun(DerivedRunProps { runs, options }: &DerivedRunProps) -> Html {
     let RunSessions { first: session, beside } = sessions.expect("the runs are open");
     let run = &runs.runs[0];
     let panel = html! {
-        <><GuidePanel session={&session} />if !PageHost::current().is_embed() { { choices::choices(task, address, scenarios, &run.report) } }</>
+        <><GuidePanel session={&session} /><OnPage>{ choices::choices(task, address, scenarios, &run.report) }</OnPage></>
     };
     html! {
             <SessionView key={Rc::as_ptr(&session).addr()} session={&session} {beside} route={run.source.route.clone()}

@@ -35,16 +35,6 @@ pub struct OpenedRun {
     pub badges: Option<RunBadges>,
 }
 
-pub async fn find_task(id: &str, services: &AppServices) -> Result<Rc<Task>, ContentError> {
-    let known = services.content.course().await?.task_ids();
-    // A player keeps the tracks of its earlier posts under their old numbers.
-    let id =
-        tracks::renumbered(id, &known).filter(|_| crate::host::PageHost::current().has_site).unwrap_or(id);
-    let (track, _) = id.split_once('/').expect("the ID of a task names its track");
-    let track = services.content.track(track).await?;
-    track.tasks.iter().find(|task| task.id == id).cloned().map(Rc::new).ok_or(ContentError::NotFound)
-}
-
 /// `file` is the demo that directs the run, if there is one.
 pub async fn open(
     address: RunAddress,
@@ -119,7 +109,7 @@ async fn task_of_run(address: &RunAddress, services: &AppServices) -> Result<Rc<
         return Ok(Rc::new(task));
     }
     services.supervisor.preload();
-    let mut task = find_task(&address.task, services).await?;
+    let mut task = services.content.task(&address.task).await?;
     address.check_programs(&task).map_err(ContentError::FetchFailed)?;
     if has_mistakes_pack(address.track()) && address.programs.iter().any(|name| task.mistake(name).is_some())
     {

@@ -6,7 +6,8 @@ use super::script;
 use super::script::RunScript;
 use crate::components::{BesideRun, ScenePair};
 use crate::content::ContentError;
-use crate::hooks::{ExtraWorker, Fetched, use_load};
+use crate::hooks::{ExtraWorker, FetchState, Fetched, use_load};
+use crate::prerender;
 use crate::services::{AppServices, use_services};
 use crate::session::{JudgedStart, LiveSession, RunOffer, SessionOptions, StepMode};
 use std::rc::Rc;
@@ -24,12 +25,16 @@ pub struct RunSessions {
 #[hook]
 pub fn use_opened_runs(address: Option<RunAddress>, file: Option<Rc<Demo>>) -> Fetched<OpenedRuns> {
     let services = use_services();
-    use_load(address.as_ref().map(ToString::to_string).unwrap_or_default(), move |_| {
+    // A still can show a run only if it is recorded.
+    let address = address.filter(|_| !prerender::IS_ACTIVE || services.recording.is_some());
+    let runs = use_load(address.as_ref().map(ToString::to_string).unwrap_or_default(), move |_| {
         let address = address.clone();
         let file = file.clone();
         let services = services.clone();
         async move { opening::open(address.ok_or(ContentError::NotFound)?, file, services).await }
-    })
+    });
+    let keeps_waiting = prerender::IS_ACTIVE && runs.state.ready().is_none();
+    if keeps_waiting { Fetched { state: FetchState::Loading, ..runs } } else { runs }
 }
 
 /// Without a `file`, the steps come from the task.

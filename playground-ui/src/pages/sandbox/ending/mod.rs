@@ -11,13 +11,12 @@ use crate::address::{Address, Destination, Link, Parameter, Route, amend};
 use crate::components::lazy::FolderProps;
 use crate::components::lazy::lazy;
 use crate::components::{
-    CopyButton, Header, Icon, IconKind, Notice, NoticeLevel, load_failure, markdown, with_menu,
+    CopyButton, Header, Icon, IconKind, Notice, NoticeLevel, load_failure, markdown, use_page_menu, with_menu,
 };
 use crate::hooks::{
     FetchState, Fetched, ProgramSlot, prefers_reduced_motion, use_course_progress, use_new_session, use_page,
     use_track,
 };
-use crate::host::PageHost;
 use crate::pages::AppPart;
 use crate::pages::demo::{loading, page_under, session_heading, session_page, use_session_options};
 use crate::pages::frame::SlugProps;
@@ -82,13 +81,12 @@ fn OwnSystem(props: &OwnSystemProps) -> Html {
     let Fetched { state: fetched, retry } = use_track(props.last.split('/').next().unwrap_or_default());
     let track = fetched.ready();
     let options = use_session_options();
-    let is_embed = PageHost::current().is_embed();
     let last = track.iter().flat_map(|track| &track.tasks).find(|task| task.id == props.last);
     // The saved program is read once, because another one would open a new session.
     let system = use_memo(last.is_some(), |_| BuiltSystem::of(last?, props));
     let plays = options.link.is_none() && !prefers_reduced_motion();
     let session = use_new_session((*system).as_ref().map(|system| Rc::clone(&system.demo)), options);
-    let menu = use_node_ref();
+    let menu = use_page_menu();
     use_page(&props.ending.title);
     let encoded = (*system).as_ref().and_then(|system| system.encoded.clone());
     use_effect_with((session.clone(), encoded), move |(session, encoded)| {
@@ -102,8 +100,7 @@ fn OwnSystem(props: &OwnSystemProps) -> Html {
             let heading = html! { <div class="ending-head">{ session_heading(&props.ending.title) }{ is_own.then(|| road(&props.steps)) }</div> };
             let text = markdown::render(if is_own { &props.ending.text } else { texts::SHARED });
             html! {
-                <TrialView key={Rc::as_ptr(&session).addr()} session={&session} {heading} {text} {is_own}
-                    keepsakes={(!is_embed).then(|| system.keepsakes(props))} />
+                <TrialView key={Rc::as_ptr(&session).addr()} session={&session} {heading} {text} {is_own} keepsakes={system.keepsakes(props)} />
             }
         }
         (_, FetchState::Failed(reason)) => load_failure(task::FAILED, reason, &retry),
@@ -117,9 +114,7 @@ fn OwnSystem(props: &OwnSystemProps) -> Html {
         },
         _ => loading(),
     };
-    if is_embed {
-        return session_page(content);
-    }
+    let Some(menu) = menu else { return session_page(content) };
     let header = html! {
         <Header menu={menu.clone()}>
             <nav class="crumbs" aria-label={props.path_title.clone()}><Link to={Route::path(&props.path)} classes="crumb-title">{ &props.path_title }</Link></nav>

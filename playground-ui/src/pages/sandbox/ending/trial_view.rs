@@ -3,6 +3,7 @@
 use super::run::{HandRequest, hand_requests};
 use super::trial::{EndingTrial, TrialStep};
 use crate::address::Route;
+use crate::components::frame::OnPage;
 use crate::components::{Icon, IconKind, SessionView, dom};
 use crate::hooks::use_session;
 use crate::session::{DemoButtonState, LiveSession, SessionCommand};
@@ -18,8 +19,8 @@ pub struct TrialViewProps {
     pub session: Rc<LiveSession>,
     pub heading: Html,
     pub text: Html,
-    /// The cards under the cluster. An embed has none.
-    pub keepsakes: Option<Html>,
+    /// The cards under the cluster.
+    pub keepsakes: Html,
     /// The nodes run the viewer's own program.
     pub is_own: bool,
 }
@@ -42,7 +43,7 @@ pub fn TrialView(props: &TrialViewProps) -> Html {
     html! {
         <>
             <SessionView {session} route={Route::Sandbox} heading={props.heading.clone()} {panel} {is_guided} />
-            if let Some(keepsakes) = props.keepsakes.clone() { <div class="path-ending" data-test="path-ending">{ keepsakes }</div> }
+            <OnPage><div class="path-ending" data-test="path-ending">{ props.keepsakes.clone() }</div></OnPage>
         </>
     }
 }
