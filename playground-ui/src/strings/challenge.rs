@@ -76,8 +76,8 @@ pub fn module_in(module: &str, tier: &str) -> String {
 }
 
 pub const BORROWED_TITLE: &str = "No answer was wrong. This design wins.";
-pub const UNCOUNTED: &str =
-    "It came with a link or a presentation, so it doesn't count. Find a win from the start to earn the tick.";
+pub const UNCOUNTED: &str = "It came with a link or a presentation, so it doesn't count.";
+pub const EARN_TICK: &str = "Start again to earn the tick";
 pub const WIN_TITLE: &str = "No answer was wrong. You win!";
 
 pub fn all_right(answers: usize) -> String {

@@ -59,7 +59,7 @@ for (const name of ["replication", "consensus"]) {
 
 test.always("a link presents steps, a puzzle and a challenge in turn, and a reload keeps the place", async ({ page, open }) => {
   await open(LIST);
-  await says(page, "progress", "Step 2 of");
+  await says(page, "progress", "Step 2 of 3");
   await atRest(page);
   await press(page, "PageUp");
   while (/Step 2/.test(await part(page, "progress").innerText())) await press(page, "PageDown");

@@ -173,6 +173,16 @@ test("the player's design wins after a reload, and a presented one wins nothing"
   await expect.poll(() => hasTick(page, "big-sale")).toBe(true);
 }, LAPTOP);
 
+test("the reader of a winning link starts again, and earns the tick", async ({ page, open }) => {
+  await open("#/demo/big-sale?design=two.cleared.single&result=1");
+  await button(page, "Start again to earn the tick").click();
+  await expect(page).not.toHaveURL(/result=/);
+  expect(await hasTick(page, "big-sale")).toBe(false);
+  await swap(page, "cache", "Cleared on write");
+  await says(page, "note", "You win!");
+  await expect.poll(() => hasTick(page, "big-sale")).toBe(true);
+});
+
 test("a clicker's black screen holds a slide and a day, and the presentation keeps the screen awake", async ({ page, open }) => {
   await page.addInitScript(() => {
     globalThis.wakeLocks = 0;

@@ -36,9 +36,10 @@ pub fn SessionPresenter(props: &SessionPresenterProps) -> Html {
     let (card, next) = shown.borrow().clone();
     let next = if session.state().worker.failure.is_some() { controls.frame.next_label() } else { next };
     let total = session.demo.steps.len();
+    let last = controls.frame.stage().steps.map_or(total, |steps| steps.last);
     let mut progress = match card.phase {
         StepPhase::Slider(_) => guide::SLIDER_RUN.to_owned(),
-        _ if card.index < total => guide::step(card.index, total),
+        _ if card.index < total => guide::step(card.index, last.clamp(card.index + 1, total)),
         _ => String::new(),
     };
     progress.extend(skips_questions.then_some(texts::NO_QUESTIONS));

@@ -6,6 +6,7 @@ use super::clock::ClockPhase;
 use super::game::{ChallengeGame, DayEntry, TriedDesign};
 use super::meters::verdict_mark;
 use super::strip::{FATES, fate_class};
+use crate::components::dom::{find_in_page, focus};
 use crate::components::frame::{DemoOnward, WaysOn};
 use crate::components::load_failure;
 use crate::pages::game_page::caption;
@@ -148,9 +149,16 @@ fn too_dear(run: &DayRun) -> NoteParts {
 
 /// `note` has the road's words for a player who has won.
 fn win(game: &ChallengeGame, credit: WinCredit, note: Html) -> NoteParts {
+    let onclick = game.callback(|game, _| {
+        // The button disappears, and the focus must not be lost with it.
+        focus(find_in_page("[data-slot] > button"));
+        game.show(game.challenge.start_setting(), DayEntry::Unplayed);
+    });
     let body = html! {
         <>
-            if credit == WinCredit::Uncounted { <p class="note-hint" data-test="uncounted">{ texts::UNCOUNTED }</p> }
+            if credit == WinCredit::Uncounted {
+                <p class="note-hint" data-test="uncounted">{ texts::UNCOUNTED }{ " " }<button type="button" class="link" {onclick}>{ texts::EARN_TICK }</button></p>
+            }
             <p>{ caption(&game.challenge.result) }</p>
             <p><b>{ texts::PRICE }</b>{ " " }{ caption(&game.challenge.price) }</p>
             if credit == WinCredit::Own { { note } }
