@@ -102,6 +102,6 @@ if (!loader.includes(STREAMING) || loader.search(PART_FETCH) < 0 || loader.searc
 writeFileSync(loaderFile, writeParts(loader).replaceAll(STREAMING, BUFFERED));
 // The glue names the loader once per part.
 const logOverride = { "duplicate-object-key": "silent" };
-buildSync({ entryPoints: [glue], outdir: site, bundle: true, format: "esm", minifyWhitespace: true, logOverride });
+buildSync({ entryPoints: [glue], outdir: site, bundle: true, format: "esm", minify: true, logOverride });
 const app = glue.replace(/\.js$/, "_bg.wasm");
 copyFileSync(app, join(site, basename(app)));

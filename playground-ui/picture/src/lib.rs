@@ -23,6 +23,7 @@ mod hit;
 mod index;
 mod labels;
 mod marks;
+mod numeral;
 mod operations;
 mod overview;
 mod path;

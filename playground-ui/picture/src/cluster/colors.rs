@@ -6,6 +6,7 @@
 use super::message::{body_of, completed, message_body, message_word};
 use super::{ClientCall, ClusterIndex, ClusterState, ProcessPicture, guesses};
 use crate::data::printable;
+use crate::numeral::is_number;
 use crate::{DrawingOptions, Hue, Palette, Thing, ThingKind, draw_picture};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -101,8 +102,7 @@ impl RunColors {
     }
 
     fn of_text(&self, text: &str) -> Option<Hue> {
-        let is_number = text.parse::<f64>().is_ok();
-        self.palette.owned_by(text).or_else(|| *self.cells.get(text)?).filter(|_| !is_number)
+        self.palette.owned_by(text).or_else(|| *self.cells.get(text)?).filter(|_| !is_number(text))
     }
 
     pub(super) fn fill(&self, process: &ProcessPicture) -> ProcessFill {
@@ -128,9 +128,8 @@ impl RunColors {
     /// Returns what a sentence can name in the cluster.
     #[must_use]
     pub fn things(&self, state: &ClusterState) -> Vec<Thing> {
-        let is_fact = |value: &&str| {
-            value.parse::<f64>().is_err() && state.processes.iter().all(|process| process.name != *value)
-        };
+        let is_fact =
+            |value: &&str| !is_number(value) && state.processes.iter().all(|process| process.name != *value);
         let fact = |label: &str, hue| Thing { kind: ThingKind::Fact, label: label.to_owned(), hue };
         let mut things = Vec::from_iter(
             self.palette.values().filter(is_fact).map(|value| fact(value, self.palette.owned_by(value))),

@@ -2,6 +2,7 @@
 
 use super::guesses;
 use crate::data::printable;
+use crate::numeral::is_number;
 use trace::{Look, LookRule, NodeRank, Time, Value, fill_all};
 
 /// These fields have a shape of their own, so they never become badges.
@@ -118,7 +119,7 @@ impl Badge {
                 let is_summary = SUMMARY_ENDS.iter().any(|end| value.ends_with(end));
                 if is_summary { vec![size] } else { vec![format!("{name} {value}"), value.to_owned(), size] }
             }
-            (value, _) if value.parse::<f64>().is_ok() => vec![format!("{name} {value}")],
+            (value, _) if is_number(value) => vec![format!("{name} {value}")],
             (value, _) => vec![format!("{name} {value}"), value.to_owned()],
         };
         texts.iter().map(|text| printable(text)).collect()

@@ -3,6 +3,7 @@
 use super::chart::subject_of;
 use super::drawing::{Drawing, DrawnShape};
 use super::item::{ItemTone, PictureItem};
+use crate::numeral::is_number;
 use crate::{DrawnPoint, Emphasis, Hue, Thing, ThingKind};
 
 /// Viewers overlook a smaller distance between two pictures that stand side by side.
@@ -50,7 +51,7 @@ impl Drawing {
         let mut hues =
             self.topics().filter(|topic| topic.label == label && !topic.is_row_name).map(|topic| topic.hue);
         let hue = hues.next().flatten().filter(|first| hues.all(|hue| hue == Some(*first)));
-        let is_fact = hue.is_some() && hue == self.palette.owned_by(label) && label.parse::<f64>().is_err();
+        let is_fact = hue.is_some() && hue == self.palette.owned_by(label) && !is_number(label);
         Thing { kind: if is_fact { ThingKind::Fact } else { ThingKind::Item }, label: label.to_owned(), hue }
     }
 
