@@ -97,7 +97,8 @@ function describe(element, index) {
   };
 }
 
-const hasStarted = () => Boolean(document.querySelector("#app main h1, #app [data-test=session], #boot-stopped"));
+// Behind a still, the app is invisible.
+const hasStarted = () => Boolean(document.querySelector("#app:not(:has(~ #still)) :is(main h1, [data-test=session]), #boot-stopped"));
 // A part of the app that loads when it is first used shows only this note until then.
 const loadingNotes = () => all("[role=status]").filter((note) => note.textContent === "Loading…");
 const isBusy = () => !hasStarted() || [...all(BUSY), ...loadingNotes()].some(isShown);
