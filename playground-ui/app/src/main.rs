@@ -33,7 +33,6 @@ part!(language_starts in folder);
 part!(lecture in lecture);
 part!(linearizable in linearizable);
 part!(manual in manual);
-part!(part_text in lesson_parts);
 part!(file_buttons in project);
 part!(project_figures in project);
 part!(operation_bars in results);
@@ -76,7 +75,6 @@ async fn load(part: AppPart) -> LoadedPart {
         AppPart::NudgeProof => nudge_proof().await,
         AppPart::OperationBars => operation_bars().await,
         AppPart::Output => output().await,
-        AppPart::PartText => part_text().await,
         AppPart::ProjectFigures => project_figures().await,
         AppPart::Projects => projects().await,
         AppPart::Sandbox => sandbox().await,

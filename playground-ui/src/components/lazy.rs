@@ -60,7 +60,6 @@ pub enum AppPart {
     NudgeProof,
     OperationBars,
     Output,
-    PartText,
     Presenter,
     ProjectFigures,
     Projects,

@@ -20,9 +20,8 @@ use crate::components::lazy::view_of;
 use crate::components::presenter::JoinCode;
 use crate::components::{
     ActionDialog, BackupForm, ClusterLegend, ClusterText, Debugger, EmbedForm, EventDetails, FileButtons,
-    FocusPane, Header, LiveFigure, OperationBars, Output, PartText, SearchList, SessionDebugger,
-    SessionEditor, SessionPresenter, SessionSlider, SessionTimeline, SolutionComparison, TraceTab,
-    TradeoffChart,
+    FocusPane, Header, LiveFigure, OperationBars, Output, SearchList, SessionDebugger, SessionEditor,
+    SessionPresenter, SessionSlider, SessionTimeline, SolutionComparison, TraceTab, TradeoffChart,
 };
 
 /// Defines a function that returns the view of each part, and the loader for prerendering, which has all parts at hand.
@@ -79,7 +78,6 @@ views! {
     NudgeProof => nudge_proof: NudgeProof,
     OperationBars => operation_bars: OperationBars,
     Output => output: Output,
-    PartText => part_text: PartText,
     Presenter => presenter: SessionPresenter,
     ProjectFigures => project_figures: ProjectFigures,
     Projects => projects: ProjectsPage,

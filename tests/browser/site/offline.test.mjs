@@ -71,7 +71,7 @@ test("a copy that the home page has begun waits while a task downloads the simul
   await expect.poll(() => page.evaluate(async (file) => Boolean(await caches.match(netsplitAddress.root + file)), early)).toBe(true);
   // These round trips give a copy that doesn't wait the time for its next request.
   for (let trip = 0; trip < 10; trip += 1) await page.evaluate(async () => (await fetch("files.json")).text());
-  assert.deepEqual(site.requests.filter((path) => path.startsWith("/parts/") && !path.includes("lesson_parts")), []);
+  assert.deepEqual(site.requests.filter((path) => path.startsWith("/parts/")), []);
   releaseSimulator();
   await waitUntilSaved(page, SIMULATOR);
 }, WITH_COPY);

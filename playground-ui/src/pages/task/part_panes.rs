@@ -1,8 +1,7 @@
 //! What the parts of a guided task add to the panes: the reading, a phone's question under the run, and the editor's tags.
 
 use super::panes::Panes;
-use crate::components::lazy::{AppPart, Lazy, PartProps};
-use crate::components::{PartLayout, PartTextProps, RunAtRest};
+use crate::components::{PartLayout, PartText, PartTextProps, RunAtRest};
 use crate::editor::FunctionTag;
 use crate::state::{Column, GuideAction, LessonGuide, Screen, StandIn, TaskAction};
 use crate::strings::task::parts as texts;
@@ -27,7 +26,7 @@ impl Panes<'_> {
     pub fn part_text(&self, guide: &LessonGuide, layout: PartLayout) -> Html {
         let state = &self.controller.state;
         let is_coming = state.run_view.run.is_none() && !guide.has_trap_failed();
-        let props = PartProps::new(PartTextProps {
+        let props = PartTextProps {
             lesson: guide.lesson.clone(),
             open: guide.place.open,
             done: guide.done,
@@ -35,8 +34,8 @@ impl Panes<'_> {
             is_run_in_view: self.shows(Column::Run) && (state.shows_question_run() || is_coming),
             layout,
             on_action: self.controller.on_action.reform(TaskAction::Guide),
-        });
-        html! { <Lazy part={AppPart::PartText} placeholder={html! { <div data-drawn="false" /> }} {props} /> }
+        };
+        html! { <PartText ..props /> }
     }
 
     /// A phone has the question and its picture on two tabs. So under the picture, the question takes the verdict's place.
