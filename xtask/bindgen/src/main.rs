@@ -1,6 +1,7 @@
 //! `netsplit-bindgen web|no-modules|split MODULE FOLDER [--order]` runs wasm-bindgen. Its own command also has a test runner
 //! and a web server, which take most of the time to build it. With `--order`, the module then compresses better.
 
+mod imports;
 mod order;
 
 use std::error::Error;
@@ -24,7 +25,15 @@ fn main() -> Result<(), Box<dyn Error>> {
     bindgen.generate(folder)?;
     if arguments.iter().any(|argument| argument == "--order") {
         let output = Path::new(folder).join(format!("{}_bg.wasm", bindgen.stem()?));
-        fs::write(&output, order::with_similar_functions_together(&fs::read(&output)?)?)?;
+        let mut module = order::with_similar_functions_together(&fs::read(&output)?)?;
+        // Only the app has hundreds of imports.
+        if glue == "split" {
+            let path = Path::new(folder).join(format!("{}.js", bindgen.stem()?));
+            let script;
+            (module, script) = imports::with_short_names(&module, fs::read_to_string(&path)?)?;
+            fs::write(path, script)?;
+        }
+        fs::write(&output, module)?;
     }
     Ok(())
 }
