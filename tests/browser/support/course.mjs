@@ -149,6 +149,8 @@ export const toggleMenu = (page) => page.locator("body:not(:has(.status-page > .
 
 export async function fromMenu(page, name) {
   await toggleMenu(page);
+  // The menu listens for its commands only just after it has appeared.
+  await rendered(page);
   await page.locator(".more-panel").getByRole("button", { name, exact: true }).click();
 }
 

@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 /// This query must agree with `still.css`, `live-run.css` and `one-view.css`.
 pub const NARROW: &str = "(max-width: 600px)";
-/// A still is neither, so it has the parts for both.
+/// A still matches neither query, so it has the parts for both.
 pub const WIDE: &str = "not all and (max-width: 600px)";
 /// `www/boot/fits.js` removes a part with this condition from a still if the address has `show`.
 pub const WITHOUT_SHOW: &str = "show=";

@@ -1,5 +1,5 @@
-//! Decides what a task's page takes up again when it opens: the draft, the place in its parts, its layout, and the hunts
-//! that a closed tab has ended. An embed takes up less than the site.
+//! Takes up the learner's work when a task's page opens: the draft, the open part, the layout and unfinished hunts.
+//! An embed takes up less than the site.
 
 use super::background_hunts::{BackgroundAction, use_background_hunts};
 use super::hunt_jobs::HuntJob;
