@@ -328,3 +328,16 @@ fn page_up_shows_each_result_of_the_way_forward_again() {
         });
     }
 }
+
+#[test]
+fn a_crash_at_the_start_of_a_step_reopens_at_that_step() {
+    in_new_browser(|| {
+        let (address, place) = visit(CLUSTER, "#/demo/SLUG?step=2", |page| {
+            page.press(FrameAction::Number(1));
+            page.press(FrameAction::Pause);
+            (Address::current(), page.place())
+        });
+        assert!(address.has(Parameter::Session));
+        assert_eq!(visit(CLUSTER, &address.to_string(), OpenPage::place), place);
+    });
+}

@@ -98,8 +98,10 @@ impl SessionState {
             animator.extend(record.start.processes(), Vec::new());
         }
         let opens_step = matches!(destination, SeekGoal::AfterSteps(_)) && !options.shows_result;
+        // A link ends with its last started step, and only the address says whether the viewer had moved on from there.
+        let has_moved_on = !options.shows_result && options.step >= record.steps.len().max(1);
         Self {
-            steps: StepProgress::new(&demo, options.step_mode, opens_step),
+            steps: StepProgress::new(&demo, options.step_mode, opens_step || has_moved_on),
             run: match &judged {
                 Some(judged) => LiveRun::branching_from(judged.report.live_trace(), record),
                 None => LiveRun::new(record),

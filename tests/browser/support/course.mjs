@@ -88,7 +88,9 @@ export async function readAsOnePage(page) {
 }
 
 export async function openAsOnePage(page, open, task) {
-  await openTask(page, open, task);
+  await open(`#/${task}`);
+  // A phone has the editor behind another tab.
+  await page.locator("[data-test=editor][data-state=ready]").waitFor({ state: "attached" });
   await readAsOnePage(page);
 }
 

@@ -3,7 +3,7 @@
 const CONTROLS = "a[href], button, input, select, summary";
 const SURFACES = "[role=option], [role=row], .arena [data-process], .diagram svg:not(svg *)";
 const UNUSABLE = ":disabled, [type=file], [inert], .visually-hidden, [class*=skip-]";
-const MENUS = ".menu, .more-panel";
+const MENUS = ".menu, .more-panel, .slot-menu";
 // The user has opened these, so they may cover other controls.
 const POPUPS = `${MENUS}, [class*=options], [class*=term], [class*=reference], [popover], .presenter-cover, .session-timelines`;
 const REPEATED = ".story-step, .story-line, [role=option], [role=row], [class*=term], .debugger td *";
@@ -101,7 +101,8 @@ function describe(element, index) {
 const hasStarted = () => Boolean(document.querySelector("#app:not(:has(~ #still)) :is(main h1, [data-test=session]), #boot-stopped"));
 // A part of the app that loads when it is first used shows only this note until then.
 const loadingNotes = () => all("[role=status]").filter((note) => note.textContent === "Loading…");
-const isBusy = () => !hasStarted() || [...all(BUSY), ...loadingNotes()].some(isShown);
+// Such a note is invisible at first, so that a short wait doesn't flicker.
+const isBusy = () => !hasStarted() || [...all(BUSY), ...loadingNotes()].some((note) => note.checkVisibility());
 
 // A phone shares its height with the verdict, so only a larger screen has boxes that stand still.
 function frameSizes() {
