@@ -1,7 +1,7 @@
 // Tests each sampled task from end to end in one visit, because loading the simulator costs more than most runs.
 // NETSPLIT_EVERY_MISTAKE selects all tasks and all their mistakes, instead of one mistake per sampled task.
 
-import { checks, mistakes, nativeDigests, openTask, program, run, sampledTasks, setProgram } from "../support/course.mjs";
+import { checks, mistakes, nativeDigests, openAsOnePage, program, run, sampledTasks, setProgram } from "../support/course.mjs";
 import { showOptions, tasks, toml, waitUntilAllPass, waitUntilIdle } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { button, part } from "../support/session.mjs";
@@ -70,7 +70,7 @@ async function progressIsSaved({ page, open }, task) {
 
 for (const task of testsAllMistakes ? tasks : sampledTasks) {
   test.always(`${task}: the starter fails, mistakes are explained, the solution passes, and determinism holds`, async ({ page, open }) => {
-    await openTask(page, open, task);
+    await openAsOnePage(page, open, task);
     await expect(part(page, "nudge"), "nothing is offered before a run").toHaveCount(0);
     await starterFailsWithReasons(page);
     for (const mistake of mistakes(task).slice(0, testsAllMistakes ? Infinity : 1)) await mistakeIsExplained(page, mistake);
