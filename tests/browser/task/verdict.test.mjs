@@ -122,7 +122,7 @@ test("a pass that arrives late leaves a typist their editor", async ({ page, ope
 }, SMALL_LAPTOP);
 
 test("on a phone, a step of a story has one short sentence until a tap plays it", async ({ page, open }) => {
-  await open(`#/${COMMIT}`);
+  await openAsOnePage(page, open, COMMIT);
   await setProgram(page, `${program(COMMIT, "starter")}\n# Mine.\n`);
   await run(page);
   await button(page, "Explain").tap();

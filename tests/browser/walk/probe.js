@@ -135,7 +135,7 @@ function view() {
     controls: listed.map(describe),
     address: location.href,
     place: JSON.stringify(shownPlace()),
-    // The address follows the viewer's own actions only while the clock stands, and never holds an edited program.
+    // The address holds the moment only while the clock stands, and never holds an edited program.
     isPlaceInAddress: all("[data-playing=true], [data-test=edited-nodes]").length === 0,
     isPresenting: all(".presenter").length > 0,
     entry: navigation.currentEntry.key,
