@@ -1,6 +1,6 @@
 //! Tells numbers from words.
 
-/// Accepts the same texts as `str::parse::<f64>`, whose tables would add 13 kB to the download of every embed.
+/// Accepts the same texts as `str::parse::<f64>`, whose tables would add 11 kB to the download of every embed.
 pub fn is_number(text: &str) -> bool {
     let text = unsigned(text);
     let is_digits = |part: &str| part.bytes().all(|byte| byte.is_ascii_digit());

@@ -10,8 +10,9 @@ use yew::prelude::*;
 
 /// This query must agree with `still.css`, `live-run.css` and `one-view.css`.
 pub const NARROW: &str = "(max-width: 600px)";
-/// A still matches neither query, so it has the parts for both.
+/// A still matches neither this query nor [`NARROW`], so it has the parts for both.
 pub const WIDE: &str = "not all and (max-width: 600px)";
+
 /// `www/boot/fits.js` removes a part with this condition from a still if the address has `show`.
 pub const WITHOUT_SHOW: &str = "show=";
 /// The name of each view in `scene.css`, with the label that leads to the next one.
